@@ -2,7 +2,7 @@
 import { describeExpectation } from '../../results/outcomes.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatDuration } from '../../text/words.ts';
-import { checkGroups, checkReads, checkWrites, isDisturbed } from './checks/availability.ts';
+import { checkGroups, checkReads, checkWrites, isDisturbed, type Judged } from './checks/availability.ts';
 import type { Check } from './checks/check.ts';
 import {
   checkCrashes,
@@ -11,13 +11,20 @@ import {
   checkInventory,
   checkLatency,
   checkRecords,
-  checkReplicas,
 } from './checks/cluster.ts';
-import { checkFeatures, checkMigration, checkRollback, checkSteps, checkVersions } from './checks/steps.ts';
+import {
+  checkFeatures,
+  checkMigration,
+  checkReplicas,
+  checkRollback,
+  checkSteps,
+  checkVersions,
+} from './checks/steps.ts';
 import { checkTopics } from './checks/topics.ts';
 import type { Execution } from './final-state.ts';
 import { findLongestOutage, formatOutage } from './outages.ts';
 import type { RollbackOption } from './rollback-cost.ts';
+import { findStep } from './steps.ts';
 
 export type Verdict = 'go' | 'no-go' | 'inconclusive';
 
@@ -54,25 +61,33 @@ export function judge(execution: Execution, rollbacks: readonly RollbackOption[]
 
 /** In the order in which their reasons are given: the worst first. */
 function listChecks(execution: Execution, rollbacks: readonly RollbackOption[]): Check[] {
-  const { request, run } = execution;
+  const { request, run, steps } = execution;
+  const judged: Judged = {
+    run,
+    limits: request,
+    locate(outage) {
+      const step = findStep(outage, steps, run);
+      return step === undefined ? 'outside of the steps' : `during ${step.name}`;
+    },
+  };
   const isMigration = request.mode === 'zk-to-kraft';
   const hasUpgrade = request.from !== request.to;
   return [
-    checkHealthBefore(execution),
-    checkRecords(execution),
-    checkCrashes(execution),
+    checkHealthBefore(run),
+    checkRecords(run),
+    checkCrashes(run),
     checkSteps(execution),
     ...(isMigration ? [checkMigration(execution)] : []),
     ...(hasUpgrade ? [checkVersions(execution), checkFeatures(execution)] : []),
     checkReplicas(execution),
-    ...(isMigration || run.inventory !== null ? [checkInventory(execution)] : []),
-    checkHealthAfter(execution),
-    checkTopics(execution),
-    checkWrites(execution),
-    checkReads(execution),
-    checkGroups(execution),
+    ...(isMigration || run.inventory !== null ? [checkInventory(run)] : []),
+    checkHealthAfter(run),
+    checkTopics(run),
+    checkWrites(judged),
+    checkReads(judged),
+    checkGroups(judged),
     checkRollback(execution, rollbacks),
-    checkLatency(execution),
+    checkLatency(run),
   ];
 }
 

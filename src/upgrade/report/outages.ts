@@ -1,6 +1,6 @@
 /** The outages of an upgrade, by the time in which they began. */
 import type { Window } from '../../history/measures/windows.ts';
-import type { Run } from '../../results/run-json.ts';
+import type { MeasuredRun } from '../../results/measures.ts';
 import { formatDuration, formatRange } from '../../text/words.ts';
 
 /** The true value lies between the two. */
@@ -49,14 +49,15 @@ export function formatUnavailability({ longest, totalMs, spans }: Unavailability
 }
 
 /** A window starts with the last success. The outage began when the next one was due, an interval later. */
-export function getStart({ fromMs }: Window, { workload }: Run): number {
+export function getStart({ fromMs }: Window, { workload }: MeasuredRun): number {
   return fromMs + workload.intervalMs;
 }
 
 /** Early runs measured reads by their consumer group only. */
-export const getReads = ({ consume, groups }: Run): Run['consume'] => consume ?? groups.kafkajs ?? null;
+export const getReads = ({ consume, groups }: MeasuredRun): MeasuredRun['consume'] =>
+  consume ?? groups.kafkajs ?? null;
 
-export function measureOutages(run: Run, isIncluded: (window: Window) => boolean): Outages {
+export function measureOutages(run: MeasuredRun, isIncluded: (window: Window) => boolean): Outages {
   const reads = getReads(run);
   return {
     writes: measureUnavailability(run.produce, isIncluded),
@@ -65,7 +66,7 @@ export function measureOutages(run: Run, isIncluded: (window: Window) => boolean
 }
 
 export function measureUnavailability(
-  { partitions }: Pick<Run['produce'], 'partitions'>,
+  { partitions }: Pick<MeasuredRun['produce'], 'partitions'>,
   isIncluded: (window: Window) => boolean,
 ): Unavailability {
   const outages = partitions
@@ -101,7 +102,7 @@ export function measureUnavailability(
   };
 }
 
-export function findLongestOutage({ partitions }: Pick<Run['produce'], 'partitions'>): Window | null {
+export function findLongestOutage({ partitions }: Pick<MeasuredRun['produce'], 'partitions'>): Window | null {
   return findLongest(partitions.flatMap(({ windows }) => windows));
 }
 

@@ -1,35 +1,48 @@
 /** How long writes, reads and consumer groups had to wait. */
 
+import type { Window } from '../../../history/measures/windows.ts';
 import { isMeasuredTopicFragile } from '../../../results/fragile-topics.ts';
+import type { MeasuredRun } from '../../../results/measures.ts';
 import { isOngoing } from '../../../results/outages.ts';
-import type { Run } from '../../../results/run-json.ts';
 import { formatDuration, pluralize } from '../../../text/words.ts';
-import type { Execution } from '../final-state.ts';
 import { findLongestOutage, formatOutage, getReads } from '../outages.ts';
-import { findStep } from '../steps.ts';
 import type { Check } from './check.ts';
 
-export function checkWrites(execution: Execution): Check {
-  const { produce } = execution.run;
-  const check = checkOutages(execution, produce, {
+/** What the user accepts, in ms. */
+export interface Limits {
+  maxOutageMs: number;
+  maxReadOutageMs?: number | undefined;
+  maxGroupWaitMs?: number | undefined;
+}
+
+export interface Judged {
+  run: MeasuredRun;
+  limits: Limits;
+  /** When an outage began, such as "during broker-1 to 4.3.1". */
+  locate(outage: Window): string;
+}
+
+export function checkWrites(judged: Judged): Check {
+  const { produce } = judged.run;
+  const check = checkOutages(judged, produce, {
     what: 'writes',
     title: 'Writes available throughout',
     count: `${pluralize(produce.ok, 'write')} acknowledged`,
-    limitMs: execution.request.maxOutageMs,
+    limitMs: judged.limits.maxOutageMs,
   });
   if (produce.longestMs !== null) return check;
   return { ...check, doubts: ['unknown how long writes were unavailable'] };
 }
 
-export function checkReads(execution: Execution): Check {
+export function checkReads(judged: Judged): Check {
   // Early runs have only the waiting of their consumer group, which decides only with a limit of its own.
-  const usualMs = execution.run.consume === null ? Infinity : execution.request.maxOutageMs;
-  const { maxReadOutageMs = usualMs } = execution.request;
+  const usualMs = judged.run.consume === null ? Infinity : judged.limits.maxOutageMs;
+  const { maxReadOutageMs = usualMs } = judged.limits;
   const title = 'Reads available throughout';
-  const reads = getReads(execution.run);
+  const reads = getReads(judged.run);
   if (reads === null) return { title, passed: null, finding: 'not measured' };
   const count = `${pluralize(reads.ok, 'read')} answered`;
-  return checkOutages(execution, reads, { what: 'reads', title, count, limitMs: maxReadOutageMs });
+  return checkOutages(judged, reads, { what: 'reads', title, count, limitMs: maxReadOutageMs });
 }
 
 interface Service {
@@ -41,17 +54,17 @@ interface Service {
 
 /** Fails if the service was unavailable for longer than tolerated, or still is. */
 function checkOutages(
-  { run, steps }: Execution,
-  availability: Run['produce'],
+  { run, locate }: Judged,
+  availability: MeasuredRun['produce'],
   { what, title, count, limitMs }: Service,
 ): Check {
   const longest = findLongestOutage(availability);
   const isTooLong = longest !== null && longest.atMostMs > limitMs;
-  const step = longest && findStep(longest, steps, run);
-  const where = step ? `during ${step.name}` : 'outside of the steps';
   const reasons = [
     ...(isTooLong
-      ? [`${what} unavailable for ${formatOutage(longest)} ${where}, limit ${formatDuration(limitMs)}`]
+      ? [
+          `${what} unavailable for ${formatOutage(longest)} ${locate(longest)}, limit ${formatDuration(limitMs)}`,
+        ]
       : []),
     ...(isOngoing(availability) ? [`${what} still unavailable at the end of the measurement`] : []),
   ];
@@ -64,15 +77,15 @@ function checkOutages(
 }
 
 /** A topic that needs all its replicas explains its outages already. A test machine that stalled before the first step may have caused them. */
-function blame(run: Run, reasons: readonly string[]): Pick<Check, 'failures' | 'doubts'> {
+function blame(run: MeasuredRun, reasons: readonly string[]): Pick<Check, 'failures' | 'doubts'> {
   if (isMeasuredTopicFragile(run)) return {};
   return isDisturbed(run) ? { doubts: reasons } : { failures: reasons };
 }
 
-export const isDisturbed = ({ harness }: Run) => harness.noiseBeforeFault.length > 0;
+export const isDisturbed = ({ harness }: MeasuredRun) => harness.noiseBeforeFault.length > 0;
 
 /** Much of their waiting depends on their library, so they decide only if the user has set a limit. */
-export function checkGroups({ run, steps, request: { maxGroupWaitMs } }: Execution): Check {
+export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged): Check {
   const title = 'Consumer groups received records throughout';
   const waits = Object.entries(run.groups).flatMap(([client, group]) => {
     const longest = findLongestOutage(group);
@@ -88,11 +101,10 @@ export function checkGroups({ run, steps, request: { maxGroupWaitMs } }: Executi
     .join('; ');
   if (maxGroupWaitMs === undefined) return { title, passed: null, finding };
   const tooLong = waits.filter(({ longest }) => longest.atMostMs > maxGroupWaitMs);
-  const failures = tooLong.map(({ client, longest }) => {
-    const step = findStep(longest, steps, run);
-    const where = step === undefined ? '' : ` during ${step.name}`;
-    return `a ${client} group received nothing for ${formatOutage(longest)}${where}, limit ${formatDuration(maxGroupWaitMs)}`;
-  });
+  const failures = tooLong.map(
+    ({ client, longest }) =>
+      `a ${client} group received nothing for ${formatOutage(longest)} ${locate(longest)}, limit ${formatDuration(maxGroupWaitMs)}`,
+  );
   return {
     title,
     passed: failures.length === 0,

@@ -1,12 +1,11 @@
 /** Whether the cluster was healthy, and kept its data. */
 import { guarantees } from '../../../results/guarantees.ts';
-import type { Run } from '../../../results/run-json.ts';
+import type { MeasuredRun } from '../../../results/measures.ts';
 import { formatCount, formatDuration, pluralize } from '../../../text/words.ts';
-import type { Execution } from '../final-state.ts';
 import { findLongest, formatOutage } from '../outages.ts';
 import type { Check } from './check.ts';
 
-export function checkHealthBefore({ run: { phases, harness } }: Execution): Check {
+export function checkHealthBefore({ phases, harness }: MeasuredRun): Check {
   const title = 'Cluster healthy before the first step';
   const noise = findLongest(harness.noiseBeforeFault);
   if (noise !== null) {
@@ -22,7 +21,7 @@ export function checkHealthBefore({ run: { phases, harness } }: Execution): Chec
 }
 
 /** A lost record, and every other broken guarantee: no busy machine explains them. */
-export function checkRecords({ run: { safety, verdicts } }: Execution): Check {
+export function checkRecords({ safety, verdicts }: MeasuredRun): Check {
   const { acknowledged, lost } = safety;
   const title = 'No acknowledged record lost, duplicated or out of order';
   const failures = verdicts.filter(({ outcome }) => outcome === 'failed').map(describeFinding);
@@ -38,12 +37,12 @@ export function checkRecords({ run: { safety, verdicts } }: Execution): Check {
   };
 }
 
-function describeFinding({ name, count, witnesses }: Run['verdicts'][number]): string {
+function describeFinding({ name, count, witnesses }: MeasuredRun['verdicts'][number]): string {
   const [noun, rest] = guarantees[name]?.violation ?? ['finding', `of ${name}`];
   return `${pluralize(count ?? witnesses.length, noun)} ${rest}`;
 }
 
-export function checkCrashes({ run: { processes } }: Execution): Check {
+export function checkCrashes({ processes }: MeasuredRun): Check {
   const failures = processes.exits.map(({ node, exitCode }) => `${node} crashed with exit code ${exitCode}`);
   return {
     title: 'No node crashed',
@@ -53,25 +52,7 @@ export function checkCrashes({ run: { processes } }: Execution): Check {
   };
 }
 
-export function checkReplicas({ steps }: Execution): Check {
-  const title = 'All replicas in sync after each step';
-  const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => name);
-  if (failed.length > 0) {
-    const failures = failed.map((name) => `replicas out of sync after ${name}`);
-    return { title, passed: false, finding: `not after ${failed.join(', ')}`, failures };
-  }
-  const verified = steps.filter(({ inSync }) => inSync === true).length;
-  return {
-    title,
-    passed: verified > 0 && verified === steps.length ? true : null,
-    finding:
-      verified === 0
-        ? 'awaited after each step, but not verified: the run has no timeline'
-        : `verified after ${verified} of ${pluralize(steps.length, 'step')}`,
-  };
-}
-
-export function checkInventory({ run: { inventory, harness } }: Execution): Check {
+export function checkInventory({ inventory, harness }: MeasuredRun): Check {
   const title = 'Topics, configurations, offsets and ACLs unchanged';
   if (inventory === null) return { title, passed: null, finding: 'not compared' };
   const { comparisons, compared, differences } = inventory;
@@ -89,7 +70,7 @@ export function checkInventory({ run: { inventory, harness } }: Execution): Chec
 }
 
 /** The first three differences, and the number of the others. */
-function listDifferences({ found, differences }: NonNullable<Run['inventory']>): string {
+function listDifferences({ found, differences }: NonNullable<MeasuredRun['inventory']>): string {
   const first = found.slice(0, 3).map(({ what }) => what);
   const others = differences - first.length;
   return `${first.join(', ')}${others > 0 ? ` and ${others} more` : ''}`;
@@ -99,7 +80,7 @@ function listDifferences({ found, differences }: NonNullable<Run['inventory']>):
 const noticeablySlower = { factor: 2, ms: 10 };
 
 /** Never fails: the reader has to judge the numbers. */
-export function checkLatency({ run: { latencyMs } }: Execution): Check {
+export function checkLatency({ latencyMs }: MeasuredRun): Check {
   const { before, after } = latencyMs;
   const format = ({ p50, p99 }: typeof before) =>
     p50 === null || p99 === null ? 'unknown' : `${formatDuration(p50)} (p99 ${formatDuration(p99)})`;
@@ -116,7 +97,7 @@ export function checkLatency({ run: { latencyMs } }: Execution): Check {
   };
 }
 
-export function checkHealthAfter({ run: { healed, harness } }: Execution): Check {
+export function checkHealthAfter({ healed, harness }: MeasuredRun): Check {
   const title = 'Cluster healthy at the end';
   if (healed === null) {
     const cause = harness.troubles.find(({ task }) => task === 'recovery')?.error;

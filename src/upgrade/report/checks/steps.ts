@@ -1,4 +1,5 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
+import { pluralize } from '../../../text/words.ts';
 import type { PlannedStep } from '../../plan.ts';
 import {
   type Execution,
@@ -127,4 +128,22 @@ export function checkRollback(execution: Execution, rollbacks: readonly Rollback
   return rollbackAfter === undefined
     ? { title, passed: null, finding: 'not rehearsed' }
     : { title, passed: false, finding: 'not completed' };
+}
+
+export function checkReplicas({ steps }: Execution): Check {
+  const title = 'All replicas in sync after each step';
+  const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => name);
+  if (failed.length > 0) {
+    const failures = failed.map((name) => `replicas out of sync after ${name}`);
+    return { title, passed: false, finding: `not after ${failed.join(', ')}`, failures };
+  }
+  const verified = steps.filter(({ inSync }) => inSync === true).length;
+  return {
+    title,
+    passed: verified > 0 && verified === steps.length ? true : null,
+    finding:
+      verified === 0
+        ? 'awaited after each step, but not verified: the run has no timeline'
+        : `verified after ${verified} of ${pluralize(steps.length, 'step')}`,
+  };
 }

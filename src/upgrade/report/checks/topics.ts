@@ -1,12 +1,11 @@
 /** Checks that every topic can be written while a single broker restarts. */
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
-import type { Run } from '../../../results/run-json.ts';
+import type { MeasuredRun } from '../../../results/measures.ts';
 import { formatDuration, shortenList } from '../../../text/words.ts';
-import type { Execution } from '../final-state.ts';
 import { findLongestOutage, formatOutage } from '../outages.ts';
 import type { Check } from './check.ts';
 
-export function checkTopics({ run }: Execution): Check {
+export function checkTopics(run: MeasuredRun): Check {
   const title = 'Topics writable while one broker restarts';
   const { replicationFactor, minIsr } = run.workload;
   const failures = [...findMeasuredTopic(run), ...describeTopics(listFragileTopics(run))];
@@ -17,7 +16,7 @@ export function checkTopics({ run }: Execution): Check {
   return { title, passed: true, finding };
 }
 
-function findMeasuredTopic(run: Run): string[] {
+function findMeasuredTopic(run: MeasuredRun): string[] {
   if (!isMeasuredTopicFragile(run)) return [];
   const { produce, workload } = run;
   const { replicationFactor, minIsr } = workload;
