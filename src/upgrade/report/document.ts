@@ -1,10 +1,10 @@
 /** The content of the document for the people who have to approve the real upgrade. They do not know kafka-chaos. */
 import { modeNames } from '../../cluster/mode.ts';
+import type { Check } from '../../results/checks/check.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import type { Table } from '../../text/table.ts';
 import { formatCount, formatLongDuration, formatTimestamp, pluralize } from '../../text/words.ts';
-import type { Check } from './checks/check.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';

@@ -1,9 +1,13 @@
 /** Judges a rehearsal: all checks, and the verdict that follows from them. */
-import { describeExpectation } from '../../results/outcomes.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration } from '../../text/words.ts';
-import { checkGroups, checkReads, checkWrites, isDisturbed, type Judged } from './checks/availability.ts';
-import type { Check } from './checks/check.ts';
+
+import {
+  checkGroups,
+  checkReads,
+  checkWrites,
+  isDisturbed,
+  type Judged,
+} from '../../results/checks/availability.ts';
+import type { Check } from '../../results/checks/check.ts';
 import {
   checkCrashes,
   checkHealthAfter,
@@ -11,7 +15,14 @@ import {
   checkInventory,
   checkLatency,
   checkRecords,
-} from './checks/cluster.ts';
+} from '../../results/checks/cluster.ts';
+import { checkTopics } from '../../results/checks/topics.ts';
+import { findLongestOutage, formatOutage } from '../../results/checks/unavailability.ts';
+import { describeExpectation } from '../../results/outcomes.ts';
+import type { Run } from '../../results/run-json.ts';
+import { formatDuration } from '../../text/words.ts';
+import type { Execution } from './final-state.ts';
+import type { RollbackOption } from './rollback-cost.ts';
 import {
   checkFeatures,
   checkMigration,
@@ -19,11 +30,7 @@ import {
   checkRollback,
   checkSteps,
   checkVersions,
-} from './checks/steps.ts';
-import { checkTopics } from './checks/topics.ts';
-import type { Execution } from './final-state.ts';
-import { findLongestOutage, formatOutage } from './outages.ts';
-import type { RollbackOption } from './rollback-cost.ts';
+} from './step-checks.ts';
 import { findStep } from './steps.ts';
 
 export type Verdict = 'go' | 'no-go' | 'inconclusive';

@@ -1,11 +1,12 @@
 /** Evaluates the run of an upgrade or a migration for the people who have to approve the real one. */
+
+import type { Check } from '../../results/checks/check.ts';
+import type { Outages } from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
 import type { Timeline } from '../../results/timeline/timeline-json.ts';
-import type { Check } from './checks/check.ts';
 import type { Execution } from './final-state.ts';
 import { type Decision, judge } from './judgement.ts';
 import { matchSteps, planSteps } from './match-steps.ts';
-import type { Outages } from './outages.ts';
 import type { UpgradeRequest } from './request.ts';
 import { listRollbacks, type RollbackOption } from './rollback-cost.ts';
 import { nameMissingSteps } from './step-names.ts';

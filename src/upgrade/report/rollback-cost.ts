@@ -1,10 +1,10 @@
 /** From which points of an upgrade a rollback is possible, and what it cost in the rehearsal. */
 import { isReversible, type MigrationPhase, migrationPhases } from '../../cluster/migration.ts';
+import { getStart, measureUnavailability, type Unavailability } from '../../results/checks/unavailability.ts';
 import { formatDuration, pluralize } from '../../text/words.ts';
 import { listSteps } from '../plan.ts';
 import type { Execution } from './final-state.ts';
 import { isSameStep } from './match-steps.ts';
-import { getStart, measureUnavailability, type Unavailability } from './outages.ts';
 import { isIrreversible, type Step } from './steps.ts';
 
 /** A point from which a rollback is possible or not. */

@@ -1,9 +1,15 @@
 /** The executed steps and the damage of each: outages, errors, leader changes, and whether replicas were in sync at its end. */
 import type { Window } from '../../history/measures/windows.ts';
+import {
+  type Bounds,
+  getStart,
+  measureOutages,
+  type Outages,
+  type Span,
+} from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
 import type { Timeline } from '../../results/timeline/timeline-json.ts';
 import type { PlannedStep } from '../plan.ts';
-import { type Bounds, getStart, measureOutages, type Outages, type Span } from './outages.ts';
 import type { UpgradeRequest } from './request.ts';
 import { isMigrationStep, nameStep } from './step-names.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { measureUnavailability } from '../../../src/upgrade/report/outages.ts';
+import { measureUnavailability } from '../../../src/results/checks/unavailability.ts';
 import { evaluateRehearsal } from '../../../src/upgrade/report/rehearsal.ts';
 import type { Step } from '../../../src/upgrade/report/steps.ts';
 import { availability, literalTimeline, literalUpgrade, request, window } from './literal-upgrade.ts';

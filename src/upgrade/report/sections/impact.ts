@@ -1,11 +1,11 @@
 /** What the upgrade does to producers, consumers and data. */
 import { newestKafkaVersion } from '../../../cluster/mode.ts';
+import { findLongestOutage, formatOutage, getReads } from '../../../results/checks/unavailability.ts';
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
 import { formatOutage as formatLongestOutage } from '../../../results/outages.ts';
 import type { listApplications } from '../../../results/services.ts';
 import type { Table } from '../../../text/table.ts';
 import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../text/words.ts';
-import { findLongestOutage, formatOutage, getReads } from '../outages.ts';
 import type { UpgradeReport } from '../rehearsal.ts';
 import type { UpgradeRequest } from '../request.ts';
 import { findStep } from '../steps.ts';

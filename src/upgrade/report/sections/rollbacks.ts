@@ -1,8 +1,8 @@
 /** How to go back, and what that cost. */
 import type { MigrationPhase } from '../../../cluster/migration.ts';
+import { formatUnavailability } from '../../../results/checks/unavailability.ts';
 import type { Table } from '../../../text/table.ts';
 import { formatKnown } from '../../../text/words.ts';
-import { formatUnavailability } from '../outages.ts';
 import type { UpgradeReport } from '../rehearsal.ts';
 import type { UpgradeRequest } from '../request.ts';
 import { formatRollback, type RollbackOption } from '../rollback-cost.ts';

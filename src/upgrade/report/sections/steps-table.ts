@@ -1,9 +1,9 @@
 /** What happened in each step of the rehearsal. */
 import { migrationPhases } from '../../../cluster/migration.ts';
+import { formatBounds, formatUnavailability, type Outages } from '../../../results/checks/unavailability.ts';
 import type { Table } from '../../../text/table.ts';
 import { formatCount, formatDuration, formatKnown } from '../../../text/words.ts';
 import { isSameStep } from '../match-steps.ts';
-import { formatBounds, formatUnavailability, type Outages } from '../outages.ts';
 import type { Rehearsal, UpgradeReport } from '../rehearsal.ts';
 import { isMigrationStep, phaseResults } from '../step-names.ts';
 import type { Step } from '../steps.ts';

@@ -1,6 +1,8 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
-import { pluralize } from '../../../text/words.ts';
-import type { PlannedStep } from '../../plan.ts';
+
+import type { Check } from '../../results/checks/check.ts';
+import { pluralize } from '../../text/words.ts';
+import type { PlannedStep } from '../plan.ts';
 import {
   type Execution,
   type FailedStep,
@@ -13,12 +15,11 @@ import {
   getFinalVersion,
   isUpgradeMissing,
   migrationStateWords,
-} from '../final-state.ts';
-import type { StepGroup } from '../match-steps.ts';
-import type { UpgradeRequest } from '../request.ts';
-import { formatRollback, type RollbackOption } from '../rollback-cost.ts';
-import { isMigrationStep, nameMissingSteps, nameStep } from '../step-names.ts';
-import type { Check } from './check.ts';
+} from './final-state.ts';
+import type { StepGroup } from './match-steps.ts';
+import type { UpgradeRequest } from './request.ts';
+import { formatRollback, type RollbackOption } from './rollback-cost.ts';
+import { isMigrationStep, nameMissingSteps, nameStep } from './step-names.ts';
 
 export function checkSteps(execution: Execution): Check {
   const { steps, groups, run } = execution;

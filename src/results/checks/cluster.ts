@@ -1,9 +1,10 @@
 /** Whether the cluster was healthy, and kept its data. */
-import { guarantees } from '../../../results/guarantees.ts';
-import type { MeasuredRun } from '../../../results/measures.ts';
-import { formatCount, formatDuration, pluralize } from '../../../text/words.ts';
-import { findLongest, formatOutage } from '../outages.ts';
+
+import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import { guarantees } from '../guarantees.ts';
+import type { MeasuredRun } from '../measures.ts';
 import type { Check } from './check.ts';
+import { findLongest, formatOutage } from './unavailability.ts';
 
 export function checkHealthBefore({ phases, harness }: MeasuredRun): Check {
   const title = 'Cluster healthy before the first step';

@@ -1,12 +1,12 @@
 /** How long writes, reads and consumer groups had to wait. */
 
-import type { Window } from '../../../history/measures/windows.ts';
-import { isMeasuredTopicFragile } from '../../../results/fragile-topics.ts';
-import type { MeasuredRun } from '../../../results/measures.ts';
-import { isOngoing } from '../../../results/outages.ts';
-import { formatDuration, pluralize } from '../../../text/words.ts';
-import { findLongestOutage, formatOutage, getReads } from '../outages.ts';
+import type { Window } from '../../history/measures/windows.ts';
+import { formatDuration, pluralize } from '../../text/words.ts';
+import { isMeasuredTopicFragile } from '../fragile-topics.ts';
+import type { MeasuredRun } from '../measures.ts';
+import { isOngoing } from '../outages.ts';
 import type { Check } from './check.ts';
+import { findLongestOutage, formatOutage, getReads } from './unavailability.ts';
 
 /** What the user accepts, in ms. */
 export interface Limits {

@@ -1,7 +1,7 @@
 /** The outages of an upgrade, by the time in which they began. */
 import type { Window } from '../../history/measures/windows.ts';
-import type { MeasuredRun } from '../../results/measures.ts';
 import { formatDuration, formatRange } from '../../text/words.ts';
+import type { MeasuredRun } from '../measures.ts';
 
 /** The true value lies between the two. */
 export interface Bounds {

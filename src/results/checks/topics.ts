@@ -1,9 +1,10 @@
 /** Checks that every topic can be written while a single broker restarts. */
-import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
-import type { MeasuredRun } from '../../../results/measures.ts';
-import { formatDuration, shortenList } from '../../../text/words.ts';
-import { findLongestOutage, formatOutage } from '../outages.ts';
+
+import { formatDuration, shortenList } from '../../text/words.ts';
+import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
+import type { MeasuredRun } from '../measures.ts';
 import type { Check } from './check.ts';
+import { findLongestOutage, formatOutage } from './unavailability.ts';
 
 export function checkTopics(run: MeasuredRun): Check {
   const title = 'Topics writable while one broker restarts';
