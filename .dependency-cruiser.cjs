@@ -50,8 +50,10 @@ const mayImport = {
     'explore',
     'reports',
   ],
+  watch: [...running, 'attached', 'docker', 'text', 'workloads', 'results', 'runner', 'reports', 'session'],
   library: [
     ...running,
+    'watch',
     'access',
     'docker',
     'attached',
@@ -65,6 +67,7 @@ const mayImport = {
   ],
   commands: [
     ...running,
+    'watch',
     'request',
     'session',
     'clients',

@@ -6,9 +6,10 @@ const say = (line: string) => process.stderr.write(`${line}\n`);
 
 const interruption = new AbortController();
 
-function handleSignals(): AbortSignal {
+function handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal {
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(name, () => {
+      if (onSignal !== undefined) return onSignal(name);
       say(
         interruption.signal.aborted
           ? 'still cleaning up …'

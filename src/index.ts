@@ -5,6 +5,7 @@ import type { AttachOptions } from './library/attach-cluster.ts';
 import type { ChaosCluster } from './library/cluster.ts';
 import type { ExperimentResult, RunOptions } from './library/run-experiments.ts';
 import type { ClusterOptions } from './library/start-cluster.ts';
+import type { WatchClusterOptions, WatchedChange } from './library/watch-cluster.ts';
 import { measureHistory as measure } from './results/measure-history.ts';
 import type { MeasureOptions } from './results/measure-options.ts';
 import type { ExperimentInput } from './runner/experiment.ts';
@@ -20,6 +21,7 @@ export type { ExperimentResult, RunOptions } from './library/run-experiments.ts'
 export type { ClusterOptions } from './library/start-cluster.ts';
 export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './library/target.ts';
 export type { Watch, WatchOptions, WatchResult } from './library/watch.ts';
+export type { ChangeResult, WatchClusterOptions, WatchedChange } from './library/watch-cluster.ts';
 export { type Run, runSchema } from './results/run-json.ts';
 export { intact } from './runner/expectation.ts';
 export { defineExperiment, type ExperimentInput } from './runner/experiment.ts';
@@ -79,4 +81,17 @@ export async function runExperiments(
   options?: RunOptions,
 ): Promise<ExperimentResult[]> {
   return await (await import('./library/run-experiments.ts')).runExperiments(experiments, options);
+}
+
+/**
+ * Measures what clients feel while your program changes a cluster. It needs only an address, and breaks nothing.
+ *
+ *     await using change = await watchCluster('localhost:9092');
+ *     await upgradeKafka();
+ *     const { verdict, reasons } = await change.result();
+ *
+ * @throws Error in one sentence if no broker answers, a permission is missing, or writes are slow already
+ */
+export async function watchCluster(address: string, options?: WatchClusterOptions): Promise<WatchedChange> {
+  return await (await import('./library/watch-cluster.ts')).watchCluster(address, options);
 }

@@ -1,10 +1,9 @@
 /**
  * What is broken in an attached cluster now, in a file. If this process is killed, the next command puts it right: nobody else would.
  */
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { listStateFiles, nameStateFile, writeStateFile } from '../base/state-files.ts';
 import type { Journal, Repair } from '../cluster/repairs.ts';
 import { isOwnerDead, ownerLabel, ownerLabels } from '../docker/engine/ownership.ts';
 import type { ClusterFile } from './cluster-file.ts';
@@ -24,20 +23,10 @@ export interface ClusterJournal extends Journal {
 /** For a cluster that nobody breaks. */
 export const noJournal: ClusterJournal = { add() {}, remove() {}, close() {} };
 
-function journalFolder(): string {
-  const state = process.env.XDG_STATE_HOME || join(homedir(), '.local/state');
-  return join(state, 'kafka-chaos/attached');
-}
-
 export function openJournal(id: string, cluster: ClusterFile): ClusterJournal {
-  const path = join(journalFolder(), `${id}.json`);
+  const path = nameStateFile('attached', id);
   const entries: Entries = { owner: ownerLabels(id)[ownerLabel]!, cluster, repairs: [] };
-  const write = () => {
-    // A rename is atomic: there is always a whole file, also after a crash of the machine.
-    writeFileSync(`${path}.new`, JSON.stringify(entries), { flush: true });
-    renameSync(`${path}.new`, path);
-  };
-  mkdirSync(journalFolder(), { recursive: true });
+  const write = () => writeStateFile(path, entries);
   write();
   return {
     add(repair) {
@@ -72,15 +61,7 @@ export interface Interrupted {
 
 /** The clusters of processes that were killed. */
 export function findInterrupted(): Interrupted[] {
-  const folder = journalFolder();
-  let names: string[] = [];
-  try {
-    names = readdirSync(folder).filter((name) => name.endsWith('.json'));
-  } catch {
-    // No cluster was attached yet.
-  }
-  return names.flatMap((name) => {
-    const path = join(folder, name);
+  return listStateFiles('attached').flatMap((path) => {
     const entries = readEntries(path);
     if (entries !== undefined && !isOwnerDead(entries.owner)) return [];
     return [{ path, entries, close: () => rmSync(path, { force: true }) }];

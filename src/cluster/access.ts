@@ -1,7 +1,7 @@
 /** How clients get into a cluster: its servers, TLS, and a login. Every client library gets this one value. */
 
 export interface Access {
-  /** `host:port` of each broker, in the order of the topology. */
+  /** `host:port` of each broker, in the order of the topology. The list of a watched cluster grows when brokers join. */
   bootstrapServers: readonly string[];
   /** Missing: plain text. */
   tls?: Tls;

@@ -7,6 +7,7 @@ import type { Access } from './access.ts';
 import type { Coordination } from './migration.ts';
 import type { Journal } from './repairs.ts';
 import type { Node, Role, Topology } from './topology.ts';
+import type { Watched } from './watched.ts';
 
 export interface Cluster extends Partial<Abilities> {
   /** Names what kafka-chaos creates for this cluster. */
@@ -27,6 +28,8 @@ export interface Cluster extends Partial<Abilities> {
   before?: { experiments: readonly string[]; endedAt: Date } | undefined;
   /** Remembers damage that would stay if this process was killed. Missing for a cluster that is removed then. */
   journal?: Journal;
+  /** Only if kafka-chaos knows nothing but an address of the cluster. */
+  watched?: Watched;
   /** Whether the node belongs to the cluster now. Some nodes join later, and others were removed. */
   isMember(node: Node): boolean;
   coordinatedBy(node: Node): Coordination;

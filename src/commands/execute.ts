@@ -20,6 +20,10 @@ export const execute: { [Name in CommandName]: Execute<(typeof commands)[Name]> 
   upgrade: async ({ say, handleSignals }, _, flags) =>
     (await import('./upgrade.ts')).upgrade(flags, say, handleSignals()),
 
+  watch: async (terminal, { address, command }, flags) =>
+    (await import('./watch.ts')).watch(address, command, flags, terminal),
+  mark: async ({ say }, { text }) => (await import('./mark.ts')).mark(text, say),
+
   report: async (_, { dir }, flags) => (await import('./report.ts')).report(dir, flags),
   compare: async (_, { base, head }, flags) => (await import('./compare.ts')).compare(base, head, flags),
   trend: async ({ say, handleSignals }, { experiment }, flags) =>

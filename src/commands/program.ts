@@ -8,6 +8,7 @@ import { version } from '../base/version.ts';
 import { renameOption } from '../compatibility/names.ts';
 import { isOption, nameOnCommandLine, type Option as OptionOfUser } from '../request/option.ts';
 import { wrapText } from '../text/words.ts';
+import { listWatches } from '../watch/journal.ts';
 import type { CommandDefinition, Execute, Terminal } from './definitions/definition.ts';
 import { type CommandName, commandGroups, commands } from './definitions/index.ts';
 import { execute } from './execute.ts';
@@ -17,13 +18,21 @@ import { findHint } from './hints.ts';
 export async function runProgram(args: readonly string[], terminal: Terminal): Promise<number> {
   let status: number = exitStatus.passed;
   const program = createProgram(async (name, given, flags) => {
-    const { repairs = false }: CommandDefinition = commands[name];
-    if (!repairs && findInterrupted().length > 0) await repair(terminal);
+    const { repairs, isQuick }: CommandDefinition = commands[name];
+    if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
+    if (!isQuick && listWatches().some(({ isRunning }) => !isRunning)) {
+      await (await import('../watch/finish-interrupted.ts')).finishInterruptedWatches(terminal.say);
+    }
     // The values fit, because commander has them from the definition.
     status = await (execute[name] as Execute<CommandDefinition>)(terminal, given, flags);
   });
+  // What follows `--` belongs to the user's command.
+  const isOwn = (index: number) => !args.slice(0, index).includes('--');
   try {
-    await program.parseAsync(args.map(renameOption), { from: 'user' });
+    await program.parseAsync(
+      args.map((each, i) => (isOwn(i) ? renameOption(each) : each)),
+      { from: 'user' },
+    );
     return status;
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return exitStatus.passed;

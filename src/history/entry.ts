@@ -88,7 +88,21 @@ export type EventBody =
       outOfSync?: string;
     }
   /** The content of the cluster was compared with its content at the start of the run. */
-  | { kind: 'inventory'; compared: string; differences: string[] }
+  | {
+      kind: 'inventory';
+      compared: string;
+      differences: string[];
+      /** After a change: differences that are not judged, and what could not be read. */
+      changed?: string[];
+      notCompared?: string[];
+    }
+  /** Somebody else begins to change the cluster. The user accepts outages up to `maxOutageMs`, and changes of what is `allowed`. */
+  | { kind: 'change-began'; command: string | null; maxOutageMs: number | null; allowed: string[] }
+  | { kind: 'change-ended'; by: (typeof changeEndings)[number]; exitStatus: number | null }
+  /** A line of another program. */
+  | { kind: 'mark'; text: string }
+  /** A broker has changed in the metadata of a watched cluster. `silent` and `answering` are about all brokers. */
+  | { kind: 'brokers'; what: (typeof brokerEvents)[number]; broker?: number }
   /** A setting, program or configuration that people recommend was tried. `found` is Kafka's answer. */
   | { kind: 'trial'; what: string; works: boolean; found: string }
   /** An explanation of something that the run did or skipped. */
@@ -226,6 +240,9 @@ export type EventBody =
   | { kind: 'harness-stall'; fromNs: number; toNs: number }
   /** The load of the test machine. `idle` and `stolen` are shares of the time of all processors, 0 to 1. */
   | { kind: 'processors'; fromNs: number; toNs: number; idle: number; stolen: number };
+
+export const changeEndings = ['itself', 'limit', 'signal'] as const;
+export const brokerEvents = ['left', 'joined', 'moved', 'silent', 'answering'] as const;
 
 export const phaseNames = [
   'warm-up',

@@ -1,5 +1,13 @@
 /** Checks that a line of a history is a complete entry, so that measures need no checks of their own. */
-import { actionNames, type EventBody, operationKinds, outcomes, phaseNames } from './entry.ts';
+import {
+  actionNames,
+  brokerEvents,
+  changeEndings,
+  type EventBody,
+  operationKinds,
+  outcomes,
+  phaseNames,
+} from './entry.ts';
 
 /** The type of a field, or its allowed values. A time is a finite number, negative if it was before the run. */
 type Type =
@@ -26,6 +34,10 @@ const eventFields: Record<EventBody['kind'], Fields> = {
   'fault-healed': { fault: 'string', evidence: 'object' },
   action: { what: actionNames, tookMs: 'number', detail: 'string' },
   inventory: { compared: 'string', differences: 'array' },
+  'change-began': { command: 'string or null', maxOutageMs: 'number or null', allowed: 'array' },
+  'change-ended': { by: changeEndings, exitStatus: 'number or null' },
+  mark: { text: 'string' },
+  brokers: { what: brokerEvents },
   trial: { what: 'string', works: 'boolean', found: 'string' },
   note: { what: 'string' },
   trouble: { what: 'string' },

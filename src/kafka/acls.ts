@@ -45,6 +45,8 @@ export const aclsOfApplications = (principal: string): Acl[] =>
     operations.map((operation) => acl(principal, ['ALLOW', operation], [resource, '*'])),
   );
 
+const topicAuthorizationFailed = 29;
+
 /** What the client may do with a topic, by Kafka's names of the operations. */
 export async function listAllowed(access: Access, topic: string): Promise<Operation[]> {
   const admin = openAdmin(access, 'kafka-chaos-access');
@@ -52,8 +54,10 @@ export async function listAllowed(access: Access, topic: string): Promise<Operat
     const bits = await admin.connections.sendToAny(async (connection) => {
       const { topics } = await fetchMetadata(connection, [topic], { listAllowed: true });
       const [found] = topics;
-      // Every other permission for a topic includes this one: to describe it.
-      return found?.errorCode === 0 ? found.topicAuthorizedOperations : 0;
+      // Every other permission for a topic includes this one: to describe it. The topic need not exist.
+      return found === undefined || found.errorCode === topicAuthorizationFailed
+        ? 0
+        : found.topicAuthorizedOperations;
     });
     return (Object.keys(AclOperations) as Operation[]).filter(
       (operation) => bits & (1 << AclOperations[operation]),

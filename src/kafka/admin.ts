@@ -3,7 +3,7 @@
 import { EnvironmentError } from '../base/errors.ts';
 import type { Access } from '../cluster/access.ts';
 import { type BrokerConnections, brokerConnections } from './broker-connections.ts';
-import { fetchMetadata } from './request.ts';
+import { fetchMetadata, formatServer } from './request.ts';
 import { createTopic, type TopicSpec } from './topics.ts';
 
 export interface PartitionState {
@@ -51,7 +51,7 @@ export function openAdmin(
       const found = topics.find(({ name }) => name === topic);
       return {
         topicId: found?.topicId ?? '',
-        brokers: brokers.map(({ nodeId, host, port }) => ({ id: nodeId, server: `${host}:${port}` })),
+        brokers: brokers.map((broker) => ({ id: broker.nodeId, server: formatServer(broker) })),
         partitions: (found?.partitions ?? [])
           .map((each) => ({
             partition: each.partitionIndex,

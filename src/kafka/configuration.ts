@@ -1,5 +1,10 @@
 /** The configuration of topics and brokers, as they report it and change it at run time. */
-import { type Connection, describeConfigsV4, incrementalAlterConfigsV1 } from '@platformatic/kafka';
+import {
+  type Connection,
+  describeConfigsV4,
+  incrementalAlterConfigsV1,
+  ResponseError,
+} from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { sendWithRetries } from './request.ts';
 
@@ -13,6 +18,8 @@ export type Config = ReadonlyMap<
     value: string | null;
     /** Whether it was set at run time, and on this resource. */
     isOverridden: boolean;
+    /** Whether it is from the broker's server.properties. */
+    isStatic?: boolean;
   }
 >;
 
@@ -47,15 +54,41 @@ export async function fetchConfigs(
     false,
     false,
   );
-  return wanted.map(({ resourceName, dynamicSource }) => {
-    const { configs } = results.find((each) => each.resourceName === resourceName)!;
-    return new Map(
-      configs.map(({ name, value, configSource }) => [
-        name,
-        { value: value ?? null, isOverridden: configSource === dynamicSource },
-      ]),
-    );
-  });
+  return wanted.map(({ resourceName, dynamicSource }) =>
+    toConfig(results.find((each) => each.resourceName === resourceName)!, dynamicSource),
+  );
+}
+
+type Described = describeConfigsV4.DescribeConfigsResponse;
+const staticSource = 4;
+
+const toConfig = ({ configs }: Described['results'][number], dynamicSource: number): Config =>
+  new Map(
+    configs.map(({ name, value, configSource }) => [
+      name,
+      {
+        value: value ?? null,
+        isOverridden: configSource === dynamicSource,
+        isStatic: configSource === staticSource,
+      },
+    ]),
+  );
+
+/** Leaves out topics that are gone, and those whose configuration the login may not read. */
+export async function fetchTopicConfigs(
+  connection: Connection,
+  topics: readonly string[],
+): Promise<Map<string, Config>> {
+  const { resourceType, dynamicSource } = toWire({ topic: '' });
+  const wanted = topics.map((resourceName) => ({ resourceType, resourceName }));
+  const { results } = await describeConfigsV4.api
+    .async(connection, wanted, false, false)
+    .catch((error: unknown) => {
+      if (!(error instanceof ResponseError) || error.response === undefined) throw error;
+      return error.response as Described;
+    });
+  const readable = results.filter(({ errorCode }) => errorCode === 0);
+  return new Map(readable.map((each) => [each.resourceName, toConfig(each, dynamicSource)]));
 }
 
 /** Sets values at run time; null deletes a value, so that the default or the static value applies again. */

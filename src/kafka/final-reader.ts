@@ -5,6 +5,9 @@ import { fetchEndOffset, findLeaders, findServer, type Isolation, type Source } 
 import { type Decode, type LogRecord, readLog } from './partition-reader.ts';
 import { retryRequest } from './request.ts';
 
+/** By partition, where reading begins; by default at 0. */
+type FirstOffsets = ReadonlyMap<number, number> | undefined;
+
 export interface PartitionRead {
   partition: number;
   /** Every visible record below this offset was read. */
@@ -32,13 +35,13 @@ export async function readAll(
   topic: string,
   onRecord: (record: LogRecord) => void,
   isolation: Isolation = 'read_uncommitted',
-  decode?: Decode,
+  { decode, firstOffsets }: { decode?: Decode; firstOffsets?: FirstOffsets } = {},
 ): Promise<PartitionRead[]> {
   const sources = await findEnds(admin, topic, isolation);
   return await Promise.all(
     sources.map(async ({ source, end, highWatermark }) => {
       const { partition } = source;
-      const until = { end, isolation };
+      const until = { start: firstOffsets?.get(partition), end, isolation };
       const { stopped, nextOffset } = await readLog(admin.connections, source, until, onRecord, decode);
       const endOffset = stopped === null ? end : nextOffset;
       return { partition, endOffset, stopped, hasHangingTransaction: end < highWatermark };
@@ -103,6 +106,7 @@ export async function readReplicas(
   admin: Admin,
   topic: string,
   onRecord: (record: LogRecord & { broker: number }) => void,
+  firstOffsets?: FirstOffsets,
 ) {
   const ends = await endOffsets(admin, topic);
   const state = await admin.topicState(topic);
@@ -116,7 +120,11 @@ export async function readReplicas(
         const stopped = `broker ${broker} is not in the cluster's metadata`;
         return { broker, partition, nextOffset: 0, stopped, isSilent: true };
       }
-      const until = { end: ends.get(partition)!, isolation: 'read_uncommitted' } as const;
+      const until = {
+        start: firstOffsets?.get(partition),
+        end: ends.get(partition)!,
+        isolation: 'read_uncommitted',
+      } as const;
       const source = { server, topic, topicId: state.topicId, partition };
       const progress = await readLog(admin.connections, source, until, (record) =>
         onRecord({ broker, ...record }),

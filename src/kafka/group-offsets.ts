@@ -1,4 +1,5 @@
 /** Coordinators and committed offsets of consumer groups. There are no retries: callers poll. */
+
 import {
   type Connection,
   describeGroupsV5,
@@ -7,6 +8,7 @@ import {
   offsetFetchV8,
 } from '@platformatic/kafka';
 import type { BrokerConnections } from './broker-connections.ts';
+import { ifAllowed } from './request.ts';
 
 /**
  * Returns the id and the address of the broker that coordinates a group or a transactional id.
@@ -77,4 +79,12 @@ export async function isCoordinated(
   } catch {
     return false;
   }
+}
+
+/** Whether the login may read as a member of this group. It leaves a group that it has never joined, which changes nothing. */
+export async function mayUseGroup(connections: BrokerConnections, group: string): Promise<boolean> {
+  const leave = connections.sendToAny((connection) =>
+    leaveGroupV5.api.async(connection, group, [{ memberId: 'nobody' }]),
+  );
+  return (await ifAllowed(leave).catch(() => true)) !== undefined;
 }

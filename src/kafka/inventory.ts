@@ -22,7 +22,7 @@ import {
 import type { Admin } from './admin.ts';
 import { type Config, type ConfigResource, fetchConfigs } from './configuration.ts';
 import { fetchOffsets, findCoordinator } from './group-offsets.ts';
-import { errorNamesOf, fetchMetadata, type Request, retryRequest } from './request.ts';
+import { errorNamesOf, fetchMetadata, ifAllowed, type Request, retryRequest } from './request.ts';
 
 export type ByName<T> = Readonly<Record<string, T>>;
 
@@ -80,7 +80,7 @@ async function fetchAgreed<T>(admin: Admin, subject: string, request: Request<T>
   });
 }
 
-async function fetchFromEveryBroker<T>(
+export async function fetchFromEveryBroker<T>(
   admin: Admin,
   request: (connection: Connection, broker: number) => Promise<T>,
 ): Promise<{ broker: number; response: T }[]> {
@@ -93,16 +93,21 @@ async function fetchFromEveryBroker<T>(
   );
 }
 
-async function fetchTopics(
+export async function fetchTopics(
   connection: Connection,
   isIncluded: (topic: string) => boolean,
+  readConfigs = (connection: Connection, topics: readonly string[]) =>
+    fetchConfigs(
+      connection,
+      topics.map((topic) => ({ topic })),
+    ),
 ): Promise<Inventory['topics']> {
   const metadata = await fetchMetadata(connection, null);
   const topics = metadata.topics.filter(({ name }) => isIncluded(name!));
   const configs: Config[] = [];
   for (let at = 0; at < topics.length; at += topicsPerRequest) {
-    const some = topics.slice(at, at + topicsPerRequest).map(({ name }) => ({ topic: name! }));
-    configs.push(...(await fetchConfigs(connection, some)));
+    const some = topics.slice(at, at + topicsPerRequest).map(({ name }) => name!);
+    configs.push(...(await readConfigs(connection, some)));
   }
   return Object.fromEntries(
     topics.map(({ name, topicId, partitions }, index) => {
@@ -121,7 +126,7 @@ function ownValues(config: Config): Properties {
   return Object.fromEntries(own.map(([key, { value }]) => [key, value]));
 }
 
-async function fetchBrokerConfigs(admin: Admin): Promise<Inventory['brokerConfigs']> {
+export async function fetchBrokerConfigs(admin: Admin): Promise<Inventory['brokerConfigs']> {
   const fetchOwn = async (connection: Connection, resource: ConfigResource) =>
     ownValues((await fetchConfigs(connection, [resource]))[0]!);
   const ofAll = await fetchAgreed(admin, 'configurations of all brokers', (connection) =>
@@ -138,7 +143,7 @@ async function fetchBrokerConfigs(admin: Admin): Promise<Inventory['brokerConfig
   return Object.fromEntries(changed.map(({ name, values }) => [name, values]));
 }
 
-async function fetchGroups(
+export async function fetchGroups(
   admin: Admin,
   without: readonly string[],
   isIncluded: (topic: string) => boolean,
@@ -151,10 +156,10 @@ async function fetchGroups(
   const groups: [string, Properties][] = [];
   for (const group of [...ids].filter((id) => !without.some((prefix) => id.startsWith(prefix))).sort()) {
     const failure = `the offsets of group ${group} cannot be read`;
-    const committed = await requestCoordinator(admin, failure, group, (connection) =>
-      fetchOffsets(connection, group),
+    const committed = await ifAllowed(
+      requestCoordinator(admin, failure, group, (connection) => fetchOffsets(connection, group)),
     );
-    const offsets = committed
+    const offsets = (committed ?? [])
       .filter(({ topic }) => isIncluded(topic))
       .map(({ topic, partition, offset }) => [`offset of ${topic}-${partition}`, offset]);
     if (offsets.length > 0) groups.push([group, Object.fromEntries(offsets)]);
@@ -191,7 +196,7 @@ const anyAcl = {
   permissionType: AclPermissionTypes.ANY,
 };
 
-async function fetchAcls(connection: Connection): Promise<Inventory['acls']> {
+export async function fetchAcls(connection: Connection): Promise<Inventory['acls']> {
   try {
     const { resources } = await describeAclsV3.api.async(connection, anyAcl);
     return resources
@@ -216,7 +221,7 @@ function nameIn(names: ByName<number>, value: number): string {
   return Object.entries(names).find(([, each]) => each === value)?.[0] ?? String(value);
 }
 
-async function fetchQuotas(connection: Connection): Promise<Inventory['quotas']> {
+export async function fetchQuotas(connection: Connection): Promise<Inventory['quotas']> {
   // No filter, and not strict: all entities.
   const { entries } = await describeClientQuotasV1.api.async(connection, [], false);
   return Object.fromEntries(
@@ -237,7 +242,7 @@ export function describeEntity(
     .join(', ');
 }
 
-async function fetchScramUsers(connection: Connection): Promise<Inventory['scramUsers']> {
+export async function fetchScramUsers(connection: Connection): Promise<Inventory['scramUsers']> {
   const { results } = await describeUserScramCredentialsV0.api.async(connection, []);
   return Object.fromEntries(
     results.map(({ user, credentialInfos }) => {

@@ -6,11 +6,11 @@
  */
 import { Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
-import { type Access, accessThrough, splitAddress } from '../cluster/access.ts';
-import { openAdmin } from './admin.ts';
+import { type Access, splitAddress } from '../cluster/access.ts';
+import { openAdminsInTurn } from './admins-in-turn.ts';
 import { type Attempt, failed, type SentRequest } from './attempt.ts';
 import { platformaticError } from './client-errors.ts';
-import { findServer, type Source } from './log-requests.ts';
+import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
 import { getConnectTimeoutMs, platformaticSecurity } from './security.ts';
 
@@ -20,6 +20,8 @@ export interface LeaderOptions {
   topic: string;
   /** After this time an attempt is given up, whether it waits for a connection or for an answer. */
   giveUpAfterMs: number;
+  /** For a cluster that others use: in an outage, it keeps few connections, and asks one broker at a time for the leaders. */
+  isGentle?: boolean;
 }
 
 export interface Leaders {
@@ -44,9 +46,10 @@ const connectionTimeoutMs = 30_000;
 
 /** Returns when the leader of every partition is known. @throws Error if no broker answers */
 export async function connectToLeaders(options: LeaderOptions): Promise<Leaders> {
-  const { access, clientId, topic, giveUpAfterMs } = options;
-  const leaders = await leaderTable(access, topic, clientId);
-  const connections = connectionPool(access, clientId, Math.max(connectionTimeoutMs, giveUpAfterMs));
+  const { access, clientId, giveUpAfterMs, isGentle } = options;
+  const leaders = await leaderTable(options);
+  const keepOpenMs = isGentle ? 1.5 * giveUpAfterMs : Math.max(connectionTimeoutMs, giveUpAfterMs);
+  const connections = connectionPool(access, clientId, keepOpenMs);
 
   const attemptAt = async (
     leader: Source,
@@ -150,44 +153,37 @@ const firstAnswerRetries = { retries: 10, minTimeout: 100, maxTimeout: 1_000 };
 const refreshEveryMs = 50;
 
 /** The leader of each partition. */
-async function leaderTable(access: Access, topic: string, clientId: string) {
-  const limits = { requestTimeoutMs: metadataTimeoutMs };
-  const brokers = access.bootstrapServers.map((server) => ({
-    server,
-    admin: openAdmin(accessThrough(access, server), clientId, limits),
-  }));
+async function leaderTable({ access, topic, clientId, isGentle }: LeaderOptions) {
+  const admins = openAdminsInTurn(access, clientId, { requestTimeoutMs: metadataTimeoutMs });
   const findChanges = mergeLeadership();
-  const leaders = new Map<number, Source | undefined>();
-  const pending = new Set<string>();
+  const leaders = new Map<number, { leader: number | null; topicId: string }>();
+  /** A broker can come back at another address, and lead in the same epoch. */
+  const servers = new Map<number | null, string>();
   let lastRefreshMs = -Infinity;
 
-  const update = async ({ server, admin }: (typeof brokers)[number]) => {
-    if (pending.has(server)) return;
-    pending.add(server);
-    try {
-      const state = await admin.topicState(topic);
-      for (const { partition, leader } of findChanges(server, state)) {
-        const server = findServer(state, leader);
-        const { topicId } = state;
-        leaders.set(partition, server === undefined ? undefined : { server, topic, topicId, partition });
-      }
-    } finally {
-      pending.delete(server);
-    }
+  const update = async () => {
+    const answer = await admins.askNext(topic);
+    if (answer === undefined) throw new Error('no broker names the leaders');
+    const { state } = answer;
+    for (const { id, server } of state.brokers) servers.set(id, server);
+    for (const { partition, leader } of findChanges(answer.server, state))
+      leaders.set(partition, { leader, topicId: state.topicId });
   };
 
-  await pRetry(() => Promise.any(brokers.map(update)), firstAnswerRetries);
+  await pRetry(() => Promise.any(access.bootstrapServers.map(update)), firstAnswerRetries);
   return {
-    of: (partition: number) => leaders.get(partition),
+    of(partition: number): Source | undefined {
+      const { leader = null, topicId = '' } = leaders.get(partition) ?? {};
+      const server = servers.get(leader);
+      return server === undefined ? undefined : { server, topic, topicId, partition };
+    },
     refresh() {
       const nowMs = performance.now();
       if (nowMs - lastRefreshMs < refreshEveryMs) return;
       lastRefreshMs = nowMs;
       // A broker that does not answer is ignored.
-      for (const broker of brokers) update(broker).catch(() => {});
+      void Promise.allSettled(isGentle ? [update()] : access.bootstrapServers.map(update));
     },
-    async close() {
-      await Promise.all(brokers.map(({ admin }) => admin.close()));
-    },
+    close: admins.close,
   };
 }

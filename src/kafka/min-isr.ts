@@ -1,9 +1,9 @@
 import type { BrokerConnections } from './broker-connections.ts';
-import { fetchConfigs } from './configuration.ts';
+import { fetchTopicConfigs } from './configuration.ts';
 
 const topicsPerRequest = 100;
 
-/** Reads `min.insync.replicas` of topics. @throws Error if no broker answers */
+/** Reads `min.insync.replicas` of the topics whose configuration can be read. @throws Error if no broker answers */
 export async function fetchMinIsr(
   { connections }: { connections: BrokerConnections },
   topics: readonly string[],
@@ -11,15 +11,9 @@ export async function fetchMinIsr(
   const found = new Map<string, number>();
   for (let at = 0; at < topics.length; at += topicsPerRequest) {
     const some = topics.slice(at, at + topicsPerRequest);
-    const configs = await connections.sendToAny((connection) =>
-      fetchConfigs(
-        connection,
-        some.map((topic) => ({ topic })),
-      ),
-    );
-    for (const [index, topic] of some.entries()) {
-      found.set(topic, Number(configs[index]!.get('min.insync.replicas')?.value ?? 1));
-    }
+    const configs = await connections.sendToAny((connection) => fetchTopicConfigs(connection, some));
+    for (const [topic, config] of configs)
+      found.set(topic, Number(config.get('min.insync.replicas')?.value ?? 1));
   }
   return found;
 }

@@ -5,20 +5,22 @@ import { waitUntil } from '../base/promises.ts';
 import { groupOfRun } from '../history/measures/workload.ts';
 import type { Admin } from './admin.ts';
 import { findCoordinator, removeMembers } from './group-offsets.ts';
-import { fetchMetadata, requestTimeoutMs, sendWithRetries } from './request.ts';
+import { errorNamesOf, fetchMetadata, requestTimeoutMs, sendWithRetries } from './request.ts';
 
 export const isOwn = (name: string) => /^kafka-chaos(-|$)/.test(name);
+/** The topic of a watch, which may run beside other watches and runs. */
+export const watchPrefix = 'kafka-chaos-watch';
 
 /**
  * The topic and the consumer group of a run, with new names. Requests of an earlier run can arrive half a minute after a network is
  * healed: under the same names, its records would look like duplicates, and its consumer like a lost member.
  */
-export function nameResources() {
+export function nameResources(topicPrefix = 'kafka-chaos') {
   const number = randomInt(1e9);
-  return { topic: `kafka-chaos-${number}`, group: `${groupOfRun}-${number}` };
+  return { topic: `${topicPrefix}-${number}`, group: `${groupOfRun}-${number}` };
 }
 
-/** Asks every broker that answers. */
+/** Asks every broker that answers. Leaves out the topics of watches. */
 export async function findOwnTopics(admin: Admin): Promise<string[]> {
   const { brokers } = await admin.topicState('');
   const answers = await Promise.all(
@@ -27,7 +29,7 @@ export async function findOwnTopics(admin: Admin): Promise<string[]> {
     ),
   );
   const names = answers.flatMap((answer) => (answer?.topics ?? []).map(({ name }) => name ?? ''));
-  return [...new Set(names)].filter(isOwn);
+  return [...new Set(names)].filter((name) => isOwn(name) && !name.startsWith(watchPrefix));
 }
 
 /**
@@ -55,25 +57,38 @@ export async function waitUntilForgotten(
  */
 export async function deleteOwnResources(admin: Admin): Promise<void> {
   const { connections } = admin;
-  const topics = (await findOwnTopics(admin)).map((name) => ({ name }));
-  if (topics.length > 0) {
-    await sendWithRetries(
-      connections,
-      'controller',
-      'the topics of kafka-chaos cannot be deleted',
-      (connection) => deleteTopicsV6.api.async(connection, topics, requestTimeoutMs),
-    );
-  }
+  await deleteTopics(admin, await findOwnTopics(admin));
   const { brokers } = await admin.topicState('');
   for (const { server } of brokers) {
     const { groups } = await connections.send(server, (connection) =>
       listGroupsV4.api.async(connection, [], []),
     );
-    for (const { groupId } of groups.filter(({ groupId }) => isOwn(groupId))) {
-      await findCoordinator(connections, 'group', groupId)
-        .then(({ server }) => connections.send(server, (connection) => deleteGroup(connection, groupId)))
-        .catch(() => {});
-    }
+    await deleteGroups(admin, groups.map(({ groupId }) => groupId).filter(isOwn));
+  }
+}
+
+/** @throws EnvironmentError if a topic exists, and cannot be deleted */
+export async function deleteTopics({ connections }: Admin, names: readonly string[]): Promise<void> {
+  if (names.length === 0) return;
+  const topics = names.map((name) => ({ name }));
+  await sendWithRetries(
+    connections,
+    'controller',
+    `topic ${names.join(', ')} cannot be deleted`,
+    (connection) =>
+      deleteTopicsV6.api.async(connection, topics, requestTimeoutMs).catch((error: unknown) => {
+        if (new Set(errorNamesOf(error)).values().toArray().join() !== 'UNKNOWN_TOPIC_OR_PARTITION')
+          throw error;
+      }),
+  );
+}
+
+/** Ignores errors: Kafka forgets a group without members by itself. */
+export async function deleteGroups({ connections }: Admin, groups: readonly string[]): Promise<void> {
+  for (const group of groups) {
+    await findCoordinator(connections, 'group', group)
+      .then(({ server }) => connections.send(server, (connection) => deleteGroup(connection, group)))
+      .catch(() => {});
   }
 }
 

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrokerConnections } from './broker-connections.ts';
 import { fetchPage, type Isolation, type Source } from './log-requests.ts';
 import type { Delivery } from './payload.ts';
-import { decodePayload, type Payload } from './payload.ts';
+import { decodePayload, type Payload, payloadBytes } from './payload.ts';
 import { type RawRecord, type RecordBatch, readBatches, visibleBatches } from './record-batches.ts';
 import { errorNamesOf } from './request.ts';
 
@@ -40,7 +40,7 @@ const pauseMs = 100;
 const noMoreRecords = 'the broker returns no more records';
 
 /**
- * Hands every record below `end` to `onRecord`, in order. Waits for records that are not visible yet.
+ * Hands every record from `start` to below `end` to `onRecord`, in order. Waits for records that are not visible yet.
  *
  * Reading continues after a damaged batch. All its records count as corrupted, because a client that verifies
  * the checksum gets none of them. If none can be parsed, one empty record stands for the batch.
@@ -48,11 +48,11 @@ const noMoreRecords = 'the broker returns no more records';
 export async function readLog(
   connections: BrokerConnections,
   source: Source,
-  { end, isolation }: { end: number; isolation: Isolation },
+  { start = 0, end, isolation }: { start?: number | undefined; end: number; isolation: Isolation },
   onRecord: (record: LogRecord) => void,
   decode: Decode = ({ value }) => decodePayload(value),
 ): Promise<Progress> {
-  let next = 0;
+  let next = start;
   let progressAtMs = performance.now();
   let obstacle = noMoreRecords;
   let isSilent = false;
@@ -89,6 +89,28 @@ export async function readLog(
   }
   if (next >= end) return { nextOffset: next, stopped: null, isSilent: false };
   return { nextOffset: next, stopped: `at offset ${next} of ${end}: ${obstacle}`, isSilent };
+}
+
+/** Whether the record before `end` is still there, and is none of kafka-chaos. */
+export async function isLastRecordForeign(
+  connections: BrokerConnections,
+  source: Source,
+  end: number,
+): Promise<boolean> {
+  if (end === 0) return false;
+  try {
+    const page = await connections.send(source.server, (connection) =>
+      fetchPage(connection, source, end - 1, 'read_uncommitted'),
+    );
+    const records = readBatches(page.bytes, page.highWatermark).batches.flatMap((batch) => batch.records);
+    return (
+      records.length === 0 ||
+      records.some(({ value }) => value.length !== payloadBytes || decodePayload(value).corrupted)
+    );
+  } catch (error) {
+    if (errorNamesOf(error).includes('OFFSET_OUT_OF_RANGE')) return false;
+    throw error;
+  }
 }
 
 function recordsOf({ firstOffset, leaderEpoch, isDamaged, records }: RecordBatch, decode: Decode) {

@@ -38,7 +38,7 @@ export async function sendTo<T>(
   );
   const id = receiver === 'controller' ? controllerId : receiver;
   const broker = brokers.find(({ nodeId }) => nodeId === id);
-  if (broker !== undefined) return await connections.send(`${broker.host}:${broker.port}`, request);
+  if (broker !== undefined) return await connections.send(formatServer(broker), request);
   throw new Error(
     receiver === 'controller'
       ? 'the cluster has no controller'
@@ -105,6 +105,20 @@ export async function ifPossible<T>(attempt: Promise<T>): Promise<T | undefined>
   }
 }
 
+/** The result, or undefined if the login has no permission for the request. */
+export async function ifAllowed<T>(attempt: Promise<T>): Promise<T | undefined> {
+  try {
+    return await attempt;
+  } catch (error) {
+    const names = [...errorNamesOf(error), ...errorNamesOf((error as Error).cause)];
+    if (names.some((name) => name.endsWith('AUTHORIZATION_FAILED'))) return undefined;
+    throw error;
+  }
+}
+
+/** The address of a broker in the metadata. */
+export const formatServer = ({ host, port }: { host: string; port: number }): string => `${host}:${port}`;
+
 /** Kafka's names of the errors in a response; none if there was no response. */
 export function errorNamesOf(error: unknown): string[] {
   if (!(error instanceof ResponseError)) return [];
@@ -112,7 +126,7 @@ export function errorNamesOf(error: unknown): string[] {
 }
 
 /** Kafka's names of the errors, each with the broker's own message. */
-function describeError(error: Error): string {
+export function describeError(error: Error): string {
   if (!(error instanceof ResponseError)) return error.message;
   const messages = error.errors.map(
     (each: Error & { serverErrorMessage?: string | null }) => each.serverErrorMessage,

@@ -115,7 +115,13 @@ export async function seedCluster(
     alterClientQuotasV1.api.async(connection, quotas, false),
   );
   const [first] = wanted;
-  if (first !== undefined) await commitOffsets(admin, first);
+  if (first !== undefined) {
+    const offsets = Array.from(
+      { length: first.partitions },
+      (_, partition) => [partition, 10 + partition] as const,
+    );
+    await commitOffsets(admin, group, first.name, new Map(offsets));
+  }
   const hasAcls = await createAcls(admin, acls);
   await waitForBrokers(admin, [
     ...wanted.map(({ name, partitions }) => topicText(name, partitions)),
@@ -140,10 +146,15 @@ const withAtMostReplicas = (brokers: number, topic: TopicSpec): TopicSpec => ({
 });
 
 /** Commits like a consumer with manually assigned partitions that has stopped since. */
-async function commitOffsets(admin: Admin, { name, partitions }: TopicSpec): Promise<void> {
-  const offsets = Array.from({ length: partitions }, (_, partition) => ({
+export async function commitOffsets(
+  admin: Admin,
+  group: string,
+  name: string,
+  byPartition: ReadonlyMap<number, number>,
+): Promise<void> {
+  const offsets = Array.from(byPartition, ([partition, offset]) => ({
     partitionIndex: partition,
-    committedOffset: BigInt(10 + partition),
+    committedOffset: BigInt(offset),
     committedLeaderEpoch: -1,
     committedMetadata: '',
   }));

@@ -9,6 +9,7 @@ import { type BrokerConnections, brokerConnections } from './broker-connections.
 import { platformaticError } from './client-errors.ts';
 import {
   acceptOnRetry,
+  describeError,
   errorNamesOf,
   fetchMetadata,
   type Request,
@@ -22,6 +23,8 @@ export interface TopicSpec {
   partitions: number;
   replicationFactor: number;
   config: Readonly<Record<string, string>>;
+  /** The brokers of each partition, its leader first. By default, Kafka chooses them. */
+  replicas?: readonly (readonly number[])[];
 }
 
 /** Errors in the requested topic, not in the cluster. */
@@ -47,6 +50,23 @@ export async function createTopic(connections: BrokerConnections, topic: TopicSp
   }
 }
 
+/** @returns why Kafka would refuse the topic; undefined if it would not. It creates nothing. */
+export async function explainRefusedTopic(
+  connections: BrokerConnections,
+  topic: TopicSpec,
+): Promise<string | undefined> {
+  try {
+    await sendWithRetries(connections, 'controller', `topic ${topic.name} cannot be created`, (connection) =>
+      createTopicsV7.api.async(connection, [toWire(topic)], requestTimeoutMs, true),
+    );
+    return undefined;
+  } catch (error) {
+    const cause = (error as Error).cause as Error;
+    if (errorNamesOf(cause).length === 0) throw error;
+    return describeError(cause);
+  }
+}
+
 async function create(
   connections: BrokerConnections,
   topics: readonly TopicSpec[],
@@ -60,9 +80,15 @@ async function create(
   await sendWithRetries(connections, 'controller', failure, request, transient);
 }
 
-function toWire({ name, partitions, replicationFactor, config }: TopicSpec) {
+function toWire({ name, partitions, replicationFactor, config, replicas }: TopicSpec) {
   const configs = Object.entries(config).map(([key, value]) => ({ name: key, value }));
-  return { name, numPartitions: partitions, replicationFactor, assignments: [], configs };
+  if (replicas === undefined)
+    return { name, numPartitions: partitions, replicationFactor, assignments: [], configs };
+  const assignments = replicas.map((brokerIds, partitionIndex) => ({
+    partitionIndex,
+    brokerIds: [...brokerIds],
+  }));
+  return { name, numPartitions: -1, replicationFactor: -1, assignments, configs };
 }
 
 /** Topics of the same shape, named `prefix-0`, `prefix-1` and so on. */

@@ -165,7 +165,7 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
         topic,
         ({ partition, offset, key = '', value }) => records.push({ partition, offset, key, value }),
         'read_committed',
-        decodeText,
+        { decode: decodeText },
       );
       const unread = partitions.find(({ stopped }) => stopped !== null);
       if (unread === undefined)

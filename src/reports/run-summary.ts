@@ -6,6 +6,7 @@ import { listReasons } from '../results/outcomes.ts';
 import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, isPerPartition, listServices, type Service } from '../results/services.ts';
 import { formatCount, formatDuration, pluralize } from '../text/words.ts';
+import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
 import type { Row } from './rows.ts';
@@ -13,12 +14,15 @@ import { findingNames, nameTargets, outageLabels, type RecoveryStep, recoverySte
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
 export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
-  const { faults, predicted } = run;
+  const { faults, predicted, change } = run;
   const actions = describeActions(run);
   const alerts = describeAlerts(run);
   return [
     ...explainReasons(run),
-    ...(faults.length > 0 || actions === undefined ? [['Fault', describeFaults(faults)] as const] : []),
+    ...(change === null ? [] : introduceChange(run, change)),
+    ...(change === null && (faults.length > 0 || actions === undefined)
+      ? [['Fault', describeFaults(faults)] as const]
+      : []),
     ...(actions === undefined ? [] : [['Actions', actions] as const]),
     ...[...new Set(run.actions.flatMap(({ command }) => command ?? []))].map(
       (command, i): Row => [i === 0 ? 'Commands' : '', command],
@@ -33,6 +37,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...listDelays(run).map((text, i): Row => [i === 0 ? 'Slower clients' : '', text]),
     ['Records', describeRecords(run)],
     ...(run.otherTopics === null ? [] : [['Other topics', describeOtherTopics(run.otherTopics)] as const]),
+    ...(change === null ? [] : describeDifferences(run, change)),
     ...(alerts === undefined ? [] : [['Alerts', alerts] as const]),
     ...(predicted === null ? [] : [['Expected', describePrediction(run, predicted)] as const]),
     ...describeStolenTime(run).map((text): Row => ['Test machine', text]),
@@ -110,8 +115,14 @@ function describeStolenTime({ harness: { processors } }: Run): string[] {
 }
 
 /** Why a run did not pass, failed expectations first; empty if it passed. */
-export const explainReasons = (run: Run): Row[] =>
-  listReasons(run).map(({ outcome, reason }) => [outcome === 'failed' ? 'Failed' : 'Inconclusive', reason]);
+export function explainReasons(run: Run): Row[] {
+  // Without a limit, nobody has asked whether to go on.
+  const failed = (run.change?.maxOutageMs ?? null) === null ? 'Failed' : 'No-go';
+  return listReasons(run).map(({ outcome, reason }) => [
+    outcome === 'failed' ? failed : 'Inconclusive',
+    reason,
+  ]);
+}
 
 /** What was done to the nodes or links, as a verb. A fault without an entry is shown by its name. */
 const faultVerbs: Record<string, string> = {
@@ -202,6 +213,7 @@ function explainWriteOutage(run: Run, affected: number): string {
   const refused = run.errors.NOT_ENOUGH_REPLICAS ?? 0;
   const failed = Object.values(run.errors).reduce((a, b) => a + b, 0);
   if (refused > (failed * 2) / 3) return ' (refused with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
+  if (run.change !== null) return ` (${explainLongestOutage(run, run.change)})`;
   return hasWaitedForReplica(run, affected) ? ` (acks=all waited until ${replicaOf(run)} left the ISR)` : '';
 }
 

@@ -7,6 +7,7 @@ import type { Event } from '../history/entry.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatCount, formatDuration, formatLongDuration } from '../text/words.ts';
+import { describeHappening, formatHappenings } from './change.ts';
 import { describeTrial, formatMegabytes } from './describe.ts';
 import { listMeasures } from './measures.ts';
 import { formatRows, type Row } from './rows.ts';
@@ -75,9 +76,11 @@ export function formatRun(
   }: { verbose?: boolean | undefined; header?: string } = {},
 ): string {
   const clients = compareClients(run);
+  const happenings = run.change === null ? '' : formatHappenings(run, run.change);
   return [
     header,
     formatTexts(summarizeRun(run)),
+    ...(happenings === '' ? [] : [stripVTControlCharacters(happenings)]),
     ...(clients === '' ? [] : [clients]),
     ...(verbose ? [formatTexts(detailRun(run)), `  All measures\n${formatRows(listMeasures(run))}`] : []),
   ].join('\n\n');
@@ -136,6 +139,12 @@ export function describeEvent(event: Event): string {
       return event.differences.length === 0
         ? `unchanged: ${event.compared}`
         : `changed: ${event.differences.join('; ')}`;
+    case 'change-began':
+      return event.command === null ? 'measuring; Ctrl-C ends it' : `running ${event.command}`;
+    case 'mark':
+      return describeHappening({ what: 'mark', text: event.text });
+    case 'brokers':
+      return describeHappening(event);
     case 'trial':
       return describeTrial(event);
     case 'heap':

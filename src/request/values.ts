@@ -14,6 +14,8 @@ const wholeNumber =
 export const count = wholeNumber(99);
 /** More take minutes to create on one machine. */
 export const partitions = wholeNumber(2_000);
+/** Records a second. */
+export const rate = wholeNumber(5_000);
 export const interval = wholeNumber(10_000);
 
 export function decimal(text: string, name: string): number {

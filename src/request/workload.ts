@@ -14,9 +14,7 @@ import { oneOf } from './values.ts';
 export function readWorkloadFlags(
   flags: WorkloadFlags & { cluster?: string | undefined },
 ): (experiment: Experiment) => Experiment {
-  const choices = flags.client === 'all' ? listInstalled() : (flags.client?.split(',').map(readClient) ?? []);
-  const intervalMs = choices.length > fewClients ? { intervalMs: sharedIntervalMs } : {};
-  const applications = choices.map((choice) => ({ ...choice, ...intervalMs }));
+  const applications = readApplications(flags.client);
   const { acks, intervalMs: probeIntervalMs, partitions } = flags;
   const app = readApp(flags);
   return (experiment) => ({
@@ -37,6 +35,25 @@ export function readWorkloadFlags(
       ...(app !== undefined && { app }),
     },
   });
+}
+
+/** The clients of `watch`, where an application may run already. */
+export function readWatchedClients(
+  flags: Pick<WorkloadFlags, 'client' | 'app' | 'appHealth'>,
+): Pick<Workload, 'applications' | 'app'> {
+  const needsNoDocker = (choice: ClientChoice) =>
+    flags.client !== 'all' || findLibrary(choice)!.javaVersion === undefined;
+  const { applications } = withApplications(
+    workloadSchema.parse({}),
+    readApplications(flags.client).filter(needsNoDocker),
+  );
+  return { applications, app: readApp(flags, { mayRunAlready: true }) };
+}
+
+function readApplications(client: string | undefined) {
+  const choices = client === 'all' ? listInstalled() : (client?.split(',').map(readClient) ?? []);
+  const intervalMs = choices.length > fewClients ? { intervalMs: sharedIntervalMs } : {};
+  return choices.map((choice) => ({ ...choice, ...intervalMs }));
 }
 
 /** More of them would overload a machine of two processors with 10 records a second for each partition. */
@@ -68,9 +85,9 @@ function readClient(text: string): ClientChoice & { zone?: string } {
   return choice;
 }
 
-function readApp({ app, appHealth }: WorkloadFlags): Workload['app'] {
+function readApp({ app, appHealth }: WorkloadFlags, { mayRunAlready = false } = {}): Workload['app'] {
   if (app === undefined && appHealth === undefined) return undefined;
-  if (app === undefined)
+  if (app === undefined && !mayRunAlready)
     throw new UsageError('--app-health needs --app with the command of your application');
   if (appHealth === undefined) {
     throw new UsageError('--app needs --app-health with an address such as http://127.0.0.1:3000/health');

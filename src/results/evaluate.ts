@@ -4,11 +4,19 @@
 import { renameExperiment } from '../compatibility/names.ts';
 import { worstOutcome } from '../history/checkers/checker.ts';
 import { readHeader, readHistory } from '../history/reader.ts';
+import { judgeChange } from './checks/change.ts';
 import { judgeExpectations } from './expectations.ts';
 import { measureHistory } from './measure-history.ts';
 import type { Measure, MeasuredRun } from './measures.ts';
 import { parseRunFacts } from './run-facts.ts';
 import { type Run, runSchemaVersion } from './run-json.ts';
+
+const outcomeOfVerdict = {
+  go: 'passed',
+  'no change': 'passed',
+  'no-go': 'failed',
+  inconclusive: 'inconclusive',
+} as const;
 
 /** @throws UsageError with the position of the error if the history is damaged */
 export async function evaluate(historyPath: string): Promise<Run> {
@@ -19,6 +27,7 @@ export async function evaluate(historyPath: string): Promise<Run> {
     intervalMs: workload.intervalMs,
     partitions: Array.from({ length: workload.partitions }, (_, partition) => partition),
     readableEveryMs: getReadableEveryMs(workload),
+    consumer: workload.consumer ?? true,
     applications: workload.applications,
     timeouts: workload.timeouts,
     zones: workload.zones,
@@ -35,6 +44,10 @@ export async function evaluate(historyPath: string): Promise<Run> {
     ...measured,
     harness: { ...measured.harness, ...harness },
   };
+  if (run.change !== null) {
+    const decision = judgeChange(run, run.change);
+    return { ...run, outcome: outcomeOfVerdict[decision.verdict], expectations: [], decision };
+  }
   const { noiseBeforeFault, troubles, notes } = run.harness;
   const isNoisy = noiseBeforeFault.length > 0;
   const judged = judgeExpectations(

@@ -11,7 +11,7 @@ import { isOngoing } from './outages.ts';
 import { type Run, runSchema } from './run-json.ts';
 
 /** Settings of the run, and the state of the test machine: numbers that do not measure Kafka. */
-const settings = ['seed', 'workload', 'predicted', 'harness'] as const;
+const settings = ['seed', 'workload', 'predicted', 'change', 'harness'] as const;
 
 /** A run before its expectations are judged. */
 export type MeasuredRun = Omit<Run, 'outcome' | 'expectations'>;

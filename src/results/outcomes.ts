@@ -82,8 +82,13 @@ export function listReasons({
   expectations,
   errors,
   harness,
-}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness'>): { outcome: Outcome; reason: string }[] {
+  decision,
+}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness' | 'decision'>): {
+  outcome: Outcome;
+  reason: string;
+}[] {
   if (outcome === 'passed') return [];
+  if (decision !== undefined) return decision.reasons.map((reason) => ({ outcome, reason }));
   const { troubles, noiseBeforeFault, notes } = harness;
   const disturbance =
     notes.find(({ disturbs }) => disturbs)?.what ??

@@ -71,11 +71,12 @@ const workload = z.object({
   newClients: z.object({ intervalMs: interval('How often a new client connected') }).optional(),
   app: z
     .object({
-      command: z.string(),
+      command: z.string().optional().describe('Missing if the application ran already'),
       health: z.string().describe('The address that was requested'),
       intervalMs: interval('How often it was requested'),
     })
     .optional(),
+  consumer: z.boolean().optional().describe('false if there was no consumer group of kafkajs'),
   isolation: z.enum(['committed', 'uncommitted']).default('committed'),
   requestLog: z.boolean().optional().describe("Whether the run recorded the brokers' request log"),
   timeouts: z
@@ -193,6 +194,16 @@ export const runSchema = z
         outcome,
       }),
     ),
+    decision: z
+      .object({
+        verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
+        reasons: z.array(z.string()).describe('Why it is a no-go, or inconclusive'),
+        checklist: z.array(
+          z.object({ title: z.string(), passed: z.boolean().nullable(), finding: z.string() }),
+        ),
+      })
+      .optional()
+      .describe('The judgement of a change, from which the outcome follows; only for "watch"'),
     healed,
     harness: z.object({
       ...remarks.shape,

@@ -1,8 +1,10 @@
 /** Conditions that a run waits for. */
 
-import { waitUntil } from '../base/promises.ts';
+import { unlessAborted, waitUntil } from '../base/promises.ts';
+import type { Say } from '../base/say.ts';
 import { isServing } from '../cluster/process-life.ts';
 import { findBroker, findNodes, type Topology } from '../cluster/topology.ts';
+import type { Watched } from '../cluster/watched.ts';
 import type { FaultContext } from '../faults/fault.ts';
 import type { RunClock } from '../history/clock.ts';
 import type { EventBody, Evidence } from '../history/entry.ts';
@@ -30,10 +32,11 @@ export function waitUntilWritable(
   atMostMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const isWritable = async () =>
-    probe.status().every(({ lastOkNs }) => isRecent(lastOkNs, clock.now(), probe.intervalMs()));
-  return waitUntil(isWritable, { atMostMs, forMs: writableForMs, signal });
+  return waitUntil(async () => isWritable(probe, clock), { atMostMs, forMs: writableForMs, signal });
 }
+
+export const isWritable = (probe: Pulse, clock: RunClock): boolean =>
+  probe.status().every(({ lastOkNs }) => isRecent(lastOkNs, clock.now(), probe.intervalMs()));
 
 /** Whether the time since an event is too short to be an outage. */
 export function isRecent(atNs: number | null, nowNs: number, intervalMs: number): boolean {
@@ -74,7 +77,8 @@ const goneForMs = 5_000;
 export async function waitForHealth(
   context: FaultContext,
   atMostMs: number,
-): Promise<Extract<EventBody, { kind: 'healed' | 'trouble' }>> {
+  onWaiting?: Say,
+): Promise<Health> {
   const { cluster, signal } = context;
   // A migration starts some nodes late, and stops others for good.
   const nodes = cluster.topology.nodes.filter((node) => cluster.isMember(node));
@@ -82,6 +86,8 @@ export async function waitForHealth(
     const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
     return nodes.filter((_, index) => !serving[index]).map(({ name }) => name);
   };
+  if (cluster.watched !== undefined)
+    return await waitForWatched(cluster.watched, atMostMs, signal, onWaiting);
   const [{ found, missing }, allServe] = await Promise.all([
     waitForTopic(context, atMostMs),
     waitUntil(async () => (await findSilent()).length === 0, { atMostMs, signal }),
@@ -92,12 +98,40 @@ export async function waitForHealth(
     ...[...damaged].map(([link, damage]) => `${link} is damaged (${damage})`),
     ...(found === undefined ? [`not all replicas are in sync (${missing})`] : []),
   ];
-  if (wrong.length > 0) {
-    const error = `after ${atMostMs / 1000} s ${wrong.join(', ')}`;
-    return { kind: 'trouble', what: `not healed: ${error}`, task: 'recovery', error };
-  }
+  if (wrong.length > 0) return describeUnhealthy(wrong, atMostMs);
   const links = cluster.topology.links.length;
   return { kind: 'healed', evidence: { 'nodes that serve': nodes.length, 'clean links': links, ...found } };
+}
+
+type Health = Extract<EventBody, { kind: 'healed' | 'trouble' }>;
+
+function describeUnhealthy(wrong: readonly string[], afterMs: number): Health {
+  const error = `after ${afterMs / 1000} s ${wrong.join(', ')}`;
+  return { kind: 'trouble', what: `not healed: ${error}`, task: 'recovery', error };
+}
+
+/** An operator may be between two restarts. */
+const calmForMs = 4_000;
+
+/** Of a watched cluster, only Kafka itself can say whether it is healthy. */
+async function waitForWatched(
+  watched: Watched,
+  atMostMs: number,
+  signal: AbortSignal,
+  onWaiting?: Say,
+): Promise<Health> {
+  let problems: string[] = [];
+  const isHealthy = async () => {
+    const before = problems[0];
+    problems = await unlessAborted(watched.findProblems(), signal);
+    // The numbers of partitions change all the time.
+    const [was, is] = [before, problems[0]].map((text) => text?.replace(/^[\d,]+ /, ''));
+    if (is !== undefined && is !== was) onWaiting?.(`waiting for a healthy cluster: ${problems.join(', ')}`);
+    return problems.length === 0;
+  };
+  await waitUntil(isHealthy, { atMostMs, forMs: calmForMs, pollMs: 1_000, signal });
+  if (problems.length > 0) return describeUnhealthy(problems, atMostMs);
+  return { kind: 'healed', evidence: { 'all brokers answer': true, 'replicas in sync as before': true } };
 }
 
 /** Waits until the topic is in sync or gone. @returns what is missing if neither happens in time */

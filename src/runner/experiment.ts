@@ -55,6 +55,8 @@ const experimentSchema = z.strictObject({
   method: z.array(stepSchema),
   /** Whether a partition leader that gets a fault may have other roles. By default it has none (roles.ts). */
   allowOtherRoles: z.boolean().default(false),
+  /** How long the cluster may need to be healthy after the method. */
+  healAtMostMs: milliseconds.default(120_000),
   /** How long the healed cluster is measured. It is back to normal after three seconds without an outage. */
   recoveryMs: milliseconds.default(4_000),
   /**

@@ -10,6 +10,7 @@ import { findNodes, type Node } from '../cluster/topology.ts';
 import { type EffectiveConfig, type Prediction, predictBrokerDeath } from '../history/measures/prediction.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { describeConfig } from '../kafka/configuration.ts';
+import { ifAllowed } from '../kafka/request.ts';
 import type { RunFacts } from '../results/run-facts.ts';
 import { zoneIntervalMs } from '../workloads/probes.ts';
 import { isExpected, withBound } from './expectation.ts';
@@ -36,7 +37,7 @@ export async function readEffectiveConfig(cluster: Cluster): Promise<Record<stri
   const configs = await Promise.all(
     findNodes(topology, 'broker').map(async (node) => {
       const { id, name } = node;
-      const config = await describeConfig(admin, { broker: id });
+      const config = (await ifAllowed(describeConfig(admin, { broker: id }))) ?? [];
       const values = Object.fromEntries(Array.from(config, ([key, { value }]) => [key, value]));
       // A broker reports the session timeout that it requested, but ZooKeeper may have granted another one.
       const grantedMs = hasZooKeeper ? await readSessionTimeoutMs(cluster, node) : undefined;
@@ -93,7 +94,7 @@ export function runFacts(
         zones: { names: [...cluster.zones.keys()], intervalMs: zoneIntervalMs },
       }),
       intervalMs,
-      partitions: countProbedPartitions(experiment.topic.partitions),
+      partitions: countProbedPartitions(experiment.topic.partitions, topology),
       topicPartitions: experiment.topic.partitions,
       replicationFactor,
       minIsr,

@@ -30,6 +30,8 @@ import {
 const coordinatedWithinMs = 10_000;
 /** Longer than any interval of applications. */
 const noticeableNs = 2e9;
+/** Requests that wait in an outage take the memory and the connections of the brokers. */
+const gentleInFlight = 4;
 const onTheWire: Record<Acks, WireAcks> = { all: -1, 1: 1, 0: 0 };
 
 /** Adds each client to `cleanUp` as soon as it runs, so that it stops even if the next one cannot start. */
@@ -41,12 +43,14 @@ export async function loadCluster(
 ) {
   const { admin, cluster, clock, topic, group, record, signal } = context;
   const clientSettings = mergeClientSettings(workload, settings);
-  const { clientAccess: access, topology } = cluster;
+  const { clientAccess: access, topology, watched } = cluster;
   const { bootstrapServers } = access;
-  const probed = countProbedPartitions(shape.partitions);
+  const probed = countProbedPartitions(shape.partitions, topology);
   const partitions = Array.from({ length: probed }, (_, partition) => partition);
   const target = { access, topic };
-  const brokerAt = (server: string) => findNodes(topology, 'broker')[bootstrapServers.indexOf(server)]?.id;
+  const brokerAt =
+    watched?.brokerAt ??
+    ((server: string) => findNodes(topology, 'broker')[bootstrapServers.indexOf(server)]?.id);
   const perPartition = { partitions, brokerAt, record };
 
   const stops: (() => Promise<void>)[] = [];
@@ -69,28 +73,32 @@ export async function loadCluster(
     acks: onTheWire[workload.acks],
     isolation: `read_${workload.isolation}`,
     giveUpAfterMs: workload.probeTimeoutMs,
+    ...(watched && { isGentle: true, maxInFlight: gentleInFlight }),
   } as const;
   const probes = probesAt(clock, single);
   // Without a group coordinator, kafkajs retries with growing pauses, and the probe delays the brokers while
   // they create the offsets topic.
-  await waitUntil(() => isCoordinated(admin.connections, group, topic), {
+  const hasConsumer = workload.consumer ?? true;
+  await waitUntil(async () => !hasConsumer || (await isCoordinated(admin.connections, group, topic)), {
     atMostMs: coordinatedWithinMs,
     signal,
   });
   // A new group delays its first member for three seconds. Meanwhile the probe warms up the brokers.
   const [consuming, probing, reading] = await Promise.allSettled([
-    startConsumer(clock, {
-      ...target,
-      groupId: group,
-      readUncommitted,
-      settings: toOwnNames(kafkajs, clientSettings.consumer),
-      record,
-      signal,
-    }),
+    !hasConsumer
+      ? undefined
+      : startConsumer(clock, {
+          ...target,
+          groupId: group,
+          readUncommitted,
+          settings: toOwnNames(kafkajs, clientSettings.consumer),
+          record,
+          signal,
+        }),
     probes.startWriter(probeWorkload),
     probes.startReader('reader'),
   ]);
-  if (consuming.status === 'fulfilled') cleanUp.defer(() => consuming.value.stop());
+  if (consuming.status === 'fulfilled') cleanUp.defer(() => consuming.value?.stop());
   if (probing.status === 'fulfilled') addWriter(probing.value);
   if (reading.status === 'fulfilled') addWriter(reading.value);
   if (consuming.status === 'rejected') throw consuming.reason;
@@ -98,7 +106,7 @@ export async function loadCluster(
   if (reading.status === 'rejected') throw reading.reason;
   const [consumer, probe, reader] = [consuming.value, probing.value, reading.value];
 
-  const groups: RunningGroup[] = [consumer];
+  const groups: RunningGroup[] = consumer === undefined ? [] : [consumer];
   /**
    * When each process of an application was to send its last acknowledged record, and when the user's application, which may be slow,
    * served its last call; in ns since the run began.

@@ -8,6 +8,8 @@ import { toReadOperation } from '../workloads/consumer.ts';
 import type { Workload } from './workload.ts';
 
 interface Context extends Pick<FaultContext, 'admin' | 'topic'> {
+  /** By partition, where the records of the run begin; by default at 0. */
+  firstOffsets?: ReadonlyMap<number, number> | undefined;
   clock: RunClock;
   record(entry: Entry): void;
   emit(event: EventBody): void;
@@ -15,12 +17,13 @@ interface Context extends Pick<FaultContext, 'admin' | 'topic'> {
 
 /** Reports partitions that cannot be read completely: their missing records are unknown, not lost. */
 export async function readBack(context: Context, { isolation }: Workload): Promise<void> {
-  const { admin, topic, clock, record, emit } = context;
+  const { admin, topic, clock, record, emit, firstOffsets } = context;
   const partitions = await readAll(
     admin,
     topic,
     (each) => record(toReadOperation(clock.now(), 'read', 'final-reader', each)),
     `read_${isolation}`,
+    { firstOffsets },
   );
   for (const { partition, endOffset, stopped, hasHangingTransaction } of partitions) {
     if (stopped !== null) {
@@ -30,8 +33,11 @@ export async function readBack(context: Context, { isolation }: Workload): Promi
       emit({ kind: 'trouble', what });
     }
   }
-  const replicas = await readReplicas(admin, topic, (each) =>
-    record(toReadOperation(clock.now(), 'replica-read', `replica-${each.broker}`, each)),
+  const replicas = await readReplicas(
+    admin,
+    topic,
+    (each) => record(toReadOperation(clock.now(), 'replica-read', `replica-${each.broker}`, each)),
+    firstOffsets,
   );
   for (const { broker, partition, stopped, isSilent } of replicas) {
     if (stopped === null) continue;

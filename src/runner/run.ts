@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { writeClientFiles } from '../access/client-files.ts';
 import { causes } from '../base/errors.ts';
-import { allSettledOrThrow, waitUntil } from '../base/promises.ts';
+import { allSettledOrThrow, unlessAborted, waitUntil } from '../base/promises.ts';
 import type { Driver } from '../cluster/driver.ts';
 import type { Mode, Sizes } from '../cluster/mode.ts';
 import type { Settings } from '../cluster/settings.ts';
@@ -19,16 +19,16 @@ import { endOffsets } from '../kafka/final-reader.ts';
 import { isCoordinated } from '../kafka/group-offsets.ts';
 import { fetchMinIsr } from '../kafka/min-isr.ts';
 import { nameResources } from '../kafka/own-resources.ts';
-import { evaluate } from '../results/evaluate.ts';
-import { type Run, serializeRun } from '../results/run-json.ts';
-import { buildTimeline } from '../results/timeline.ts';
+import type { Run } from '../results/run-json.ts';
+import { writeResults } from '../results/write-results.ts';
 import { startObservers } from '../workloads/observers/index.ts';
 import type { PartitionStatus } from '../workloads/probe.ts';
 import { activeFaults } from './active-faults.ts';
 import { recordMonitoring, startMonitoring } from './alerts/monitoring.ts';
+import type { Change } from './change.ts';
 import { requestCluster } from './cluster-request.ts';
 import { createClusterView } from './cluster-view.ts';
-import { waitForFullIsr, waitForHealth } from './conditions.ts';
+import { isWritable, waitForFullIsr, waitForHealth } from './conditions.ts';
 import type { Experiment } from './experiment.ts';
 import { readEffectiveConfig, runFacts } from './facts.ts';
 import { changeFaults } from './fault-parameters.ts';
@@ -43,7 +43,7 @@ import { readBack } from './read-back.ts';
 import { refuseUnknownClientSettings } from './refuse-client-settings.ts';
 import { findTargetedLeaders, separateRoles } from './roles.ts';
 import { describeTopic } from './topic.ts';
-import { warmUp } from './warm-up.ts';
+import { requireFastWrites, warmUp } from './warm-up.ts';
 import { countProbedPartitions } from './workload.ts';
 
 export interface RunPlan {
@@ -56,6 +56,8 @@ export interface RunPlan {
   folder: string;
   /** Whether the cluster stays when the run has ended. */
   keep?: boolean | undefined;
+  /** What happens instead of the experiment's method. */
+  change?: Change | undefined;
 }
 
 /** Follows the progress of a run. */
@@ -76,7 +78,7 @@ const phaseMessages: Partial<Record<PhaseName, string>> = {
   recovery: 'watching the healthy cluster',
   'final-read': 'reading all records',
 };
-const healAtMostMs = 120_000;
+const inSyncWithinMs = 120_000;
 /** As long as the longest request timeout of a client library. */
 const clientsRecoverWithinMs = 60_000;
 const showEveryMs = 200;
@@ -94,7 +96,7 @@ export async function runExperiment(
   interruption: AbortSignal,
 ): Promise<Run> {
   const experiment = changeFaults(plan.experiment, plan.settings);
-  const { folder } = plan;
+  const { folder, change } = plan;
   const topology = driver.topology ?? createTopology(plan.mode, plan.sizes);
   const request = requestCluster(experiment, topology, plan.settings);
   await refuseUnknownClientSettings(driver, plan);
@@ -112,22 +114,24 @@ export async function runExperiment(
     if (login !== null) watcher.say(`the login of the cluster is in ${login}`);
   });
   const helpers = cleanUp.use(await watchHelpers(cluster, folder));
-  const disturbed = AbortSignal.any([helpers.failed, kills.noticed]);
+  const disturbed = AbortSignal.any([helpers.failed, kills.noticed, ...(change ? [change.cutShort] : [])]);
   // At once: collecting the numbers and removing the cluster can take ten seconds.
   disturbed.addEventListener('abort', () => watcher.progress(disturbed.reason.message));
   const signal = AbortSignal.any([interruption, disturbed]);
 
   // 2. Create the topics, and read the configuration that the brokers really use.
-  const { topic, group } = nameResources();
+  const { watched } = cluster;
+  const { topic, group } = watched ?? nameResources();
+  const hasConsumer = experiment.workload.consumer ?? true;
   const admin = openAdmin(cluster.access, 'kafka-chaos');
   cleanUp.defer(() => admin.close());
   const shape = describeTopic(experiment.topic, plan.settings);
-  await admin.createTopic({ name: topic, ...shape });
+  if (watched === undefined) await admin.createTopic({ name: topic, ...shape });
   // Kafka creates its topic for groups on the first request; without this one, the consumer would wait for it.
-  await isCoordinated(admin.connections, group, topic);
-  await waitForFullIsr(admin, topic, healAtMostMs, signal);
+  if (hasConsumer) await isCoordinated(admin.connections, group, topic);
+  if (watched === undefined) await waitForFullIsr(admin, topic, inSyncWithinMs, signal);
   const effectiveConfig = await readEffectiveConfig(cluster);
-  const minIsr = (await fetchMinIsr(admin, [topic])).get(topic)!;
+  const minIsr = (await fetchMinIsr(admin, [topic])).get(topic);
 
   // 3. Start the clock, the history and the observers.
   const clock = startClock();
@@ -136,6 +140,7 @@ export async function runExperiment(
   const record = (entry: Entry) => {
     journal.append(entry);
     kills.notice(entry);
+    if (entry.type === 'event' && entry.kind === 'brokers') watcher.happened(entry);
   };
   const emit = (body: EventBody) => {
     const event: Event = { type: 'event', timeNs: clock.now(), ...body };
@@ -146,14 +151,14 @@ export async function runExperiment(
     record({ type: 'event', timeNs: clock.now(), kind: 'phase', name });
     if (phaseMessages[name] !== undefined) watcher.progress(phaseMessages[name]);
   };
-  const watched = {
+  const observed = {
     topic,
-    group,
+    group: hasConsumer ? group : undefined,
     requests: experiment.workload.requestLog === true,
     seeded: listSeededTopics(experiment.method),
   };
   const logFolder = join(folder, 'nodes');
-  cleanUp.use(startObservers(cluster, watched, logFolder, clock, record));
+  cleanUp.use(startObservers(cluster, observed, logFolder, clock, record));
 
   // 4. Start the load. Meanwhile move leaders that will be targets away from brokers with another role.
   enter('warm-up');
@@ -183,12 +188,16 @@ export async function runExperiment(
   const note = (what: string, disturbs = false) =>
     emit({ kind: 'note', what, ...(disturbs && { disturbs }) });
   const { partitions } = experiment.topic;
-  const probed = countProbedPartitions(partitions);
+  const probed = countProbedPartitions(partitions, topology);
   if (probed < partitions) note(`the probe uses ${probed} of ${partitions} partitions`);
   const lookForOtherClusters = watchOtherClusters(driver, note);
   await lookForOtherClusters();
   const isFixed = experiment.workload.intervalMs !== undefined;
-  await warmUp({ probe, consumer, clock, atMostMs: experiment.warmUpAtMostMs, isFixed, movedAtNs }, signal);
+  const isWarm = await warmUp(
+    { probe, consumer, clock, atMostMs: experiment.warmUpAtMostMs, isFixed, movedAtNs },
+    signal,
+  );
+  if (watched !== undefined) requireFastWrites(probe, isWarm);
   const intervalMs = probe.intervalMs();
   journal.begin({
     startedAt: clock.startedAt,
@@ -201,7 +210,7 @@ export async function runExperiment(
   try {
     await sleep(experiment.steadyMs, undefined, { signal });
 
-    // 6. Inject faults, as the method says.
+    // 6. Inject faults, as the method says, or let somebody else change the cluster.
     const faults = activeFaults(emit, signal);
     cleanUp.defer(async () => {
       if (!helpers.failed.aborted) await faults.undo();
@@ -214,13 +223,24 @@ export async function runExperiment(
         kind: 'links-damaged',
         links: links.map(({ name }) => name),
       });
-    const context = { ...base, consumerGate: consumer.gate, onDamage, view, random, probe, faults, clock };
-    await executeSteps(expandMethod(experiment.method, plan.seed), { ...context, enter, emit });
+    const context = {
+      ...base,
+      ...(consumer && { consumerGate: consumer.gate }),
+      onDamage,
+      view,
+      random,
+      probe,
+      faults,
+      clock,
+      enter,
+      emit,
+    };
+    await (change?.happen(context) ?? executeSteps(expandMethod(experiment.method, plan.seed), context));
 
     // 7. Heal the remaining faults, and wait until the cluster is healthy.
     if (faults.any()) enter('healing');
     await faults.heal();
-    const health = await waitForHealth(base, healAtMostMs);
+    const health = await waitForHealth(base, experiment.healAtMostMs, watcher.progress);
     emit(health);
     enter('recovery');
     await sleep(experiment.recoveryMs, undefined, { signal });
@@ -235,15 +255,19 @@ export async function runExperiment(
     await lookForOtherClusters();
     if (prometheus !== undefined) await recordMonitoring(prometheus, { clock, record, say: watcher.say });
     enter('catch-up');
+    // Others may leave a broker down, and records can be read without it.
+    const isReadable = health.kind === 'healed' || (watched !== undefined && isWritable(probe, clock));
+    clearInterval(display);
     await load.stopWriting();
-    if (health.kind === 'healed') {
+    if (isReadable) {
+      if (change !== undefined) emit(await unlessAborted(change.compare(), signal));
       const { workload } = experiment;
       const ends = await endOffsets(admin, topic, `read_${workload.isolation}`);
       await waitUntil(async () => load.hasReadUpTo(ends), { atMostMs: experiment.catchUpAtMostMs, signal });
       enter('final-read');
       await load.stopReading();
-      await readBack({ admin, topic, clock, record, emit }, workload);
-      isHealthy = true;
+      await readBack({ admin, topic, clock, record, emit, firstOffsets: watched?.firstOffsets }, workload);
+      isHealthy = health.kind === 'healed';
     }
   } catch (error) {
     // The run keeps what it measured until then, and is inconclusive.
@@ -256,7 +280,7 @@ export async function runExperiment(
   // 9. Measure and judge the history, while the cluster is removed.
   const history = await journal.finish();
   const [run] = await allSettledOrThrow([
-    writeResults(history, folder),
+    writeResults(history),
     // Errors are only printed, so that the run keeps its results.
     cleanUp.disposeAsync().catch((error) => {
       for (const { message } of causes(error)) watcher.say(message);
@@ -264,12 +288,5 @@ export async function runExperiment(
   ]);
   const compose = plan.mode === 'zk-to-kraft' ? undefined : driver.writeComposeFile?.(request);
   if (compose !== undefined) writeFileSync(join(folder, 'compose.yaml'), compose);
-  return run;
-}
-
-async function writeResults(history: string, folder: string): Promise<Run> {
-  const run = await evaluate(history);
-  writeFileSync(join(folder, 'run.json'), serializeRun(run));
-  writeFileSync(join(folder, 'timeline.json'), JSON.stringify(await buildTimeline(history)));
   return run;
 }

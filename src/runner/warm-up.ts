@@ -4,7 +4,9 @@
  * The probe begins with the shortest interval that is likely to suit the machine. Where the cluster does not answer in
  * time, the probe sends less often: an overloaded cluster would measure the machine, not Kafka.
  */
+
 import { availableParallelism } from 'node:os';
+import { EnvironmentError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { RunClock } from '../history/clock.ts';
 import type { RunningConsumer } from '../workloads/consumer.ts';
@@ -32,7 +34,7 @@ const patienceMs = 3_000;
 
 interface WarmUp {
   probe: Probe;
-  consumer: Pick<RunningConsumer, 'lastDeliveryNs'>;
+  consumer: Pick<RunningConsumer, 'lastDeliveryNs'> | undefined;
   clock: RunClock;
   atMostMs: number;
   /** Whether the user has chosen the interval. */
@@ -54,7 +56,7 @@ export function warmUp(
   const isWarm = async () => {
     const nowNs = clock.now();
     const intervalMs = probe.intervalMs();
-    const isDelivered = isRecent(consumer.lastDeliveryNs(), nowNs, intervalMs);
+    const isDelivered = consumer === undefined || isRecent(consumer.lastDeliveryNs(), nowNs, intervalMs);
     deliveredSinceNs = isDelivered ? (deliveredSinceNs ?? nowNs) : undefined;
     const areWritesSteady = probe
       .status()
@@ -76,4 +78,17 @@ export function warmUp(
 
 function isOlder(sinceNs: number | null | undefined, ms: number, nowNs: number): boolean {
   return sinceNs != null && nowNs - sinceNs >= ms * 1e6;
+}
+
+/** An attempt that waits for this many later ones is as long as an outage. */
+const slowInFlight = 4;
+
+/** @throws EnvironmentError if writes are slow before anything has happened: a cluster in trouble needs no further load */
+export function requireFastWrites(probe: Probe, isWarm: boolean): void {
+  const slow = probe.status().filter(({ inFlight }) => inFlight >= slowInFlight);
+  if (isWarm && slow.length === 0) return;
+  const error = probe.status().find(({ lastError }) => lastError !== null)?.lastError;
+  throw new EnvironmentError(
+    `writes or deliveries are slow already${error ? ` (${error})` : ''}, so nothing was started; check the cluster, or use a lower --rate`,
+  );
 }

@@ -4,6 +4,7 @@ import { type ClientChoice, findLibrary, libraryNames } from '../clients/index.t
 import { kafkajs } from '../clients/kafkajs.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from '../clients/library.ts';
 import type { Settings } from '../cluster/settings.ts';
+import { findNodes, type Topology } from '../cluster/topology.ts';
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import { milliseconds } from './data-file.ts';
 
@@ -39,13 +40,13 @@ const applicationSchema = z
 export type Application = z.output<typeof applicationSchema>;
 
 /**
- * The probe uses at most this many partitions, the first ones. With more, its interval would become too long for short outages. Kafka
+ * The probe uses at most this many partitions, the first ones, or one for each broker. With more, its interval would become too long for short outages. Kafka
  * spreads leaders evenly, so that every broker leads some of them.
  */
 const maxProbedPartitions = 30;
 
-export const countProbedPartitions = (partitions: number): number =>
-  Math.min(partitions, maxProbedPartitions);
+export const countProbedPartitions = (partitions: number, topology?: Topology): number =>
+  Math.min(partitions, Math.max(maxProbedPartitions, topology ? findNodes(topology, 'broker').length : 0));
 
 export const workloadSchema = z.strictObject({
   /**
@@ -59,6 +60,8 @@ export const workloadSchema = z.strictObject({
    * cluster. Runs with different values are not compared.
    */
   probeTimeoutMs: milliseconds.default(defaultProbeTimeoutMs),
+  /** Whether a consumer group of kafkajs reads all records. Default: true. */
+  consumer: z.boolean().optional(),
   /** Applications besides the probe, at most one for each library. */
   applications: z
     .array(applicationSchema)
@@ -84,8 +87,8 @@ export const workloadSchema = z.strictObject({
   /** The user's own application, which gets the brokers in KAFKA_BOOTSTRAP_SERVERS. */
   app: z
     .strictObject({
-      /** A command line for the shell. */
-      command: z.string().min(1),
+      /** A command line for the shell. Missing for an application that runs already. */
+      command: z.string().min(1).optional(),
       /** An address that answers with a success status while users are served. */
       health: z.url({ protocol: /^https?$/ }),
       intervalMs: milliseconds.default(100),

@@ -4,7 +4,9 @@
  */
 import { stderr } from 'node:process';
 import { createLogUpdate } from 'log-update';
+import { getThresholdNs } from '../history/measures/windows.ts';
 import { describeEvent } from '../reports/terminal.ts';
+import { isRecent } from '../runner/conditions.ts';
 import type { RunWatcher } from '../runner/run.ts';
 import type { PartitionStatus } from '../workloads/probe.ts';
 
@@ -58,13 +60,41 @@ export function display(label: string, isAlone = true): Display {
   };
 }
 
-function partitionLine(status: PartitionStatus, nowNs: number): string {
+/** More partitions than this get a line only while they are unavailable. */
+const mostLines = 12;
+
+/** Only the state of the partitions, below lines that stay. @returns undefined without a terminal */
+export function showPartitions(intervalMs: number): Pick<Display, 'say' | 'show' | 'end'> | undefined {
+  if (!stderr.isTTY) return undefined;
+  const live = createLogUpdate(stderr);
+  const afterMs = getThresholdNs(intervalMs) / 1e6;
+  return {
+    say(line) {
+      live.clear();
+      stderr.write(`${line}\n`);
+    },
+    show(status, nowNs) {
+      const stopped = status.filter(({ lastOkNs }) => !isRecent(lastOkNs, nowNs, intervalMs));
+      const shown = status.length <= mostLines ? status : stopped.slice(0, mostLines);
+      const total = `  ${status.length - stopped.length} of ${status.length} partitions writable`;
+      live(
+        [
+          ...shown.map((each) => partitionLine(each, nowNs, afterMs)),
+          ...(shown === status ? [] : [total]),
+        ].join('\n'),
+      );
+    },
+    end: () => live.clear(),
+  };
+}
+
+function partitionLine(status: PartitionStatus, nowNs: number, afterMs = unavailableMs): string {
   const { partition, counts, lastOkNs, lastError } = status;
   const sinceOkMs = lastOkNs === null ? undefined : (nowNs - lastOkNs) / 1e6;
   const state =
     sinceOkMs === undefined
       ? 'no write yet'
-      : sinceOkMs < unavailableMs
+      : sinceOkMs < afterMs
         ? 'writable'
         : `unavailable ${(sinceOkMs / 1000).toFixed(1)} s`;
   return [

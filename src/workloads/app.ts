@@ -4,9 +4,11 @@ import type { RunClock } from '../history/clock.ts';
 import type { Entry } from '../history/entry.ts';
 import { startCalls } from './calls.ts';
 import type { RunningWorkload } from './open-loop.ts';
-import { type ProgramOptions, startProgram } from './program.ts';
+import { type ProgramOptions, requireAnswer, startProgram } from './program.ts';
 
-interface AppOptions extends ProgramOptions {
+interface AppOptions extends Omit<ProgramOptions, 'command'> {
+  /** Missing for an application that runs already. */
+  command?: string | undefined;
   intervalMs: number;
   record(entry: Entry): void;
 }
@@ -16,19 +18,24 @@ const callTimeoutMs = 10_000;
 /** Returns when the address answers. Throws like `startProgram`. */
 export async function startApp(
   clock: RunClock,
-  { intervalMs, record, ...options }: AppOptions,
+  { command, intervalMs, record, ...options }: AppOptions,
 ): Promise<RunningWorkload> {
-  const program = await startProgram({
-    ...options,
-    onLine(line) {
-      for (const wait of readLoggedWaits(line))
-        record({ type: 'event', timeNs: clock.now(), kind: 'app-wait', ...wait });
-    },
-    onRestart(reason) {
-      const what = `the application ended (${reason}), and was started again`;
-      record({ type: 'event', timeNs: clock.now(), kind: 'note', what });
-    },
-  });
+  if (command === undefined) await requireAnswer(options.health, options.signal);
+  const program =
+    command === undefined
+      ? undefined
+      : await startProgram({
+          ...options,
+          command,
+          onLine(line) {
+            for (const wait of readLoggedWaits(line))
+              record({ type: 'event', timeNs: clock.now(), kind: 'app-wait', ...wait });
+          },
+          onRestart(reason) {
+            const what = `the application ended (${reason}), and was started again`;
+            record({ type: 'event', timeNs: clock.now(), kind: 'note', what });
+          },
+        });
   const calls = startCalls(clock, {
     name: 'app',
     intervalMs,
@@ -39,7 +46,7 @@ export async function startApp(
   return {
     async stop() {
       await calls.stop();
-      await program.stop();
+      await program?.stop();
     },
   };
 }

@@ -13,7 +13,7 @@ export const zoneIntervalMs = 200;
 
 interface ProbesOptions
   extends Omit<LeaderOptions, 'clientId'>,
-    Pick<ProbeOptions, 'partitions' | 'intervalMs' | 'brokerAt' | 'record'> {
+    Pick<ProbeOptions, 'partitions' | 'intervalMs' | 'brokerAt' | 'record' | 'maxInFlight'> {
   acks: Acks;
   isolation: Isolation;
 }

@@ -9,6 +9,7 @@ import { runAfterThisProcess } from '../base/after-process.ts';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { tryLock } from '../base/lock.ts';
 import { endGroup } from '../base/process-group.ts';
+import { waitUntil } from '../base/promises.ts';
 import type { Access } from '../cluster/access.ts';
 import { openLogFile } from './log-file.ts';
 
@@ -109,6 +110,12 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
   }
   isReady = true;
   return { stop: end };
+}
+
+/** @throws EnvironmentError if a program that should run already does not answer */
+export async function requireAnswer(health: string, signal: AbortSignal): Promise<void> {
+  if (await waitUntil(() => answers(health, signal), { atMostMs: 3_000, pollMs: readyPollMs })) return;
+  throw new EnvironmentError(`your application does not answer at ${health} with a success status`);
 }
 
 async function answers(url: string, signal: AbortSignal): Promise<boolean> {

@@ -16,6 +16,8 @@ interface Patience {
 export interface ImpatientClient {
   /** Stops, and returns the longest time between two acknowledgements of each partition, in ms. */
   end(): Promise<number[]>;
+  /** All such times above a limit, of each partition. */
+  listGaps(aboveMs: number): number[][];
 }
 
 /**
@@ -46,15 +48,20 @@ export function startImpatientClient(
       .finally(() => running.delete(one));
     running.add(one);
   }, everyMs);
+  const listGaps = (aboveMs: number) =>
+    acknowledged.map((times) =>
+      times
+        .slice(1)
+        .map((at, i) => at - times[i]!)
+        .filter((ms) => ms > aboveMs),
+    );
   return {
     async end() {
       clearInterval(timer);
       await Promise.all(running);
-      return acknowledged.map((times) => {
-        times.sort((a, b) => a - b);
-        return Math.max(...times.slice(1).map((at, i) => at - times[i]!));
-      });
+      return listGaps(0).map((gaps) => Math.max(...gaps));
     },
+    listGaps,
   };
 }
 
@@ -107,7 +114,7 @@ async function askForLeaders(server: string, deadline: AbortSignal) {
     });
     return { topic, partitions };
   });
-  const own = topics.find(({ topic }) => /^kafka-chaos-\d+$/.test(topic));
+  const own = topics.find(({ topic }) => /^kafka-chaos-(watch-)?\d+$/.test(topic));
   if (own === undefined) throw new Error('the run has no topic yet');
   return { ...own, partitions: own.partitions.filter((each) => each.server !== undefined) };
 }

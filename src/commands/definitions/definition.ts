@@ -4,8 +4,11 @@ import type { FlagsOf, OptionGroups } from '../../request/option.ts';
 export interface Terminal {
   /** Prints a line for people. Results go to standard output. */
   say(line: string): void;
-  /** Aborts on Ctrl-C, SIGTERM and SIGHUP, for commands that clean up. A signal ends the other commands at once. */
-  handleSignals(): AbortSignal;
+  /**
+   * Aborts on Ctrl-C, SIGTERM and SIGHUP, for commands that clean up. A signal ends the other commands at once.
+   * @param onSignal gets the signals instead; then only a defect aborts
+   */
+  handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal;
 }
 
 export interface CommandDefinition {
@@ -19,6 +22,8 @@ export interface CommandDefinition {
   examples: readonly string[];
   /** Whether it heals attached clusters itself, which killed processes have left broken. */
   repairs?: boolean;
+  /** Whether it must not lose time by cleaning up after killed processes. */
+  isQuick?: boolean;
 }
 
 type NameOf<Usage> = Usage extends `${'<' | '['}${infer Name}${'>' | ']'}`

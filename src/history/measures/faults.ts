@@ -73,7 +73,7 @@ export function trackInjection(): Fold<Injection> {
       }
       if (marks.stepNs !== undefined) marks.sinceNs = marks.tookEffectNs ?? effects.candidateNs();
       if (entry.kind === 'fault-healed') marks.firstHealedNs ??= entry.timeNs;
-      if (entry.kind === 'fault-healed' || entry.kind === 'action') marks.lastDoneNs = entry.timeNs;
+      if (['fault-healed', 'action', 'change-ended'].includes(entry.kind)) marks.lastDoneNs = entry.timeNs;
     },
     result: () => marks,
   };

@@ -4,6 +4,7 @@
  */
 import type { z } from 'zod';
 import { alerts, measureAlerts } from './alerts.ts';
+import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
 import type { Fold } from './fold.ts';
@@ -24,6 +25,7 @@ export const parts = {
   phases: part(phases, collectPhases),
   faults: part(faults, collectFaults),
   actions: part(actions, collectActions),
+  change: part(change, measureChange),
   replication: part(replication, measureReplication),
   processes: part(processes, measureProcesses),
   heap: part(heap, measureHeap),

@@ -46,14 +46,14 @@ export function checkReads(judged: Judged): Check {
 }
 
 interface Service {
-  what: 'writes' | 'reads';
+  what: string;
   title: string;
   count: string;
   limitMs: number;
 }
 
 /** Fails if the service was unavailable for longer than tolerated, or still is. */
-function checkOutages(
+export function checkOutages(
   { run, locate }: Judged,
   availability: MeasuredRun['produce'],
   { what, title, count, limitMs }: Service,

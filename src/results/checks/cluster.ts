@@ -53,8 +53,10 @@ export function checkCrashes({ processes }: MeasuredRun): Check {
   };
 }
 
-export function checkInventory({ inventory, harness }: MeasuredRun): Check {
-  const title = 'Topics, configurations, offsets and ACLs unchanged';
+export function checkInventory(
+  { inventory, harness }: MeasuredRun,
+  title = 'Topics, configurations, offsets and ACLs unchanged',
+): Check {
   if (inventory === null) return { title, passed: null, finding: 'not compared' };
   const { comparisons, compared, differences } = inventory;
   const byFeatures = harness.notes.flatMap(({ inventoryChanges }) =>

@@ -9,7 +9,7 @@ import { findLongestOutage, formatOutage } from './unavailability.ts';
 export function checkTopics(run: MeasuredRun): Check {
   const title = 'Topics writable while one broker restarts';
   const { replicationFactor, minIsr } = run.workload;
-  const failures = [...findMeasuredTopic(run), ...describeTopics(listFragileTopics(run))];
+  const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];
   if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures };
   if (replicationFactor === undefined) return { title, passed: null, finding: 'unknown' };
   const yours = run.otherTopics === null ? 'yours were not rehearsed (--topics)' : 'and all of yours';
@@ -31,7 +31,7 @@ function findMeasuredTopic(run: MeasuredRun): string[] {
 }
 
 /** One phrase for each cause: "legacy: 1 replica, so offline at each restart of its broker, here for up to 15.0 s". */
-function describeTopics(topics: readonly Topic[]): string[] {
+export function describeFragileTopics(topics: readonly Topic[]): string[] {
   const describeCause = ({ replicationFactor, minIsr }: Topic) =>
     replicationFactor === 1
       ? '1 replica, so offline at each restart of its broker'

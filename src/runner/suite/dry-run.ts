@@ -121,7 +121,9 @@ function describeClients({
     ...(newClients === undefined ? [] : [`start a new client every ${newClients.intervalMs} ms`]),
     ...(app === undefined
       ? []
-      : [`run ${app.command}, and request ${app.health} every ${app.intervalMs} ms`]),
+      : [
+          `${app.command === undefined ? '' : `run ${app.command}, and `}request ${app.health} every ${app.intervalMs} ms`,
+        ]),
   ];
 }
 

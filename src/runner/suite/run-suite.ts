@@ -10,7 +10,7 @@ import type { Run } from '../../results/run-json.ts';
 import { type RunPlan, type RunWatcher, runExperiment } from '../run.ts';
 import { type ClusterChanges, chooseCluster, type Planned } from './plan.ts';
 
-export interface Suite extends Pick<RunPlan, 'keep'> {
+export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
   driver: Driver;
   planned: readonly Planned[];
   /** The facts about the suite for suite.json. */
@@ -143,7 +143,15 @@ async function execute(
   const { experiment, mode } = planned;
   // An earlier cluster would disturb the next run.
   const keep = suite.keep && planned === all.at(-1);
-  const plan = { experiment, mode, ...chooseCluster(planned, cluster), seed, keep, folder };
+  const plan = {
+    experiment,
+    mode,
+    ...chooseCluster(planned, cluster),
+    seed,
+    keep,
+    folder,
+    change: suite.change,
+  };
   return await runExperiment(driver, plan, watcher, signal);
 }
 

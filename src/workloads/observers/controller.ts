@@ -6,7 +6,7 @@
  *   controller. In ZooKeeper mode it is the only source of the epoch.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { accessThrough } from '../../cluster/access.ts';
+import { type Access, accessThrough } from '../../cluster/access.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { parseElection } from '../../cluster/elections.ts';
 import { findPossibleControllers } from '../../cluster/targets.ts';
@@ -21,6 +21,8 @@ export interface Controller {
 }
 
 const pollIntervalMs = 250;
+/** Of a watched cluster, only one broker is asked, and less often. */
+const watchedPollMs = 1_000;
 /** After this time without a response, the broker's last report no longer counts. */
 const requestTimeoutMs = 2_000;
 
@@ -36,21 +38,22 @@ export function controllerObserver(cluster: Cluster, clock: RunClock, emit: (eve
     const timeNs = electedNs < 0 ? clock.now() : electedNs;
     emit({ type: 'event', timeNs, kind: 'controller', ...controller });
   });
-  const watchBroker = async (server: string, signal: AbortSignal) => {
-    const connections = brokerConnections(accessThrough(access, server), {
+  const watchBroker = async (through: Access, pollMs: number, signal: AbortSignal) => {
+    const server = through.bootstrapServers[0]!;
+    const connections = brokerConnections(through, {
       clientId: 'kafka-chaos-controller-observer',
       requestTimeoutMs,
     });
     try {
       while (!signal.aborted) {
         const reported = await connections
-          .send(server, (connection) => describeController(connection, topology.mode))
+          .sendToAny((connection) => describeController(connection, topology.mode))
           .catch(() => null);
         const node = candidates.find(({ id }) => id === reported?.id)?.name;
         if (!signal.aborted) {
           tracker.addReport(server, node === undefined ? null : { node, epoch: reported!.epoch });
         }
-        await sleep(pollIntervalMs, undefined, { signal }).catch(() => {});
+        await sleep(pollMs, undefined, { signal }).catch(() => {});
       }
     } finally {
       await connections.close();
@@ -67,7 +70,13 @@ export function controllerObserver(cluster: Cluster, clock: RunClock, emit: (eve
     },
     async watch(signal: AbortSignal): Promise<void> {
       if (topology.mode === 'zk-to-kraft') return;
-      await Promise.all(access.bootstrapServers.map((server) => watchBroker(server, signal)));
+      if (cluster.watched === undefined) {
+        await Promise.all(
+          access.bootstrapServers.map((server) =>
+            watchBroker(accessThrough(access, server), pollIntervalMs, signal),
+          ),
+        );
+      } else if (candidates.length > 0) await watchBroker(access, watchedPollMs, signal);
     },
   };
 }

@@ -2,7 +2,8 @@
 import { mkdirSync } from 'node:fs';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { RunClock } from '../../history/clock.ts';
-import type { Event } from '../../history/entry.ts';
+import type { Event, EventBody } from '../../history/entry.ts';
+import { watchBrokers } from './brokers.ts';
 import { controllerObserver } from './controller.ts';
 import { watchNodeLogs, watchProcesses } from './nodes.ts';
 import { watchOtherTopics } from './other-topics.ts';
@@ -18,7 +19,7 @@ import { watchTestMachine } from './test-machine.ts';
  */
 export function startObservers(
   cluster: Cluster,
-  watched: { topic: string; group: string; requests: boolean; seeded?: readonly string[] },
+  watched: { topic: string; group: string | undefined; requests: boolean; seeded?: readonly string[] },
   logFolder: string,
   clock: RunClock,
   emit: (event: Event) => void,
@@ -33,14 +34,25 @@ export function startObservers(
     controller.readLogLine(node, line);
     requests?.readLogLine(node, line);
   };
+  const { topic, group, seeded = [] } = watched;
+  let changes = 0;
+  const emitChange = (body: EventBody) => {
+    changes++;
+    emit({ type: 'event', timeNs: clock.now(), ...body });
+  };
+  const others = { topic, seeded, ...(cluster.watched && { countChanges: () => changes }) };
   const watching = Object.entries({
-    'partition leaders': watchLeadership(access, watched.topic, clock, emit, end.signal),
+    'partition leaders': cluster.watched
+      ? watchBrokers(access, cluster.watched, emitChange, end.signal)
+      : watchLeadership(access, topic, clock, emit, end.signal),
     processes: watchProcesses(cluster, clock, emit, end.signal),
     'node logs': watchNodeLogs(cluster, logFolder, clock, emit, readLine, end.signal),
     'the controller': controller.watch(end.signal),
-    'other topics': watchOtherTopics(cluster, watched.seeded ?? [], clock, emit, end.signal),
+    'other topics': watchOtherTopics(cluster, others, clock, emit, end.signal),
     ...(requests && { 'the request log': requests.watch(end.signal) }),
-    'committed offsets': watchCommittedOffsets(access, watched, clock, emit, end.signal),
+    ...(group !== undefined && {
+      'committed offsets': watchCommittedOffsets(access, { topic, group }, clock, emit, end.signal),
+    }),
   }).map(([subject, observer]) =>
     // Observers are awaited only at the end. An unhandled rejection would end the process before.
     observer.catch((error: Error) => {

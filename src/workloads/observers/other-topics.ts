@@ -3,6 +3,7 @@
  * record.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { waitUntil } from '../../base/promises.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { compareVersions } from '../../cluster/mode.ts';
 import type { RunClock } from '../../history/clock.ts';
@@ -14,30 +15,38 @@ import { isOwn } from '../../kafka/own-resources.ts';
 import { fetchMetadata } from '../../kafka/request.ts';
 
 const pollMs = 500;
+const calmPollMs = 2_000;
 const lagPollMs = 5_000;
+const watchedLagPollMs = 15_000;
 const requestTimeoutMs = 2_000;
 /** With more groups, their offsets would take the brokers much time. */
 const mostGroups = 50;
 
-/**
- * Emits an event whenever the number of partitions in trouble changes, in all and by topic, or the lag of a group.
- * @param seeded topics that will be created later
- */
+interface Others {
+  /** The topic of the run. */
+  topic: string;
+  /** Topics that will be created later. */
+  seeded: readonly string[];
+  /** Only of a watched cluster: how often its brokers and leaders have changed. It is asked seldom while they stay the same. */
+  countChanges?(): number;
+}
+
+/** Emits an event whenever the number of partitions in trouble changes, in all and by topic, or the lag of a group. */
 export async function watchOtherTopics(
   { access, kafkaVersion }: Pick<Cluster, 'access' | 'kafkaVersion'>,
-  seeded: readonly string[],
+  { topic, seeded, countChanges }: Others,
   clock: RunClock,
   emit: (event: Event) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const admin = openAdmin(access, 'kafka-chaos-topics-observer', { requestTimeoutMs });
   try {
-    const existing = (await fetchTopics(admin)).map(({ name }) => name!);
+    const existing = (await fetchTopics(admin)).map(({ name }) => name!).filter((name) => name !== topic);
     // A cluster that kafka-chaos has booted has none.
     if (existing.length + seeded.length === 0) return;
     await Promise.all([
-      watchPartitions(admin, { existing, seeded, kafkaVersion }, clock, emit, signal),
-      watchLags(admin, clock, emit, signal),
+      watchPartitions(admin, { existing, seeded, kafkaVersion, countChanges }, clock, emit, signal),
+      watchLags(admin, countChanges === undefined ? lagPollMs : watchedLagPollMs, clock, emit, signal),
     ]);
   } finally {
     await admin.close();
@@ -54,16 +63,21 @@ interface Watched {
   existing: readonly string[];
   seeded: readonly string[];
   kafkaVersion: string;
+  countChanges: Others['countChanges'];
 }
 
 async function watchPartitions(
   admin: Admin,
-  { existing, seeded, kafkaVersion }: Watched,
+  { existing, seeded, kafkaVersion, countChanges }: Watched,
   clock: RunClock,
   emit: (event: Event) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const minIsr = await fetchMinIsr(admin, existing);
+  // Without the permission to read a topic's configuration, only its leaders count.
+  const minIsr = new Map([
+    ...existing.map((name) => [name, 1] as const),
+    ...(await fetchMinIsr(admin, existing)),
+  ]);
   const wanted = new Set(seeded);
   /** A new topic counts from the moment when all its replicas are in sync. */
   const addNewTopics = async (topics: readonly Topic[]) => {
@@ -101,6 +115,7 @@ async function watchPartitions(
 
   const emitChange = onChange((body: EventBody) => emit({ type: 'event', timeNs: clock.now(), ...body }));
   while (!signal.aborted) {
+    const seenChanges = countChanges?.();
     const topics = await fetchTopics(admin).catch(() => undefined);
     if (topics !== undefined && wanted.size > 0) await addNewTopics(topics).catch(() => {});
     const states = (topics ?? []).filter(({ name }) => minIsr.has(name!)).map(inspect);
@@ -119,7 +134,16 @@ async function watchPartitions(
         emitChange(topic.topic, { kind: 'other-topic', ...topic, offline, refusing });
       }
     }
-    await sleep(pollMs, undefined, { signal }).catch(() => {});
+    const partitions =
+      countChanges === undefined ? 0 : states.reduce((total, each) => total + each.partitions, 0);
+    await sleep(Math.max(pollMs, partitions / 3), undefined, { signal }).catch(() => {});
+    const isCalm =
+      topics !== undefined && states.every((each) => each.offline.length + each.underMinIsr.length === 0);
+    if (countChanges === undefined || !isCalm) continue;
+    const hasChanged = async () => countChanges() !== seenChanges;
+    await waitUntil(hasChanged, { atMostMs: Math.max(calmPollMs, 3 * partitions), pollMs, signal }).catch(
+      () => {},
+    );
   }
 }
 
@@ -138,6 +162,7 @@ function onChange(emit: (body: EventBody) => void) {
 
 async function watchLags(
   admin: Admin,
+  everyMs: number,
   clock: RunClock,
   emit: (event: Event) => void,
   signal: AbortSignal,
@@ -150,6 +175,6 @@ async function watchLags(
       last.set(group, lag);
       emit({ type: 'event', timeNs: clock.now(), kind: 'lag', group, lag });
     }
-    await sleep(lagPollMs, undefined, { signal }).catch(() => {});
+    await sleep(everyMs, undefined, { signal }).catch(() => {});
   }
 }

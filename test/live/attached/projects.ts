@@ -8,16 +8,24 @@ import { findCompose } from '../find-compose.ts';
 export const compose = await findCompose();
 
 export interface Project extends AsyncDisposable {
+  /** The words of `docker compose` for this project, and the variables that it needs. */
+  command: string[];
+  env: Record<string, string>;
   containers(): Promise<{ name: string; state: string; status: string }[]>;
 }
 
 /**
  * @param name of the file in projects/
  * @param secrets a folder with certificates and logins, for a cluster that is not open
+ * @param more further files in projects/
  */
-export async function startProject(name: 'kraft' | 'controllers' | 'zk', secrets?: string): Promise<Project> {
+export async function startProject(
+  name: 'kraft' | 'controllers' | 'zk',
+  secrets?: string,
+  more: string[] = [],
+): Promise<Project> {
   if ('missing' in compose) throw new Error(compose.missing);
-  const files = [name, ...(secrets === undefined ? [] : ['secure'])].flatMap((each) => [
+  const files = [name, ...(secrets === undefined ? [] : ['secure']), ...more].flatMap((each) => [
     '--file',
     fileURLToPath(new URL(`projects/${each}.yaml`, import.meta.url)),
   ]);
@@ -29,6 +37,8 @@ export async function startProject(name: 'kraft' | 'controllers' | 'zk', secrets
     });
   await run('up', '--detach');
   return {
+    command: [...compose.command, ...files],
+    env: { KAFKA_IMAGE: reference },
     async containers() {
       const lines = (await run('ps', '--all', '--format', 'json')).trim().split('\n');
       return lines

@@ -1,44 +1,17 @@
 /** A team's cluster with TLS, a login and permissions: `client.properties` is all that kafka-chaos needs. */
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { readClientConfig } from '../../../src/access/client-config.ts';
-import { formatProperties, javaSecurity } from '../../../src/access/client-files.ts';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { createAuthority } from '../../../src/docker/security/certificates.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { compose, startProject } from './projects.ts';
+import { password, server, writeSecrets } from './secrets.ts';
 
 const fixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}.ts`, import.meta.url));
-const password = 'correct-horse-battery';
-const server = 'localhost:29092';
-
-/** The files of the brokers, and those of a client. */
-async function writeSecrets(folder: string): Promise<string> {
-  // The brokers run as another user.
-  chmodSync(folder, 0o755);
-  const authority = await createAuthority();
-  const broker = await authority.issue('kafka', ['localhost', 'kafka1', 'kafka2', 'kafka3']);
-  const write = (name: string, content: string) => writeFileSync(join(folder, name), content);
-  write('ca.pem', authority.certificate);
-  write('broker.pem', `${broker.key}\n${broker.certificate}`);
-  const users = `user_kafka="${password}" user_chaos="${password}"`;
-  const module = 'org.apache.kafka.common.security.plain.PlainLoginModule';
-  write(
-    'login.conf',
-    `KafkaServer { ${module} required username="kafka" password="${password}" ${users}; };`,
-  );
-  const access = {
-    bootstrapServers: [server],
-    tls: { ca: authority.certificate, checksHostName: true },
-    login: { mechanism: 'PLAIN' as const, username: 'chaos', password },
-  };
-  write('client.properties', formatProperties(javaSecurity(access)));
-  return join(folder, 'client.properties');
-}
 
 const readAll = (folder: string) =>
   readdirSync(folder, { recursive: true, withFileTypes: true })

@@ -23,7 +23,13 @@ async function countRefusing(kafkaVersion: string): Promise<number> {
   const { promise, resolve } = Promise.withResolvers<EventBody>();
   const cluster = { kafkaVersion, access: { bootstrapServers: [] } };
   const clock = { startedAt: new Date(), now: () => 0, at: () => 0 };
-  const watching = watchOtherTopics(cluster, [], clock, resolve, end.signal);
+  const watching = watchOtherTopics(
+    cluster,
+    { topic: 'kafka-chaos-1', seeded: [] },
+    clock,
+    resolve,
+    end.signal,
+  );
   const event = await promise;
   end.abort();
   await watching;

@@ -24,10 +24,10 @@ interface Row {
   read?(ms: number): string;
 }
 
-export function faultRow({ actions }: PageRun, { faults, healing }: Bands): Row | null {
+export function faultRow({ actions, change }: PageRun, { faults, healing }: Bands): Row | null {
   if (faults.length === 0 && actions.length === 0) return null;
   return {
-    label: 'faults',
+    label: change === null ? 'faults' : 'brokers',
     draw(pen, y) {
       const write = textWriter(pen);
       for (const { fromMs, text } of faults) write(text, pen.x(fromMs), [y], 'fault-ink');
@@ -38,6 +38,18 @@ export function faultRow({ actions }: PageRun, { faults, healing }: Bands): Row 
       }
     },
   };
+}
+
+/** The marks of other programs, and the end of the change. */
+export function markRow({ change }: PageRun): Row | null {
+  if (change === null) return null;
+  const { happenings, endedAtMs, command } = change;
+  const marks = [
+    ...happenings.flatMap(({ atMs, text }) => (text === undefined ? [] : { atMs, text })),
+    ...(endedAtMs === null || command === null ? [] : [{ atMs: endedAtMs, text: 'command ended' }]),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+  if (marks.length === 0) return null;
+  return { label: 'marks', draw: (pen, y) => drawSteps(pen, marks, ({ text }) => text, y, y) };
 }
 
 export const stateNames = {

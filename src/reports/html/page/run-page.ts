@@ -8,6 +8,7 @@ import { changeOf } from './changes.ts';
 import { aside, type Child, collapsedTable, h, list, section, table, verbatim } from './dom.ts';
 import { breadcrumb } from './filter.ts';
 import { recoveryStairs } from './recovery.ts';
+import { changeSections, checkTable } from './run-change.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
 import { alertTable, clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
 import {
@@ -47,13 +48,17 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
       outageTable(run),
       timeline !== undefined && eventTable(run, timeline),
     ),
-    section('Faults', ...faultDetails(run, observations)),
+    run.change === null
+      ? section('Faults', ...faultDetails(run, observations))
+      : changeSections(run, run.change),
     h(
       'div',
       { class: 'pair' },
       run.faults.length > 0 &&
         section('Recovery', recoveryStairs(run), ...describeChanges(run).map((text) => aside(text))),
-      section('Expectations', ...expectationTable(run)),
+      run.decision === undefined
+        ? section('Expectations', ...expectationTable(run))
+        : section('Checks', checkTable(run.decision)),
       section('Guarantees', ...guaranteeTable(run, result)),
     ),
     run.alerts !== null && section('Alerts', alertTable(run.alerts)),

@@ -74,10 +74,13 @@ export function safetyText(safety: Record<string, number | null>, expected: read
 }
 
 /** Charts and tables count from the moment when the first fault took effect, as the recovery does. */
-export const originMs = ({ faults }: PageRun): number => faults[0]?.injectedAtMs ?? 0;
+export const originMs = ({ faults, change }: PageRun): number =>
+  change?.beganAtMs ?? faults[0]?.injectedAtMs ?? 0;
 
-export const nameOrigin = ({ faults }: PageRun): string =>
-  faults.length === 0 ? 'the run began' : `the ${faults.length > 1 ? 'first ' : ''}fault took effect`;
+export function nameOrigin({ faults, change }: PageRun): string {
+  if (change !== null) return 'the change began';
+  return faults.length === 0 ? 'the run began' : `the ${faults.length > 1 ? 'first ' : ''}fault took effect`;
+}
 
 /** "12.345 s", for a moment in ms since the run began. */
 export const timeText = (run: PageRun, ms: number): string => `${((ms - originMs(run)) / 1000).toFixed(3)} s`;

@@ -1,6 +1,7 @@
 /** The timeline of a run: events in rows, the metrics below them, and the faults as bands behind everything. */
 import { findInjectionMs } from '../../../results/injection.ts';
 import type { Timeline } from '../../../results/timeline.ts';
+import { listAbsences } from '../../change.ts';
 import type { PageRun } from '../page-data.ts';
 import { colour, type Pen } from './canvas.ts';
 import { type Backdrop, type Chart, chartGroup, type TimeSpan } from './chart.ts';
@@ -12,6 +13,7 @@ import {
   consumerRow,
   controllerRow,
   faultRow,
+  markRow,
   nodeLogRow,
   partitionRow,
   stallRow,
@@ -27,7 +29,7 @@ import {
   type Scales,
   scalesOf,
 } from './metric-charts.ts';
-import { faultText, nameOrigin, originMs } from './run-text.ts';
+import { brokerName, faultText, nameOrigin, originMs } from './run-text.ts';
 
 /** A run with a timeline. */
 interface DrawnRun {
@@ -92,7 +94,15 @@ export const chartHelp = (run: PageRun): HTMLElement =>
   );
 
 function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
-  const { faults, healed } = run;
+  const { faults, healed, change } = run;
+  if (change !== null) {
+    const absences = listAbsences(change).map(({ broker, fromMs, toMs }) => ({
+      fromMs,
+      toMs: Math.min(toMs, durationMs),
+      text: `${brokerName(run, broker)} away`,
+    }));
+    return { faults: absences, healing: [] };
+  }
   const lastHealedMs = Math.max(...faults.map(({ healedAtMs }) => healedAtMs ?? -Infinity));
   const hasHealed = healed !== null && Number.isFinite(lastHealedMs) && lastHealedMs <= healed.atMs;
   return {
@@ -130,6 +140,7 @@ const rowHeight = 30;
 
 function eventChart(run: PageRun, timeline: Timeline, bands: Bands): Chart {
   const rows = [
+    markRow(run),
     faultRow(run, bands),
     ...timeline.lanes.map((lane) => partitionRow(lane, run, timeline)),
     controllerRow(timeline),

@@ -1,0 +1,126 @@
+/** `watch`: measures what clients feel of a change that somebody else makes. */
+import { once } from 'node:events';
+import { isatty } from 'node:tty';
+import { EnvironmentError, exitStatus } from '../base/errors.ts';
+import { unlessAborted } from '../base/promises.ts';
+import type { Say } from '../base/say.ts';
+import { formatResults } from '../reports/terminal.ts';
+import { readWatchedClients } from '../request/workload.ts';
+import { showPartitions } from '../session/display.ts';
+import { wrapText } from '../text/words.ts';
+import { formatCommand, type RunningCommand, requireProgram, startCommand } from '../watch/command.ts';
+import { marksVariable } from '../watch/marks.ts';
+import { narrate } from '../watch/narrate.ts';
+import { announceWatch, planWatch, usualMaxOutageMs, type WatchRequest } from '../watch/plan.ts';
+import { type Changer, type Ending, watchChange } from '../watch/watch-change.ts';
+import type { Terminal } from './definitions/definition.ts';
+import type { WatchFlags } from './definitions/watch.ts';
+import { printTotals } from './report.ts';
+
+/** @returns the exit status: that of the command if it failed, or else that of the verdict */
+export async function watch(
+  address: string,
+  words: readonly string[],
+  flags: WatchFlags,
+  { say, handleSignals }: Terminal,
+): Promise<number> {
+  const hasCommand = words.length > 0;
+  if (hasCommand) requireProgram(words[0]!);
+  const { clientConfig, topic, rate, allow: allowed, recoverWithin: recoverWithinMs, out } = flags;
+  const request: WatchRequest = {
+    ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
+    maxOutageMs: flags.maxOutage ?? (hasCommand ? usualMaxOutageMs : undefined),
+    clients: readWatchedClients(flags),
+  };
+  const plan = await planWatch(request, say);
+  for (const line of announceWatch(plan)) say(wrapText(line, 80).join('\n'));
+  if (flags.dryRun) return exitStatus.passed;
+
+  const intervalMs = plan.experiment.workload.intervalMs!;
+  // Lines that are drawn again and again would overwrite the output of a command.
+  const live = hasCommand ? undefined : showPartitions(intervalMs);
+  const tell = live?.say ?? say;
+  const { changer, onSignal, interruption } = controlChange(words, flags.for, plan.topic.name, tell);
+  const signal = AbortSignal.any([interruption, handleSignals(onSignal)]);
+  const begin = () => {
+    const told = narrate(intervalMs, tell);
+    const show: typeof told.show = (...state) => {
+      told.show(...state);
+      live?.show(...state);
+    };
+    return { ...told, show, end: () => live?.end() };
+  };
+  const { suite, folder, hasReports, status } = await watchChange(plan, request, changer, {
+    say,
+    signal,
+    begin,
+  });
+  const { run } = suite.results[0]!;
+  if (run === undefined) return exitStatus.inconclusive;
+  process.stdout.write(formatResults(suite.results, { verbose: flags.verbose }));
+  printTotals(suite, folder, hasReports);
+  return (run.change?.endedBy !== 'limit' && run.change?.exitStatus) || status;
+}
+
+/** npm passes Ctrl-C on, so one key can come twice. */
+const sameSignalMs = 1_000;
+
+/** Before the change, a signal ends the watch. The first one after that ends the change, and the next one the waiting. */
+function controlChange(words: readonly string[], forMs: number | undefined, topic: string, say: Say) {
+  const [interruption, stop, cutShort] = [
+    new AbortController(),
+    new AbortController(),
+    new AbortController(),
+  ];
+  let phase: 'before' | 'change' | 'after' = 'before';
+  let command: RunningCommand | undefined;
+  let lastSignalMs = -Infinity;
+
+  const waitForCommand = async (running: RunningCommand, limit: AbortSignal): Promise<Ending> => {
+    const status = await unlessAborted(running.ended, AbortSignal.any([limit, cutShort.signal])).catch(
+      () => null,
+    );
+    if (status !== null) return { by: stop.signal.aborted ? 'signal' : 'itself', exitStatus: status };
+    if (cutShort.signal.aborted) {
+      say(`the command still runs, as process ${running.pid}`);
+      throw cutShort.signal.reason;
+    }
+    say('the time of --for is over: stopping the command');
+    await running.stop();
+    return { by: 'limit', exitStatus: null };
+  };
+  const changer: Changer = {
+    command: words.length === 0 ? null : formatCommand(words),
+    cutShort: cutShort.signal,
+    async act({ marksFile }) {
+      phase = 'change';
+      const limit = new AbortController();
+      using _ = forMs === undefined ? undefined : setTimeout(() => limit.abort(), forMs);
+      try {
+        if (words.length > 0) {
+          command = startCommand(words, { [marksVariable]: marksFile, KAFKA_CHAOS_TOPIC: topic }, say);
+          return await waitForCommand(command, limit.signal);
+        }
+        await once(AbortSignal.any([limit.signal, stop.signal]), 'abort');
+        return { by: stop.signal.aborted ? 'signal' : 'limit', exitStatus: null };
+      } finally {
+        phase = 'after';
+      }
+    },
+  };
+  const onSignal = (name: NodeJS.Signals) => {
+    if (performance.now() - lastSignalMs < sameSignalMs) return;
+    lastSignalMs = performance.now();
+    if (phase === 'before') return interruption.abort(new Error(`interrupted by ${name}`));
+    // A terminal sends Ctrl-C to the command itself.
+    if (name !== 'SIGINT' || ![0, 1, 2].some(isatty)) void command?.forward(name);
+    if (phase === 'after' || stop.signal.aborted) {
+      return cutShort.abort(new EnvironmentError(`interrupted by ${name} before all was checked`));
+    }
+    say(
+      `${name}: waiting for ${command === undefined ? '' : 'the command and '}a healthy cluster; another one ends at once`,
+    );
+    stop.abort();
+  };
+  return { changer, onSignal, interruption: interruption.signal };
+}

@@ -1,0 +1,87 @@
+/** A change that somebody else made while `watch` measured, and what Kafka showed of it. */
+import { z } from 'zod';
+import { brokerEvents, changeEndings, type Event } from '../entry.ts';
+import type { Fold } from './fold.ts';
+import { trackLeaders } from './leaders.ts';
+import { count, ms, msOrNull } from './schema.ts';
+import { ceilMs } from './time.ts';
+
+const happening = z.object({
+  atMs: ms('When it was seen, since the run began'),
+  what: z.enum([...brokerEvents, 'mark', 'leaders-moved', 'out-of-sync', 'in-sync']),
+  broker: z.int().optional().describe('The broker that left, joined or moved'),
+  text: z.string().optional().describe('The text of a mark'),
+  partitions: count('How many partitions of the test topic got another leader').optional(),
+});
+export type Happening = z.output<typeof happening>;
+
+export const change = z
+  .object({
+    command: z.string().nullable().describe('The command that made it; null if there was none'),
+    beganAtMs: ms('When the change began, since the run began'),
+    endedAtMs: msOrNull('When it ended, since the run began; null if the run ended before'),
+    endedBy: z.enum(changeEndings).nullable().describe('What ended it: itself, --for, or a signal'),
+    exitStatus: z.int().nullable().describe('Exit status of the command; null if there is none'),
+    maxOutageMs: msOrNull('The longest outage that the user accepts; null for any'),
+    allowed: z.array(z.string()).describe('Names of what may change or stop'),
+    happenings: z.array(happening).describe('What Kafka showed, and the marks, in order'),
+    unwritableBefore: z.array(z.string()).describe('Topics that could not be written before the change'),
+    changed: z.array(z.string()).describe('Differences that are not judged, such as new topics and versions'),
+    notCompared: z.array(z.string()).describe('What kafka-chaos had no permission to read'),
+  })
+  .nullable()
+  .describe('A change that somebody else made; null unless the run is one of "watch"');
+export type MeasuredChange = NonNullable<z.output<typeof change>>;
+
+/** Leaders that move within this time are one happening. */
+const sameMoveMs = 1_000;
+
+export function measureChange(): Fold<MeasuredChange | null> {
+  let found: MeasuredChange | null = null;
+  const happenings: Happening[] = [];
+  const unwritable = new Set<string>();
+  const leaders = trackLeaders();
+  const outOfSync = new Set<number>();
+
+  function addLeadership(event: Extract<Event, { kind: 'leadership' }>, atMs: number): void {
+    const { partition, isr, replicas = isr } = event;
+    const wasInSync = outOfSync.size === 0;
+    if (isr.length < replicas.length) outOfSync.add(partition);
+    else outOfSync.delete(partition);
+    const hasMoved = (leaders.add(event)?.replacedLeader ?? null) !== null;
+    if (found === null) return;
+    if (hasMoved) {
+      const last = happenings.findLast(({ what }) => what === 'leaders-moved');
+      if (last !== undefined && atMs - last.atMs < sameMoveMs) last.partitions!++;
+      else happenings.push({ atMs, what: 'leaders-moved', partitions: 1 });
+    }
+    if (wasInSync !== (outOfSync.size === 0))
+      happenings.push({ atMs, what: wasInSync ? 'out-of-sync' : 'in-sync' });
+  }
+
+  return {
+    add(entry) {
+      if (entry.type !== 'event') return;
+      const atMs = ceilMs(entry.timeNs);
+      if (entry.kind === 'leadership') addLeadership(entry, atMs);
+      if (entry.kind === 'other-topic' && found === null) unwritable.add(entry.topic);
+      if (entry.kind === 'change-began') {
+        const { command, maxOutageMs, allowed } = entry;
+        const notEnded = { endedAtMs: null, endedBy: null, exitStatus: null };
+        const lists = { happenings, unwritableBefore: [...unwritable], changed: [], notCompared: [] };
+        found = { command, beganAtMs: atMs, ...notEnded, maxOutageMs, allowed, ...lists };
+      }
+      if (found === null) return;
+      if (entry.kind === 'mark') happenings.push({ atMs, what: 'mark', text: entry.text });
+      if (entry.kind === 'brokers') {
+        const { what, broker } = entry;
+        happenings.push({ atMs, what, ...(broker !== undefined && { broker }) });
+      }
+      if (entry.kind === 'change-ended')
+        found = { ...found, endedAtMs: atMs, endedBy: entry.by, exitStatus: entry.exitStatus };
+      if (entry.kind === 'inventory')
+        found = { ...found, changed: entry.changed ?? [], notCompared: entry.notCompared ?? [] };
+    },
+    result: () => found,
+  };
+}

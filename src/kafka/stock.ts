@@ -1,0 +1,78 @@
+/** What a cluster in use has, as far as a login may read it. Unlike an inventory, it asks only one broker for what all of them know. */
+import type { Connection } from '@platformatic/kafka';
+import type { Admin } from './admin.ts';
+import { type Config, fetchConfigs, fetchTopicConfigs } from './configuration.ts';
+import { type Features, fetchFeatures } from './features.ts';
+import {
+  type ByName,
+  fetchAcls,
+  fetchBrokerConfigs,
+  fetchFromEveryBroker,
+  fetchGroups,
+  fetchQuotas,
+  fetchScramUsers,
+  fetchTopics,
+  type Inventory,
+  type Properties,
+} from './inventory.ts';
+import { fetchKnownRequests, findRelease } from './kafka-version.ts';
+import { isOwn } from './own-resources.ts';
+import { ifAllowed, type Request, retryRequest, sendWithRetries } from './request.ts';
+
+export interface Stock {
+  /** A part that may not be read is empty. */
+  inventory: Inventory;
+  /** These parts, such as "ACLs". */
+  denied: string[];
+  features: Features;
+  /** By id. `settings` are those of its server.properties. */
+  brokers: ReadonlyMap<number, { release: string; settings: Properties }>;
+}
+
+/** @throws EnvironmentError if brokers do not respond for a minute */
+export async function takeStock(admin: Admin): Promise<Stock> {
+  const denied: string[] = [];
+  const read = async <T>(part: string, empty: T, request: Promise<T>): Promise<T> => {
+    const found = await ifAllowed(request);
+    if (found === undefined) denied.push(part);
+    return found === undefined ? empty : found;
+  };
+  const ask = <T>(subject: string, request: Request<T>) =>
+    sendWithRetries(admin.connections, 'any', `${subject} cannot be listed`, request);
+  // The first consumer of a cluster makes Kafka create this topic.
+  const isOfOthers = (topic: string) => !isOwn(topic) && topic !== '__consumer_offsets';
+  const readConfigs = async (connection: Connection, topics: readonly string[]) => {
+    const configs = await fetchTopicConfigs(connection, topics);
+    if (configs.size < topics.length && !denied.includes('settings of topics'))
+      denied.push('settings of topics');
+    return topics.map((topic): Config => configs.get(topic) ?? new Map());
+  };
+  const inventory = {
+    topics: await ask('topics', (connection) => fetchTopics(connection, isOfOthers, readConfigs)),
+    brokerConfigs: await read('settings of brokers', {}, fetchBrokerConfigs(admin)),
+    groups: await fetchGroups(admin, ['kafka-chaos-'], isOfOthers),
+    acls: await read('ACLs', null, ask('ACLs', fetchAcls)),
+    quotas: await read('quotas', {}, ask('quotas', fetchQuotas)),
+    scramUsers: await read('SCRAM users', {}, ask('SCRAM users', fetchScramUsers)),
+  };
+  const hasSettings = !denied.includes('settings of brokers');
+  const brokers = await retryRequest('the brokers cannot be described', () =>
+    fetchFromEveryBroker(admin, async (connection, broker) => ({
+      release: findRelease(await fetchKnownRequests(connection)) ?? 'older than 3.3',
+      settings: hasSettings ? await fetchStaticSettings(connection, broker) : {},
+    })),
+  );
+  return {
+    inventory,
+    denied,
+    features: await retryRequest('the features cannot be listed', () => fetchFeatures(admin.connections)),
+    brokers: new Map(brokers.map(({ broker, response }) => [broker, response])),
+  };
+}
+
+async function fetchStaticSettings(connection: Connection, broker: number): Promise<ByName<string | null>> {
+  const [config] = await fetchConfigs(connection, [{ broker }]);
+  return Object.fromEntries(
+    [...config!].flatMap(([key, { value, isStatic }]) => (isStatic ? [[key, value]] : [])),
+  );
+}

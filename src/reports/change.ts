@@ -1,0 +1,164 @@
+/** A change that somebody else made, as text. The HTML page uses it too, so nothing here may import a module of Node's. */
+import { nameBroker } from '../cluster/watched.ts';
+import type { Happening, MeasuredChange } from '../history/measures/change.ts';
+import { findLongestOutage, measureUnavailability } from '../results/checks/unavailability.ts';
+import type { Run } from '../results/run-json.ts';
+import { formatDuration, formatLongDuration, pluralize, shortenList } from '../text/words.ts';
+import type { Row } from './rows.ts';
+
+/** The answer for a change that passed, and what the change was. */
+export function introduceChange({ decision }: Run, change: MeasuredChange): Row[] {
+  const { command, beganAtMs, endedAtMs, exitStatus, maxOutageMs } = change;
+  const answers: Record<string, Row> = {
+    go: ['Go', `nothing lost, no outage over ${formatDuration(maxOutageMs ?? 0)}, and healthy at the end`],
+    'no change': [
+      'No change',
+      `Kafka shows no restart, no new leader and no difference${command === null ? '' : '; does the command wait until its work is done?'}`,
+    ],
+  };
+  const { verdict = '' } = decision ?? {};
+  const answer = verdict === 'go' && maxOutageMs === null ? undefined : answers[verdict];
+  const took = endedAtMs === null ? [] : [formatLongDuration(endedAtMs - beganAtMs)];
+  const status = exitStatus === null ? [] : [`exit status ${exitStatus}`];
+  return [
+    ...(answer === undefined ? [] : [answer]),
+    command === null
+      ? ['Watched', took[0] ?? 'until it was interrupted']
+      : ['Command', `${command} (${[...took, ...status].join(', ') || 'not ended'})`],
+  ];
+}
+
+/** More differences than this are only counted. The report has all of them. */
+const mostDifferences = 4;
+
+export function describeDifferences({ inventory }: Run, { changed, notCompared }: MeasuredChange): Row[] {
+  if (inventory === null) return [['Compared', 'nothing, because the cluster was not seen healthy']];
+  const more = changed.length - mostDifferences;
+  const shown = more > 1 ? [...changed.slice(0, mostDifferences), `and ${more} more`] : changed;
+  return [
+    ['Compared', inventory.compared],
+    ...(notCompared.length === 0
+      ? []
+      : [['Not compared', `${notCompared.join(', ')}: no permission`] as const]),
+    ...shown.map((text, i): Row => [i === 0 ? 'Different' : '', text]),
+  ];
+}
+
+interface Absence {
+  broker: number;
+  fromMs: number;
+  /** Infinity if the broker has not come back. */
+  toMs: number;
+}
+
+/** When brokers were missing in the metadata. */
+export function listAbsences({ happenings }: MeasuredChange): Absence[] {
+  return happenings.flatMap(({ what, broker, atMs }, index) => {
+    if (what !== 'left') return [];
+    const back = happenings.slice(index).find((each) => each.what === 'joined' && each.broker === broker);
+    return [{ broker: broker!, fromMs: atMs, toMs: back?.atMs ?? Infinity }];
+  });
+}
+
+/** Metadata is polled, and clients need a moment to find a new leader. */
+const seenWithinMs = 1_000;
+const electedWithinMs = 5_000;
+/** A controlled shutdown hands its partitions over faster. */
+const shortestSessionMs = 2_500;
+
+/** The cause of the longest outage of writes, as far as metadata shows it. */
+export function explainLongestOutage({ produce, controllers }: Run, change: MeasuredChange): string {
+  const { fromMs, atMostMs, ongoing } = findLongestOutage(produce)!;
+  const toMs = fromMs + atMostMs;
+  const has = (wanted: Happening['what']) =>
+    change.happenings.some(
+      ({ what, atMs }) => what === wanted && atMs > fromMs && atMs < toMs + seenWithinMs,
+    );
+  if (has('silent')) return 'no broker answered: all were down, or the network to them';
+  const away = listAbsences(change).filter((each) => each.fromMs < toMs + seenWithinMs && each.toMs > fromMs);
+  const dead = away.filter(
+    (each) => !ongoing && each.fromMs > fromMs + shortestSessionMs && each.fromMs > toMs - electedWithinMs,
+  );
+  const name = (all: readonly Absence[]) =>
+    shortenList([...new Set(all.map(({ broker }) => nameBroker(broker)))].join(', '));
+  const hasElected = controllers.epochs.slice(1).some(({ atMs }) => atMs > fromMs && atMs < toMs);
+  if (dead.length > 0 && dead.length === away.length)
+    return `until ${hasElected ? 'a new controller' : 'the cluster'} declared ${name(dead)} dead`;
+  if (away.length > 0) return `while the cluster was without ${name(away)}`;
+  if (has('leaders-moved')) return 'while leaders moved';
+  if (has('out-of-sync')) return 'while a replica fell out of sync';
+  return 'metadata shows no cause: a broker was slow or frozen, or the network to it';
+}
+
+export function describeHappening(
+  { what, broker = 0, text = '', partitions = 0 }: Omit<Happening, 'atMs'>,
+  awayMs?: number,
+): string {
+  const name = nameBroker(broker);
+  return {
+    mark: `mark: ${text}`,
+    left: `${name} left the cluster`,
+    joined: awayMs === undefined ? `${name} joined` : `${name} is back after ${formatDuration(awayMs)}`,
+    moved: `${name} has another address`,
+    silent: 'no broker answers',
+    answering: 'a broker answers again',
+    'leaders-moved': `new leader for ${pluralize(partitions, 'partition')}`,
+    'out-of-sync': 'replicas out of sync',
+    'in-sync': 'all replicas in sync',
+  }[what];
+}
+
+interface Line {
+  atMs: number;
+  text: string;
+  /** It follows from another line, or is common. */
+  isMinor: boolean;
+}
+
+/** What Kafka showed, the marks, and the outages of writes, in order. */
+export function listHappenings(
+  { produce, controllers }: Pick<Run, 'produce' | 'controllers'>,
+  change: MeasuredChange,
+): Line[] {
+  const absences = listAbsences(change);
+  const shown = change.happenings.map((each): Line => {
+    const absence = absences.find(({ broker, toMs }) => broker === each.broker && toMs === each.atMs);
+    const text = describeHappening(each, absence && absence.toMs - absence.fromMs);
+    return {
+      atMs: each.atMs,
+      text,
+      isMinor: ['leaders-moved', 'out-of-sync', 'in-sync'].includes(each.what),
+    };
+  });
+  const outages = measureUnavailability(produce, () => true).spans.map(({ fromMs, toMs }): Line => {
+    const within = measureUnavailability(produce, (each) => each.fromMs >= fromMs && each.fromMs <= toMs);
+    const { atMostMs, ongoing } = within.longest!;
+    const text = `writes unavailable for ${ongoing ? '≥ ' : ''}${formatDuration(atMostMs)}`;
+    return { atMs: Math.max(fromMs, change.beganAtMs), text, isMinor: false };
+  });
+  const elections = controllers.epochs
+    .slice(1)
+    .filter(({ atMs }) => atMs >= change.beganAtMs)
+    .map(
+      ({ atMs, node }): Line => ({
+        atMs,
+        text: `${node ?? 'another node'} is the new controller`,
+        isMinor: true,
+      }),
+    );
+  return [...shown, ...outages, ...elections].toSorted((a, b) => a.atMs - b.atMs);
+}
+
+const mostLines = 12;
+
+/** For a terminal; empty if nothing happened. */
+export function formatHappenings(run: Run, change: MeasuredChange): string {
+  const all = listHappenings(run, change);
+  const shown = (all.length > mostLines ? all.filter(({ isMinor }) => !isMinor) : all).slice(0, mostLines);
+  const lines = shown.map(
+    ({ atMs, text }) => `${((atMs - change.beganAtMs) / 1000).toFixed(1).padStart(8)} s  ${text}`,
+  );
+  const more =
+    all.length > shown.length ? [`            and ${all.length - shown.length} more in the report`] : [];
+  return all.length === 0 ? '' : ['  What happened', ...lines, ...more].join('\n');
+}

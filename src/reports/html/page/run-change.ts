@@ -1,0 +1,35 @@
+/** The parts of a run's page that only a watch has. */
+import type { MeasuredChange } from '../../../history/measures/change.ts';
+import { listHappenings } from '../../change.ts';
+import type { PageRun } from '../page-data.ts';
+import { aside, h, section, table } from './dom.ts';
+import { outcomeMark, shortList, timeText } from './run-text.ts';
+
+export function changeSections(run: PageRun, change: MeasuredChange): HTMLElement {
+  const rows = listHappenings(run, change).map(({ atMs, text }) => [timeText(run, atMs), text]);
+  const lost = (run.inventory?.found ?? []).map(({ what }) => h('b', what));
+  const differences = [...lost, ...change.changed];
+  return h(
+    'div',
+    { class: 'pair' },
+    section(
+      'What happened',
+      rows.length === 0 ? aside('Kafka showed nothing.') : table('what happened', ['time', 'event'], rows),
+    ),
+    section(
+      'Before and after',
+      differences.length > 0
+        ? shortList(differences)
+        : aside(run.inventory === null ? 'Nothing was compared.' : 'Nothing is different.'),
+    ),
+  );
+}
+
+export function checkTable({ checklist }: NonNullable<PageRun['decision']>): HTMLElement {
+  const rows = checklist.map(({ title, finding, passed }) => [
+    title,
+    finding,
+    passed === null ? 'open' : outcomeMark(passed ? 'passed' : 'failed'),
+  ]);
+  return table('checks', ['check', 'found', ''], rows);
+}

@@ -1,0 +1,106 @@
+/**
+ * The user's command, as `time` runs it: without a shell, with this terminal and in this process group. It is ended only if the user
+ * says so, because half an upgrade is worse than an unmeasured one.
+ */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { globSync } from 'node:fs';
+import { constants } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { UsageError } from '../base/errors.ts';
+import { waitUntil } from '../base/promises.ts';
+import { readIfExists } from '../docker/engine/command.ts';
+
+export interface RunningCommand {
+  pid: number | undefined;
+  /** The exit status, as a shell has it. */
+  ended: Promise<number>;
+  /** Sends a signal to the command and to everything that it has started, unless it ends by itself in a moment. */
+  forward(signal: NodeJS.Signals): Promise<void>;
+  /** SIGTERM, and SIGKILL for what is left after ten seconds. */
+  stop(): Promise<void>;
+}
+
+/** @throws UsageError if there is no such program */
+export function requireProgram(program: string): void {
+  const found = spawnSync('sh', [
+    '-c',
+    'test -x "$(command -v "$1")" || type "$1" | grep -q builtin',
+    'sh',
+    program,
+  ]);
+  if (found.status === 0 || found.error !== undefined) return;
+  const advice = /\s/.test(program) ? 'write its words without quotes, or use sh -c' : 'is it executable?';
+  throw new UsageError(`there is no program "${program}"; ${advice}`);
+}
+
+/** As the user would type it. */
+export const formatCommand = (words: readonly string[]): string =>
+  words
+    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
+    .join(' ');
+
+/** A signal to the whole process group has reached the command, too. */
+const ownSignalWithinMs = 200;
+const stopsWithinMs = 10_000;
+const notStarted = 126;
+
+export function startCommand(
+  [program, ...args]: readonly string[],
+  environment: Readonly<Record<string, string>>,
+  onError: (message: string) => void,
+): RunningCommand {
+  const child = spawn(program!, args, { stdio: 'inherit', env: { ...process.env, ...environment } });
+  const ended = once(child, 'exit').then(
+    ([status, signal]) => (status as number | null) ?? 128 + constants.signals[signal as NodeJS.Signals],
+    ({ message }: Error) => {
+      onError(message);
+      return notStarted;
+    },
+  );
+  const listProcesses = () =>
+    child.pid !== undefined && child.exitCode === null && child.signalCode === null
+      ? listTree(child.pid)
+      : [];
+  return {
+    pid: child.pid,
+    ended,
+    async forward(signal) {
+      await sleep(ownSignalWithinMs);
+      signalAll(listProcesses(), signal);
+    },
+    async stop() {
+      let left = signalAll(listProcesses(), 'SIGTERM');
+      const haveEnded = async () => {
+        left = signalAll(left, 0).filter((pid) => !readProcess(pid).isZombie);
+        return left.length === 0;
+      };
+      if (!(await waitUntil(haveEnded, { atMostMs: stopsWithinMs })))
+        signalAll(left.flatMap(listTree), 'SIGKILL');
+    },
+  };
+}
+
+/** The state of a process, and its parent. Only Linux has the file. */
+function readProcess(pid: number): { isZombie: boolean; parent: number } {
+  const [, state, parent] = /^.*\) (\S) (\d+) /s.exec(readIfExists(`/proc/${pid}/stat`) ?? '') ?? [];
+  return { isZombie: state === 'Z', parent: Number(parent) };
+}
+
+/** A process and its descendants. */
+function listTree(root: number): number[] {
+  const pids = globSync('[0-9]*', { cwd: '/proc' }).map(Number);
+  const children = Map.groupBy(pids, (pid) => readProcess(pid).parent);
+  const list = (pid: number): number[] => [pid, ...(children.get(pid) ?? []).flatMap(list)];
+  return list(root);
+}
+
+/** @returns the processes that got the signal */
+const signalAll = (pids: readonly number[], signal: NodeJS.Signals | 0): number[] =>
+  pids.filter((pid) => {
+    try {
+      return process.kill(pid, signal);
+    } catch {
+      return false;
+    }
+  });

@@ -1,0 +1,91 @@
+/** A driver that has an address and nothing else. It creates one topic, and deletes it at the end. */
+import { UsageError } from '../base/errors.ts';
+import type { Say } from '../base/say.ts';
+import type { Access } from '../cluster/access.ts';
+import type { Driver } from '../cluster/driver.ts';
+import { getInitialCoordination } from '../cluster/migration.ts';
+import type { Watched } from '../cluster/watched.ts';
+import { openAdmin } from '../kafka/admin.ts';
+import { commitOffsets } from '../kafka/seed.ts';
+import { waitForFullIsr } from '../runner/conditions.ts';
+import { pluralize } from '../text/words.ts';
+import { deleteTraces } from './delete-traces.ts';
+import { rememberHealth } from './health.ts';
+import { openWatchJournal, type Traces } from './journal.ts';
+import { javaNeedsDocker, type WatchPlan } from './plan.ts';
+
+const readyWithinMs = 30_000;
+
+interface DriverOptions {
+  /** Of the results. */
+  folder: string;
+  /** Is called before the clients start, with an access that follows the brokers. */
+  onProvided(access: Access): Promise<void>;
+}
+
+export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOptions, say: Say): Driver {
+  const { cluster: found, topic, groups, clientConfig } = plan;
+  const { topology, release: kafkaVersion } = found;
+  // The clients of the run keep this list, and so they follow the brokers.
+  const bootstrapServers = [...found.access.bootstrapServers];
+  const access = { ...found.access, bootstrapServers };
+  const ids = new Map(found.brokers.map(({ id, server }) => [server, id]));
+  const learn: Watched['learn'] = (brokers) => {
+    for (const { id, server } of brokers) {
+      ids.set(server, id);
+      if (!bootstrapServers.includes(server)) bootstrapServers.push(server);
+    }
+  };
+
+  const provide: Driver['provide'] = async (_, __, signal) => {
+    const traces: Traces = { clusterId: found.id, topics: topic.isNew ? [topic.name] : [], groups };
+    const journal = openWatchJournal({ ...traces, servers: bootstrapServers, clientConfig, folder }, say);
+    const admin = openAdmin(access, 'kafka-chaos');
+    const release = async () => {
+      await admin.close();
+      await deleteTraces(access, traces).then(journal.close, ({ message }: Error) =>
+        say(`${message}; the next command on this machine tries it again`),
+      );
+    };
+    try {
+      if (topic.isNew) await admin.createTopic(topic);
+      // The groups begin behind the records of earlier watches.
+      else for (const group of groups) await commitOffsets(admin, group, topic.name, topic.firstOffsets);
+      await waitForFullIsr(admin, topic.name, topic.isNew ? readyWithinMs : 0, signal);
+      const hasQuorum = topology.nodes.some(({ roles }) => roles.includes('controller'));
+      const { degradedBefore, findProblems } = await rememberHealth(admin, hasQuorum);
+      if (degradedBefore > 0)
+        say(`out of sync already, and may stay so: ${pluralize(degradedBefore, 'partition')}`);
+      await onProvided(access);
+      const { firstOffsets } = topic;
+      const brokerAt = (server: string) => ids.get(server);
+      const { brokers } = found;
+      return {
+        ...{ id: plan.group, topology, kafkaVersion, access, clientAccess: access, images: {}, bootMs: 0 },
+        watched: {
+          topic: topic.name,
+          group: plan.group,
+          firstOffsets,
+          brokers,
+          learn,
+          brokerAt,
+          findProblems,
+        },
+        isMember: () => true,
+        coordinatedBy: (node) => getInitialCoordination(topology, node),
+        release,
+      };
+    } catch (error) {
+      await release();
+      throw error;
+    }
+  };
+  return {
+    topology,
+    kafkaVersion,
+    provide,
+    findOtherClusters: async () => [],
+    addVersion: async () => {},
+    readClientSettings: () => Promise.reject(new UsageError(javaNeedsDocker)),
+  };
+}

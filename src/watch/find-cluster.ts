@@ -1,0 +1,88 @@
+/** Finds the brokers behind an address, with requests that need no permission. */
+import { readSecurity } from '../attached/access.ts';
+import { requireReachable } from '../attached/reach.ts';
+import { EnvironmentError, UsageError } from '../base/errors.ts';
+import type { Say } from '../base/say.ts';
+import type { Access } from '../cluster/access.ts';
+import type { Node, Topology } from '../cluster/topology.ts';
+import { type BrokerAddress, nameBroker } from '../cluster/watched.ts';
+import { openAdmin } from '../kafka/admin.ts';
+import { fetchKnownRequests, findRelease, hasQuorum } from '../kafka/kafka-version.ts';
+import { fetchQuorum } from '../kafka/quorum.ts';
+import { fetchMetadata, formatServer, ifAllowed } from '../kafka/request.ts';
+
+export interface FoundCluster {
+  id: string;
+  /** Such as 3.9. */
+  release: string;
+  /** It has controllers only if the login may describe them. */
+  topology: Topology;
+  brokers: (BrokerAddress & { rack: string | null })[];
+  /** Through all brokers, and then through the addresses of the user, which may outlive them. */
+  access: Access;
+}
+
+/**
+ * @param addresses one `host:port`, or several as in `bootstrap.servers`
+ * @throws UsageError or EnvironmentError with one sentence
+ */
+export async function findCluster(
+  addresses: string,
+  clientConfig: string | undefined,
+  say: Say,
+): Promise<FoundCluster> {
+  const security = await readSecurity(clientConfig, say);
+  // People copy `PLAINTEXT://localhost:9092` from `advertised.listeners`.
+  const given = addresses.split(',').map((each) => each.trim().replace(/^\w+:\/\//, ''));
+  const reach = (server: string) =>
+    requireReachable({ ...security, bootstrapServers: [server] }).then(() => server);
+  const first = await Promise.any(given.map(reach)).catch(({ errors }: AggregateError) => {
+    throw errors[0];
+  });
+  const admin = openAdmin({ ...security, bootstrapServers: [first] }, 'kafka-chaos');
+  try {
+    const { connections } = admin;
+    const requests = await connections.sendToAny(fetchKnownRequests);
+    const release = findRelease(requests);
+    if (release === undefined) throw new UsageError(`${first} runs a Kafka that is older than 3.3`);
+    const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
+    const brokers = metadata.brokers
+      .map((each) => ({ id: each.nodeId, server: formatServer(each), rack: each.rack ?? null }))
+      .sort((a, b) => a.id - b.id);
+    if (brokers.length === 0) throw new EnvironmentError(`${first} knows no broker yet; try again`);
+    await Promise.all(
+      brokers.map(({ id, server }) =>
+        connections.send(server, fetchKnownRequests).catch((cause) => {
+          const message = `broker ${id} does not answer at ${server}, the address that it gives to clients of ${first}`;
+          throw new EnvironmentError(message, { cause });
+        }),
+      ),
+    );
+    const quorum = hasQuorum(requests) ? await ifAllowed(fetchQuorum(connections)) : undefined;
+    const voters = (quorum?.voters ?? []).map(({ id }) => id);
+    const nodes = listNodes(brokers, voters);
+    const areCombined = nodes.every(({ roles }) => roles.length === 2);
+    const mode = !hasQuorum(requests) ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
+    const bootstrapServers = [...new Set([...brokers.map(({ server }) => server), ...given])];
+    const access = { ...security, bootstrapServers };
+    return { id: metadata.clusterId ?? '', release, topology: { mode, nodes, links: [] }, brokers, access };
+  } finally {
+    await admin.close();
+  }
+}
+
+function listNodes(brokers: FoundCluster['brokers'], voters: readonly number[]): Node[] {
+  const ofBrokers = brokers.map(
+    ({ id, rack }): Node => ({
+      name: nameBroker(id),
+      id,
+      roles: voters.includes(id) ? ['broker', 'controller'] : ['broker'],
+      ...(rack !== null && { rack }),
+    }),
+  );
+  const others = voters.filter((id) => !brokers.some((broker) => broker.id === id));
+  return [
+    ...ofBrokers,
+    ...others.map((id): Node => ({ name: `controller-${id}`, id, roles: ['controller'] })),
+  ];
+}

@@ -1,0 +1,136 @@
+/** What a watch will do in a cluster. Planning only reads, and refuses what cannot work. */
+import { resolve } from 'node:path';
+import { UsageError } from '../base/errors.ts';
+import type { Say } from '../base/say.ts';
+import { nameBroker } from '../cluster/watched.ts';
+import { getThresholdNs } from '../history/measures/windows.ts';
+import { openAdmin } from '../kafka/admin.ts';
+import { mayUseGroup } from '../kafka/group-offsets.ts';
+import { nameResources, watchPrefix } from '../kafka/own-resources.ts';
+import { payloadBytes } from '../kafka/payload.ts';
+import { intact } from '../runner/expectation.ts';
+import { type Experiment, parseExperiment } from '../runner/experiment.ts';
+import { countProbedPartitions, hasOwnGroup, listLibraries, type Workload } from '../runner/workload.ts';
+import { formatDuration, pluralize, shortenList } from '../text/words.ts';
+import { nameGroup } from '../workloads/consumer.ts';
+import { type FoundCluster, findCluster } from './find-cluster.ts';
+import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';
+
+export interface WatchRequest {
+  /** One `host:port`, or several with commas. */
+  address: string;
+  clientConfig?: string | undefined;
+  /** A topic that exists, instead of a new one. */
+  topic?: string | undefined;
+  /** Records a second, over all partitions. */
+  rate?: number | undefined;
+  /** Without it, outages of any length pass. */
+  maxOutageMs?: number | undefined;
+  /** Names of what may change or stop. */
+  allowed?: readonly string[] | undefined;
+  /** How long the cluster may need to be healthy after the change. */
+  recoverWithinMs?: number | undefined;
+  clients?: Partial<Pick<Workload, 'applications' | 'app'>>;
+  out?: string | undefined;
+}
+
+export interface WatchPlan {
+  cluster: FoundCluster;
+  clientConfig: string | undefined;
+  topic: WatchedTopic;
+  group: string;
+  /** All groups that will read the topic. */
+  groups: string[];
+  experiment: Experiment;
+}
+
+/** As `upgrade` has it. */
+export const usualMaxOutageMs = 10_000;
+export const javaNeedsDocker = 'Java clients run in containers, and "watch" uses no Docker';
+/** Brokers with much data need minutes to catch up. */
+const usualRecoveryMs = 300_000;
+
+/** @throws UsageError or EnvironmentError with one sentence */
+export async function planWatch(request: WatchRequest, say: Say): Promise<WatchPlan> {
+  const { applications = [], app } = request.clients ?? {};
+  if (listLibraries({ applications }).some(({ javaVersion }) => javaVersion !== undefined))
+    throw new UsageError(`${javaNeedsDocker}; start your Java service with --app`);
+  const cluster = await findCluster(request.address, request.clientConfig, say);
+  await using cleanUp = new AsyncDisposableStack();
+  const admin = cleanUp.adopt(openAdmin(cluster.access, 'kafka-chaos'), (each) => each.close());
+  const { topic: name, group } = nameResources(watchPrefix);
+  const topic = await (request.topic === undefined
+    ? planNewTopic(admin, cluster, name)
+    : inspectNamedTopic(admin, cluster, request.topic));
+  const consumer = await mayUseGroup(admin.connections, group);
+  const intervalMs = chooseInterval(countProbedPartitions(topic.partitions, cluster.topology), request);
+  const experiment = parseExperiment(
+    {
+      name: 'watch',
+      shows: 'What clients felt of a change that somebody else made.',
+      topic: { partitions: topic.partitions, replicationFactor: topic.replicationFactor },
+      workload: {
+        intervalMs,
+        consumer,
+        applications: applications.map((each) => ({
+          ...each,
+          intervalMs: Math.max(each.intervalMs, intervalMs),
+          reads: consumer,
+        })),
+        ...(app !== undefined && { app }),
+      },
+      steadyMs: 2_000,
+      method: [],
+      healAtMostMs: request.recoverWithinMs ?? usualRecoveryMs,
+      recoveryMs: 2_000,
+      expectations: intact,
+    },
+    'watch',
+  );
+  const readers = experiment.workload.applications.filter(hasOwnGroup);
+  const groups = consumer ? [group, ...readers.map(({ client }) => nameGroup(client, group))] : [];
+  const clientConfig = request.clientConfig === undefined ? undefined : resolve(request.clientConfig);
+  return { cluster, clientConfig, topic, group, groups, experiment };
+}
+
+/** Records a second. Each partition gets at least one. */
+const usualRate = { ofAll: 30, ofOne: 10 };
+const intervalsMs = { shortest: 20, longest: 1_000 };
+
+/** @throws UsageError if an outage above the limit could stay unnoticed */
+export function chooseInterval(
+  partitions: number,
+  { rate, maxOutageMs = Infinity }: Pick<WatchRequest, 'rate' | 'maxOutageMs'>,
+): number {
+  const perSecond = rate ?? Math.max(partitions, Math.min(usualRate.ofAll, usualRate.ofOne * partitions));
+  const intervalMs = Math.max(intervalsMs.shortest, Math.floor((1_000 * partitions) / perSecond));
+  if (intervalMs > intervalsMs.longest)
+    throw new UsageError(`each partition needs a record a second; use --rate ${partitions} or more`);
+  const [noticedMs, finestMs] = [getThresholdNs(intervalMs) / 1e6, getThresholdNs(0) / 1e6];
+  if (maxOutageMs >= noticedMs) return intervalMs;
+  if (maxOutageMs < finestMs)
+    throw new UsageError(`outages under ${finestMs} ms cannot be measured; raise --max-outage`);
+  throw new UsageError(
+    `with ${perSecond} records a second, outages under ${formatDuration(noticedMs)} are not noticed; for this --max-outage, use --rate ${Math.ceil((perSecond * noticedMs) / maxOutageMs) + 1}`,
+  );
+}
+
+/** What the owner of a cluster wants to know before it begins. */
+export function announceWatch({ cluster, topic, groups, experiment: { workload } }: WatchPlan): string[] {
+  const { intervalMs = 0, applications } = workload;
+  const probed = countProbedPartitions(topic.partitions, cluster.topology);
+  const perSecond = [intervalMs, ...applications.map((each) => each.intervalMs)].reduce(
+    (sum, ms) => sum + (1_000 * probed) / ms,
+    0,
+  );
+  const uncovered = shortenList(topic.uncovered.map(nameBroker).join(', '));
+  const ofGroups = 'Read for groups that begin with kafka-chaos-';
+  return [
+    `Watching ${pluralize(cluster.brokers.length, 'broker')} with Kafka ${cluster.release}. kafka-chaos breaks nothing.`,
+    `It writes ${Math.round(perSecond)} records of ${payloadBytes} bytes a second to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. Of other topics it reads only metadata.`,
+    `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read for this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. No consumer group is measured: that needs ${ofGroups}.`}`,
+    ...(topic.uncovered.length === 0
+      ? []
+      : [`The topic has no leader on ${uncovered}, so outages there can stay unnoticed.`]),
+  ];
+}

@@ -1,0 +1,118 @@
+/** The topic of a watch: a new one with a leader on every broker, or one that the user names. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { UsageError } from '../base/errors.ts';
+import { listAllowed } from '../kafka/acls.ts';
+import type { Admin } from '../kafka/admin.ts';
+import { describeConfig } from '../kafka/configuration.ts';
+import { endOffsets } from '../kafka/final-reader.ts';
+import { findLeaders } from '../kafka/log-requests.ts';
+import { isLastRecordForeign } from '../kafka/partition-reader.ts';
+import { ifAllowed } from '../kafka/request.ts';
+import { explainRefusedTopic, type TopicSpec } from '../kafka/topics.ts';
+import type { FoundCluster } from './find-cluster.ts';
+
+export interface WatchedTopic extends TopicSpec {
+  isNew: boolean;
+  /** By partition, where the records of this watch begin. */
+  firstOffsets: ReadonlyMap<number, number>;
+  /** The brokers that lead none of its partitions. */
+  uncovered: number[];
+}
+
+/** Records must outlive the watch, and must not stay for ever if the topic does. */
+const config = { 'cleanup.policy': 'delete', 'retention.ms': String(7 * 24 * 3_600_000) };
+
+/**
+ * Creates nothing.
+ * @throws UsageError if Kafka would refuse the topic, or the login could not use it and delete it
+ */
+export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: string): Promise<WatchedTopic> {
+  const { brokers } = cluster;
+  const settings = await ifAllowed(describeConfig(admin, { broker: brokers[0]!.id }));
+  const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
+  const replicationFactor = Math.min(brokers.length, Math.max(3, usual));
+  const replicas = assignReplicas(brokers, replicationFactor);
+  const topic = { name, partitions: brokers.length, replicationFactor, replicas, config };
+  const refusal = await explainRefusedTopic(admin.connections, topic);
+  const needed = ['READ', 'WRITE', 'DELETE'] as const;
+  const missing = [
+    ...(refusal?.includes('AUTHORIZATION_FAILED') ? ['Create'] : []),
+    ...(await findMissing(cluster, name, needed)),
+  ];
+  const advice = 'or name an empty topic with --topic';
+  if (missing.length > 0) {
+    const lack = describeLack(cluster, missing, 'topics that begin with kafka-chaos-');
+    throw new UsageError(`${lack}; grant that, ${advice}`);
+  }
+  if (refusal !== undefined)
+    throw new UsageError(`Kafka refuses the topic ${name} (${refusal}); change that, ${advice}`);
+  return { ...topic, isNew: true, firstOffsets: new Map(), uncovered: [] };
+}
+
+/** Each broker leads one partition. Its followers are the next brokers, in other racks as long as there are any. */
+export function assignReplicas(
+  brokers: readonly { id: number; rack: string | null }[],
+  count: number,
+): number[][] {
+  return brokers.map((_, leader) => {
+    const inTurn = [...brokers.slice(leader), ...brokers.slice(0, leader)];
+    const firstOfRacks = inTurn.filter(({ rack }, i) => inTurn.findIndex((each) => each.rack === rack) === i);
+    return [...new Set([...firstOfRacks, ...inTurn])].slice(0, count).map(({ id }) => id);
+  });
+}
+
+/** Longer than the pause between two records of another watch. */
+const quietForMs = 1_200;
+
+/** @throws UsageError if the topic cannot be used, or others use it: their consumers would get records that they cannot read */
+export async function inspectNamedTopic(
+  admin: Admin,
+  cluster: FoundCluster,
+  name: string,
+): Promise<WatchedTopic> {
+  const missing = await findMissing(cluster, name, ['READ', 'WRITE']);
+  if (missing.length > 0) throw new UsageError(describeLack(cluster, missing, `topic ${name}`));
+  const { partitions } = await admin.topicState(name);
+  if (partitions.length === 0) {
+    throw new UsageError(`there is no topic ${name}; create it with ${cluster.brokers.length} partitions`);
+  }
+  const refuse = (reason: string) =>
+    new UsageError(`topic ${name} ${reason}; name a topic that nobody else uses`);
+  const settings = await ifAllowed(describeConfig(admin, { topic: name }));
+  if (settings?.get('cleanup.policy')?.value?.includes('compact')) throw refuse('is compacted');
+  const firstOffsets = await endOffsets(admin, name);
+  for (const source of await findLeaders(admin, name)) {
+    if (await isLastRecordForeign(admin.connections, source, firstOffsets.get(source.partition)!))
+      throw refuse('has records of another program');
+  }
+  await sleep(quietForMs);
+  const later = await endOffsets(admin, name);
+  if ([...later].some(([partition, end]) => end !== firstOffsets.get(partition)))
+    throw refuse('gets records now');
+  return {
+    name,
+    partitions: partitions.length,
+    replicationFactor: Math.min(...partitions.map(({ replicas }) => replicas.length)),
+    config: {},
+    isNew: false,
+    firstOffsets,
+    uncovered: cluster.brokers
+      .map(({ id }) => id)
+      .filter((id) => !partitions.some(({ leader }) => leader === id)),
+  };
+}
+
+/** In the spelling of kafka-acls.sh. */
+async function findMissing(
+  { access }: FoundCluster,
+  topic: string,
+  needed: readonly string[],
+): Promise<string[]> {
+  const allowed: string[] = await listAllowed(access, topic);
+  return needed
+    .filter((each) => !allowed.includes(each))
+    .map((each) => each[0] + each.slice(1).toLowerCase());
+}
+
+const describeLack = ({ access }: FoundCluster, missing: readonly string[], resource: string) =>
+  `${access.login?.username ?? 'this client'} lacks the permission ${missing.join(', ')} for ${resource}`;

@@ -1,0 +1,77 @@
+/** Measures a change that somebody else makes: an ordinary run, with the change in place of a method. */
+import type { Say } from '../base/say.ts';
+import type { Access } from '../cluster/access.ts';
+import type { EventBody } from '../history/entry.ts';
+import { type Admin, openAdmin } from '../kafka/admin.ts';
+import { type Stock, takeStock } from '../kafka/stock.ts';
+import type { Change } from '../runner/change.ts';
+import type { SuiteWatcher } from '../runner/suite/run-suite.ts';
+import { openSession } from '../session/session.ts';
+import { compareStock } from './differences.ts';
+import { watchedDriver } from './driver.ts';
+import { findMarksFile, followMarks } from './marks.ts';
+import type { WatchPlan, WatchRequest } from './plan.ts';
+
+export type Ending = Omit<Extract<EventBody, { kind: 'change-ended' }>, 'kind'>;
+
+/** Who makes the change. */
+export interface Changer {
+  /** For reports; null if there is no command. */
+  command: string | null;
+  /** Is called when all is measured. Returns when the change is over. */
+  act(tools: { marksFile: string; mark(text: string): void }): Promise<Ending>;
+  /** Ends the watch at once, with a report. */
+  cutShort: AbortSignal;
+}
+
+interface Surroundings {
+  say: Say;
+  /** Ends the watch without a report. */
+  signal: AbortSignal;
+  begin: SuiteWatcher['begin'];
+}
+
+/** @throws UsageError if the folder of the results cannot be used */
+export async function watchChange(
+  plan: WatchPlan,
+  { out, maxOutageMs, allowed = [] }: WatchRequest,
+  { command, act, cutShort }: Changer,
+  { say, signal, begin }: Surroundings,
+) {
+  await using session = await openSession({ what: 'watch', out }, say, signal);
+  const { folder } = session;
+  await using cleanUp = new AsyncDisposableStack();
+  let start: { admin: Admin; stock: Stock } | undefined;
+  const takeFirstStock = async (access: Access) => {
+    const admin = cleanUp.adopt(openAdmin(access, 'kafka-chaos'), (each) => each.close());
+    start = { admin, stock: await takeStock(admin) };
+  };
+  const change: Change = {
+    cutShort,
+    async happen({ enter, emit }) {
+      const marksFile = findMarksFile(folder);
+      const mark = (text: string) => emit({ kind: 'mark', text });
+      // Marks may follow while the cluster recovers.
+      cleanUp.use(followMarks(marksFile, mark));
+      enter('fault');
+      emit({ kind: 'change-began', command, maxOutageMs: maxOutageMs ?? null, allowed: [...allowed] });
+      emit({ kind: 'change-ended', ...(await act({ marksFile, mark })) });
+    },
+    compare: () =>
+      takeStock(start!.admin).then(
+        (after) => compareStock(start!.stock, after, allowed),
+        ({ message }: Error) => ({ kind: 'trouble', what: `nothing was compared: ${message}` }),
+      ),
+  };
+  const { experiment, cluster } = plan;
+  const ended = await session.run({
+    planned: [{ index: 0, experiment, mode: cluster.topology.mode, n: 1 }],
+    cluster: { sizes: {}, settings: {} },
+    driver: watchedDriver(plan, { folder, onProvided: takeFirstStock }, say),
+    change,
+    seed: 1,
+    retry: false,
+    begin,
+  });
+  return { ...ended, folder };
+}

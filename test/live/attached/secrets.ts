@@ -1,0 +1,35 @@
+import { chmodSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { formatProperties, javaSecurity } from '../../../src/access/client-files.ts';
+import { createAuthority } from '../../../src/docker/security/certificates.ts';
+
+export const password = 'correct-horse-battery';
+export const server = 'localhost:29092';
+
+/** The files of the brokers, of an administrator, and of a guest without any permission. */
+export async function writeSecrets(folder: string): Promise<string> {
+  // The brokers run as another user.
+  chmodSync(folder, 0o755);
+  const authority = await createAuthority();
+  const broker = await authority.issue('kafka', ['localhost', 'kafka1', 'kafka2', 'kafka3']);
+  const write = (name: string, content: string) => writeFileSync(join(folder, name), content);
+  write('ca.pem', authority.certificate);
+  write('broker.pem', `${broker.key}\n${broker.certificate}`);
+  const users = `user_kafka="${password}" user_chaos="${password}" user_guest="${password}"`;
+  const module = 'org.apache.kafka.common.security.plain.PlainLoginModule';
+  write(
+    'login.conf',
+    `KafkaServer { ${module} required username="kafka" password="${password}" ${users}; };`,
+  );
+  const access = {
+    bootstrapServers: [server],
+    tls: { ca: authority.certificate, checksHostName: true },
+    login: { mechanism: 'PLAIN' as const, username: 'chaos', password },
+  };
+  write('client.properties', formatProperties(javaSecurity(access)));
+  write(
+    'guest.properties',
+    formatProperties(javaSecurity({ ...access, login: { ...access.login, username: 'guest' } })),
+  );
+  return join(folder, 'client.properties');
+}

@@ -1,0 +1,129 @@
+/** `watch` beside changes that others make to a compose project, and all the ways in which it can end. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { waitUntil } from '../../../src/base/promises.ts';
+import { openAdmin } from '../../../src/kafka/admin.ts';
+import { docker } from '../engine.ts';
+import { startImpatientClient } from '../impatient-client.ts';
+import { execute } from '../program.ts';
+import { compose, type Project, startProject } from './projects.ts';
+import { listWatchTopics, servers, startWatch, stateEnv, waitUntilInSync } from './watching.ts';
+
+describe.skipIf('missing' in compose)('watch', () => {
+  const admin = openAdmin({ bootstrapServers: servers }, 'watch-test');
+  const brokers = [1, 2, 3].map((id) => docker.getContainer(`shop-kafka${id}-1`));
+  const expectNoTopic = async () =>
+    expect(
+      await waitUntil(async () => (await listWatchTopics(admin)).length === 0, { atMostMs: 5_000 }),
+    ).toBe(true);
+  let project: Project;
+  beforeAll(async () => {
+    project = await startProject('kraft');
+  });
+  beforeEach(() => waitUntilInSync(admin, 3_000));
+  afterAll(async () => {
+    await admin.close();
+    await project[Symbol.asyncDispose]();
+  });
+
+  test('measures a rolling restart and a kill as an independent client feels them', async () => {
+    const watch = startWatch([]);
+    await watch.says(/measuring/);
+    const client = startImpatientClient(servers, { everyMs: 100, giveUpAfterMs: 2_000 });
+    await sleep(2_000);
+    for (const broker of brokers) {
+      await broker.restart({ t: 60 });
+      await waitUntilInSync(admin, 2_000);
+    }
+    await execute(['mark', 'a leader dies'], stateEnv);
+    const { leader } = (await admin.topicState((await listWatchTopics(admin))[0]!)).partitions[0]!;
+    await brokers[leader! - 1]!.kill();
+    await watch.says(/a leader dies.*left the cluster.*all partitions writable/s);
+    await brokers[leader! - 1]!.start();
+    await waitUntilInSync(admin);
+    await client.end();
+    watch.process.kill('SIGINT');
+    const { status, text, all } = await watch.ended;
+    expect(status, all).toBe(0);
+    expect(text).toContain(`declared broker-${leader} dead`);
+    expect(text).toContain('mark: a leader dies');
+
+    const { produce, change } = watch.run();
+    expect(change!.happenings.filter(({ what }) => what === 'left').map(({ broker }) => broker)).toEqual([
+      1,
+      2,
+      3,
+      leader,
+    ]);
+    const measured = produce.partitions.map(({ windows }) => windows.map(({ atMostMs }) => atMostMs));
+    const felt = client.listGaps(produce.thresholdMs);
+    console.log(
+      'the client',
+      felt.map((gaps) => gaps.map(Math.round)),
+      'watch',
+      measured,
+    );
+    // An outage close to the threshold may be one for only one of them.
+    const hasPartner = (ms: number, others: number[]) =>
+      ms < produce.thresholdMs + 300 ||
+      others.some((other) => Math.abs(other - ms) < Math.max(300, 0.05 * ms));
+    felt.forEach((gaps, partition) => {
+      expect(Math.max(...gaps)).toBeGreaterThan(5_000);
+      expect(gaps.filter((ms) => !hasPartner(ms, measured[partition]!))).toEqual([]);
+      expect(measured[partition]!.filter((ms) => !hasPartner(ms, gaps))).toEqual([]);
+    });
+    await expectNoTopic();
+  });
+
+  test('after kill -9, the next command writes the report and deletes the topic', async () => {
+    const watch = startWatch([]);
+    await watch.says(/measuring/);
+    await sleep(1_000);
+    watch.process.kill('SIGKILL');
+    await watch.ended;
+    expect(await listWatchTopics(admin)).toHaveLength(1);
+    const { stderr } = await execute(['list', 'clients'], stateEnv);
+    expect(stderr).toMatch(/was killed.*report\.html.*is deleted/s);
+    expect(watch.run().outcome).toBe('inconclusive');
+    await expectNoTopic();
+  });
+
+  test('a command gets Ctrl-C first, and keeps its output and its status', async () => {
+    const script = 'trap "echo undone; exit 7" INT; echo ready; while :; do sleep 0.1; done';
+    const watch = startWatch(['--', 'sh', '-c', script]);
+    await watch.says(/^ready$/m);
+    watch.process.kill('SIGINT');
+    const { status, text } = await watch.ended;
+    expect(text).toMatch(/^ready undone .*Inconclusive the command was interrupted.* 0 lost/);
+    expect(status).toBe(7);
+    await expectNoTopic();
+  });
+
+  test('--for stops a command that never ends, with its children', async () => {
+    const watch = startWatch(['--for', '2s', '--', 'sh', '-c', 'sleep 1000 & echo "child $!"; wait']);
+    const { status, text } = await watch.ended;
+    expect(text).toMatch(/Inconclusive the command was stopped after 2\.\d s/);
+    expect(status).toBe(2);
+    const child = /^child (\d+)/.exec(text)![1];
+    expect(existsSync(`/proc/${child}/cwd`)).toBe(false);
+    await expectNoTopic();
+  });
+
+  test('a cluster that does not come back is a no-go; its topic goes when it does', async () => {
+    const watch = startWatch(['--recover-within', '10s', '--max-outage', '1m']);
+    await watch.says(/measuring/);
+    await Promise.all(brokers.map((broker) => broker.kill()));
+    watch.process.kill('SIGINT');
+    const { status, text, said } = await watch.ended;
+    expect(text).toContain('No-go cluster not healthy at the end: after 10 s no broker answers');
+    expect(said).toContain('cannot be deleted: no broker answers');
+    expect(status).toBe(1);
+    expect(existsSync(join(watch.out, 'report.html'))).toBe(true);
+    await Promise.all(brokers.map((broker) => broker.start()));
+    await waitUntilInSync(admin);
+    expect((await execute(['list', 'clients'], stateEnv)).stderr).toContain('is deleted');
+    await expectNoTopic();
+  });
+});
