@@ -10,7 +10,10 @@ import type { Row } from './rows.ts';
 export function introduceChange({ decision }: Run, change: MeasuredChange): Row[] {
   const { command, beganAtMs, endedAtMs, exitStatus, maxOutageMs } = change;
   const answers: Record<string, Row> = {
-    go: ['Go', `nothing lost, no outage over ${formatDuration(maxOutageMs ?? 0)}, and healthy at the end`],
+    go: [
+      'Go',
+      `nothing lost, healthy at the end, and writes and reads within the limit of ${formatDuration(maxOutageMs ?? 0)}`,
+    ],
     'no change': [
       'No change',
       `Kafka shows no restart, no new leader and no difference${command === null ? '' : '; does the command wait until its work is done?'}`,

@@ -72,16 +72,13 @@ function describeCause({ cause, setting, value, isLogged }: DelayPart, { does }:
 }
 
 /** "java 20.9 s longer than the cluster: 20.9 s waiting for the answer of a dead broker (request.timeout.ms=30000)". */
-export function describeDelays({
-  delays,
-  workload,
-}: Pick<Run, 'delays'> & { workload?: Pick<Run['workload'], 'requestLog'> }): string[] {
+export function describeDelays({ delays, ...run }: Pick<Run, 'delays'> & Explainable): string[] {
   return delays.map((delay) => {
     const own = delay.parts.filter(isOfClient);
     const parts = own.map((part) => `${formatDuration(part.ms)} ${describeCause(part, delay)}`);
     const atLeast = delay.toMs === null ? 'at least ' : '';
     const longer = `${nameClient(delay)} ${atLeast}${formatDuration(getOwnMs(delay))} longer than the cluster`;
-    if (own.every(isUnexplained)) return `${longer}, ${describeUnknown(workload)}`;
+    if (own.every(isUnexplained)) return `${longer}, ${describeUnknown(run)}`;
     return own.length === 1
       ? `${longer}, ${describeCause(own[0]!, delay)}`
       : `${longer}: ${parts.join(', ')}`;
@@ -95,14 +92,17 @@ export function summarizeDelays(run: Run): string[] {
     const [only, ...others] = delay.parts.filter(isOfClient);
     const isInTable = isOfKafkajsGroup(delay) && run.faults.length === 1;
     if (!isInTable || only === undefined || others.length > 0) return text;
-    return `${nameClient(delay)}, ${isUnexplained(only) ? describeUnknown(run.workload) : describeCause(only, delay)}`;
+    return `${nameClient(delay)}, ${isUnexplained(only) ? describeUnknown(run) : describeCause(only, delay)}`;
   });
 }
 
 const isUnexplained = ({ cause }: DelayPart): boolean => cause === 'unknown';
 
-const describeUnknown = (workload: Pick<Run['workload'], 'requestLog'> | undefined): string =>
-  `for an unknown reason${workload?.requestLog ? '' : '; --explain looks for it'}`;
+type Explainable = Partial<Pick<Run, 'change'>> & { workload?: Pick<Run['workload'], 'requestLog'> };
+
+/** `watch` has no --explain, because that needs the logs of the brokers. */
+const describeUnknown = ({ workload, change }: Explainable): string =>
+  `for an unknown reason${workload?.requestLog || change ? '' : '; --explain looks for it'}`;
 
 /** The answer to "Whose seconds were these?": a line for each part of an outage. */
 export function formatDivision(delay: Delay | undefined): string {

@@ -36,7 +36,9 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...(faults.length === 0 ? [] : [['Recovery', describeRecovery(run)] as const]),
     ...listDelays(run).map((text, i): Row => [i === 0 ? 'Slower clients' : '', text]),
     ['Records', describeRecords(run)],
-    ...(run.otherTopics === null ? [] : [['Other topics', describeOtherTopics(run.otherTopics)] as const]),
+    ...(run.otherTopics === null
+      ? []
+      : [['Other topics', describeOtherTopics(run.otherTopics, change)] as const]),
     ...(change === null ? [] : describeDifferences(run, change)),
     ...(alerts === undefined ? [] : [['Alerts', alerts] as const]),
     ...(predicted === null ? [] : [['Expected', describePrediction(run, predicted)] as const]),
@@ -187,7 +189,7 @@ function describeOutage(run: Run, service: Service): string {
 }
 
 /** "5 of 12 partitions without a leader for 8.9 s; group billing lagged by up to 120 records". */
-function describeOtherTopics(others: NonNullable<Run['otherTopics']>): string {
+function describeOtherTopics(others: NonNullable<Run['otherTopics']>, change: Run['change']): string {
   const { partitions, offline, underMinIsr, underReplicated, groups } = others;
   const troubles = [
     [offline, 'without a leader'],
@@ -205,7 +207,13 @@ function describeOtherTopics(others: NonNullable<Run['otherTopics']>): string {
     .toSorted((a, b) => b.longestLag - b.lagBefore - (a.longestLag - a.lagBefore))
     .slice(0, 2)
     .map(({ group, longestLag }) => `group ${group} lagged by up to ${pluralize(longestLag, 'record')}`);
-  return [...happened, ...lagging].join('; ') || `${pluralize(partitions, 'partition')} in sync all the time`;
+  const unseen = change?.happenings.some(({ what }) => what === 'silent')
+    ? ['not seen while no broker answered']
+    : [];
+  return (
+    [...happened, ...lagging, ...unseen].join('; ') ||
+    `${pluralize(partitions, 'partition')} in sync all the time`
+  );
 }
 
 /** Why writes were unavailable; empty unless the run proves a reason. */

@@ -1,8 +1,12 @@
 # On top of kraft.yaml: the data of a broker outlives its container, so that it can get another image.
+x-node: &node
+  restart: "no"
+  environment:
+    KAFKA_LOG_SEGMENT_BYTES: ${SEGMENT_BYTES:-1073741824}
 services:
-  kafka1: { volumes: ["kafka1:/tmp"] }
-  kafka2: { volumes: ["kafka2:/tmp"] }
-  kafka3: { volumes: ["kafka3:/tmp"] }
+  kafka1: { <<: *node, volumes: ["kafka1:/tmp"] }
+  kafka2: { <<: *node, volumes: ["kafka2:/tmp"] }
+  kafka3: { <<: *node, volumes: ["kafka3:/tmp"] }
 volumes:
   kafka1:
   kafka2:

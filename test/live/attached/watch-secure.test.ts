@@ -1,0 +1,70 @@
+/** `watch` with a login that may do little. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readClientConfig } from '../../../src/access/client-config.ts';
+import { acl, createAcls } from '../../../src/kafka/acls.ts';
+import { openAdmin } from '../../../src/kafka/admin.ts';
+import { docker } from '../engine.ts';
+import { compose, startProject } from './projects.ts';
+import { password, writeSecrets } from './secrets.ts';
+import { servers, startWatch, waitUntilInSync } from './watching.ts';
+
+test.skipIf('missing' in compose)(
+  'names missing permissions, and needs only those for one topic',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-secure-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const security = await readClientConfig(await writeSecrets(folder), () => {});
+    await using _ = await startProject('kraft', folder);
+    const admin = openAdmin({ bootstrapServers: servers, ...security }, 'watch-test');
+    onTestFinished(() => admin.close());
+    await waitUntilInSync(admin, 5_000);
+    const asGuest = (...args: string[]) =>
+      startWatch(['--client-config', join(folder, 'guest.properties'), ...args]);
+    const expectRefusal = async (watch: ReturnType<typeof startWatch>, sentence: string) => {
+      const { status, said } = await watch.ended;
+      expect(said).toContain(sentence);
+      expect(status).toBe(64);
+    };
+    const allow = (operation: 'READ' | 'WRITE', topic: string) =>
+      createAcls(admin, [acl('guest', ['ALLOW', operation], ['TOPIC', topic])]);
+
+    await admin.createTopic({ name: 'canary', partitions: 3, replicationFactor: 3, config: {} });
+    await allow('WRITE', 'canary');
+    await expectRefusal(
+      asGuest(),
+      'guest lacks the permission Create, Read, Write, Delete for topics that begin with kafka-chaos-',
+    );
+    await expectRefusal(asGuest('--topic', 'canary'), 'guest lacks the permission Read for topic canary');
+    await allow('READ', 'canary');
+    const asAdministrator = ['--client-config', join(folder, 'client.properties')];
+    await expectRefusal(
+      startWatch([...asAdministrator, '--topic', 'orders']),
+      'topic orders has records of another program',
+    );
+
+    // This one leaves records in the topic, which the next one must ignore.
+    const first = await asGuest('--topic', 'canary', '--', 'true').ended;
+    expect(first.text, first.all).toContain('No change');
+
+    const watch = asGuest('--topic', 'canary', '--max-outage', '20s');
+    await watch.says(/measuring/);
+    for (const id of [1, 2, 3]) {
+      await docker.getContainer(`shop-kafka${id}-1`).restart({ t: 60 });
+      await waitUntilInSync(admin, 2_000);
+    }
+    watch.process.kill('SIGINT');
+    const { status, text, said, all } = await watch.ended;
+    expect(said).toContain('No consumer group is measured');
+    expect(text).toMatch(/Go nothing lost.* 0 lost, 0 duplicated.*Not compared .*ACLs.*broker-3 is back/);
+    expect(status, all).toBe(0);
+    expect(all).not.toContain(password);
+    expect((await admin.topicState('canary')).partitions).toHaveLength(3);
+
+    // With a group, too.
+    const last = await startWatch([...asAdministrator, '--topic', 'canary', '--for', '1s']).ended;
+    expect(last.status, last.all).toBe(0);
+  },
+);

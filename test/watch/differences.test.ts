@@ -1,0 +1,93 @@
+import { describe, expect, test } from 'vitest';
+import type { Inventory } from '../../src/kafka/inventory.ts';
+import type { Stock } from '../../src/kafka/stock.ts';
+import { compareStock } from '../../src/watch/differences.ts';
+
+const orders = { id: 'a', 'partition 0': 'on 1,2,3', 'retention.ms': '1000' };
+const inventory: Inventory = {
+  topics: { orders },
+  brokerConfigs: {},
+  groups: { billing: { 'offset of orders-0': 50 } },
+  acls: ['User:a may read'],
+  quotas: {},
+  scramUsers: {},
+};
+const brokers = (...releases: string[]) =>
+  new Map(releases.map((release, i) => [i + 1, { release, settings: { 'log.retention.hours': '720' } }]));
+const before: Stock = {
+  inventory,
+  denied: [],
+  features: new Map([['metadata.version', 21]]),
+  brokers: brokers('3.9', '3.9'),
+};
+const compare = (content: Partial<Inventory>, others: Partial<Stock> = {}, allowed: string[] = []) => {
+  const after = { ...before, inventory: { ...inventory, ...content }, ...others };
+  const { differences, changed } = compareStock(before, after, allowed);
+  return { differences, changed };
+};
+
+describe('counts against a change', () => {
+  test.each<[string, Partial<Inventory>]>([
+    ['topic orders is missing', { topics: {} }],
+    ['topic orders: id is b, was a', { topics: { orders: { ...orders, id: 'b' } } }],
+    ['topic orders: retention.ms is 5, was 1000', { topics: { orders: { ...orders, 'retention.ms': '5' } } }],
+    [
+      'topic orders: replication factor is 2, was 3',
+      { topics: { orders: { ...orders, 'partition 0': 'on 1,2' } } },
+    ],
+    ['group billing: offset of orders-0 is 7, was 50', { groups: { billing: { 'offset of orders-0': 7 } } }],
+    ['ACL User:a may read is missing', { acls: [] }],
+  ])('%s', (text, content) => {
+    expect(compare(content).differences).toEqual([text]);
+  });
+
+  test('an authorizer that is gone', () => {
+    expect(compare({ acls: null }).differences).toContain('the authorizer is missing');
+  });
+
+  test('a broker that a script has skipped, unless that is allowed', () => {
+    const text = 'the brokers have different versions: 4.3 on broker-1 and 3.9 on broker-2';
+    const mixed = { brokers: brokers('4.3', '3.9') };
+    expect(compare({}, mixed)).toEqual({ differences: [text], changed: [] });
+    expect(compare({}, mixed, ['versions'])).toEqual({ differences: [], changed: [text] });
+  });
+
+  test('--allow takes whole names', () => {
+    expect(compare({ topics: {} }, {}, ['order']).differences).toHaveLength(1);
+    expect(compare({ topics: {} }, {}, ['orders']).differences).toEqual([]);
+  });
+});
+
+describe('only lists', () => {
+  test('nothing of groups that read on', () => {
+    const groups = { billing: { 'offset of orders-0': 90, 'offset of orders-1': 3 } };
+    expect(compare({ groups })).toEqual({ differences: [], changed: [] });
+  });
+
+  test('what is new, and replicas that moved', () => {
+    const topics = {
+      orders: { ...orders, 'partition 0': 'on 4,2,3', 'partition 1': 'on 1,2,3' },
+      constructor: orders,
+    };
+    expect(compare({ topics })).toEqual({
+      differences: [],
+      changed: [
+        'topic constructor was added',
+        'topic orders: partitions is 2, was 1',
+        'replicas of 1 partition moved',
+      ],
+    });
+  });
+
+  test('versions, features and the settings of a restart', () => {
+    const upgraded = new Map([1, 2].map((id) => [id, { release: '4.3', settings: {} }]));
+    expect(compare({}, { brokers: upgraded, features: new Map([['metadata.version', 30]]) })).toEqual({
+      differences: [],
+      changed: [
+        'Kafka is 4.3, was 3.9',
+        'feature metadata.version is 30, was 21',
+        'all brokers: log.retention.hours is missing, was 720',
+      ],
+    });
+  });
+});

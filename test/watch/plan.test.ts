@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { chooseInterval } from '../../src/watch/plan.ts';
+import { assignReplicas } from '../../src/watch/topic.ts';
+
+test('the load stays at 30 records a second, until each partition gets only one', () => {
+  expect([1, 3, 9, 30, 60].map((partitions) => chooseInterval(partitions, {}))).toEqual([
+    100, 100, 300, 1_000, 1_000,
+  ]);
+});
+
+test('refuses a limit that the rate could not check, and names a rate that can', () => {
+  expect(() => chooseInterval(30, { maxOutageMs: 2_000 })).toThrow(
+    /outages under 5\.0 s are not noticed.*--rate 76/,
+  );
+  expect(5 * chooseInterval(30, { maxOutageMs: 2_000, rate: 76 })).toBeLessThanOrEqual(2_000);
+  expect(() => chooseInterval(3, { maxOutageMs: 100, rate: 500 })).toThrow('under 250 ms cannot be measured');
+  expect(() => chooseInterval(9, { rate: 3 })).toThrow('--rate 9 or more');
+});
+
+test('every broker leads a partition, and no rack has two replicas while another has none', () => {
+  const brokers = [...'aaabc'].map((rack, i) => ({ id: i + 1, rack }));
+  const replicas = assignReplicas(brokers, 3);
+  expect(replicas.map(([leader]) => leader)).toEqual([1, 2, 3, 4, 5]);
+  for (const ids of replicas) expect(ids.map((id) => brokers[id - 1]!.rack).sort()).toEqual(['a', 'b', 'c']);
+  expect(
+    assignReplicas(
+      [1, 2, 3].map((id) => ({ id, rack: null })),
+      2,
+    ),
+  ).toEqual([
+    [1, 2],
+    [2, 3],
+    [3, 1],
+  ]);
+});
