@@ -61,7 +61,8 @@ const commandsIn = (page: string) =>
 test.each(withCommands)('the commands of %s exist, with their options and experiments', async (page) => {
   const experiments = (await loadAllExperiments()).map(({ name }) => name);
   for (const line of commandsIn(page)) {
-    const [name, ...words] = line.split(/\s+/);
+    // What follows `--` is a command of the user.
+    const [name, ...words] = line.split(' -- ')[0]!.split(/\s+/);
     const command = program.commands.find((each) => each.name() === name);
     expect(command, line).toBeDefined();
     const options = ['--help', ...command!.options.map(({ long }) => long)];

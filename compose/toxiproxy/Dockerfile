@@ -1,9 +1,10 @@
 # Toxiproxy and the programs for nodes, compiled by the official Go image.
 FROM golang AS build
 ENV CGO_ENABLED=0 GOFLAGS=-trimpath
+COPY server/ /server/
 COPY host/ /host/
 COPY slow-disk/ /slow-disk/
-RUN GOBIN=/out go install github.com/Shopify/toxiproxy/v2/cmd/server@v2.5.0 \
+RUN cd /server && go build -o /out/server \
  && go build -o /out/host /host/*.go \
  && cd /slow-disk && go build -o /out/slow-disk
 

@@ -12,7 +12,7 @@ export function ask(
   { timeoutMs, idleMs }: Omit<PingOptions, 'request'>,
 ): Promise<PingResult> {
   const beganMs = performance.now();
-  const sinceMs = () => performance.now() - beganMs;
+  const sinceMs = () => Math.round((performance.now() - beganMs) * 1_000) / 1_000;
   const result: PingResult = {
     answer: 'unreachable',
     connectMs: null,

@@ -1,6 +1,6 @@
 /** The abilities of a cluster that runs already: in containers of somebody else, or on machines that commands reach. */
 import type Docker from 'dockerode';
-import type { Abilities, AbilityName } from '../cluster/abilities.ts';
+import type { Abilities, AbilityName, Processes } from '../cluster/abilities.ts';
 import type { Access } from '../cluster/access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { getInitialCoordination } from '../cluster/migration.ts';
@@ -8,12 +8,14 @@ import type { Journal } from '../cluster/repairs.ts';
 import type { Node } from '../cluster/topology.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { javaClients } from '../docker/java-clients.ts';
+import { controlRequests, controlToxics } from '../docker/link-control.ts';
 import { type AttachedNode, type ClusterFile, findNode, serversOf, topologyOf } from './cluster-file.ts';
 import { followCommand } from './commands.ts';
-import { containersOf, type Engine, followWithTime } from './containers.ts';
+import { type Containers, containersOf, type Engine, followWithTime } from './containers.ts';
 import { noJournal } from './journal.ts';
 import { createPings } from './pings.ts';
 import { controlNodes } from './process-control.ts';
+import { type AttachedProxies, attachProxies } from './proxies.ts';
 
 /** The same cluster without any connection to Kafka, to see what it can do. */
 export async function previewCluster(file: ClusterFile): Promise<Cluster> {
@@ -53,7 +55,7 @@ export function createAttachedCluster(
   access: Access,
   engine: Engine | undefined,
   { journal, temporary }: { journal: Journal; temporary?: string | undefined },
-): Cluster {
+): Cluster & { openProxies(): Promise<void> } {
   const topology = topologyOf(file);
   const find = (node: { name: string }): AttachedNode => findNode(file, node);
   const missing = (has: (node: AttachedNode) => boolean) => file.nodes.find((node) => !has(node))?.name;
@@ -66,13 +68,25 @@ export function createAttachedCluster(
   const pings = createPings(find, containers, file.tls ?? []);
 
   const control = controlNodes(journal, file, engine, find, pings);
+  const proxies = engine && containers && attachProxies(id, engine, containers, topology);
+  const processes: Processes = {
+    ...control.processes,
+    async start(node) {
+      await control.processes.start(node);
+      await proxies?.renew();
+    },
+  };
+  const hasTls = file.tls?.includes('client') === true;
   const abilities: Partial<Abilities> = {
     pings,
     ...(access.login !== undefined && { acls: { user: access.login.username, tried: new Map() } }),
     // Many faults end a process, and some only when they are healed.
-    ...((unkillable ?? temporary) === undefined && { processes: control.processes }),
+    ...((unkillable ?? temporary) === undefined && { processes }),
     ...(unpausable === undefined && { pausing: control.pausing }),
-    ...(uncontained === undefined && { cpus: control.cpus, ...containers?.damage(topology.nodes) }),
+    ...(uncontained === undefined && {
+      cpus: control.cpus,
+      ...damageLinks(containers!.damage(topology), proxies!, hasTls),
+    }),
     ...(file.nodes.some((node) => node.container ?? node.logs) && {
       logs: {
         follow: (node: Node, signal?: AbortSignal, sinceSeconds?: number) =>
@@ -96,7 +110,8 @@ export function createAttachedCluster(
     packets: withoutContainer,
     network: withoutContainer,
     javaClients: 'Java clients run in containers, and no node does',
-    toxics: 'its links do not go through Toxiproxy',
+    toxics: withoutContainer,
+    requests: uncontained === undefined ? 'TLS hides its requests' : withoutContainer,
     acls: 'the clients have no login',
     prometheus: 'Prometheus can read only the nodes that kafka-chaos has started',
   };
@@ -111,12 +126,28 @@ export function createAttachedCluster(
     journal,
     isMember: () => true,
     release: async () => {},
+    openProxies: async () => await proxies?.open(),
     coordinatedBy: (node) => getInitialCoordination(topology, node),
     explainMissing: (ability) => reasons[ability] ?? 'kafka-chaos has not started its nodes',
     ...abilities,
     ...(engine && {
       javaClients: javaClients(engine.docker, { id, images: engine.kafkaImages }),
     }),
+  };
+}
+
+/** The kernel loses and rejects packets, and Toxiproxy does the rest. */
+function damageLinks(
+  ofKernel: ReturnType<Containers['damage']>,
+  proxies: AttachedProxies,
+  hasTls: boolean,
+): Partial<Abilities> {
+  const damaged = async () => new Map([...proxies.damaged(), ...(await ofKernel.links.damaged())]);
+  return {
+    ...ofKernel,
+    links: { ...ofKernel.links, damaged },
+    toxics: controlToxics(proxies, ''),
+    ...(!hasTls && { requests: controlRequests(proxies) }),
   };
 }
 

@@ -1,8 +1,8 @@
 /** Containers of somebody else: their addresses, their logs, and the packets of their networks. */
 import type Docker from 'dockerode';
-import { EnvironmentError, UsageError } from '../base/errors.ts';
+import { EnvironmentError } from '../base/errors.ts';
 import type { Abilities, Direction, Network } from '../cluster/abilities.ts';
-import { clients, type Link, type Node } from '../cluster/topology.ts';
+import type { Link, Node, Topology } from '../cluster/topology.ts';
 import { startContainer } from '../docker/container.ts';
 import type { KafkaImage } from '../docker/images/kafka-image.ts';
 import { hostProgram } from '../docker/links.ts';
@@ -10,6 +10,7 @@ import { followLog } from '../docker/logs.ts';
 import { controlPackets, type PacketRules, rulesOfLink } from '../docker/packets.ts';
 import type { AttachedNode } from './cluster-file.ts';
 import { timestamp } from './commands.ts';
+import { type Addresses, getProxyPort, matchLink } from './link-rules.ts';
 
 export interface Engine {
   docker: Docker;
@@ -72,28 +73,30 @@ export function containersOf(
     if (mode !== 'host' && !mode.startsWith('container:')) return find(node).container!;
     throw new EnvironmentError(`${node.name} has no network of its own, but network_mode: ${mode}`);
   };
+  /** By node. Nodes may share several networks, and any of them can have the connection. */
+  const listAddresses = async (nodes: readonly Node[]): Promise<Addresses> =>
+    new Map(
+      await Promise.all(
+        nodes.map(async (node) => [node.name, [...(await addressesOf(node)).values()]] as const),
+      ),
+    );
   /** The rules stand in the network of the destination, because every connection to it arrives there. */
   const findRules = async (
     links: readonly Link[],
-    nodes: readonly Node[],
+    topology: Topology,
     verdict: string,
     direction: Direction,
   ): Promise<PacketRules[]> => {
-    // Nodes may share several networks, and any of them can have the connection.
-    const addresses = new Map<string, string[]>();
-    for (const node of nodes) addresses.set(node.name, [...(await addressesOf(node)).values()]);
-    const others = [...addresses.values()].flat();
+    const addresses = await listAddresses(topology.nodes);
     const byDestination = [...Map.groupBy(links, ({ destination }) => destination)];
     const rules = byDestination.map(async ([destination, own]) => ({
       container: await networkOf({ name: destination }),
-      rules: own.flatMap(({ source, service, port }) => {
-        if (port === 0) throw new UsageError(`cluster.yaml has no port "${service}" for ${destination}`);
-        const from =
-          source === clients
-            ? [others.map((address) => `not-from=${address}`).join(' ')]
-            : addresses.get(source)!.map((address) => `from=${address}`);
-        return from.flatMap((each) => rulesOfLink(verdict, `to-port=${port} ${each}`, direction, 'arrive'));
-      }),
+      // A link has the port of its proxy while it goes through one.
+      rules: own
+        .flatMap((link) =>
+          [link.port, getProxyPort(topology, link)].flatMap((port) => matchLink(link, port, addresses)),
+        )
+        .flatMap((requests) => rulesOfLink(verdict, requests, direction, 'arrive')),
     }));
     return await Promise.all(rules);
   };
@@ -101,9 +104,11 @@ export function containersOf(
     of,
     addressOf,
     pingerOf,
-    damage(nodes: readonly Node[]): Pick<Abilities, 'links' | 'packets' | 'network'> {
+    networkOf,
+    listAddresses,
+    damage(topology: Topology): Pick<Abilities, 'links' | 'packets' | 'network'> {
       const damage = (links: readonly Link[], what: string, verdict: string, direction: Direction) =>
-        packets.hold(links, what, () => findRules(links, nodes, verdict, direction));
+        packets.hold(links, what, () => findRules(links, topology, verdict, direction));
       const unplugged = new Map<string, ReturnType<typeof damage>>();
       const network: Network = {
         isConnected: async ({ name }) => !unplugged.has(name),

@@ -31,7 +31,12 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
   const engine = await findEngine(file, say);
   const topology = topologyOf(file);
   const access = await accessTo(file, say);
-  const provide = async (withinMs: number, say: Say, signal: AbortSignal): Promise<Cluster> => {
+  const provide = async (
+    withinMs: number,
+    say: Say,
+    signal: AbortSignal,
+    needsProxies = false,
+  ): Promise<Cluster> => {
     const id = newClusterId();
     const removeContainers = async () => engine && (await removeCluster(engine.docker, id));
     await using cleanUp = new AsyncDisposableStack();
@@ -45,6 +50,10 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     const cluster = createAttachedCluster(id, file, access, engine, { journal, temporary });
     try {
       await requireHealthy(cluster, admin, withinMs, signal);
+      if (needsProxies) {
+        await cluster.openProxies();
+        await requireHealthy(cluster, admin, withinMs, signal);
+      }
     } catch (error) {
       await removeContainers();
       journal.close();
@@ -73,7 +82,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
   return {
     topology,
     kafkaVersion: file.kafka,
-    provide: (_, { say }, signal) => provide(healthyWithinMs.later, say, signal),
+    provide: ({ needsProxies }, { say }, signal) => provide(healthyWithinMs.later, say, signal, needsProxies),
     findOtherClusters: async () => (engine === undefined ? [] : await findOtherClusters(engine.docker)),
     async addVersion(version, say) {
       if (engine === undefined || engine.kafkaImages.has(version)) return;

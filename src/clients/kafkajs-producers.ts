@@ -19,6 +19,7 @@ import {
 } from 'kafkajs';
 import { allSettledOrThrow } from '../base/promises.ts';
 import type { Access } from '../cluster/access.ts';
+import type { OperationError } from '../history/entry.ts';
 import { type Attempt, failed, type Producer, sentTo } from '../kafka/attempt.ts';
 import { kafkajsError } from '../kafka/client-errors.ts';
 import { encodePayload } from '../kafka/payload.ts';
@@ -81,7 +82,7 @@ export interface TransactionalProducer {
    * Sends the records in one transaction and ends it. Returns an attempt for each record, in the same order:
    *
    * - `ok`: the coordinator acknowledged the commit.
-   * - `fail`: the record was never sent or was refused, or the coordinator acknowledged the abort. The error
+   * - `fail`: the record was never sent or was refused, or the coordinator acknowledged the abort, or refused it for its state. The error
    *   is ABORTED after a requested abort, otherwise the reason for the abort.
    * - `unknown`: the commit or the abort was not acknowledged. Even a refused commit may succeed: a
    *   coordinator that loses leadership of its log while it waits for followers returns NOT_COORDINATOR.
@@ -108,7 +109,7 @@ export async function kafkajsTransactions(options: TransactionalOptions): Promis
   const { access, topic, transactionalId, oneSend } = options;
   const requests = requestLog();
   const kafka = new Kafka({
-    clientId: transactionalId,
+    clientId: 'kafka-chaos-transactions',
     brokers: [...access.bootstrapServers],
     ...kafkajsSecurity(access),
     logLevel: logLevel.NOTHING,
@@ -169,7 +170,7 @@ export async function transactionalProducer(
       await transaction[end]();
     } catch (error) {
       abandon();
-      const result = { outcome: 'unknown', error: kafkajsError(error) } as const;
+      const result = judgeFailedEnd(end, kafkajsError(error));
       return records.map((record) => ({ ...result, ...sentTo(requestsOf(record)) }));
     }
     const offsets = new Map(written.map(({ partition, baseOffset }) => [partition, Number(baseOffset)]));
@@ -198,6 +199,12 @@ export async function transactionalProducer(
     },
   };
 }
+
+/** A coordinator that refuses an abort because of the transaction's state has committed what the application never asked it to. */
+export const judgeFailedEnd = (end: 'commit' | 'abort', error: OperationError): Attempt => ({
+  outcome: end === 'abort' && error.name === 'INVALID_TXN_STATE' ? 'fail' : 'unknown',
+  error,
+});
 
 /** There is no offset for a record that kafkajs did not send (see `oneSend`). */
 function committed(offset: number | undefined): Attempt {

@@ -7,6 +7,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import type { Access, Login } from './access.ts';
 import type { Coordination } from './migration.ts';
 import type { PingOptions, PingResult } from './ping.ts';
+import type { RequestReport, RequestRule } from './requests.ts';
 import type { Link, Node } from './topology.ts';
 
 export interface Abilities {
@@ -15,6 +16,7 @@ export interface Abilities {
   pings: Pings;
   links: Links;
   toxics: Toxics;
+  requests: Requests;
   packets: Packets;
   network: Network;
   logs: Logs;
@@ -121,9 +123,20 @@ export interface Toxic {
 }
 
 export interface Toxics {
-  /** The address of Toxiproxy's API. */
+  /** The address of Toxiproxy's API; empty if there is none for others. */
   address: string;
   add(links: readonly Link[], toxic: Toxic, direction: Direction): Switches;
+}
+
+/** Links that carry Kafka's protocol without TLS. */
+export interface Requests {
+  add(
+    links: readonly Link[],
+    rule: RequestRule,
+  ): Switches & {
+    /** While it is on: a report for each proxy server. */
+    readReports(): Promise<RequestReport[]>;
+  };
 }
 
 interface Packets {

@@ -13,6 +13,8 @@ export interface ClusterRequest {
   diskBytes?: number | undefined;
   /** The names of the nodes whose disks can be slow. Their containers get the permission to mount file systems. */
   slowDisks?: readonly string[] | undefined;
+  /** Whether faults will need Toxiproxy. A cluster that runs already gets it in front of its nodes then, which resets connections. */
+  needsProxies?: boolean | undefined;
   /** The name of the experiment, if other experiments may use the cluster, too. A cluster serves each of them once. */
   sharedAs?: string;
 }

@@ -39,7 +39,8 @@ export async function explore(flags: ExploreFlags, say: Say, signal: AbortSignal
   const changeWorkload = readWorkloadFlags(flags);
   const sizes = mergeSizes({}, request.sizes);
   const testOf = (use: CheckedUse) => createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]);
-  const choices = listChoices(running?.cluster.topology ?? createTopology(mode!, sizes)).filter(
+  const hasTls = request.settings.cluster?.security?.includes('SSL') === true;
+  const choices = listChoices(running?.cluster.topology ?? createTopology(mode!, sizes), { hasTls }).filter(
     (use) => running === undefined || explainUnfit(testOf(use), running.cluster) === undefined,
   );
   if (running !== undefined) await requireConsent(choices.map(testOf), running.cluster, { yes, say });

@@ -1,6 +1,5 @@
 /** `watch`: measures what clients feel of a change that somebody else makes. */
 import { once } from 'node:events';
-import { isatty } from 'node:tty';
 import { EnvironmentError, exitStatus } from '../base/errors.ts';
 import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
@@ -8,7 +7,13 @@ import { formatResults } from '../reports/terminal.ts';
 import { readWatchedClients } from '../request/workload.ts';
 import { showPartitions } from '../session/display.ts';
 import { wrapText } from '../text/words.ts';
-import { formatCommand, type RunningCommand, requireProgram, startCommand } from '../watch/command.ts';
+import {
+  formatCommand,
+  ignoresHangup,
+  type RunningCommand,
+  requireProgram,
+  startCommand,
+} from '../watch/command.ts';
 import { marksVariable } from '../watch/marks.ts';
 import { narrate } from '../watch/narrate.ts';
 import { announceWatch, planWatch, usualMaxOutageMs, type WatchRequest } from '../watch/plan.ts';
@@ -74,6 +79,7 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
   ];
   let phase: 'before' | 'change' | 'after' = 'before';
   let command: RunningCommand | undefined;
+  const isDetached = ignoresHangup();
   let lastSignalMs = -Infinity;
 
   const waitForCommand = async (running: RunningCommand, limit: AbortSignal): Promise<Ending> => {
@@ -109,11 +115,11 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
     },
   };
   const onSignal = (name: NodeJS.Signals) => {
+    if (name === 'SIGHUP' && isDetached) return;
     if (performance.now() - lastSignalMs < sameSignalMs) return;
     lastSignalMs = performance.now();
     if (phase === 'before') return interruption.abort(new Error(`interrupted by ${name}`));
-    // A terminal sends Ctrl-C to the command itself.
-    if (name !== 'SIGINT' || ![0, 1, 2].some(isatty)) void command?.forward(name);
+    void command?.forward(name);
     if (phase === 'after' || stop.signal.aborted) {
       return cutShort.abort(new EnvironmentError(`interrupted by ${name} before all was checked`));
     }

@@ -22,7 +22,7 @@ import { controlNetwork, type Host } from './hosts.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import { javaClients } from './java-clients.ts';
 import { runJava } from './java-tools.ts';
-import { controlLinks } from './link-control.ts';
+import { controlLinks, controlRequests } from './link-control.ts';
 import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
 import { propertiesPath } from './node-command.ts';
@@ -52,6 +52,7 @@ interface BootedParts {
 }
 
 const missing: Partial<Record<AbilityName, string>> = {
+  requests: 'TLS hides its requests',
   acls: 'everybody may do everything; use --security SSL',
   certificates: 'its brokers have no certificates; use --security SSL',
   slowDisks: 'its disks cannot be slow; start it with --slow-disks',
@@ -97,6 +98,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     pausing: controlPausing(containerOf),
     pings: pingHosts(topology, hostNamed, proxies, access.tls !== undefined),
     ...damage,
+    ...(access.tls === undefined && { requests: controlRequests(proxies) }),
     links: { ...damage.links, damaged },
     packets: {
       // Each service of a node has its own port, which identifies the link in the network of its source.

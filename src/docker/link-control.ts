@@ -1,13 +1,19 @@
 /** Damages links with Toxiproxy: disables their proxies, or adds toxics to them. */
 import { randomBytes } from 'node:crypto';
 import { allSettledOrThrow } from '../base/promises.ts';
-import type { Direction, Links, Switches, Toxic, Toxics } from '../cluster/abilities.ts';
+import type { Direction, Links, Requests, Switches, Toxic, Toxics } from '../cluster/abilities.ts';
+import type { RequestReport } from '../cluster/requests.ts';
 import type { Link } from '../cluster/topology.ts';
+import { answersToxic } from './links.ts';
 import type { Proxies, ToxicBody } from './proxies.ts';
 
-type Changes = Pick<Proxies, 'switchOff' | 'switchOn' | 'addToxic' | 'removeToxic' | 'damaged'>;
+/** The toxics of links, in one Toxiproxy server or in several. */
+export interface ToxicServers extends Pick<Proxies, 'addToxic' | 'removeToxic' | 'readToxic'> {
+  /** Links of the same server have the same name for it. */
+  nameServer?(link: Link): string;
+}
 
-export function controlLinks(proxies: Changes, address: string): { links: Links; toxics: Toxics } {
+export function controlToxics(proxies: ToxicServers, address: string): Toxics {
   const add = (links: readonly Link[], toxic: Toxic, direction: Direction): Switches => {
     const name = uniqueName();
     const streams = [
@@ -26,8 +32,54 @@ export function controlLinks(proxies: Changes, address: string): { links: Links;
       }),
     };
   };
+  return { address, add };
+}
+
+/** compose/toxiproxy/server/ has the two toxics. */
+export function controlRequests(proxies: ToxicServers): Requests {
+  const answers = {
+    name: answersToxic,
+    type: answersToxic,
+    stream: 'downstream',
+    toxicity: 1,
+    attributes: {},
+  };
   return {
-    toxics: { address, add },
+    add(links, rule) {
+      const name = uniqueName();
+      const request = {
+        name,
+        type: 'request',
+        stream: 'upstream',
+        toxicity: 1,
+        attributes: { name, ...rule },
+      };
+      const onePerServer = new Map(links.map((link) => [proxies.nameServer?.(link), link.name]));
+      return {
+        on: forEachLink(links, async (link) => {
+          await proxies.addToxic(link, answers as unknown as ToxicBody).catch((error: Error) => {
+            // An earlier fault has added it.
+            if (!/status code 409/.test(error.message)) throw error;
+          });
+          await proxies.addToxic(link, request as unknown as ToxicBody);
+        }),
+        off: forEachLink(links, (link) => proxies.removeToxic(link, name)),
+        readReports: () =>
+          Promise.all(
+            [...onePerServer.values()].map((link) => proxies.readToxic(link, name) as Promise<RequestReport>),
+          ),
+      };
+    },
+  };
+}
+
+export function controlLinks(
+  proxies: ToxicServers & Pick<Proxies, 'switchOff' | 'switchOn' | 'damaged'>,
+  address: string,
+): { links: Links; toxics: Toxics } {
+  const toxics = controlToxics(proxies, address);
+  return {
+    toxics,
     links: {
       refuse(links) {
         const name = uniqueName();
@@ -37,7 +89,8 @@ export function controlLinks(proxies: Changes, address: string): { links: Links;
         };
       },
       // It accepts connections, which get no answer.
-      silence: (links, direction) => add(links, { type: 'timeout', attributes: { timeout: 0 } }, direction),
+      silence: (links, direction) =>
+        toxics.add(links, { type: 'timeout', attributes: { timeout: 0 } }, direction),
       damaged: () => proxies.damaged(),
       witness: 'Toxiproxy',
     },

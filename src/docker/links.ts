@@ -8,6 +8,9 @@ export const apiPort = 8474;
 
 export const toxiproxyCommand: readonly string[] = ['-host=0.0.0.0'];
 
+/** The toxic that completes faults of requests. It does nothing without one, and stays on its link. */
+export const answersToxic = 'answers';
+
 /** The program that runs on each node's host (compose/toxiproxy/host/). */
 export const hostProgram = '/host';
 

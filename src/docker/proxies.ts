@@ -11,7 +11,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import { clients, isBetweenZones, isClients, type Link, type Topology } from '../cluster/topology.ts';
 import { startContainer } from './container.ts';
 import type { Host } from './hosts.ts';
-import { apiPort, defineProxy, toxiproxyAliases, toxiproxyCommand } from './links.ts';
+import { answersToxic, apiPort, defineProxy, toxiproxyAliases, toxiproxyCommand } from './links.ts';
 
 export type Proxies = Awaited<ReturnType<typeof startProxies>>;
 export type ToxicBody = ICreateToxicBody<ToxicAttributeTypes>;
@@ -108,6 +108,10 @@ export async function startProxies(
     async addToxic(link: string, toxic: ToxicBody) {
       await (await api.get(link)).addToxic(toxic);
     },
+    /** @returns its attributes */
+    async readToxic(link: string, name: string): Promise<unknown> {
+      return (await (await api.get(link)).getToxic(name)).attributes;
+    },
     /** Does nothing if the toxic does not exist. */
     async removeToxic(link: string, name: string) {
       try {
@@ -125,7 +129,9 @@ export async function startProxies(
         name,
         [
           ...(enabled ? [] : ['off']),
-          ...toxics.filter((toxic) => toxic.name !== distance.name).map((toxic) => toxic.type),
+          ...toxics
+            .filter((toxic) => ![distance.name, answersToxic].includes(toxic.name))
+            .map((toxic) => toxic.type),
         ].join(', '),
       ]);
       return new Map(found.filter(([, wrong]) => wrong !== '') as [string, string][]);

@@ -60,7 +60,8 @@ export function judge(run: Run): Judged {
   const failed = expectations.find(({ outcome }) => outcome === 'failed');
   if (failed !== undefined)
     return { judgement: 'broken', guarantee: failed.name, what: describeExpectation(failed, errors) };
-  const { troubles } = harness;
+  // A request that was not sent, because another fault prevented it, hides nothing.
+  const troubles = harness.troubles.filter(({ task }) => task !== 'effect');
   const [trouble] = troubles;
   if (healed === null && troubles.length === 1 && trouble?.task === 'recovery') {
     return { judgement: 'broken', guarantee: heals, what: trouble.what };

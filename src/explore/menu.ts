@@ -1,5 +1,6 @@
 /** What schedules are made of: few faults that differ in kind, and targets that have a role in the cluster. */
 import type { LinkTarget } from '../cluster/link-targets.ts';
+import type { Api } from '../cluster/requests.ts';
 import type { NodeTarget } from '../cluster/targets.ts';
 import type { Topology } from '../cluster/topology.ts';
 import { type CheckedUse, validateUse } from '../runner/fault-use.ts';
@@ -36,10 +37,24 @@ const links: readonly LinkTarget[] = [
   { isolate: 'active-controller', clients: false },
 ];
 
+/** One lost answer: to a write, to a commit of offsets, or to a follower. The schedule does not wait for it. */
+const loseAnswer = (api: Api, target: LinkTarget): CheckedUse => ({
+  fault: 'request',
+  target,
+  with: { api, do: 'lose-answer', times: 1, waits: false },
+});
+const ofClients: LinkTarget = { from: 'clients', to: { allOf: 'broker' } };
+const lostAnswers = [
+  loseAnswer('Produce', ofClients),
+  loseAnswer('OffsetCommit', ofClients),
+  loseAnswer('Fetch', links[0]!),
+];
+
 /** Every fault with every target that this cluster has. */
-export function listChoices(topology: Topology): CheckedUse[] {
+export function listChoices(topology: Topology, { hasTls = false } = {}): CheckedUse[] {
   return [
     ...nodeFaults.flatMap((fault) => nodes.map((target) => ({ ...fault, target }))),
     ...linkFaults.flatMap((fault) => links.map((target) => ({ ...fault, target }))),
+    ...(hasTls ? [] : lostAnswers),
   ].filter((use) => validateUse(use, topology, 1) === undefined);
 }

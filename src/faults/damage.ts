@@ -20,6 +20,8 @@ export interface Damage {
   apply(): Promise<unknown>;
   /** Returns facts that prove the effect, or undefined if there is no effect yet. */
   proveEffect(): Promise<Facts | undefined>;
+  /** Says more about an effect that did not come, instead of `effect`. */
+  explainMiss?(): string;
   /** Undoes the damage. Must also work after `apply` has failed. */
   undo(): Promise<unknown>;
   /** Returns facts that prove the healing, or undefined if the target is not healed yet. */
@@ -69,7 +71,8 @@ export async function applyDamage(signal: AbortSignal, damage: Damage): Promise<
   const undo = once(async () => void (await pRetry(() => damage.undo(), undoRetries)));
   let atMostMs = healTimeoutMs;
   const awaitHealed = once(() => {
-    const failure = `not healed within ${atMostMs / 1000} s: ${effect}`;
+    const message = `not healed within ${atMostMs / 1000} s: ${effect}`;
+    const failure = () => message;
     const proof = waitForProof(() => proveHealed(damage), { timeoutMs: atMostMs, failure, signal });
     atMostMs = recheckTimeoutMs;
     return proof;
@@ -79,7 +82,8 @@ export async function applyDamage(signal: AbortSignal, damage: Damage): Promise<
     await damage.apply();
     const evidence = await waitForProof(() => damage.proveEffect(), {
       timeoutMs,
-      failure: `no effect within ${timeoutMs / 1000} s; expected: ${effect}`,
+      failure: () =>
+        `no effect within ${timeoutMs / 1000} s; ${damage.explainMiss?.() ?? `expected: ${effect}`}`,
       signal,
     });
     return { evidence, undo, awaitHealed };
@@ -159,9 +163,9 @@ async function proveHealed(damage: Damage): Promise<Facts | undefined> {
 
 async function waitForProof(
   prove: () => Promise<Facts | undefined>,
-  { timeoutMs, failure, signal }: { timeoutMs: number; failure: string; signal?: AbortSignal },
+  { timeoutMs, failure, signal }: { timeoutMs: number; failure(): string; signal?: AbortSignal },
 ): Promise<Evidence> {
   const evidence = await waitUntil(prove, { atMostMs: timeoutMs, signal });
-  if (evidence === false) throw new EnvironmentError(failure);
+  if (evidence === false) throw new EnvironmentError(failure());
   return Object.fromEntries(Object.entries(evidence).filter(([, value]) => value !== undefined)) as Evidence;
 }

@@ -3,8 +3,10 @@
  * target is healed.
  */
 import type { z } from 'zod';
+import { EnvironmentError } from '../base/errors.ts';
 import type { AbilityName } from '../cluster/abilities.ts';
 import { type ClusterWith, withAbilities } from '../cluster/cluster.ts';
+import type { LinkTarget } from '../cluster/link-targets.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import type { Evidence } from '../history/entry.ts';
 import type { Admin } from '../kafka/admin.ts';
@@ -27,6 +29,8 @@ export interface FaultContext<Needs extends AbilityName = never> {
   topic: string;
   /** The gate through which the running consumer connects, if there is a consumer. */
   consumerGate?: Pick<Gate, 'close' | 'open' | 'connections' | 'refused'>;
+  /** The names of the client libraries that write and read in the run. */
+  libraries?: Record<'writers' | 'readers', readonly string[]>;
   /** Called when links are damaged, before it is proved. */
   onDamage?(links: readonly Link[]): void;
   /** Aborts the injection, and the wait for the healing. Damage is undone in any case. */
@@ -42,6 +46,8 @@ export interface Fault<
   /** One line for `kafka-chaos list faults`: what the fault does, and how it is healed. */
   summary: string;
   target: Target;
+  /** For an experiment that names no target. */
+  defaultTarget?: LinkTarget;
   /** Whether the healed cluster differs from a new one, so that no other run should use it. */
   leavesTraces?: true;
   /** What the cluster must be able to do. */
@@ -62,6 +68,9 @@ export interface Fault<
     parameters: z.output<Parameters>,
   ): Promise<ActiveFault>;
 }
+
+/** Healing shows that a fault never had an effect. */
+export class NoEffectError extends EnvironmentError {}
 
 export interface ActiveFault {
   evidence: Evidence;

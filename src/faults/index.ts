@@ -23,6 +23,7 @@ import { pause } from './pause.ts';
 import { reassign } from './reassign.ts';
 import { reconfigure } from './reconfigure.ts';
 import { reformat } from './reformat.ts';
+import { request } from './request.ts';
 import { reset } from './reset.ts';
 import { restart } from './restart.ts';
 import { revokeAccess } from './revoke-access.ts';
@@ -56,6 +57,7 @@ const catalogue = [
   slowClose,
   slice,
   limitData,
+  request,
   cut,
   packetLoss,
   partition,

@@ -5,7 +5,7 @@
  * Toxiproxy resets new connections (TCP RST). Those that were open before are closed (FIN), and idle ones stay.
  */
 import { z } from 'zod';
-import { defaultPing, linkFault } from './link-damage.ts';
+import { defaultPing, hasBytes, linkFault } from './link-damage.ts';
 
 export const reset = linkFault({
   kind: 'reset',
@@ -29,7 +29,13 @@ export const reset = linkFault({
         direction: 'answers',
       },
       ping: { ...defaultPing, timeoutMs, idleMs: timeoutMs },
-      findEffect: ({ reset, closedMs }) => (reset ? `reset after ${closedMs} ms` : undefined),
+      findEffect({ reset, answer, closedMs }, before) {
+        if (reset) return `reset after ${closedMs} ms`;
+        // Docker's published ports pass a reset on as an ordinary end.
+        return answer === 'closed' && hasBytes(before)
+          ? `closed without an answer after ${closedMs} ms`
+          : undefined;
+      },
     };
   },
 });

@@ -78,9 +78,14 @@ const toConfig = ({ configs }: Described['results'][number], dynamicSource: numb
 export async function fetchTopicConfigs(
   connection: Connection,
   topics: readonly string[],
+  configurationKeys?: string[],
 ): Promise<Map<string, Config>> {
   const { resourceType, dynamicSource } = toWire({ topic: '' });
-  const wanted = topics.map((resourceName) => ({ resourceType, resourceName }));
+  const wanted = topics.map((resourceName) => ({
+    resourceType,
+    resourceName,
+    ...(configurationKeys && { configurationKeys }),
+  }));
   const { results } = await describeConfigsV4.api
     .async(connection, wanted, false, false)
     .catch((error: unknown) => {

@@ -11,7 +11,9 @@ export async function fetchMinIsr(
   const found = new Map<string, number>();
   for (let at = 0; at < topics.length; at += topicsPerRequest) {
     const some = topics.slice(at, at + topicsPerRequest);
-    const configs = await connections.sendToAny((connection) => fetchTopicConfigs(connection, some));
+    const configs = await connections.sendToAny((connection) =>
+      fetchTopicConfigs(connection, some, ['min.insync.replicas']),
+    );
     for (const [topic, config] of configs)
       found.set(topic, Number(config.get('min.insync.replicas')?.value ?? 1));
   }

@@ -1,5 +1,5 @@
 /** What a cluster in use has, as far as a login may read it. Unlike an inventory, it asks only one broker for what all of them know. */
-import type { Connection } from '@platformatic/kafka';
+import { type Connection, listGroupsV4 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { type Config, fetchConfigs, fetchTopicConfigs } from './configuration.ts';
 import { type Features, fetchFeatures } from './features.ts';
@@ -24,6 +24,8 @@ export interface Stock {
   inventory: Inventory;
   /** These parts, such as "ACLs". */
   denied: string[];
+  /** The groups without a member. */
+  idleGroups: readonly string[];
   features: Features;
   /** By id. `settings` are those of its server.properties. */
   brokers: ReadonlyMap<number, { release: string; settings: Properties }>;
@@ -56,15 +58,22 @@ export async function takeStock(admin: Admin): Promise<Stock> {
     scramUsers: await read('SCRAM users', {}, ask('SCRAM users', fetchScramUsers)),
   };
   const hasSettings = !denied.includes('settings of brokers');
-  const brokers = await retryRequest('the brokers cannot be described', () =>
-    fetchFromEveryBroker(admin, async (connection, broker) => ({
-      release: findRelease(await fetchKnownRequests(connection)) ?? 'older than 3.3',
-      settings: hasSettings ? await fetchStaticSettings(connection, broker) : {},
-    })),
+  const brokers = await retryRequest(
+    'the brokers cannot be described',
+    () =>
+      fetchFromEveryBroker(admin, async (connection, broker) => ({
+        release: findRelease(await fetchKnownRequests(connection)) ?? 'older than 3.3',
+        idleGroups: (await listGroupsV4.api.async(connection, ['Empty'], [])).groups.map(
+          ({ groupId }) => groupId,
+        ),
+        settings: hasSettings ? await fetchStaticSettings(connection, broker) : {},
+      })),
+    ['COORDINATOR_LOAD_IN_PROGRESS'],
   );
   return {
     inventory,
     denied,
+    idleGroups: brokers.flatMap(({ response }) => response.idleGroups),
     features: await retryRequest('the features cannot be listed', () => fetchFeatures(admin.connections)),
     brokers: new Map(brokers.map(({ broker, response }) => [broker, response])),
   };

@@ -3,7 +3,7 @@
 import { UsageError } from '../base/errors.ts';
 import { allSettledOrThrow } from '../base/promises.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { ActiveFault } from '../faults/fault.ts';
+import { type ActiveFault, NoEffectError } from '../faults/fault.ts';
 import { type FaultKind, findFault } from '../faults/index.ts';
 import type { Evidence } from '../history/entry.ts';
 import type { Admin } from '../kafka/admin.ts';
@@ -81,7 +81,11 @@ export async function injectFault(
   const damage = await findFault(kind).inject(context, resolved.target, use.with);
   const heal = async () => {
     await damage.undo();
-    const evidence = await damage.awaitHealed();
+    const evidence = await damage.awaitHealed().catch((error: unknown) => {
+      // Nothing is left to heal.
+      if (error instanceof NoEffectError) active.delete(injected);
+      throw error;
+    });
     active.delete(injected);
     return evidence;
   };

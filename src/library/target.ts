@@ -39,7 +39,10 @@ interface TargetOf {
 
 /** What follows the kind of a fault: its target, and its parameters if it has some. */
 export type FaultArguments<Kind extends FaultKind> = [
-  target: TargetOf[Extract<Catalogue, { kind: Kind }>['target']],
+  // For a fault with a default target, `cluster` stands for that one.
+  target:
+    | TargetOf[Extract<Catalogue, { kind: Kind }>['target']]
+    | (Extract<Catalogue, { kind: Kind }> extends { defaultTarget: object } ? 'cluster' : never),
   ...(Record<never, never> extends ParametersOf<Kind>
     ? [parameters?: ParametersOf<Kind>]
     : [parameters: ParametersOf<Kind>]),

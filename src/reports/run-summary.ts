@@ -155,13 +155,14 @@ const faultVerbs: Record<string, string> = {
   wipe: 'wiped',
 };
 
-/** More faults than this are only counted. */
+/** More different faults than this are only counted. */
 const maxFaults = 4;
 
 /** "killed broker-3, leader of 1 partition; cut 4 links of broker-1". */
 function describeFaults(faults: Run['faults']): string {
-  const phrases = faults.slice(0, maxFaults).map((fault) => {
+  const phrases = faults.map((fault) => {
     const { kind, evidence } = fault;
+    if (kind === 'request') return String(evidence.request);
     const led = Number(evidence['partitions led'] ?? 0);
     return [
       `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim(),
@@ -169,8 +170,12 @@ function describeFaults(faults: Run['faults']): string {
       ...(evidence['active controller'] === true ? ['active controller'] : []),
     ].join(', ');
   });
-  const more = faults.length > maxFaults ? [`${faults.length - maxFaults} more`] : [];
-  return [...phrases, ...more].join('; ') || '–';
+  const groups = [...Map.groupBy(phrases, (phrase) => phrase).values()];
+  const shown = groups
+    .slice(0, maxFaults)
+    .map(({ 0: phrase, length }) => (length > 1 ? `${phrase} (${length} times)` : phrase));
+  const others = groups.slice(maxFaults).flat().length;
+  return [...shown, ...(others > 0 ? [`${others} more`] : [])].join('; ') || '–';
 }
 
 /** "8.7 s on 3 of 3 partitions (acks=all waited until the dead replica left the ISR)". */

@@ -128,7 +128,9 @@ function formatHeader({
 export function describeEvent(event: Event): string {
   switch (event.kind) {
     case 'fault-injected':
-      return [event.fault, nameTargets(event)].filter((part) => part !== '').join(': ');
+      return [event.fault, event.evidence.request ?? nameTargets(event)]
+        .filter((part) => part !== '')
+        .join(': ');
     case 'fault-healed':
       return `${event.fault} healed`;
     case 'healed':

@@ -65,6 +65,7 @@ const workload = z.object({
       intervalMs: interval('How often a transaction began'),
       abortEvery: z.int(),
       oneSend: z.boolean().default(false),
+      version: z.int().optional().describe('2 for those of KIP-890; by default those of kafkajs'),
     })
     .optional(),
   administer: z.object({ intervalMs: interval('How often a topic was created and deleted') }).optional(),

@@ -1,6 +1,6 @@
 /** The faults of a run that are not healed yet. */
 import type { Node } from '../cluster/topology.ts';
-import type { ActiveFault, FaultContext } from '../faults/fault.ts';
+import { type ActiveFault, type FaultContext, NoEffectError } from '../faults/fault.ts';
 import { findFault } from '../faults/index.ts';
 import type { EventBody } from '../history/entry.ts';
 import type { CheckedUse } from './fault-use.ts';
@@ -22,8 +22,9 @@ export function activeFaults(emit: (event: EventBody) => void, signal: AbortSign
   const forEach = async (faults: readonly Active[], work: (each: Active) => Promise<void>) => {
     for (const each of faults.toReversed()) {
       await work(each).catch((error) => {
-        const what = `${each.use.fault} cannot be healed: ${(error as Error).message}`;
-        if (!signal.aborted) emit({ kind: 'trouble', what });
+        const hasMissed = error instanceof NoEffectError;
+        const what = `${each.use.fault} ${hasMissed ? 'had no effect' : 'cannot be healed'}: ${(error as Error).message}`;
+        if (!signal.aborted) emit({ kind: 'trouble', what, ...(hasMissed && { task: 'effect' }) });
       });
     }
   };

@@ -6,7 +6,7 @@ import { findCandidates, type NodeTarget } from '../cluster/targets.ts';
 import type { Topology } from '../cluster/topology.ts';
 import { findFault } from '../faults/index.ts';
 import type { Experiment } from './experiment.ts';
-import { allSteps, findStepKind, listFaults, replacesProcesses } from './method.ts';
+import { allSteps, findStepKind, listFaults, needsProxies, replacesProcesses } from './method.ts';
 
 export function requestCluster(
   { name, method, workload }: Experiment,
@@ -26,6 +26,7 @@ export function requestCluster(
     settings,
     // A disk of limited size can fill up, and it outlives the container of the node.
     ...((hasFullDisk || replacesProcesses(method)) && { diskBytes: defaultDiskBytes }),
+    ...(needsProxies(method) && { needsProxies: true }),
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     // The user's application can leave anything in the cluster.
     ...(!leavesTraces && workload.app === undefined && { sharedAs: name }),

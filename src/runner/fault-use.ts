@@ -62,7 +62,9 @@ const targetKinds: { [Kind in keyof TargetForms]: TargetKind<TargetForms[Kind]> 
 /** As an experiment writes it. The other fields depend on the fault. */
 export type FaultUse = {
   [F in Catalogue as F['kind']]: { fault: F['kind'] } & (F['target'] extends keyof TargetForms
-    ? { target: TargetForms[F['target']] }
+    ? F extends { defaultTarget: object }
+      ? { target?: TargetForms[F['target']] }
+      : { target: TargetForms[F['target']] }
     : unknown) &
     (Record<never, never> extends ParametersOf<F['kind']>
       ? { with?: ParametersOf<F['kind']> }
@@ -80,11 +82,12 @@ export interface CheckedUse {
 export function useSchema<Fields extends z.ZodRawShape>(
   fields: Fields,
 ): z.ZodType<z.output<z.ZodObject<Fields>> & CheckedUse, z.input<z.ZodObject<Fields>> & FaultUse> {
-  const schemas = faults.map(({ kind, target, parameters }) =>
+  const schemas = faults.map(({ kind, target, defaultTarget, parameters }) =>
     z.strictObject({
       ...fields,
       fault: z.literal(kind),
       ...(target !== 'cluster' && { target: targetKinds[target].schema }),
+      ...(defaultTarget !== undefined && { target: linkTarget.default(defaultTarget) }),
       with: parameters.prefault({}),
     }),
   );

@@ -2,10 +2,9 @@
 import { type Cluster, explainMissing } from '../cluster/cluster.ts';
 import { formatSettings } from '../cluster/settings.ts';
 import { findNodes } from '../cluster/topology.ts';
-import { findFault } from '../faults/index.ts';
 import { pluralize } from '../text/words.ts';
 import { type Experiment, validateMode } from './experiment.ts';
-import { allSteps, findStepKind, listFaults } from './method.ts';
+import { allSteps, findStepKind, listFaultNeeds, listFaults } from './method.ts';
 import { describeTopic } from './topic.ts';
 import { listLibraries } from './workload.ts';
 
@@ -48,10 +47,7 @@ function explainIncapable(
   if (changesBrokers) return 'it changes the configuration of all brokers';
   const needs = [
     ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
-    ...listFaults(method).flatMap(({ fault, with: parameters }) => {
-      const { needs, needsFor } = findFault(fault);
-      return [...needs, ...(needsFor?.(parameters) ?? [])];
-    }),
+    ...listFaultNeeds(method),
     ...(listLibraries(workload).some(({ javaVersion }) => javaVersion) ? ['javaClients' as const] : []),
   ];
   return explainMissing(cluster, needs);

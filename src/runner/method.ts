@@ -4,8 +4,10 @@
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
+import type { AbilityName } from '../cluster/abilities.ts';
 import { withAbilities } from '../cluster/cluster.ts';
 import type { Topology } from '../cluster/topology.ts';
+import { findFault } from '../faults/index.ts';
 import { suggestNames } from '../text/suggest.ts';
 import type { CheckedUse } from './fault-use.ts';
 import { createRandom } from './random.ts';
@@ -86,6 +88,16 @@ export function validateMethod(
 export function listFaults(method: readonly Step[]): CheckedUse[] {
   return allSteps(method).flatMap((step) => findStepKind(step).faults?.(step) ?? []);
 }
+
+/** What a cluster must be able to do for the faults of a method. */
+export const listFaultNeeds = (method: readonly Step[]): AbilityName[] =>
+  listFaults(method).flatMap(({ fault, with: parameters }) => {
+    const { needs, needsFor } = findFault(fault);
+    return [...needs, ...(needsFor?.(parameters) ?? [])];
+  });
+
+export const needsProxies = (method: readonly Step[]): boolean =>
+  listFaultNeeds(method).some((ability) => ability === 'toxics' || ability === 'requests');
 
 export function listVersions(method: readonly Step[]): string[] {
   const versions = allSteps(method).map((step) => findStepKind(step).kafkaVersion?.(step));

@@ -1,7 +1,10 @@
 /** Starts the clients that only some experiments have: transactions, the admin probe, new clients, and the user's application. */
 import { join } from 'node:path';
+import { UsageError } from '../base/errors.ts';
 import { kafkajsTransactions } from '../clients/kafkajs-producers.ts';
+import { transactionsV2 } from '../clients/transactions-v2.ts';
 import { accessThrough } from '../cluster/access.ts';
+import { compareVersions } from '../cluster/mode.ts';
 import type { FaultContext } from '../faults/fault.ts';
 import type { RunClock } from '../history/clock.ts';
 import type { Entry } from '../history/entry.ts';
@@ -35,8 +38,11 @@ export async function startOptionalClients(
   const { clientAccess: access } = cluster;
   const { bootstrapServers } = access;
   if (workload.transactions !== undefined) {
-    const { oneSend } = workload.transactions;
-    const connect = () => kafkajsTransactions({ access, topic, transactionalId, oneSend });
+    const { oneSend, version } = workload.transactions;
+    if (version === 2 && compareVersions(cluster.kafkaVersion, '4.0') < 0)
+      throw new UsageError(`transactions of version 2 need Kafka 4.0 or newer, not ${cluster.kafkaVersion}`);
+    const connect = () =>
+      (version === 2 ? transactionsV2 : kafkajsTransactions)({ access, topic, transactionalId, oneSend });
     addWriter(await startTransactions(clock, { ...perPartition, ...workload.transactions, connect }));
   }
 

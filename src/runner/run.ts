@@ -44,7 +44,7 @@ import { refuseUnknownClientSettings } from './refuse-client-settings.ts';
 import { findTargetedLeaders, separateRoles } from './roles.ts';
 import { describeTopic } from './topic.ts';
 import { requireFastWrites, warmUp } from './warm-up.ts';
-import { countProbedPartitions } from './workload.ts';
+import { countProbedPartitions, nameLibraries } from './workload.ts';
 
 export interface RunPlan {
   experiment: Experiment;
@@ -226,6 +226,7 @@ export async function runExperiment(
     const context = {
       ...base,
       ...(consumer && { consumerGate: consumer.gate }),
+      libraries: nameLibraries(experiment.workload),
       onDamage,
       view,
       random,
@@ -262,17 +263,21 @@ export async function runExperiment(
     if (isReadable) {
       if (change !== undefined) emit(await unlessAborted(change.compare(), signal));
       const { workload } = experiment;
-      const ends = await endOffsets(admin, topic, `read_${workload.isolation}`);
+      const ends = await unlessAborted(endOffsets(admin, topic, `read_${workload.isolation}`), signal);
       await waitUntil(async () => load.hasReadUpTo(ends), { atMostMs: experiment.catchUpAtMostMs, signal });
       enter('final-read');
       await load.stopReading();
-      await readBack({ admin, topic, clock, record, emit, firstOffsets: watched?.firstOffsets }, workload);
+      await unlessAborted(
+        readBack({ admin, topic, clock, record, emit, firstOffsets: watched?.firstOffsets }, workload),
+        signal,
+      );
       isHealthy = health.kind === 'healed';
     }
   } catch (error) {
     // The run keeps what it measured until then, and is inconclusive.
-    if (!disturbed.aborted) throw error;
-    const { message: what } = disturbed.reason as Error;
+    // A change cannot be repeated, so its results outlive any error.
+    if (!disturbed.aborted && (change === undefined || interruption.aborted)) throw error;
+    const { message: what } = (disturbed.reason ?? error) as Error;
     emit({ kind: 'trouble', ofMethod: true, task: 'environment', what });
   }
   enter('end');

@@ -78,6 +78,8 @@ export const workloadSchema = z.strictObject({
       abortEvery: z.int().min(2).default(4),
       /** Send all records of a transaction in one call of kafkajs, which loses some if a leader changes. */
       oneSend: z.boolean().default(false),
+      /** 2: those of KIP-890, as plain requests, which need Kafka 4. By default they are those of kafkajs. */
+      version: z.literal([1, 2]).optional(),
     })
     .optional(),
   /** Create, describe and delete a topic in this interval. */
@@ -138,3 +140,15 @@ export function mergeClientSettings(
 /** The libraries of the applications. */
 export const listLibraries = ({ applications }: Pick<Workload, 'applications'>): ClientLibrary[] =>
   applications.flatMap((choice) => findLibrary(choice) ?? []);
+
+/** The libraries that write, and those that read in a group. */
+export const nameLibraries = ({
+  applications,
+  consumer = true,
+}: Workload): Record<'writers' | 'readers', string[]> => ({
+  writers: applications.filter((each) => findLibrary(each)?.write !== undefined).map(({ client }) => client),
+  readers: [
+    ...(consumer ? [kafkajs.name] : []),
+    ...applications.filter(hasOwnGroup).map(({ client }) => client),
+  ],
+});

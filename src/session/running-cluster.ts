@@ -11,7 +11,7 @@ import type { RequestedCluster } from '../request/cluster.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { describeUse } from '../runner/fault-use.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/fits.ts';
-import { listFaults } from '../runner/method.ts';
+import { listFaults, needsProxies } from '../runner/method.ts';
 import { wrapText } from '../text/words.ts';
 
 const ofBootedClusters = [
@@ -109,6 +109,8 @@ export async function requireConsent(
   const breaks = new Set(uses.map((use) => describeUse(use, topology)));
   say(`This breaks the cluster at ${access.bootstrapServers.join(', ')}:`);
   for (const each of breaks) say(wrapText(`- ${each}`, 80).join('\n  '));
+  if (experiments.some(({ method }) => needsProxies(method)))
+    say('- all connections to the nodes are reset when a run begins, and when it ends');
   if (yes) return;
   if (!process.stdin.isTTY)
     throw new UsageError('add --yes to agree, because there is no terminal to ask at');

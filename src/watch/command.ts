@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { globSync } from 'node:fs';
 import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isatty } from 'node:tty';
 import { UsageError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
 import { readIfExists } from '../docker/engine/command.ts';
@@ -15,7 +16,7 @@ export interface RunningCommand {
   pid: number | undefined;
   /** The exit status, as a shell has it. */
   ended: Promise<number>;
-  /** Sends a signal to the command and to everything that it has started, unless it ends by itself in a moment. */
+  /** Sends a signal to the command and to everything that it has started, unless they have got it with this process. */
   forward(signal: NodeJS.Signals): Promise<void>;
   /** SIGTERM, and SIGKILL for what is left after ten seconds. */
   stop(): Promise<void>;
@@ -40,16 +41,37 @@ export const formatCommand = (words: readonly string[]): string =>
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
     .join(' ');
 
-/** A signal to the whole process group has reached the command, too. */
-const ownSignalWithinMs = 200;
+/** `nohup` has no effect on Node, nor on its children. Without a terminal, there is nothing that could hang up. */
+export const ignoresHangup = (): boolean => ![0, 1, 2].some((descriptor) => isatty(descriptor));
+
+/**
+ * A process that only waits, and dies of any signal to this process group: Ctrl-C in a terminal, `timeout`, the end of a CI job. The command
+ * has got such a signal, and a second one could end its rollback.
+ */
+function startWitness(): { hasDied(): Promise<boolean> } {
+  const witness = spawn('sh', ['-c', 'read _'], { stdio: ['pipe', 'ignore', 'ignore'] }).on(
+    'error',
+    () => {},
+  );
+  return {
+    async hasDied() {
+      await sleep(200);
+      witness.stdin.destroy();
+      return witness.signalCode !== null;
+    },
+  };
+}
+
 const stopsWithinMs = 10_000;
 const notStarted = 126;
 
 export function startCommand(
-  [program, ...args]: readonly string[],
+  words: readonly string[],
   environment: Readonly<Record<string, string>>,
   onError: (message: string) => void,
 ): RunningCommand {
+  const [program, ...args] = ignoresHangup() ? ['sh', '-c', 'trap "" HUP; exec "$@"', 'sh', ...words] : words;
+  let witness = startWitness();
   const child = spawn(program!, args, { stdio: 'inherit', env: { ...process.env, ...environment } });
   const ended = once(child, 'exit').then(
     ([status, signal]) => (status as number | null) ?? 128 + constants.signals[signal as NodeJS.Signals],
@@ -66,8 +88,9 @@ export function startCommand(
     pid: child.pid,
     ended,
     async forward(signal) {
-      await sleep(ownSignalWithinMs);
-      signalAll(listProcesses(), signal);
+      const wasForAll = await witness.hasDied();
+      witness = startWitness();
+      if (!wasForAll) signalAll(listProcesses(), signal);
     },
     async stop() {
       let left = signalAll(listProcesses(), 'SIGTERM');

@@ -7,7 +7,7 @@ import type { Stock } from '../kafka/stock.ts';
 import { pluralize, shortenList } from '../text/words.ts';
 
 /**
- * What is gone, has gone back, or has another value, counts against the change. What is new is only listed.
+ * What is gone, has gone back, or has another setting, counts against the change. New topics, groups and permissions are only listed.
  * @param allowed a difference that has one of these words is only listed, too
  */
 export function compareStock(
@@ -15,11 +15,11 @@ export function compareStock(
   after: Stock,
   allowed: readonly string[],
 ): Extract<EventBody, { kind: 'inventory' }> {
-  const [was, is] = [summarize(before.inventory), summarize(after.inventory)];
+  const [was, is] = [summarize(before.inventory, allowed), summarize(after.inventory, allowed)];
   const groups = mapValues(is.groups, (offsets, name) =>
     Object.hasOwn(was.groups, name) ? keepLosses(was.groups[name]!, offsets, () => true) : offsets,
   );
-  const remaining = removeGains(was, is);
+  const remaining = removeGains(was, { ...is, groups: { ...findExpired(before, was, is), ...is.groups } });
   const losses = [
     ...after.denied
       .filter((part) => !before.denied.includes(part))
@@ -67,8 +67,18 @@ const mapValues = <T, U>(byName: ByName<T>, map: (value: T, name: string) => U):
 
 const isPartition = (key: string) => key.startsWith('partition ');
 
-/** Replicas move when brokers join or leave, so only their number counts. */
-function summarize(inventory: Inventory): Inventory {
+/** Kafka deletes the offsets of groups that have had no member for a week. If all groups are gone, that was something else. */
+function findExpired({ idleGroups }: Stock, was: Inventory, is: Inventory): Inventory['groups'] {
+  if (Object.keys(pickKnown(was.groups, is.groups)).length === 0) return {};
+  return Object.fromEntries(Object.entries(was.groups).filter(([name]) => idleGroups.includes(name)));
+}
+
+/** Replicas move when brokers join or leave, so only their number counts. The offsets of a topic may go with it. */
+function summarize(inventory: Inventory, allowed: readonly string[]): Inventory {
+  const isJudged = ([key]: [string, unknown]) => !allowed.includes(key.replace(/^offset of (.*)-\d+$/, '$1'));
+  const groups = Object.entries(inventory.groups)
+    .map(([name, offsets]) => [name, Object.entries(offsets).filter(isJudged)] as const)
+    .flatMap(([name, offsets]) => (offsets.length === 0 ? [] : [[name, Object.fromEntries(offsets)]]));
   const topics = mapValues(inventory.topics, (topic) => {
     const entries = Object.entries(topic);
     const sizes = new Set(
@@ -80,21 +90,39 @@ function summarize(inventory: Inventory): Inventory {
       'replication factor': Math.min(...sizes),
     };
   });
-  return { ...inventory, topics };
+  return { ...inventory, topics, groups: Object.fromEntries(groups) };
 }
 
-/** The inventory after the change, without what is new or has grown. */
+/** Kafka sets these by itself: when replicas move, and when a feature upgrade enables eligible leader replicas. */
+const isThrottle = (key: string) => key.includes('.throttled.');
+const isSetByKafka = (key: string) => isThrottle(key) || key === 'min.insync.replicas';
+
+/** The inventory after the change, without what is new or has grown. A new setting replaces a default, so it stays. */
 function removeGains(was: Inventory, is: Inventory): Inventory {
-  const keep = (part: Exclude<keyof Inventory, 'acls' | 'permissions'>, mayGrow = (_: string) => false) =>
-    mapValues(pickKnown(was[part], is[part]), (now, name) => keepLosses(was[part][name]!, now, mayGrow));
+  const withoutNew = (
+    before: Properties | undefined,
+    now: Properties,
+    isHarmless: (key: string) => boolean,
+  ) =>
+    Object.fromEntries(
+      Object.entries(now).filter(([key]) => !isHarmless(key) || Object.hasOwn(before ?? {}, key)),
+    );
+  const isCount = (key: string) => key === 'partitions' || key === 'replication factor';
   const known = new Set(was.acls);
   return {
-    topics: keep('topics', (key) => key === 'partitions' || key === 'replication factor'),
-    brokerConfigs: keep('brokerConfigs'),
-    groups: keep('groups', () => true),
+    topics: mapValues(pickKnown(was.topics, is.topics), (now, name) => ({
+      ...withoutNew(was.topics[name], now, isThrottle),
+      ...keepLosses(was.topics[name]!, now, isCount),
+    })),
+    brokerConfigs: mapValues(is.brokerConfigs, (now, name) =>
+      withoutNew(was.brokerConfigs[name], now, isSetByKafka),
+    ),
+    groups: mapValues(pickKnown(was.groups, is.groups), (now, name) =>
+      keepLosses(was.groups[name]!, now, () => true),
+    ),
     acls: was.acls && (is.acls?.filter((acl) => known.has(acl)) ?? null),
-    quotas: keep('quotas'),
-    scramUsers: keep('scramUsers'),
+    quotas: is.quotas,
+    scramUsers: pickKnown(was.scramUsers, is.scramUsers),
   };
 }
 
@@ -162,7 +190,7 @@ function compareBrokers(before: Stock, after: Stock): string[] {
   );
   return [
     ...(added.length === 0 ? [] : [`added: ${nameBrokers(added)}`]),
-    ...(removed.length === 0 ? [] : [`removed: ${nameBrokers(removed)}`]),
+    ...(removed.length === 0 ? [] : [`gone: ${nameBrokers(removed)}`]),
     ...Array.from(
       Map.groupBy(settings, ({ text }) => text),
       ([text, same]) =>

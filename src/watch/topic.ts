@@ -29,6 +29,11 @@ const config = { 'cleanup.policy': 'delete', 'retention.ms': String(7 * 24 * 3_6
 export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: string): Promise<WatchedTopic> {
   const { brokers } = cluster;
   const settings = await ifAllowed(describeConfig(admin, { broker: brokers[0]!.id }));
+  const advice = 'or name an empty topic with --topic';
+  if (settings?.get('delete.topic.enable')?.value === 'false')
+    throw new UsageError(
+      `a new topic would stay, because of delete.topic.enable=false; change that, ${advice}`,
+    );
   const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
   const replicationFactor = Math.min(brokers.length, Math.max(3, usual));
   const replicas = assignReplicas(brokers, replicationFactor);
@@ -39,7 +44,6 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
     ...(refusal?.includes('AUTHORIZATION_FAILED') ? ['Create'] : []),
     ...(await findMissing(cluster, name, needed)),
   ];
-  const advice = 'or name an empty topic with --topic';
   if (missing.length > 0) {
     const lack = describeLack(cluster, missing, 'topics that begin with kafka-chaos-');
     throw new UsageError(`${lack}; grant that, ${advice}`);

@@ -7,6 +7,7 @@ import { type Stock, takeStock } from '../kafka/stock.ts';
 import type { Change } from '../runner/change.ts';
 import type { SuiteWatcher } from '../runner/suite/run-suite.ts';
 import { openSession } from '../session/session.ts';
+import { formatDuration } from '../text/words.ts';
 import { compareStock } from './differences.ts';
 import { watchedDriver } from './driver.ts';
 import { findMarksFile, followMarks } from './marks.ts';
@@ -31,6 +32,9 @@ interface Surroundings {
   begin: SuiteWatcher['begin'];
 }
 
+/** Corrections of the system time are smaller. */
+const noticeableSleepMs = 3_000;
+
 /** @throws UsageError if the folder of the results cannot be used */
 export async function watchChange(
   plan: WatchPlan,
@@ -53,9 +57,17 @@ export async function watchChange(
       const mark = (text: string) => emit({ kind: 'mark', text });
       // Marks may follow while the cluster recovers.
       cleanUp.use(followMarks(marksFile, mark));
+      const [beganMs, runningMs] = [Date.now(), performance.now()];
       enter('fault');
       emit({ kind: 'change-began', command, maxOutageMs: maxOutageMs ?? null, allowed: [...allowed] });
       emit({ kind: 'change-ended', ...(await act({ marksFile, mark })) });
+      // The clock of the run does not advance while the machine is suspended.
+      const sleptMs = Date.now() - beganMs - (performance.now() - runningMs);
+      if (sleptMs > noticeableSleepMs)
+        emit({
+          kind: 'trouble',
+          what: `this machine slept for ${formatDuration(sleptMs)}, and measured nothing`,
+        });
     },
     compare: () =>
       takeStock(start!.admin).then(

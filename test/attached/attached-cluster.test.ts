@@ -52,5 +52,8 @@ test('a link is cut in all networks that its nodes share', async () => {
     'packets',
     'input lose=100 to-port=19092 from=10.0.0.1',
     'input lose=100 to-port=19092 from=10.1.0.1',
+    // Also if it goes through a proxy.
+    'input lose=100 to-port=27401 from=10.0.0.1',
+    'input lose=100 to-port=27401 from=10.1.0.1',
   ]);
 });

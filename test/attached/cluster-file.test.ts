@@ -76,7 +76,7 @@ describe('what is possible', () => {
     nodes: file.nodes.map(({ container: _, ...each }) => ({ ...each, ...node })),
   });
 
-  test('in containers: everything but disks, and what only Toxiproxy can do', async () => {
+  test('in containers: everything but disks, memory and certificates', async () => {
     const { possible, impossible } = listPossibleFaults(await previewCluster(file));
     expect(possible).toEqual(
       expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss']),
@@ -85,7 +85,6 @@ describe('what is possible', () => {
       'kafka-chaos has not started its nodes':
         'out-of-memory, disk-full, slow-disk, corrupt, wipe, lose-metadata, reformat, expire-certificate, wrong-certificate, revoke-login',
       'the clients have no login': 'revoke-access',
-      'its links do not go through Toxiproxy': 'latency, bandwidth, reset, slow-close, slice, limit-data',
     });
   });
 

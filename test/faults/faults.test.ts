@@ -33,7 +33,10 @@ const withSeveralTargets = titled.filter(([, { target: hits }]) => hits === 'nod
 test('the cases cover every fault, with its kind of target', () => {
   const tested = new Map(cases.map(({ kind, target }) => [kind, target]));
   expect(Object.fromEntries(tested)).toEqual(
-    Object.fromEntries(faults.map(({ kind, target }) => [kind, target])),
+    // What `request` does happens inside of Toxiproxy: test/live/requests.test.ts.
+    Object.fromEntries(
+      faults.filter(({ kind }) => kind !== 'request').map(({ kind, target }) => [kind, target]),
+    ),
   );
 });
 

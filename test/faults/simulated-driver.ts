@@ -255,6 +255,7 @@ const spaceOf = (isFull: boolean) => ({
 
 function proxiesOf(simulation: SimulatedCluster): Parameters<typeof controlLinks>[0] {
   return {
+    readToxic: () => Promise.reject(new Error('requests are tested against Toxiproxy itself')),
     switchOff: (link: string, by: string) =>
       simulation.act('switch off', link, () => {
         simulation.offBy.set(link, (simulation.offBy.get(link) ?? new Set()).add(by));

@@ -220,7 +220,7 @@ function configsOf(contents: Contents, { type, name }: { type: number; name: str
           { name: 'from.all', value: '2', configSource: 3 },
         ];
   const configs = Object.entries(own).map(([key, value]) => ({ name: key, value, configSource: source }));
-  return { resourceName: name, configs: [...configs, ...others] };
+  return { errorCode: 0, resourceName: name, configs: [...configs, ...others] };
 }
 
 export const emptyCluster = (): Contents => ({

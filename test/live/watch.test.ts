@@ -22,7 +22,7 @@ test('sees a broker leave and come back, and a topic lose its setting', async ()
     maxOutageMs: 30_000,
   });
   change.mark('restarting');
-  await cluster.inject('stop', 'broker-2');
+  await cluster.inject('stop', { node: 'broker-2' });
   await cluster.heal();
   await alterConfig(admin, { topic: 'orders' }, { 'retention.ms': null });
   const { verdict, reasons, run } = await change.result();

@@ -21,7 +21,9 @@ test('names the target of a fault and its role', () => {
   expect(summary({ faults: [{ ...fault, kind: 'partition', nodes: [], links }] }).Fault).toBe(
     'partitioned 2 links of broker-3',
   );
-  expect(summary({ faults: Array(7).fill(fault) }).Fault).toMatch(/; 3 more$/);
+  expect(summary({ faults: Array(7).fill(fault) }).Fault).toBe('killed broker-2 (7 times)');
+  const different = Array.from({ length: 7 }, (_, i) => ({ ...fault, nodes: [`broker-${i}`] }));
+  expect(summary({ faults: different }).Fault).toMatch(/; 3 more$/);
 });
 
 test('shows other actions instead of a fault', () => {

@@ -17,6 +17,7 @@ const brokers = (...releases: string[]) =>
 const before: Stock = {
   inventory,
   denied: [],
+  idleGroups: ['billing'],
   features: new Map([['metadata.version', 21]]),
   brokers: brokers('3.9', '3.9'),
 };
@@ -36,6 +37,15 @@ describe('counts against a change', () => {
       { topics: { orders: { ...orders, 'partition 0': 'on 1,2' } } },
     ],
     ['group billing: offset of orders-0 is 7, was 50', { groups: { billing: { 'offset of orders-0': 7 } } }],
+    [
+      'topic orders: cleanup.policy is compact, was missing',
+      { topics: { orders: { ...orders, 'cleanup.policy': 'compact' } } },
+    ],
+    [
+      'the quota of user a: producer_byte_rate is 1, was missing',
+      { quotas: { 'user a': { producer_byte_rate: 1 } } },
+    ],
+    ['group billing is missing', { groups: {} }],
     ['ACL User:a may read is missing', { acls: [] }],
   ])('%s', (text, content) => {
     expect(compare(content).differences).toEqual([text]);
@@ -55,6 +65,7 @@ describe('counts against a change', () => {
   test('--allow takes whole names', () => {
     expect(compare({ topics: {} }, {}, ['order']).differences).toHaveLength(1);
     expect(compare({ topics: {} }, {}, ['orders']).differences).toEqual([]);
+    expect(compare({ topics: {}, groups: {} }, {}, ['orders']).differences).toEqual([]);
   });
 });
 
@@ -62,6 +73,19 @@ describe('only lists', () => {
   test('nothing of groups that read on', () => {
     const groups = { billing: { 'offset of orders-0': 90, 'offset of orders-1': 3 } };
     expect(compare({ groups })).toEqual({ differences: [], changed: [] });
+  });
+
+  test('an idle group that has expired beside others', () => {
+    const busy = { busy: { 'offset of orders-0': 1 } };
+    const withGroups = (groups: Inventory['groups']) => ({ ...before, inventory: { ...inventory, groups } });
+    const first = withGroups({ ...inventory.groups, ...busy });
+    expect(compareStock(first, withGroups(busy), [])).toMatchObject({
+      differences: [],
+      changed: ['group billing is missing'],
+    });
+    expect(compareStock(first, withGroups(inventory.groups), []).differences).toEqual([
+      'group busy is missing',
+    ]);
   });
 
   test('what is new, and replicas that moved', () => {

@@ -11,6 +11,7 @@
 //	host eat BYTES                       allocates memory of its container, and holds it for a minute
 //	host certificate ADDRESS             prints the certificate of a service, as PEM
 //	host packets RULE …                  loses or rejects packets of this network until it ends
+//	host intercept                       sends connections of this network through Toxiproxy until its input ends
 package main
 
 import (
@@ -53,6 +54,7 @@ var commands = map[string]func(arguments []string){
 	"eat":   eat,
 
 	"packets":     packets,
+	"intercept":   intercept,
 	"certificate": certificate,
 }
 

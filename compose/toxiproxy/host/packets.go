@@ -1,4 +1,4 @@
-// Loses or rejects packets in the network of this container, with nftables.
+// Loses, rejects or redirects packets in the network of this container, with nftables.
 //
 // The rules are in a table of their own that belongs to this process: the kernel removes it when the process ends, however that
 // happens. No other rule is read or changed.
@@ -27,6 +27,8 @@ const (
 	getRule     = subsystem<<8 | 7
 	familyInet  = 1
 	ownedTable  = 2
+	hookArrival = 0
+	translation = -100
 	hookInput   = 1
 	hookOutput  = 3
 	networkBase = 1
@@ -41,6 +43,11 @@ const (
 
 // packets adds a rule for each argument, such as "input lose=10 from=10.0.0.2 to-port=9092", and holds them until it ends.
 func packets(arguments []string) {
+	go reportLosses(holdRules(arguments))
+	waitForEnd()
+}
+
+func holdRules(rules []string) (socket int, table []byte) {
 	socket, err := syscall.Socket(syscall.AF_NETLINK, syscall.SOCK_RAW|syscall.SOCK_CLOEXEC, netfilter)
 	if err != nil {
 		log.Fatal(err)
@@ -49,20 +56,23 @@ func packets(arguments []string) {
 		log.Fatal(err)
 	}
 	// Several of these processes can share a network.
-	table := text(fmt.Sprintf("kafka-chaos-%x", time.Now().UnixNano()))
+	table = text(fmt.Sprintf("kafka-chaos-%x", time.Now().UnixNano()))
 	messages := [][]byte{
 		message(newTable, attribute(1, table), attribute(2, number(ownedTable))),
-		chain(table, "input", hookInput),
-		chain(table, "output", hookOutput),
+		chain(table, "input", "filter", hookInput, 0),
+		chain(table, "output", "filter", hookOutput, 0),
 	}
-	for _, rule := range arguments {
+	// Not every kernel can translate addresses, and most rules do without.
+	if strings.Contains(strings.Join(rules, " "), "redirect=") {
+		messages = append(messages, chain(table, "arrival", "nat", hookArrival, translation))
+	}
+	for _, rule := range rules {
 		messages = append(messages, message(newRule, readRule(table, strings.Fields(rule))...))
 	}
 	if err := commit(socket, messages); err != nil {
 		log.Fatalf("the kernel refuses the rules: %v", err)
 	}
-	go reportLosses(socket, table)
-	waitForEnd()
+	return socket, table
 }
 
 // reportLosses prints how many packets the rules have dropped: at first zero, and then whenever the number has changed.
@@ -79,15 +89,15 @@ func reportLosses(socket int, table []byte) {
 	}
 }
 
-func chain(table []byte, name string, hook uint32) []byte {
+func chain(table []byte, name, kind string, hook uint32, priority int32) []byte {
 	return message(newChain,
 		attribute(1, table), attribute(3, text(name)),
-		attribute(4, attribute(1, number(hook)), attribute(2, number(0))),
-		attribute(7, text("filter")))
+		attribute(4, attribute(1, number(hook)), attribute(2, number(uint32(priority)))),
+		attribute(7, text(kind)))
 }
 
 func readRule(table []byte, words []string) [][]byte {
-	interfaceKey := map[string]uint32{"input": 6, "output": 7}[words[0]]
+	interfaceKey := map[string]uint32{"arrival": 6, "input": 6, "output": 7}[words[0]]
 	// The health check of a container uses the loopback interface.
 	loopback := make([]byte, 16)
 	copy(loopback, "lo")
@@ -123,6 +133,15 @@ func readRule(table []byte, words []string) [][]byte {
 					attribute(4, number(4)), attribute(5, number(4))),
 				compare(less, number(uint32(percent*lots/100))),
 				expression("immediate", attribute(1, number(0)), attribute(2, attribute(2, attribute(1, number(0))))),
+			}
+		case "redirect":
+			port, err := strconv.ParseUint(value, 10, 16)
+			if err != nil {
+				log.Fatal(err)
+			}
+			verdict = [][]byte{
+				expression("immediate", attribute(1, number(1)), attribute(2, attribute(1, []byte{byte(port >> 8), byte(port)}))),
+				expression("redir", attribute(1, number(1))),
 			}
 		case "reject":
 			// The resets that close the connections must pass.

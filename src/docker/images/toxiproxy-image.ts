@@ -1,5 +1,5 @@
 /**
- * Builds the image that has the Toxiproxy server, and the programs `host` and `slow-disk` of compose/toxiproxy. All are written in Go.
+ * Builds the image that has the Toxiproxy server with the toxics for requests, and the programs `host` and `slow-disk` of compose/toxiproxy. All are written in Go.
  * The Go of this machine compiles them, or the official Go image.
  */
 
@@ -20,17 +20,15 @@ import {
 } from './definition.ts';
 import { pullImage, readImageSources, tryInTurn } from './source.ts';
 
-/** Not the newest: 2.11.0 has the same toxics, but needs a newer Go than Debian 12 has. */
+/** As in compose/toxiproxy/server/go.mod. Not the newest: 2.11.0 has the same toxics, but needs a newer Go than Debian 12 has. */
 const version = '2.5.0';
-/** compose/toxiproxy/Dockerfile names the same version. */
-const toxiproxyModule = `github.com/Shopify/toxiproxy/v2/cmd/server@v${version}`;
 
 export const toxiproxyReference = `kafka-chaos/toxiproxy:${version}`;
 
 function defineToxiproxyImage(): ImageDefinition {
   return {
     reference: toxiproxyReference,
-    hash: hashDefinition(definitionFolder('toxiproxy'), toxiproxyModule),
+    hash: hashDefinition(definitionFolder('toxiproxy')),
   };
 }
 
@@ -62,15 +60,18 @@ async function buildWithLocalGo(docker: Docker, folder: string, say: Say): Promi
   await ensurePrograms([{ program: 'go', package: 'golang-go' }], 'to build images', say);
   say(`building ${toxiproxyReference} (once, about half a minute)`);
   // Meanwhile the Kafka image is built, which takes longer.
-  const env = { ...process.env, CGO_ENABLED: '0', GOBIN: folder };
+  const env = { ...process.env, CGO_ENABLED: '0' };
   const options = { cwd: folder, env, hasLowPriority: true };
-  await runCommand('go', ['install', toxiproxyModule], options);
   const definition = definitionFolder('toxiproxy');
   const host = join(definition, 'host');
   const sources = filesIn(host).map((file) => join(host, file));
   await runCommand('go', ['build', '-o', 'host', ...sources], options);
-  const slowDisk = { ...options, cwd: join(definition, 'slow-disk') };
-  await runCommand('go', ['build', '-o', join(folder, 'slow-disk')], slowDisk);
+  for (const module of ['server', 'slow-disk']) {
+    await runCommand('go', ['build', '-buildvcs=false', '-o', join(folder, module)], {
+      ...options,
+      cwd: join(definition, module),
+    });
+  }
   copyFileSync(join(definition, 'Dockerfile.packages'), join(folder, 'Dockerfile'));
   await buildFrom(docker, folder);
 }

@@ -117,7 +117,7 @@ const trouble = remark.extend({
     .string()
     .optional()
     .describe(
-      'The step that failed; "recovery" if the cluster was not healthy in time; "environment" if a helper or the disk failed',
+      'The step that failed; "recovery" if the cluster was not healthy in time; "effect" if a fault hit no request; "environment" if a helper or the disk failed',
     ),
   phase: z.enum(migrationPhases).optional().describe('The phase of a migration that failed'),
   error: z.string().optional().describe('Why it failed'),

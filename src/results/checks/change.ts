@@ -1,5 +1,6 @@
 /** Judges a change that somebody else made, with the checks of an upgrade. */
 import type { MeasuredChange } from '../../history/measures/change.ts';
+import type { Window } from '../../history/measures/windows.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
 import { isMeasuredTopicFragile } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
@@ -43,18 +44,44 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
     limits: { maxOutageMs: limitMs },
     locate: ({ fromMs }) => `at second ${Math.round(Math.max(0, fromMs - change.beganAtMs) / 1_000)}`,
   };
-  const ofEnd = [checkHealthAfter(run), checkWrites(judged), checkReads(judged), ...checkClients(judged)];
+  const health = checkHealthAfter(run);
+  const outages = [checkWrites(judged), checkReads(judged), ...checkClients(judged)];
   const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
   return [
     checkHealthBefore(run),
-    checkRecords(run),
+    checkRecords(withoutRetries(run)),
     ...(change.command === null ? [] : [checkCommand(change)]),
     checkInventory(run, 'No topic, setting, permission or offset lost'),
     // The cluster may have been about to recover.
-    ...(hasWaited ? ofEnd : ofEnd.map(doubtFailures)),
+    ...(hasWaited ? [health] : [doubtFailures(health)]),
+    ...(hasWaited && !isProlongedByStalls(run, limitMs) ? outages : outages.map(doubtFailures)),
     ...(change.maxOutageMs === null ? [] : [checkTopics(run, change, limitMs), checkStalls(run, limitMs)]),
     checkLatency(run),
   ];
+}
+
+/** A library that retries without idempotence writes duplicates at any restart. The table of the clients shows them. */
+function withoutRetries(run: MeasuredRun): MeasuredRun {
+  const ofLibraries = Object.values(run.clients).reduce(
+    (sum, { safety }) => sum + (safety.duplicates ?? 0),
+    0,
+  );
+  if (ofLibraries !== run.safety.duplicates) return run;
+  return { ...run, verdicts: run.verdicts.filter(({ name }) => name !== 'no-duplicates') };
+}
+
+/** Whether outages are over the limit, and would all be within it without the time in which this program did not run. */
+function isProlongedByStalls({ produce, harness }: MeasuredRun, limitMs: number): boolean {
+  const tooLong = produce.partitions
+    .flatMap(({ windows }) => windows)
+    .filter(({ atMostMs }) => atMostMs > limitMs);
+  const withoutStalls = ({ fromMs, atMostMs }: Window) =>
+    harness.stalls.reduce(
+      (ms, stall) =>
+        ms - Math.max(0, Math.min(stall.toMs, fromMs + atMostMs) - Math.max(stall.fromMs, fromMs)),
+      atMostMs,
+    );
+  return tooLong.length > 0 && tooLong.every((each) => withoutStalls(each) <= limitMs);
 }
 
 const doubtFailures = ({ failures = [], doubts = [], ...check }: Check): Check => ({

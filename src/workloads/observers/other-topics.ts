@@ -19,6 +19,10 @@ const calmPollMs = 2_000;
 const lagPollMs = 5_000;
 const watchedLagPollMs = 15_000;
 const requestTimeoutMs = 2_000;
+/** The metadata of a large cluster takes long. */
+const watchedTimeoutMs = 10_000;
+/** A restart can change the brokers' default of min.insync.replicas. */
+const rereadAfterMs = 3_000;
 /** With more groups, their offsets would take the brokers much time. */
 const mostGroups = 50;
 
@@ -39,23 +43,29 @@ export async function watchOtherTopics(
   emit: (event: Event) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const admin = openAdmin(access, 'kafka-chaos-topics-observer', { requestTimeoutMs });
+  const isWatched = countChanges !== undefined;
+  const admin = openAdmin(access, 'kafka-chaos-topics-observer', {
+    requestTimeoutMs: isWatched ? watchedTimeoutMs : requestTimeoutMs,
+  });
   try {
-    const existing = (await fetchTopics(admin)).map(({ name }) => name!).filter((name) => name !== topic);
+    const existing = (await fetchTopics(admin, isWatched))
+      .map(({ name }) => name!)
+      .filter((name) => name !== topic);
     // A cluster that kafka-chaos has booted has none.
     if (existing.length + seeded.length === 0) return;
     await Promise.all([
       watchPartitions(admin, { existing, seeded, kafkaVersion, countChanges }, clock, emit, signal),
-      watchLags(admin, countChanges === undefined ? lagPollMs : watchedLagPollMs, clock, emit, signal),
+      watchLags(admin, isWatched ? watchedLagPollMs : lagPollMs, clock, emit, signal),
     ]);
   } finally {
     await admin.close();
   }
 }
 
-async function fetchTopics({ connections }: Admin) {
+/** @param withInternal without the topics of offsets and transactions, no group and no transaction goes on */
+async function fetchTopics({ connections }: Admin, withInternal: boolean) {
   const { topics } = await connections.sendToAny((connection) => fetchMetadata(connection, null));
-  return topics.filter(({ name, isInternal }) => !isInternal && !isOwn(name ?? ''));
+  return topics.filter(({ name, isInternal }) => (withInternal || !isInternal) && !isOwn(name ?? ''));
 }
 type Topic = Awaited<ReturnType<typeof fetchTopics>>[number];
 
@@ -114,9 +124,14 @@ async function watchPartitions(
   };
 
   const emitChange = onChange((body: EventBody) => emit({ type: 'event', timeNs: clock.now(), ...body }));
+  let lastRead = { changes: countChanges?.(), atMs: performance.now() };
   while (!signal.aborted) {
     const seenChanges = countChanges?.();
-    const topics = await fetchTopics(admin).catch(() => undefined);
+    if (seenChanges !== lastRead.changes && performance.now() - lastRead.atMs > rereadAfterMs) {
+      lastRead = { changes: seenChanges, atMs: performance.now() };
+      for (const [name, value] of await fetchMinIsr(admin, existing).catch(() => [])) minIsr.set(name, value);
+    }
+    const topics = await fetchTopics(admin, countChanges !== undefined).catch(() => undefined);
     if (topics !== undefined && wanted.size > 0) await addNewTopics(topics).catch(() => {});
     const states = (topics ?? []).filter(({ name }) => minIsr.has(name!)).map(inspect);
     if (topics !== undefined && minIsr.size > 0 && !signal.aborted) {
@@ -136,7 +151,9 @@ async function watchPartitions(
     }
     const partitions =
       countChanges === undefined ? 0 : states.reduce((total, each) => total + each.partitions, 0);
-    await sleep(Math.max(pollMs, partitions / 3), undefined, { signal }).catch(() => {});
+    await sleep(Math.min(calmPollMs, Math.max(pollMs, partitions / 3)), undefined, { signal }).catch(
+      () => {},
+    );
     const isCalm =
       topics !== undefined && states.every((each) => each.offline.length + each.underMinIsr.length === 0);
     if (countChanges === undefined || !isCalm) continue;

@@ -1,0 +1,140 @@
+// Sends the connections of a node that runs already through Toxiproxy, in the node's own network.
+//
+// Toxiproxy's API has no login, so it listens only on the loopback interface. Its requests come on standard input, a line
+// each. When the input ends, also because kafka-chaos was killed, this program ends, and the kernel removes the rules.
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"strings"
+	"sync"
+	"time"
+)
+
+type call struct {
+	ID     int             `json:"id"`
+	Method string          `json:"method"`
+	Path   string          `json:"path"`
+	Body   json.RawMessage `json:"body"`
+}
+
+// The body of the first call, which is none for Toxiproxy.
+type interception struct {
+	Links []struct {
+		Name string `json:"name"`
+		// The port of the proxy, and that of the node.
+		Listen int `json:"listen"`
+		Port   int `json:"port"`
+		// The addresses of the node. It may listen on only one of them.
+		Addresses []string `json:"addresses"`
+		// For ZooKeeper's peers: see stand.go.
+		Waits bool `json:"waits"`
+	} `json:"links"`
+	Rules []string `json:"rules"`
+}
+
+func intercept([]string) {
+	api := startToxiproxy()
+	var output sync.Mutex
+	answer := func(id int, status int, body []byte) {
+		output.Lock()
+		defer output.Unlock()
+		printJSON(map[string]any{"id": id, "status": status, "body": string(body)})
+	}
+	lines := bufio.NewScanner(os.Stdin)
+	lines.Buffer(nil, 256<<20)
+	for lines.Scan() {
+		var c call
+		// An engine may pass on the end of the request that attached to this input.
+		if json.Unmarshal(lines.Bytes(), &c) != nil {
+			continue
+		}
+		go func() {
+			if c.Path == "/intercept" {
+				redirect(api, c.Body)
+				answer(c.ID, http.StatusOK, nil)
+				return
+			}
+			status, body := request(api, c)
+			answer(c.ID, status, body)
+		}()
+	}
+}
+
+func listenAnywhere() net.Listener {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		log.Fatal(err)
+	}
+	return listener
+}
+
+func startToxiproxy() (address string) {
+	free := listenAnywhere()
+	address = free.Addr().String()
+	free.Close()
+	server := exec.Command("/toxiproxy", "-host=127.0.0.1", "-port="+strings.TrimPrefix(address, "127.0.0.1:"))
+	// Rules without a proxy would cut the node off.
+	go func() { log.Fatalf("Toxiproxy has ended: %v", server.Run()) }()
+	for !isListening(address) {
+		time.Sleep(pause)
+	}
+	return address
+}
+
+func isListening(address string) bool {
+	connection, err := net.DialTimeout("tcp", address, time.Second)
+	if err == nil {
+		connection.Close()
+	}
+	return err == nil
+}
+
+func request(api string, c call) (status int, body []byte) {
+	sent, err := http.NewRequest(c.Method, "http://"+api+c.Path, bytes.NewReader(c.Body))
+	if err != nil {
+		return http.StatusBadRequest, []byte(err.Error())
+	}
+	received, err := http.DefaultClient.Do(sent)
+	if err != nil {
+		return http.StatusBadGateway, []byte(err.Error())
+	}
+	defer received.Body.Close()
+	body, _ = io.ReadAll(received.Body)
+	return received.StatusCode, body
+}
+
+// redirect creates the proxies, and then the rules.
+func redirect(api string, data []byte) {
+	var wanted interception
+	if err := json.Unmarshal(data, &wanted); err != nil {
+		log.Fatal(err)
+	}
+	for _, link := range wanted.Links {
+		upstream := fmt.Sprintf("%s:%d", link.Addresses[0], link.Port)
+		for _, host := range link.Addresses[1:] {
+			if other := fmt.Sprintf("%s:%d", host, link.Port); !isListening(upstream) && isListening(other) {
+				upstream = other
+			}
+		}
+		if link.Waits {
+			listener := listenAnywhere()
+			go stand(listener, upstream)
+			upstream = listener.Addr().String()
+		}
+		proxy, _ := json.Marshal(map[string]any{"name": link.Name, "listen": fmt.Sprintf("0.0.0.0:%d", link.Listen), "upstream": upstream})
+		if status, body := request(api, call{Method: http.MethodPost, Path: "/proxies", Body: proxy}); status != http.StatusCreated {
+			log.Fatalf("the proxy of %s cannot be created: %s", link.Name, body)
+		}
+	}
+	holdRules(wanted.Rules)
+}

@@ -1,0 +1,43 @@
+// Toxiproxy's server with two more toxics, which understand Kafka's protocol: "request" and "answers".
+package main
+
+import (
+	"flag"
+	"math/rand"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"github.com/Shopify/toxiproxy/v2"
+	"github.com/Shopify/toxiproxy/v2/toxics"
+	"github.com/rs/zerolog"
+)
+
+func main() {
+	host := flag.String("host", "localhost", "address of the API")
+	port := flag.String("port", "8474", "port of the API")
+	config := flag.String("config", "", "JSON file with the first proxies")
+	flag.Parse()
+
+	// The first process of a container ignores the signals that it does not handle.
+	stop := make(chan os.Signal, 1)
+	signal.Notify(stop, syscall.SIGTERM)
+	go func() {
+		<-stop
+		os.Exit(0)
+	}()
+
+	rand.Seed(time.Now().UnixNano())
+	toxics.Register("request", new(requestToxic))
+	toxics.Register("answers", new(answersToxic))
+	logger := zerolog.New(os.Stdout).With().Timestamp().Logger()
+	if level, err := zerolog.ParseLevel(os.Getenv("LOG_LEVEL")); err == nil && level != zerolog.NoLevel {
+		logger = logger.Level(level)
+	}
+	server := toxiproxy.NewServer(toxiproxy.NewMetricsContainer(nil), logger)
+	if *config != "" {
+		server.PopulateConfig(*config)
+	}
+	server.Listen(*host, *port)
+}

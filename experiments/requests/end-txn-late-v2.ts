@@ -1,0 +1,34 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'end-txn-late-v2',
+  shows:
+    'EndTxn of version 2 arrives three seconds late, ten times. Consumers of committed records wait for it.',
+  suites: ['requests'],
+  modes: ['kraft'],
+  workload: { transactions: { intervalMs: 200, version: 2 } },
+  method: [
+    {
+      do: 'repeat',
+      times: 10,
+      steps: [
+        {
+          do: 'inject',
+          fault: 'request',
+          with: { api: 'EndTxn', do: 'delay-request', delayMs: 3_000, times: 1 },
+        },
+        { do: 'heal' },
+        { do: 'wait', durationMs: 1_000 },
+      ],
+    },
+  ],
+  expectations: [
+    {
+      name: 'reads wait for the transaction, and no longer',
+      measure: 'consume.longestMs',
+      atLeast: 2_500,
+      atMost: 4_500,
+    },
+    ...intact,
+  ],
+});

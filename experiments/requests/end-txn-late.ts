@@ -1,0 +1,32 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'end-txn-late',
+  shows: 'EndTxn arrives three seconds late, ten times. Consumers of committed records wait for it.',
+  suites: ['requests'],
+  workload: { transactions: { intervalMs: 200 } },
+  method: [
+    {
+      do: 'repeat',
+      times: 10,
+      steps: [
+        {
+          do: 'inject',
+          fault: 'request',
+          with: { api: 'EndTxn', do: 'delay-request', delayMs: 3_000, times: 1 },
+        },
+        { do: 'heal' },
+        { do: 'wait', durationMs: 1_000 },
+      ],
+    },
+  ],
+  expectations: [
+    {
+      name: 'reads wait for the transaction, and no longer',
+      measure: 'consume.longestMs',
+      atLeast: 2_500,
+      atMost: 4_500,
+    },
+    ...intact,
+  ],
+});

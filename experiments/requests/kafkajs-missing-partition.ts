@@ -1,0 +1,60 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'kafkajs-missing-partition',
+  shows:
+    'A broker answers with metadata that lacks a partition, ten times. kafkajs 2.2.4 acknowledges the records of that partition, and never sends them.',
+  suites: ['requests'],
+  workload: {
+    applications: ['kafkajs', 'platformatic', 'java'].map((client) => ({
+      client,
+      reads: false,
+      intervalMs: 250,
+    })),
+  },
+  method: [
+    {
+      do: 'repeat',
+      times: 10,
+      steps: [
+        {
+          do: 'inject',
+          fault: 'request',
+          with: { api: 'Metadata', do: 'old-answer', withoutPartition: 2, client: 'each-library' },
+        },
+        // Makes the clients ask for metadata.
+        {
+          do: 'inject',
+          fault: 'request',
+          with: {
+            api: 'Produce',
+            do: 'error',
+            error: 'NOT_LEADER_OR_FOLLOWER',
+            client: 'each-library',
+            times: 1,
+          },
+        },
+        { do: 'wait', durationMs: 1_000 },
+        { do: 'heal' },
+        {
+          do: 'inject',
+          fault: 'request',
+          with: {
+            api: 'Produce',
+            do: 'error',
+            error: 'NOT_LEADER_OR_FOLLOWER',
+            client: 'each-library',
+            times: 1,
+          },
+        },
+        { do: 'heal' },
+        { do: 'wait', durationMs: 1_000 },
+      ],
+    },
+  ],
+  expectations: [
+    { name: 'kafkajs loses records each time', measure: 'clients.kafkajs.safety.lost', atLeast: 10 },
+    { name: 'Java loses none', measure: 'clients.java.safety.lost', equals: 0 },
+    ...intact.filter(({ measure }) => measure !== 'safety.lost'),
+  ],
+});

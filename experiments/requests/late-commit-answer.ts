@@ -1,0 +1,35 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'late-commit-answer',
+  shows:
+    'Delays the answer to a commit of offsets until the session of the member has ended, ten times for each library.',
+  suites: ['requests'],
+  workload: {
+    applications: ['platformatic', 'java'].map((client) => ({ client, intervalMs: 250 })),
+    clientSettings: {
+      'consumer.auto.commit.interval.ms': '1000',
+      'consumer.session.timeout.ms': '6000',
+      'consumer.heartbeat.interval.ms': '1000',
+    },
+  },
+  method: [
+    {
+      do: 'repeat',
+      times: 10,
+      steps: [
+        {
+          do: 'inject',
+          fault: 'request',
+          with: { api: 'OffsetCommit', do: 'delay-answer', delayMs: 8_000, client: 'each-library', times: 1 },
+        },
+        { do: 'heal' },
+        { do: 'wait', durationMs: 4_000 },
+      ],
+    },
+  ],
+  expectations: [
+    { name: 'no committed offset goes back', measure: 'safety.offsetRewinds', equals: 0 },
+    ...intact,
+  ],
+});

@@ -1,0 +1,30 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'lost-commit-answer',
+  shows: 'Loses the answer to a commit of offsets, ten times for each library.',
+  suites: ['requests'],
+  workload: {
+    applications: ['platformatic', 'java'].map((client) => ({ client, intervalMs: 250 })),
+    clientSettings: { 'consumer.auto.commit.interval.ms': '1000' },
+  },
+  method: [
+    {
+      do: 'repeat',
+      times: 10,
+      steps: [
+        {
+          do: 'inject',
+          fault: 'request',
+          with: { api: 'OffsetCommit', do: 'lose-answer', client: 'each-library', times: 1 },
+        },
+        { do: 'heal' },
+        { do: 'wait', durationMs: 1_500 },
+      ],
+    },
+  ],
+  expectations: [
+    { name: 'no committed offset goes back', measure: 'safety.offsetRewinds', equals: 0 },
+    ...intact,
+  ],
+});

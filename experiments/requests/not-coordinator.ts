@@ -1,0 +1,36 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'not-coordinator',
+  shows: 'The coordinator answers the groups with NOT_COORDINATOR for ten seconds, ten times.',
+  suites: ['requests'],
+  workload: {
+    applications: ['platformatic', 'java'].map((client) => ({ client, intervalMs: 250 })),
+    clientSettings: { 'consumer.auto.commit.interval.ms': '1000' },
+  },
+  method: [
+    {
+      do: 'repeat',
+      times: 10,
+      steps: [
+        {
+          do: 'inject',
+          fault: 'request',
+          with: {
+            api: ['Heartbeat', 'ConsumerGroupHeartbeat', 'OffsetCommit', 'JoinGroup', 'SyncGroup'],
+            do: 'error',
+            error: 'NOT_COORDINATOR',
+            client: 'each-library',
+          },
+        },
+        { do: 'wait', durationMs: 10_000 },
+        { do: 'heal' },
+        { do: 'wait', durationMs: 6_000 },
+      ],
+    },
+  ],
+  expectations: [
+    { name: 'no committed offset goes back', measure: 'safety.offsetRewinds', equals: 0 },
+    ...intact,
+  ],
+});

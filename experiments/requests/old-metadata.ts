@@ -1,0 +1,53 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+const elect = { do: 'inject', fault: 'elect-preferred', target: { partition: 0 } } as const;
+
+export default defineExperiment({
+  name: 'old-metadata',
+  shows:
+    'A leader moves, and for three seconds the libraries still get the metadata from before, ten times. kafkajs cannot write to that partition. The Java client learns the new leader from the old one (KIP-951).',
+  suites: ['requests'],
+  workload: {
+    applications: ['kafkajs', 'platformatic', 'java'].map((client) => ({
+      client,
+      reads: false,
+      intervalMs: 250,
+    })),
+  },
+  method: [
+    {
+      do: 'repeat',
+      times: 10,
+      steps: [
+        {
+          do: 'inject',
+          fault: 'request',
+          with: { api: 'Metadata', do: 'old-answer', client: 'each-library' },
+        },
+        { do: 'inject', fault: 'reassign', target: { partition: 0 } },
+        elect,
+        { do: 'wait', durationMs: 3_000 },
+        { do: 'heal' },
+        // Moves the leader back.
+        elect,
+        { do: 'heal' },
+        { do: 'wait', durationMs: 2_000 },
+      ],
+    },
+  ],
+  expectations: [
+    { name: 'the cluster takes writes', measure: 'produce.longestMs', atMost: 2_000 },
+    {
+      name: 'kafkajs waits for new metadata',
+      measure: 'clients.kafkajs.produce.longestMs',
+      atLeast: 2_000,
+    },
+    {
+      name: 'the Java client does not',
+      measure: 'clients.java.produce.longestMs',
+      atMost: 2_500,
+      since: '4.0',
+    },
+    ...intact,
+  ],
+});

@@ -1,0 +1,180 @@
+/** The parameters of the fault `request`, and the rule that a proxy makes of them. */
+import { z } from 'zod';
+import { UsageError } from '../base/errors.ts';
+import {
+  type Api,
+  apiKeys,
+  errorCodes,
+  type RequestRule,
+  refusableApis,
+  requestActions,
+} from '../cluster/requests.ts';
+import { fetchMetadata } from '../kafka/request.ts';
+import { encodeMetadata } from '../kafka/stored-metadata.ts';
+import type { FaultContext } from './fault.ts';
+
+const namesOf = <Name extends string>(byName: Record<Name, number>) =>
+  z.enum(Object.keys(byName) as [Name, ...Name[]]);
+const api = namesOf(apiKeys);
+const eachLibrary = 'each-library';
+const withDelay: readonly string[] = ['delay-request', 'delay-answer', 'repeat-request'];
+
+export const requestParameters = z
+  .strictObject({
+    api: z
+      .union([api, z.array(api).nonempty()], {
+        error: `must be one or several of ${Object.keys(apiKeys).join(', ')}`,
+      })
+      .describe("Kafka's name of the request, such as Produce; or a list of them"),
+    do: z.enum(requestActions).describe(`what happens: ${requestActions.join(', ')}`),
+    times: z
+      .int()
+      .positive()
+      .max(1_000)
+      .optional()
+      .describe('how many requests are hit; by default all, until the fault is healed'),
+    client: z
+      .string()
+      .min(1)
+      .optional()
+      .describe(`a client id, a library of the run, probe, transactions, or ${eachLibrary}`),
+    topic: z.string().min(1).max(249).optional().describe('only requests about this topic'),
+    group: z
+      .string()
+      .min(1)
+      .max(1_000)
+      .optional()
+      .describe('only requests about this group or transactional id'),
+    delayMs: z
+      .int()
+      .positive()
+      .max(120_000)
+      .optional()
+      .describe('how late a request, its copy or its answer comes, in ms'),
+    error: namesOf(errorCodes)
+      .optional()
+      .describe("for do: 'error', Kafka's name of it, such as NOT_COORDINATOR"),
+    connection: z
+      .enum(['closes', 'hangs'])
+      .optional()
+      .describe('after a loss: closes (default), or hangs until the client gives up'),
+    withoutPartition: z
+      .int()
+      .nonnegative()
+      .optional()
+      .describe("for do: 'old-answer', a partition that the metadata lacks"),
+    waits: z
+      .boolean()
+      .optional()
+      .describe(
+        'whether the next step waits for the requests to be hit (default: true, except for old-answer)',
+      ),
+  })
+  .superRefine((parameters, context) => {
+    const message = findContradiction(parameters);
+    if (message !== undefined) context.addIssue({ code: 'custom', message });
+  });
+
+interface Chosen {
+  api: Api | Api[];
+  do: RequestRule['do'];
+  delayMs?: number | undefined;
+  error?: string | undefined;
+  connection?: string | undefined;
+  withoutPartition?: number | undefined;
+}
+
+function findContradiction({ api, do: action, ...others }: Chosen): string | undefined {
+  const belongs = {
+    delayMs: withDelay.includes(action),
+    error: action === 'error',
+    connection: action.startsWith('lose-'),
+    withoutPartition: action === 'old-answer',
+  };
+  for (const [name, isMeant] of Object.entries(belongs) as [keyof typeof belongs, boolean][]) {
+    if (!isMeant && others[name] !== undefined) return `${action} has no ${name}`;
+    if (isMeant && others[name] === undefined && (name === 'delayMs' || name === 'error'))
+      return `${action} needs ${name}`;
+  }
+  const apis = [api].flat();
+  if (action === 'old-answer' && apis.join() !== 'Metadata') return 'old-answer works only for Metadata';
+  if (action !== 'error' || apis.every((each) => refusableApis.includes(each))) return undefined;
+  return `error works only for ${refusableApis.join(', ')}`;
+}
+
+export type RequestParameters = z.output<typeof requestParameters>;
+
+/** The connections with which kafka-chaos itself observes and administers. */
+const spared = '^kafka-chaos(-.*observer|-access|-attach)?$';
+
+/**
+ * @returns the rule, and a name for each of its patterns of clients
+ * @throws UsageError for `each-library` without a library that sends such requests
+ */
+export async function createRule(
+  { admin, topic: topicOfRun, libraries }: FaultContext,
+  {
+    api,
+    do: action,
+    times = 0,
+    client,
+    topic,
+    group,
+    delayMs = 0,
+    error,
+    connection,
+    withoutPartition,
+  }: RequestParameters,
+): Promise<{ rule: RequestRule; clients: string[] }> {
+  const apis = [api].flat();
+  const clients = client === eachLibrary ? listSenders(apis, libraries) : [client ?? 'any client'];
+  if (clients.length === 0)
+    throw new UsageError(`no client library of this run sends ${apis.join(' or ')}; add --client`);
+  const topicId = topic === undefined ? '' : (await admin.topicState(topic)).topicId.replaceAll('-', '');
+  const rule: RequestRule = {
+    apis: apis.map((name) => apiKeys[name]),
+    clients: client === undefined ? [''] : clients.map(matchClient),
+    spared,
+    contains: [
+      ...(topic === undefined
+        ? []
+        : [[...spell(topic), ...(/[^0]/.test(topicId) ? [Buffer.from(topicId, 'hex')] : [])]]),
+      ...(group === undefined ? [] : [spell(group)]),
+    ].map((spellings) => spellings.map((bytes) => bytes.toString('base64'))),
+    do: action,
+    times,
+    delayMs,
+    hangs: connection === 'hangs',
+    error: error === undefined ? 0 : errorCodes[error],
+    storedAnswers: {},
+  };
+  if (action !== 'old-answer') return { rule, clients };
+  const metadata = await admin.connections.sendToAny((each) => fetchMetadata(each, null));
+  const changed = metadata.topics.find(({ name }) => name === (topic ?? topicOfRun));
+  if (changed)
+    changed.partitions = changed.partitions.filter((each) => each.partitionIndex !== withoutPartition);
+  const topics = metadata.topics.filter(({ isInternal }) => !isInternal);
+  return { rule: { ...rule, storedAnswers: encodeMetadata({ ...metadata, topics }) }, clients };
+}
+
+function listSenders(
+  apis: readonly Api[],
+  { writers = [], readers = [] }: Partial<FaultContext['libraries']> = {},
+): string[] {
+  const ofWriters = (name: Api) => ['Produce', 'InitProducerId', 'Metadata'].includes(name);
+  return [...new Set(apis.flatMap((name) => (ofWriters(name) ? writers : readers)))];
+}
+
+/** The clients of a run have ids such as `kafka-chaos-java`. Its own group, which has a number, is over kafkajs. */
+export function matchClient(name: string): string {
+  const exact = name.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return `^(${exact}|kafka-chaos-(${exact}${name === 'kafkajs' ? '|consumer' : ''})(-\\d+)?)$`;
+}
+
+/** A text in a request begins with its length: in two bytes, or in newer versions as a varint of one more. */
+function spell(text: string): Buffer[] {
+  const bytes = Buffer.from(text);
+  const { length } = bytes;
+  const varint = length + 1 < 128 ? [length + 1] : [((length + 1) & 127) | 128, (length + 1) >> 7];
+  return [[length >> 8, length & 255], varint].map((prefix) => Buffer.concat([Buffer.from(prefix), bytes]));
+}

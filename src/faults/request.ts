@@ -1,0 +1,112 @@
+/**
+ * Loses, delays, repeats or refuses single requests. The worst bugs of clients need no broken broker, only one lost answer at the
+ * wrong moment.
+ */
+import { UsageError } from '../base/errors.ts';
+import { nameApi, type RequestReport } from '../cluster/requests.ts';
+import { applyDamage, type Facts } from './damage.ts';
+import { defineFault, NoEffectError } from './fault.ts';
+import { createRule, requestParameters } from './request-rule.ts';
+
+/** Consumers commit only every five seconds, and clients pause after errors. */
+const hitWithinMs = 30_000;
+
+const fault = defineFault({
+  kind: 'request',
+  summary:
+    'loses, delays, repeats or refuses single requests or their answers; healed by forwarding all again',
+  target: 'links',
+  needs: ['requests'],
+  parameters: requestParameters,
+  async inject(context, allLinks, parameters) {
+    const { cluster, signal, onDamage } = context;
+    const { api, do: action, times, delayMs = 0, waits = action !== 'old-answer' } = parameters;
+    const links = allLinks.filter(({ service }) => !service.startsWith('zookeeper'));
+    if (links.length === 0) throw new UsageError('request: links to ZooKeeper have no requests of Kafka');
+    const { rule, clients } = await createRule(context, parameters);
+    const switches = cluster.requests.add(links, rule);
+    const what = `${parameters.error ?? action} for ${[api].flat().join(', ')}`;
+
+    let tallies: Tally[] = [];
+    let reports: RequestReport[] = [];
+    const read = async () => {
+      // A dead node of an attached cluster has no proxy.
+      reports = (await switches.readReports()).filter(Boolean);
+      tallies = clients.map((client, index) =>
+        addUp(
+          client,
+          reports.map((report) => report.tallies[index]!),
+        ),
+      );
+    };
+    const isHit = ({ matched, done }: Tally) => (times === undefined || !waits ? matched > 0 : done >= times);
+    const explainMiss = () => {
+      const missed = tallies.filter((tally) => !isHit(tally));
+      const counts = missed.map(({ client, done }) => `${done} of ${client}`).join(', ');
+      return `${what} hit ${counts}; these requests passed: ${listPassed(reports)}`;
+    };
+
+    const active = await applyDamage(signal, {
+      effect: what,
+      timeoutMs: hitWithinMs + (times ?? 1) * (delayMs + 1_000),
+      async apply() {
+        await switches.on();
+        onDamage?.(allLinks);
+      },
+      async proveEffect() {
+        if (!waits) return { request: what };
+        await read();
+        return tallies.every(isHit) ? { request: what, ...describe(tallies) } : undefined;
+      },
+      explainMiss,
+      async undo() {
+        await read().catch(() => {});
+        await switches.off();
+      },
+      proveHealed: async () => describe(tallies),
+    });
+    return {
+      ...active,
+      async awaitHealed() {
+        // A library may do without such requests, which is a result, too.
+        if (!tallies.some(isHit)) throw new NoEffectError(explainMiss());
+        return await active.awaitHealed();
+      },
+    };
+  },
+});
+
+export const request = { ...fault, defaultTarget: { from: 'clients', to: { allOf: 'broker' } } as const };
+
+type Tally = RequestReport['tallies'][number] & { client: string };
+
+const addUp = (client: string, tallies: RequestReport['tallies']): Tally => ({
+  client,
+  matched: tallies.reduce((sum, { matched }) => sum + matched, 0),
+  done: tallies.reduce((sum, { done }) => sum + done, 0),
+  first: tallies.flatMap(({ first }) => first ?? []).sort((a, b) => a.atMs - b.atMs)[0] ?? null,
+});
+
+/** "java": "2 times, first Produce v11 of kafka-chaos-java at 12:00:01.250 UTC". */
+const describe = (tallies: readonly Tally[]): Facts =>
+  Object.fromEntries(
+    tallies.map(({ client, matched, first }) => {
+      if (first === null) return [client, 'never'];
+      const time = new Date(first.atMs).toISOString().slice(11, 23);
+      const count = matched === 1 ? 'once:' : `${matched} times, first`;
+      return [client, `${count} ${nameApi(first.api)} v${first.version} of ${first.client} at ${time} UTC`];
+    }),
+  );
+
+/** "Produce, Metadata of kafka-chaos-java; Fetch of billing". */
+function listPassed(reports: readonly RequestReport[]): string {
+  const byClient = Map.groupBy(
+    reports.flatMap(({ passed }) => Object.entries(passed)),
+    ([client]) => client,
+  );
+  const lists = Array.from(byClient, ([client, all]) => {
+    const apis = new Set(all.flatMap(([, counts]) => Object.keys(counts).map((key) => nameApi(Number(key)))));
+    return `${[...apis].join(', ')} of ${client || 'a client without an id'}`;
+  });
+  return lists.join('; ') || 'none';
+}

@@ -1,0 +1,84 @@
+import { metadataV9, metadataV12, protocolAPIsByName, protocolErrors, Reader } from '@platformatic/kafka';
+import { expect, expectTypeOf, test } from 'vitest';
+import { apiKeys, errorCodes } from '../../src/cluster/requests.ts';
+import type { ParametersOf } from '../../src/faults/index.ts';
+import { matchClient, requestParameters } from '../../src/faults/request-rule.ts';
+import { encodeMetadata } from '../../src/kafka/stored-metadata.ts';
+import { useSchema } from '../../src/runner/fault-use.ts';
+
+test("the numbers of APIs and errors are Kafka's", () => {
+  for (const [name, code] of Object.entries(errorCodes))
+    expect([name, protocolErrors[name]?.code]).toEqual([name, code]);
+  // The library lacks requests that only brokers send.
+  const known = Object.entries(apiKeys).filter(([name]) => name in protocolAPIsByName);
+  expect(known.length).toBeGreaterThan(20);
+  for (const [name, key] of known) expect([name, protocolAPIsByName[name]]).toEqual([name, key]);
+});
+
+test('an editor completes the names of APIs and errors', () => {
+  type Given = ParametersOf<'request'>;
+  expectTypeOf<'EndTxn'>().toExtend<Given['api']>();
+  expectTypeOf<'EndTransaction'>().not.toExtend<Given['api']>();
+  expectTypeOf<'NOT_COORDINATOR'>().toExtend<Given['error']>();
+  expectTypeOf<'NO_COORDINATOR'>().not.toExtend<Given['error']>();
+});
+
+test('without a target, it is for the links of clients', () => {
+  const use = useSchema({}).parse({ fault: 'request', with: { api: 'Produce', do: 'lose-answer' } });
+  expect(use.target).toEqual({ from: 'clients', to: { allOf: 'broker' } });
+});
+
+test.each([
+  [{ api: 'Produce', do: 'delay-answer' }, 'delay-answer needs delayMs'],
+  [{ api: 'Produce', do: 'lose-answer', delayMs: 5 }, 'lose-answer has no delayMs'],
+  [{ api: 'Heartbeat', do: 'error' }, 'error needs error'],
+  [{ api: 'Fetch', do: 'error', error: 'NOT_COORDINATOR' }, 'error works only for Produce, '],
+  [{ api: 'Produce', do: 'old-answer' }, 'old-answer works only for Metadata'],
+])('refuses %j', (parameters, message) => {
+  expect(requestParameters.safeParse(parameters).error?.issues[0]?.message).toContain(message);
+});
+
+test('a client is named by its id, or as a library of the run', () => {
+  const ids = [
+    'kafka-chaos-java',
+    'kafka-chaos-java4',
+    'kafka-chaos-java-share',
+    'kafka-chaos-consumer-17',
+    'a.b',
+    'axb',
+  ];
+  const find = (name: string) => ids.filter((id) => new RegExp(matchClient(name)).test(id));
+  expect(['java', 'kafkajs', 'a.b'].map(find)).toEqual([
+    ['kafka-chaos-java'],
+    ['kafka-chaos-consumer-17'],
+    ['a.b'],
+  ]);
+});
+
+test.each([
+  [9, metadataV9],
+  [12, metadataV12],
+])('a client library reads stored metadata of version %i', (version, { parseResponse }) => {
+  const partition = {
+    errorCode: 0,
+    partitionIndex: 0,
+    leaderId: 2,
+    leaderEpoch: 5,
+    replicaNodes: [2, 1],
+    isrNodes: [2],
+    offlineReplicas: [1],
+  };
+  const topic = { errorCode: 0, name: 'orders', isInternal: false, partitions: [partition] };
+  const brokers = [{ nodeId: 2, host: 'b2', port: 9092, rack: null }];
+  const topicId = '0a0b0c0d-0000-4000-8000-000000000001';
+  const stored = encodeMetadata({
+    throttleTimeMs: 0,
+    brokers,
+    clusterId: 'c',
+    controllerId: 2,
+    topics: [{ ...topic, topicId, topicAuthorizedOperations: 0 }],
+  });
+  // Behind the tagged fields of the header.
+  const reader = Reader.from(Buffer.from(stored[version]!, 'base64').subarray(1));
+  expect(parseResponse(1, 3, version, reader)).toMatchObject({ brokers, clusterId: 'c', topics: [topic] });
+});
