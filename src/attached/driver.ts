@@ -51,6 +51,8 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     try {
       await requireHealthy(cluster, admin, withinMs, signal);
       if (needsProxies) {
+        // Its connections would be reset. It opens new ones when it needs them.
+        await admin.close();
         await cluster.openProxies();
         await requireHealthy(cluster, admin, withinMs, signal);
       }

@@ -3,7 +3,6 @@ import { allSettledOrThrow } from '../base/promises.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import type { ToxicServers } from '../docker/link-control.ts';
 import { answersToxic } from '../docker/links.ts';
-import { rulesOfLink } from '../docker/packets.ts';
 import type { ToxicBody } from '../docker/proxies.ts';
 import type { Containers, Engine } from './containers.ts';
 import { type Interceptor, startInterceptor } from './interceptor.ts';
@@ -97,8 +96,11 @@ export function attachProxies(
   };
 }
 
-/** New connections are redirected, so only older ones still arrive at the node's own port. These are reset. */
-export function describeInterception(links: readonly Link[], topology: Topology, addresses: Addresses) {
+/**
+ * New connections are redirected, so only older ones still arrive at the node's own port. These are reset. Their answers must pass: a
+ * follower that waits for one sends nothing, and would never learn of the reset.
+ */
+function describeInterception(links: readonly Link[], topology: Topology, addresses: Addresses) {
   return {
     links: links.map((link) => ({
       name: link.name,
@@ -110,7 +112,7 @@ export function describeInterception(links: readonly Link[], topology: Topology,
     rules: links.flatMap((link) =>
       matchLink(link, link.port, addresses).flatMap((requests) => [
         `arrival redirect=${getProxyPort(topology, link)} ${requests}`,
-        ...rulesOfLink('reject', requests, 'both', 'arrive'),
+        `input reject ${requests}`,
       ]),
     ),
   };

@@ -202,10 +202,11 @@ function describeOtherTopics(others: NonNullable<Run['otherTopics']>, change: Ru
     [underReplicated, 'with a replica out of sync'],
   ] as const;
   const happened = troubles
-    .filter(([trouble]) => trouble.partitions > 0)
+    // A partition without a leader has the lesser troubles, too.
+    .filter(([trouble], i) => trouble.partitions > 0 && !isSameTrouble(trouble, troubles[i - 1]?.[0]))
     .map(
       ([trouble, what]) =>
-        `${trouble.partitions} of ${partitions} partitions ${what} for ${formatDuration(trouble.forMs)}`,
+        `${formatCount(trouble.partitions)} of ${formatCount(partitions)} partitions ${what} for ${formatDuration(trouble.forMs)}`,
     );
   const lagging = groups
     .filter(({ lagBefore, longestLag }) => longestLag > lagBefore)
@@ -220,6 +221,10 @@ function describeOtherTopics(others: NonNullable<Run['otherTopics']>, change: Ru
     `${pluralize(partitions, 'partition')} in sync all the time`
   );
 }
+
+type Trouble = NonNullable<Run['otherTopics']>['offline'];
+const isSameTrouble = (one: Trouble, other: Trouble | undefined) =>
+  one.partitions === other?.partitions && one.forMs === other.forMs;
 
 /** Why writes were unavailable; empty unless the run proves a reason. */
 function explainWriteOutage(run: Run, affected: number): string {

@@ -7,6 +7,7 @@ import { waitUntil } from '../../../src/base/promises.ts';
 import { bulkRequest, pingRequest } from '../../../src/cluster/ping.ts';
 import { attachCluster } from '../../../src/index.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
+import { rawProducer } from '../../../src/kafka/raw-producer.ts';
 import { listenAfter } from '../bare-client.ts';
 import { docker, listResources } from '../engine.ts';
 import { execute } from '../program.ts';
@@ -35,11 +36,23 @@ describe.skipIf('missing' in compose)('Toxiproxy in front of a compose project',
     const starts = await listStarts();
     {
       await using cluster = await attachCluster(servers[0]!);
+      await cluster.createTopic('replicated', { partitions: 3 });
       await cluster.inject('latency', { from: 'everyone', to: { node: 'node-2' } }, { latencyMs: 200 });
       const times = (await Promise.all(servers.map(ping))).map(({ lastMs }) => Math.round(lastMs!));
       console.log('latency, in ms', times, cluster.faults()[0]!.evidence);
       expect(times.map((ms) => ms >= 200)).toEqual([false, true, false]);
       await cluster.heal();
+
+      // Followers have found their way through the proxies, and do not wait for a timeout.
+      const producer = await rawProducer({
+        access: cluster.access,
+        clientId: 'test',
+        topic: 'replicated',
+        giveUpAfterMs: 5_000,
+      });
+      const attempts = await Promise.all([0, 1, 2].map((partition) => producer.send(partition, 'value/1')));
+      await producer.close();
+      expect(attempts.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok']);
 
       await cluster.inject('bandwidth', toSecond, { kilobytesPerSecond: 1_000 });
       const { pieces, lastMs } = await listenAfter(servers[1]!, bulkRequest('client', 1_500_000), 1_000);
