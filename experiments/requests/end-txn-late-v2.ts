@@ -1,34 +1,11 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment } from '../../src/index.ts';
+import endTxnLate from './end-txn-late.ts';
 
 export default defineExperiment({
+  ...endTxnLate,
   name: 'end-txn-late-v2',
   shows:
     'EndTxn of version 2 arrives three seconds late, ten times. Consumers of committed records wait for it.',
-  suites: ['requests'],
   modes: ['kraft'],
-  workload: { transactions: { intervalMs: 200, version: 2 } },
-  method: [
-    {
-      do: 'repeat',
-      times: 10,
-      steps: [
-        {
-          do: 'inject',
-          fault: 'request',
-          with: { api: 'EndTxn', do: 'delay-request', delayMs: 3_000, times: 1 },
-        },
-        { do: 'heal' },
-        { do: 'wait', durationMs: 1_000 },
-      ],
-    },
-  ],
-  expectations: [
-    {
-      name: 'reads wait for the transaction, and no longer',
-      measure: 'consume.longestMs',
-      atLeast: 2_500,
-      atMost: 4_500,
-    },
-    ...intact,
-  ],
+  workload: { transactions: { ...endTxnLate.workload?.transactions, version: 2 } },
 });

@@ -1,33 +1,12 @@
 import { defineExperiment, intact } from '../../src/index.ts';
+import endTxnTwice from './end-txn-twice.ts';
 
 export default defineExperiment({
+  ...endTxnTwice,
   name: 'end-txn-twice-v2',
   shows:
     'A copy of EndTxn arrives during the next transaction, ten times. With transactions of version 2, the coordinator ignores it.',
-  suites: ['requests'],
   modes: ['kraft'],
-  workload: { transactions: { intervalMs: 1_500, abortEvery: 2, version: 2 } },
-  method: [
-    // The first transaction of a cluster can take ten seconds. The others catch up after it.
-    { do: 'inject', fault: 'request', with: { api: 'EndTxn', do: 'delay-answer', delayMs: 1, times: 1 } },
-    { do: 'heal' },
-    { do: 'wait', durationMs: 5_000 },
-    // Keeps each transaction open for so long that the copy meets it.
-    { do: 'inject', fault: 'request', with: { api: 'EndTxn', do: 'delay-request', delayMs: 900 } },
-    {
-      do: 'repeat',
-      times: 10,
-      steps: [
-        {
-          do: 'inject',
-          fault: 'request',
-          with: { api: 'EndTxn', do: 'repeat-request', delayMs: 1_000, times: 1 },
-        },
-        { do: 'heal', only: 'request' },
-        // Three transactions later, so that copies of commits and of aborts take turns.
-        { do: 'wait', durationMs: 2_700 },
-      ],
-    },
-  ],
-  expectations: [...intact],
+  workload: { transactions: { ...endTxnTwice.workload?.transactions, version: 2 } },
+  expectations: intact,
 });

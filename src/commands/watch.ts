@@ -64,7 +64,8 @@ export async function watch(
   if (run === undefined) return exitStatus.inconclusive;
   process.stdout.write(formatResults(suite.results, { verbose: flags.verbose }));
   printTotals(suite, folder, hasReports);
-  return (run.change?.endedBy !== 'limit' && run.change?.exitStatus) || status;
+  const isUnproved = flags.requireChange && run.decision?.verdict === 'no change';
+  return run.change?.exitStatus || (isUnproved ? exitStatus.inconclusive : status);
 }
 
 /** npm passes Ctrl-C on, so one key can come twice. */

@@ -7,20 +7,9 @@ import { formatDuration, formatLongDuration, pluralize, shortenList } from '../t
 import type { Row } from './rows.ts';
 
 /** The answer for a change that passed, and what the change was. */
-export function introduceChange({ decision }: Run, change: MeasuredChange): Row[] {
-  const { command, beganAtMs, endedAtMs, exitStatus, maxOutageMs } = change;
-  const answers: Record<string, Row> = {
-    go: [
-      'Go',
-      `nothing lost, healthy at the end, and writes and reads within the limit of ${formatDuration(maxOutageMs ?? 0)}`,
-    ],
-    'no change': [
-      'No change',
-      `Kafka shows no restart, no new leader and no difference${command === null ? '' : '; does the command wait until its work is done?'}`,
-    ],
-  };
-  const { verdict = '' } = decision ?? {};
-  const answer = verdict === 'go' && maxOutageMs === null ? undefined : answers[verdict];
+export function introduceChange(run: Run, change: MeasuredChange): Row[] {
+  const { command, beganAtMs, endedAtMs, exitStatus } = change;
+  const answer = describeSuccess(run, change);
   const took = endedAtMs === null ? [] : [formatLongDuration(endedAtMs - beganAtMs)];
   const status = exitStatus === null ? [] : [`exit status ${exitStatus}`];
   return [
@@ -29,6 +18,28 @@ export function introduceChange({ decision }: Run, change: MeasuredChange): Row[
       ? ['Watched', took[0] ?? 'until it was interrupted']
       : ['Command', `${command} (${[...took, ...status].join(', ') || 'not ended'})`],
   ];
+}
+
+function describeSuccess(
+  { decision, groups }: Run,
+  { command, maxOutageMs, notCompared }: MeasuredChange,
+): Row | undefined {
+  if (decision?.verdict === 'no change') {
+    const question = command === null ? '' : '; does the command wait until its work is done?';
+    return ['No change', `Kafka shows no restart, no new leader and no difference${question}`];
+  }
+  if (decision?.verdict !== 'go' || maxOutageMs === null) return undefined;
+  const doubts = [
+    ...Object.entries(groups)
+      .filter(([, { longestMs }]) => (longestMs ?? 0) > maxOutageMs)
+      .map(
+        ([client, { longestMs }]) =>
+          `a ${client} group waited for ${formatDuration(longestMs!)}, so test your own consumers`,
+      ),
+    ...(notCompared.length === 0 ? [] : ['not all was compared']),
+  ];
+  const kept = `nothing lost, healthy at the end, and writes and reads within the limit of ${formatDuration(maxOutageMs)}`;
+  return ['Go', doubts.length === 0 ? kept : `${kept}; but ${doubts.join(', and ')}`];
 }
 
 /** More differences than this are only counted. The report has all of them. */
@@ -87,7 +98,9 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
   const hasElected = controllers.epochs.slice(1).some(({ atMs }) => atMs > fromMs && atMs < toMs);
   if (dead.length > 0 && dead.length === away.length)
     return `until ${hasElected ? 'a new controller' : 'the cluster'} declared ${name(dead)} dead`;
-  if (away.length > 0) return `while the cluster was without ${name(away)}`;
+  // In a controlled shutdown, a broker leaves after its leaders have moved.
+  const gone = away.filter((each) => each.fromMs < toMs);
+  if (gone.length > 0) return `while the cluster was without ${name(gone)}`;
   if (has('leaders-moved')) return 'while leaders moved';
   if (has('out-of-sync')) return 'while a replica fell out of sync';
   return 'metadata shows no cause: a broker was slow or frozen, or the network to it';

@@ -285,7 +285,7 @@ export function describeRecords(run: Run, hasDetails = false): string {
     const number = run.safety[key as keyof typeof findingNames];
     const isAlways = key === 'lost' || key === 'duplicates';
     if (!isAlways && (number === 0 || (!hasDetails && (number === null || key === 'redelivered')))) return [];
-    const expected = key === 'lost' && isLossExpected(run) ? ' (expected)' : '';
+    const expected = listExpectedFindings(run).includes(key) ? ' (expected)' : '';
     return number === null ? `${name}: unknown` : `${formatCount(number)} ${name}${expected}`;
   });
   return [`${formatCount(acknowledged)} acknowledged`, ...findings].join(', ');

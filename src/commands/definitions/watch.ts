@@ -34,6 +34,7 @@ export const watchCommands = {
           duration,
         ),
         allow: list('<name>', 'topic, group or setting that may change or stop; can be repeated'),
+        requireChange: yes('exit with status 2 if Kafka shows no change: for scripts in CI'),
         recoverWithin: option(
           '<duration>',
           'how long to wait for a healthy cluster (default: 5m)',

@@ -46,8 +46,9 @@ test.skipIf('missing' in compose)(
     );
 
     // This one leaves records in the topic, which the next one must ignore.
-    const first = await asGuest('--topic', 'canary', '--', 'true').ended;
+    const first = await asGuest('--topic', 'canary', '--require-change', '--', 'true').ended;
     expect(first.text, first.all).toContain('No change');
+    expect(first.status).toBe(2);
 
     const watch = asGuest('--topic', 'canary', '--max-outage', '20s');
     await watch.says(/measuring/);
@@ -58,7 +59,9 @@ test.skipIf('missing' in compose)(
     watch.process.kill('SIGINT');
     const { status, text, said, all } = await watch.ended;
     expect(said).toContain('No consumer group is measured');
-    expect(text).toMatch(/Go nothing lost.* 0 lost, 0 duplicated.*Not compared .*ACLs.*broker-3 is back/);
+    expect(text).toMatch(
+      /Go nothing lost.*but not all was compared.* 0 lost, 0 duplicated.*Not compared .*ACLs.*broker-3 is back/,
+    );
     expect(status, all).toBe(0);
     expect(all).not.toContain(password);
     expect((await admin.topicState('canary')).partitions).toHaveLength(3);
