@@ -3,6 +3,7 @@ package main
 
 import (
 	"flag"
+	"fmt"
 	"math/rand"
 	"os"
 	"os/signal"
@@ -18,7 +19,12 @@ func main() {
 	host := flag.String("host", "localhost", "address of the API")
 	port := flag.String("port", "8474", "port of the API")
 	config := flag.String("config", "", "JSON file with the first proxies")
+	isVersion := flag.Bool("version", false, "print the version")
 	flag.Parse()
+	if *isVersion {
+		fmt.Println("toxiproxy-server version", toxiproxy.Version)
+		return
+	}
 
 	// The first process of a container ignores the signals that it does not handle.
 	stop := make(chan os.Signal, 1)
