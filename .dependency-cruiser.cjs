@@ -23,6 +23,7 @@ const mayImport = {
   kafka: ['cluster', 'history', 'text'],
   clients: [...running, 'access', 'text'],
   workloads: [...running, 'clients', 'access', 'text'],
+  pipelines: [...running, 'access', 'docker'],
   faults: running,
   upgrade: [...running, 'faults', 'results', 'text', 'analysis'],
   runner: [
@@ -34,9 +35,10 @@ const mayImport = {
     'workloads',
     'faults',
     'upgrade',
+    'pipelines',
     'compatibility',
   ],
-  request: [...running, 'clients', 'runner'],
+  request: [...running, 'clients', 'runner', 'pipelines', 'text'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
   session: [
     ...running,
@@ -68,6 +70,7 @@ const mayImport = {
   commands: [
     ...running,
     'watch',
+    'pipelines',
     'request',
     'session',
     'clients',
@@ -93,7 +96,7 @@ const onlyIn = {
   dockerode: ['docker', 'attached'],
   testcontainers: ['docker'],
   'toxiproxy-node-client': ['docker'],
-  kafkajs: ['kafka', 'clients'],
+  kafkajs: ['kafka', 'clients', 'pipelines'],
   '@platformatic/kafka': ['kafka', 'clients'],
   'jks-js': ['access'],
   'node-forge': ['access'],

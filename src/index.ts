@@ -17,6 +17,7 @@ export { readHistory } from './history/reader.ts';
 export type { AttachOptions } from './library/attach-cluster.ts';
 export type { ChaosCluster, TopicOptions, TopicRecord } from './library/cluster.ts';
 export type { InjectedFault } from './library/inject.ts';
+export type { PipelineResult, PipelineTest, PipelineTestOptions } from './library/pipeline.ts';
 export type { ExperimentResult, RunOptions } from './library/run-experiments.ts';
 export type { ClusterOptions } from './library/start-cluster.ts';
 export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './library/target.ts';
@@ -32,6 +33,7 @@ export {
   type UpgradeOptions,
   type UpgradeOptions as UpgradeAsked,
 } from './runner/upgrade-experiment.ts';
+export type { NumberedInput, PipelineRecord, RecordFunctions } from './workloads/pipeline/records.ts';
 
 /** Measures a history, and checks its records: the numbers of run.json, without Docker. */
 export async function measureHistory(

@@ -3,9 +3,11 @@
  *
  *     import { expect, test } from 'kafka-chaos/vitest';
  */
+
 import { test as base, expect, vi } from 'vitest';
 import type { ChaosCluster } from './library/cluster.ts';
-import { describeAvailability, describeLosses } from './library/matchers.ts';
+import { describeAvailability, describeGuarantee, describeLosses } from './library/matchers.ts';
+import type { PipelineTest } from './library/pipeline.ts';
 import { type ClusterOptions, startCluster } from './library/start-cluster.ts';
 import type { Watch } from './library/watch.ts';
 
@@ -43,6 +45,10 @@ expect.extend({
   async toRecoverWithin(watch: Watch, limitMs: number) {
     return describeAvailability(await watch.result(), limitMs);
   },
+  toProcessExactlyOnce: async (pipeline: PipelineTest) =>
+    describeGuarantee(await pipeline.result('exactly-once')),
+  toProcessAtLeastOnce: async (pipeline: PipelineTest) =>
+    describeGuarantee(await pipeline.result('at-least-once')),
   toLoseNothing(acknowledged: Watch | readonly string[], found: Parameters<typeof describeLosses>[1]) {
     return describeLosses('acknowledged' in acknowledged ? acknowledged.acknowledged : acknowledged, found);
   },
@@ -52,6 +58,10 @@ declare module 'vitest' {
   interface Matchers<R extends void | Promise<void> = void | Promise<void>, T = unknown> {
     /** No outage of the watch was longer than this, in ms. */
     toRecoverWithin(limitMs: number): Promise<void>;
+    /** When the pipeline has caught up, each input has come out once, in the order of its key. Heal the faults before. */
+    toProcessExactlyOnce(): Promise<void>;
+    /** The same, but inputs may have come out more often. */
+    toProcessAtLeastOnce(): Promise<void>;
     /**
      * Every string that the watch acknowledged is found: as an element, or as the key or in the value of a record.
      * @param found such as `await cluster.records('orders')`, or the rows of a database

@@ -1,5 +1,5 @@
 /** The way into a cluster, as other programs read it: `client.properties`, certificates in files, and environment variables. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'dot-properties';
@@ -100,5 +100,26 @@ export function writeClientFiles(access: Access, keptCluster?: string): ClientFi
     environment,
     properties,
     [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }),
+  };
+}
+
+/** The reverse of `writeClientFiles`, for programs of kafka-chaos that are started like those of users. */
+export function readEnvironmentAccess(environment: NodeJS.ProcessEnv): Access {
+  const get = (name: string) => environment[`KAFKA_${name}`];
+  const read = (name: string) => readFileSync(get(`SSL_${name}_LOCATION`)!, 'utf8');
+  const mechanism = get('SASL_MECHANISM') as Mechanism | undefined;
+  return {
+    bootstrapServers: get('BOOTSTRAP_SERVERS')!.split(','),
+    ...(mechanism && {
+      login: { mechanism, username: get('SASL_USERNAME')!, password: get('SASL_PASSWORD')! },
+    }),
+    ...(get('SSL_CA_LOCATION') && {
+      tls: {
+        ca: read('CA'),
+        ...(get('SSL_KEY_LOCATION') && { certificate: read('CERTIFICATE'), key: read('KEY') }),
+        checksHostName: get('SSL_ENDPOINT_IDENTIFICATION_ALGORITHM') !== 'none',
+        trustsAnybody: get('ENABLE_SSL_CERTIFICATE_VERIFICATION') === 'false',
+      },
+    }),
   };
 }

@@ -4,10 +4,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const shutdownMs = 5_000;
 
-/** Ends a process that was started `detached`, and kills what is left of its group after five seconds. */
-export async function endGroup(child: ChildProcess): Promise<void> {
-  const deadline = performance.now() + shutdownMs;
-  let runs = signalGroup(child, 'SIGTERM');
+/** Ends a process that was started `detached`, and kills what is left of its group after `graceMs`. */
+export async function endGroup(
+  child: ChildProcess,
+  signal: NodeJS.Signals = 'SIGTERM',
+  graceMs = shutdownMs,
+): Promise<void> {
+  const deadline = performance.now() + graceMs;
+  let runs = signalGroup(child, signal) && signal !== 'SIGKILL';
   while (runs && performance.now() < deadline) {
     await sleep(50);
     runs = signalGroup(child, 0);
@@ -16,7 +20,7 @@ export async function endGroup(child: ChildProcess): Promise<void> {
 }
 
 /** @returns whether anything of the group still ran */
-function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals | 0): boolean {
+export function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals | 0): boolean {
   try {
     process.kill(-pid!, signal);
     return true;

@@ -1,5 +1,5 @@
 /**
- * A consumer group with one member over kafkajs. Unlike kafkajs's default, it commits once a second in the
+ * A member of a consumer group over kafkajs. Unlike kafkajs's default, it commits once a second in the
  * background, and never creates a missing topic.
  *
  * By default kafkajs 2.2.4 commits after every batch and waits for the response (runner.js, handleBatch);

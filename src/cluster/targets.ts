@@ -67,6 +67,11 @@ export const nodeTargetForms = [
     schema: z.literal('transaction-coordinator'),
   },
   {
+    form: "'pipeline-coordinator'",
+    summary: "the coordinator of the pipeline's transactions, or else of its consumer group",
+    schema: z.literal('pipeline-coordinator'),
+  },
+  {
     form: '{ any: COUNT, of: ROLE }',
     summary: 'this number of nodes of the role, chosen by the seed',
     schema: z.strictObject({ any: z.int().positive(), of: role }),
@@ -112,6 +117,7 @@ export function findCandidates(target: NodeTarget, topology: Topology): Node[] {
       return findMembers('zookeeper', topology);
     case 'group-coordinator':
     case 'transaction-coordinator':
+    case 'pipeline-coordinator':
       return findMembers('broker', topology);
   }
   if ('node' in target) return topology.nodes.filter(({ name }) => name === target.node);

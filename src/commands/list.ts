@@ -1,4 +1,5 @@
 /** `list`: the names that commands and experiment files can use, in short lines, and one of them in full. */
+
 import { inspect } from 'node:util';
 import { z } from 'zod';
 import { claims } from '../analysis/claims/claims.ts';
@@ -15,6 +16,7 @@ import { nodeTargetForms } from '../cluster/targets.ts';
 import { createTopology } from '../cluster/topology.ts';
 import { faults } from '../faults/index.ts';
 import { listPossibleFaults } from '../faults/possible.ts';
+import { pipelines } from '../pipelines/index.ts';
 import { formatRows, type Row } from '../reports/rows.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import type { CheckedUse } from '../runner/fault-use.ts';
@@ -104,6 +106,15 @@ const lists: Record<string, () => Promise<Entry[]>> = {
         ...detailSettings('Producer', settings.producer),
         ...detailSettings('Consumer', settings.consumer),
         ['Run it', `${programName} run kill-leader --client ${name}`],
+      ],
+    })),
+  pipelines: async () =>
+    pipelines.map(({ name, summary, promises }) => ({
+      name,
+      summary,
+      details: () => [
+        ['Promises', promises],
+        ['Run it', `${programName} run --suite pipelines --pipeline ${name}`],
       ],
     })),
   claims: async () => claims.map(({ id, says }) => ({ name: id, summary: says })),

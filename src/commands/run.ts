@@ -14,6 +14,7 @@ import type { Result } from '../results/results.ts';
 import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { loadAllExperiments, removeDuplicates } from '../runner/load.ts';
+import { loadRecord } from '../runner/pipeline.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { planSharing, type Sharing } from '../runner/suite/share-clusters.ts';
 import { type Suite, suites } from '../runner/suites.ts';
@@ -95,7 +96,8 @@ async function planRuns(
   if (flags.keep && runs.length > 1) {
     say(`--keep keeps only the cluster of the last of ${runs.length} runs; choose one with --mode`);
   }
-  if (flags.app !== undefined && parallel > 1) {
+  if (flags.record !== undefined) await loadRecord(flags.record);
+  if (flags.appHealth !== undefined && parallel > 1) {
     throw new UsageError('--app has one address, so its runs cannot be parallel; remove --parallel');
   }
   const rules = flags.alerts && readRuleFiles(flags.alerts);

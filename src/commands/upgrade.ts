@@ -8,6 +8,7 @@ import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import type { Experiment } from '../runner/experiment.ts';
+import { loadRecord } from '../runner/pipeline.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { seedTopics } from '../runner/upgrade-experiment.ts';
 import { shortenPath } from '../session/results-folder.ts';
@@ -31,6 +32,7 @@ export async function upgrade(flags: UpgradeFlags, say: Say, signal: AbortSignal
   const { mode, from } = request;
   const cluster = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
   const changeWorkload = readWorkloadFlags(flags);
+  if (flags.record !== undefined) await loadRecord(flags.record);
   const planRuns = (rehearsed: Experiment) =>
     plan([changeWorkload(rehearsed)], { ...cluster, repeat: 1, skipUnfit: false });
   const planned = planRuns(experiment);

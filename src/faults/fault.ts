@@ -2,11 +2,13 @@
  * The types of faults. A fault damages its target, proves the effect, undoes the damage, and proves that the
  * target is healed.
  */
+
 import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { AbilityName } from '../cluster/abilities.ts';
 import { type ClusterWith, withAbilities } from '../cluster/cluster.ts';
 import type { LinkTarget } from '../cluster/link-targets.ts';
+import type { PipelineControl } from '../cluster/pipeline-control.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import type { Evidence } from '../history/entry.ts';
 import type { Admin } from '../kafka/admin.ts';
@@ -29,6 +31,7 @@ export interface FaultContext<Needs extends AbilityName = never> {
   topic: string;
   /** The gate through which the running consumer connects, if there is a consumer. */
   consumerGate?: Pick<Gate, 'close' | 'open' | 'connections' | 'refused'>;
+  pipeline?: PipelineControl | undefined;
   /** The names of the client libraries that write and read in the run. */
   libraries?: Record<'writers' | 'readers', readonly string[]>;
   /** Called when links are damaged, before it is proved. */

@@ -1,4 +1,5 @@
 /** The list of all faults. A new fault needs a file in this folder and an entry here. */
+
 import type { z } from 'zod';
 import { bandwidth } from './bandwidth.ts';
 import { blackhole } from './blackhole.ts';
@@ -13,6 +14,7 @@ import { expireCertificate } from './expire-certificate.ts';
 import type { Fault } from './fault.ts';
 import { flap } from './flap.ts';
 import { kill } from './kill.ts';
+import { killApp } from './kill-app.ts';
 import { latency } from './latency.ts';
 import { limitData } from './limit-data.ts';
 import { loseMetadata } from './lose-metadata.ts';
@@ -20,6 +22,7 @@ import { outOfMemory } from './out-of-memory.ts';
 import { packetLoss } from './packet-loss.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
+import { pauseApp } from './pause-app.ts';
 import { reassign } from './reassign.ts';
 import { reconfigure } from './reconfigure.ts';
 import { reformat } from './reformat.ts';
@@ -32,6 +35,7 @@ import { slice } from './slice.ts';
 import { slowClose } from './slow-close.ts';
 import { slowDisk } from './slow-disk.ts';
 import { stop } from './stop.ts';
+import { stopApp } from './stop-app.ts';
 import { unregister } from './unregister.ts';
 import { wipe } from './wipe.ts';
 import { wrongCertificate } from './wrong-certificate.ts';
@@ -63,6 +67,9 @@ const catalogue = [
   partition,
   flap,
   cutConsumer,
+  killApp,
+  stopApp,
+  pauseApp,
   reassign,
   electPreferred,
   reconfigure,

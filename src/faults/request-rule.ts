@@ -37,7 +37,9 @@ export const requestParameters = z
       .string()
       .min(1)
       .optional()
-      .describe(`a client id, a library of the run, probe, transactions, or ${eachLibrary}`),
+      .describe(
+        `a client id, a library of the run, probe, transactions, ${eachLibrary}, or pipeline for all but those of kafka-chaos`,
+      ),
     topic: z.string().min(1).max(249).optional().describe('only requests about this topic'),
     group: z
       .string()
@@ -63,6 +65,10 @@ export const requestParameters = z
       .nonnegative()
       .optional()
       .describe("for do: 'old-answer', a partition that the metadata lacks"),
+    mayMiss: z
+      .boolean()
+      .optional()
+      .describe('whether the run counts even if no request was hit; for waits: false'),
     waits: z
       .boolean()
       .optional()
@@ -133,8 +139,8 @@ export async function createRule(
   const topicId = topic === undefined ? '' : (await admin.topicState(topic)).topicId.replaceAll('-', '');
   const rule: RequestRule = {
     apis: apis.map((name) => apiKeys[name]),
-    clients: client === undefined ? [''] : clients.map(matchClient),
-    spared,
+    clients: client === undefined || client === 'pipeline' ? [''] : clients.map(matchClient),
+    spared: client === 'pipeline' ? '^kafka-chaos' : spared,
     contains: [
       ...(topic === undefined
         ? []

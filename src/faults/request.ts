@@ -54,9 +54,10 @@ const fault = defineFault({
         onDamage?.(allLinks);
       },
       async proveEffect() {
-        if (!waits) return { request: what };
+        const facts = { request: what, ...(parameters.client === 'pipeline' && { of: 'pipeline' }) };
+        if (!waits) return facts;
         await read();
-        return tallies.every(isHit) ? { request: what, ...describe(tallies) } : undefined;
+        return tallies.every(isHit) ? { ...facts, ...describe(tallies) } : undefined;
       },
       explainMiss,
       async undo() {
@@ -69,7 +70,7 @@ const fault = defineFault({
       ...active,
       async awaitHealed() {
         // A library may do without such requests, which is a result, too.
-        if (!tallies.some(isHit)) throw new NoEffectError(explainMiss());
+        if (!tallies.some(isHit) && !parameters.mayMiss) throw new NoEffectError(explainMiss());
         return await active.awaitHealed();
       },
     };

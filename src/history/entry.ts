@@ -236,10 +236,43 @@ export type EventBody =
     }
   /** A metric as Prometheus saw it: its value after each change, null while it had no data. */
   | { kind: 'metric'; name: string; values: { atNs: number; value: number | null }[] }
+  /**
+   * An input of a pipeline was sent at `sentNs`, and has its result now. `source` is its topic and partition, and `key` a checksum
+   * of its key.
+   */
+  | {
+      kind: 'input';
+      number: number;
+      role: InputRole;
+      source: string;
+      key: number;
+      sentNs: number;
+      outcome: OperationOutcome;
+      offset?: number;
+    }
+  /** A committed record came out of a pipeline, for the inputs with these numbers. */
+  | { kind: 'output'; numbers: number[]; partition: number; offset: number; key: number }
+  | { kind: 'pipeline-began'; input: string[]; output: string; expect: Guarantee; anyOrder: boolean }
+  /** An instance of the application ended by itself. */
+  | { kind: 'pipeline-restarted'; instance: number; reason: string }
+  /** `absent` are inputs that have not come out, and are not in the log. `problems` are those of the user's function, if there is one. */
+  | {
+      kind: 'pipeline-ended';
+      state: (typeof pipelineStates)[number];
+      absent: number[];
+      problems: string[] | null;
+    }
   /** The test machine stalled: this program could not run, so the time does not count against Kafka. */
   | { kind: 'harness-stall'; fromNs: number; toNs: number }
   /** The load of the test machine. `idle` and `stolen` are shares of the time of all processors, 0 to 1. */
   | { kind: 'processors'; fromNs: number; toNs: number; idle: number; stolen: number };
+
+export const guarantees = ['exactly-once', 'at-least-once'] as const;
+export type Guarantee = (typeof guarantees)[number];
+export const pipelineStates = ['caught-up', 'stuck', 'behind'] as const;
+/** Only `judged` inputs have to come out, and `aborted` ones must not. `trailing` ones show that the pipeline has passed all others. */
+export const inputRoles = ['warm-up', 'judged', 'left-out', 'aborted', 'trailing'] as const;
+export type InputRole = (typeof inputRoles)[number];
 
 export const changeEndings = ['itself', 'limit', 'signal'] as const;
 export const brokerEvents = ['left', 'joined', 'moved', 'silent', 'answering'] as const;

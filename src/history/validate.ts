@@ -4,9 +4,12 @@ import {
   brokerEvents,
   changeEndings,
   type EventBody,
+  guarantees,
+  inputRoles,
   operationKinds,
   outcomes,
   phaseNames,
+  pipelineStates,
 } from './entry.ts';
 
 /** The type of a field, or its allowed values. A time is a finite number, negative if it was before the run. */
@@ -80,6 +83,18 @@ const eventFields: Record<EventBody['kind'], Fields> = {
   ensemble: { epoch: 'number', writes: 'number', processorMs: 'number' },
   alert: { alert: 'string', forMs: 'number', active: 'array', missing: 'array' },
   metric: { name: 'string', values: 'array' },
+  input: {
+    number: 'number',
+    role: inputRoles,
+    source: 'string',
+    key: 'number',
+    sentNs: 'time',
+    outcome: outcomes,
+  },
+  output: { numbers: 'array', partition: 'number', offset: 'number', key: 'number' },
+  'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
+  'pipeline-restarted': { instance: 'number', reason: 'string' },
+  'pipeline-ended': { state: pipelineStates, absent: 'array' },
   'harness-stall': { fromNs: 'number', toNs: 'number' },
   processors: { fromNs: 'number', toNs: 'number', idle: 'number', stolen: 'number' },
 };

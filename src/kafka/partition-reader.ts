@@ -11,10 +11,12 @@ export interface LogRecord extends Delivery {
   /** The leader epoch in which the record was appended. */
   leaderEpoch: number;
   key?: string;
+  /** Only if `decode` keeps it. */
+  raw?: RawRecord;
 }
 
 /** Reads the content of a record. The default expects the payloads of kafka-chaos. */
-export type Decode = (record: RawRecord) => Payload & { key?: string };
+export type Decode = (record: RawRecord) => Payload & Pick<LogRecord, 'key' | 'raw'>;
 
 /** For records of other programs. */
 export const decodeText: Decode = ({ key, value }) => ({

@@ -34,6 +34,8 @@ export interface RawRecord {
   key: Buffer;
   /** Empty for a record without a value. */
   value: Buffer;
+  /** Missing for a record without any. */
+  headers?: Record<string, Buffer>;
 }
 
 const at = {
@@ -148,11 +150,19 @@ function readRecords(bytes: Buffer, count: number, firstOffset: number): RawReco
     if (!isAscending || reader.position > end || end > bytes.length) {
       throw new RangeError(`record ${i} is damaged`);
     }
-    records.push({ offset, key, value });
+    const headers = readHeaders(reader, end);
+    records.push({ offset, key, value, ...(headers.length > 0 && { headers: Object.fromEntries(headers) }) });
     reader.position = end;
   }
   if (reader.remaining > 0) throw new RangeError(`${reader.remaining} bytes are left over`);
   return records;
+}
+
+function readHeaders(reader: Reader, end: number): [string, Buffer][] {
+  const headers: [string, Buffer][] = [];
+  for (let left = reader.readVarInt(); left > 0 && reader.position < end; left--)
+    headers.push([String(reader.readVarIntBytes()), reader.readVarIntBytes() ?? Buffer.of()]);
+  return headers;
 }
 
 /** Reads a message of magic 0 or 1. It can hold a compressed set of messages, and has the offset of the last one. */

@@ -13,6 +13,12 @@ import { decodeText } from '../kafka/partition-reader.ts';
 import { createRandom } from '../runner/random.ts';
 import { startProgram } from '../workloads/program.ts';
 import { type FaultScene, healAll, type InjectedFault, injectFault } from './inject.ts';
+import {
+  type FaultAwarePipeline,
+  type PipelineTest,
+  type PipelineTestOptions,
+  startPipelineTest,
+} from './pipeline.ts';
 import type { FaultArguments } from './target.ts';
 import { type FaultAwareWatch, startWatch, type Watch, type WatchOptions } from './watch.ts';
 
@@ -70,9 +76,14 @@ export interface ChaosCluster extends AsyncDisposable {
    * @throws Error with its last output if it does not serve within a minute
    */
   startProgram(command: string, health: string, logFile?: string): Promise<AsyncDisposable>;
+  /**
+   * Writes numbered records to the input of an application, and follows its output. Returns when they come out.
+   * @throws Error with its last output if nothing comes out
+   */
+  pipeline(options: PipelineTestOptions): Promise<PipelineTest>;
   /** Reads all committed records of a topic, by partition and offset. */
   records(topic: string): Promise<TopicRecord[]>;
-  /** Stops the watches, heals all faults, and waits until every replica is in sync. Topics stay. */
+  /** Stops the watches and pipelines, heals all faults, and waits until every replica is in sync. Topics stay. */
   reset(): Promise<void>;
 }
 
@@ -88,6 +99,7 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
   /** Injections that have not taken effect yet, such as that of a test that ended by its timeout. */
   const injecting = new Set<Promise<unknown>>();
   const watches = new Set<FaultAwareWatch>();
+  const pipelines = new Set<FaultAwarePipeline>();
   const programs = new Set<{ stop(): Promise<void> }>();
   const scene = { cluster, admin, random: createRandom(seed), signal: end.signal, active };
 
@@ -103,11 +115,27 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
   };
   const heal = async () => {
     await Promise.allSettled(injecting);
+    const hadFaults = active.size > 0;
     await healAll(active);
+    if (hadFaults) for (const pipeline of pipelines) pipeline.faultsEnd();
   };
   const stopWatches = async () => {
     await Promise.all([...watches].map((watch) => watch.stop()));
     watches.clear();
+  };
+  const stopPipelines = async () => {
+    await Promise.all([...pipelines].map((pipeline) => pipeline[Symbol.asyncDispose]()));
+    pipelines.clear();
+  };
+  const inject = async (where: FaultScene, kind: FaultKind, [target, parameters]: readonly unknown[]) => {
+    for (const each of [...watches, ...pipelines]) each.faultBegins();
+    const injection = injectFault(where, kind, target, parameters);
+    injecting.add(injection);
+    try {
+      return await injection;
+    } finally {
+      injecting.delete(injection);
+    }
   };
 
   return {
@@ -125,17 +153,7 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
       // During a fault, replicas can be out of sync for as long as it lasts.
       if (active.size === 0) await untilInSync();
     },
-    async inject(kind, ...fault) {
-      const [target, parameters] = fault as readonly unknown[];
-      for (const watch of watches) watch.faultBegins();
-      const injection = injectFault(scene, kind, target, parameters);
-      injecting.add(injection);
-      try {
-        return await injection;
-      } finally {
-        injecting.delete(injection);
-      }
-    },
+    inject: (kind, ...fault) => inject(scene, kind, fault),
     faults: () => [...active.keys()],
     heal,
     watch(name, call, options) {
@@ -158,6 +176,16 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
         },
       };
     },
+    async pipeline(options) {
+      const replicationFactor = Math.min(3, brokers);
+      const pipeline = await startPipelineTest(
+        { ...scene, shape: { partitions: 3, replicationFactor, config: {} } },
+        options,
+        inject,
+      );
+      pipelines.add(pipeline);
+      return pipeline;
+    },
     async records(topic) {
       const records: TopicRecord[] = [];
       const partitions = await readAll(
@@ -176,12 +204,14 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
     },
     async reset() {
       await stopWatches();
+      await stopPipelines();
       await heal();
       await untilInSync();
     },
     async [Symbol.asyncDispose]() {
       end.abort();
       await stopWatches();
+      await stopPipelines();
       await Promise.all([...programs].map((program) => program.stop()));
       // Some faults change links until they are undone. The nodes need not recover.
       await Promise.allSettled([...active.values()].map((damage) => damage.undo()));

@@ -3,6 +3,7 @@
 import { UsageError } from '../base/errors.ts';
 import { allSettledOrThrow } from '../base/promises.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { PipelineControl } from '../cluster/pipeline-control.ts';
 import { type ActiveFault, NoEffectError } from '../faults/fault.ts';
 import { type FaultKind, findFault } from '../faults/index.ts';
 import type { Evidence } from '../history/entry.ts';
@@ -36,6 +37,7 @@ export interface FaultScene {
   signal: AbortSignal;
   /** The faults that are not healed yet, the oldest first. Random choices avoid their nodes and links. */
   active: Map<InjectedFault, ActiveFault>;
+  pipeline?: PipelineControl;
 }
 
 const schema = useSchema({});
@@ -71,7 +73,7 @@ export async function injectFault(
   const problem = validateUse(use, topology, partitions.length);
   if (problem !== undefined) throw new UsageError(problem);
 
-  const context = { cluster, admin, topic, signal };
+  const context = { cluster, admin, topic, signal, pipeline: scene.pipeline };
   const damaged = {
     nodes: new Set([...active.keys()].flatMap(({ nodes }) => nodes)),
     links: new Set([...active.keys()].flatMap(({ links }) => links)),

@@ -1,6 +1,8 @@
 /** The verdicts of the matchers for test runners, with the messages of their failures. */
+
 import { formatDuration } from '../text/words.ts';
 import type { TopicRecord } from './cluster.ts';
+import type { PipelineResult } from './pipeline.ts';
 import type { WatchResult } from './watch.ts';
 
 export interface Verdict {
@@ -92,4 +94,13 @@ function fail(message: string): Verdict {
 function listErrors(errors: WatchResult['errors']): string {
   const sorted = Object.entries(errors).sort(([, a], [, b]) => b - a);
   return sorted.map(([message, times]) => `${message} (${times} times)`).join(', ') || 'no call ended';
+}
+
+/**
+ * Whether a pipeline has kept a guarantee.
+ * @throws Error if that is inconclusive, so that a test with `not` fails, too
+ */
+export function describeGuarantee({ violations, answer }: PipelineResult): Verdict {
+  if (violations === null) throw new Error(`inconclusive: ${answer}`);
+  return { pass: violations === 0, message: () => answer };
 }

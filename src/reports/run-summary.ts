@@ -9,6 +9,7 @@ import { formatCount, formatDuration, pluralize } from '../text/words.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
+import { summarizePipeline } from './pipeline.ts';
 import type { Row } from './rows.ts';
 import { findingNames, nameTargets, outageLabels, type RecoveryStep, recoverySteps } from './run-names.ts';
 
@@ -27,13 +28,14 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...[...new Set(run.actions.flatMap(({ command }) => command ?? []))].map(
       (command, i): Row => [i === 0 ? 'Commands' : '', command],
     ),
+    ...summarizePipeline(run),
     ...listServices([run])
       .filter((service) => service !== 'kafkajs group' || !isGroupSaid(run))
       .map((service): Row => [outageLabels[service], describeOutage(run, service)]),
     ...describePatience(run).map((text): Row => ['Patience', text]),
     ...describeGroups(run).map((text, i): Row => [i === 0 ? 'Groups waited' : '', text]),
     ...describeZones(run).map((text, i): Row => [i === 0 ? 'Clients in zones' : '', text]),
-    ...(faults.length === 0 ? [] : [['Recovery', describeRecovery(run)] as const]),
+    ...(faults.every(isOfPipeline) ? [] : [['Recovery', describeRecovery(run)] as const]),
     ...listDelays(run).map((text, i): Row => [i === 0 ? 'Slower clients' : '', text]),
     ['Records', describeRecords(run)],
     ...(run.otherTopics === null
@@ -45,6 +47,10 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...describeStolenTime(run).map((text): Row => ['Test machine', text]),
   ];
 }
+
+/** Kafka has nothing to recover from. */
+const isOfPipeline = ({ kind, evidence }: Run['faults'][number]) =>
+  kind.endsWith('-app') || evidence.of === 'pipeline';
 
 /** Whether the kafkajs group did not wait, or the row of slower clients has all of its waiting. */
 function isGroupSaid({ groups, delays }: Run): boolean {
@@ -138,6 +144,9 @@ const faultVerbs: Record<string, string> = {
   'disk-full': 'filled the disk of',
   'elect-preferred': 'elected the preferred leader',
   kill: 'killed',
+  'kill-app': 'killed',
+  'pause-app': 'froze',
+  'stop-app': 'shut down',
   latency: 'delayed',
   'lose-metadata': 'deleted the metadata log of',
   'out-of-memory': 'ran out of memory:',
@@ -163,6 +172,7 @@ function describeFaults(faults: Run['faults']): string {
   const phrases = faults.map((fault) => {
     const { kind, evidence } = fault;
     if (kind === 'request') return String(evidence.request);
+    if (kind.endsWith('-app')) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
     const led = Number(evidence['partitions led'] ?? 0);
     return [
       `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim(),

@@ -2,6 +2,7 @@
  * The results of `run` for a person at a terminal. `styleText` leaves colours out where standard output is no terminal, or
  * NO_COLOR is set.
  */
+
 import { stripVTControlCharacters, styleText } from 'node:util';
 import type { Event } from '../history/entry.ts';
 import type { Result } from '../results/results.ts';
@@ -10,6 +11,7 @@ import { formatCount, formatDuration, formatLongDuration } from '../text/words.t
 import { describeHappening, formatHappenings } from './change.ts';
 import { describeTrial, formatMegabytes } from './describe.ts';
 import { listMeasures } from './measures.ts';
+import { summarizePipeline } from './pipeline.ts';
 import { formatRows, type Row } from './rows.ts';
 import { describeAction, detailRun } from './run-details.ts';
 import { nameCluster, nameTargets } from './run-names.ts';
@@ -45,10 +47,16 @@ export function formatResults(results: readonly Result[], format: ResultsFormat 
     .filter((runs) => runs.length > 1 && (!isBrief || byExperiment.size === 1))
     .map((runs) => `\n${byExperiment.size === 1 ? '' : `${runs[0]!.experiment}\n`}${compareRuns(runs)}\n`);
   const summaries = sorted.map((result) =>
-    isBrief && isPassed(result) ? formatHeader(result) : `\n${formatResult(result, format)}\n`,
+    isBrief && isPassed(result) ? formatBriefly(result) : `\n${formatResult(result, format)}\n`,
   );
   const time = format.verbose ? [`\n${formatRows([['Time', describeTime(results)]])}\n`] : [];
   return `${[...summaries, ...tables, ...time].join('\n').replaceAll(/\n{3,}/g, '\n\n')}\n`;
+}
+
+/** A pipeline that has passed may still have duplicated records. */
+function formatBriefly(result: Result): string {
+  const answer = result.run === undefined ? [] : summarizePipeline(result.run).slice(0, 1);
+  return [formatHeader(result), ...answer.map((row) => formatTexts([row]))].join('\n');
 }
 
 function formatTogether(runs: readonly Run[]): string {

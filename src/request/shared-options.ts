@@ -1,9 +1,12 @@
 /** Options that several commands have. */
+
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../cluster/mode.ts';
+import { guarantees } from '../history/entry.ts';
+import { pipelineNames } from '../pipelines/index.ts';
 import { type FlagsOf, list, no, option, text, yes } from './option.ts';
-import { count, interval, listOfModes, oneOf, partitions, seed, versions } from './values.ts';
+import { count, duration, interval, listOfModes, oneOf, partitions, seed, versions } from './values.ts';
 
 export const ownClusters = `"${programName} attach" describes a cluster that runs already, and "run --cluster" breaks it`;
 
@@ -95,7 +98,26 @@ export const application = {
   app: text('<command>', 'start it with the brokers in KAFKA_BOOTSTRAP_SERVERS, and measure it, too'),
   appHealth: text('<url>', 'an address that answers with a success status while users are served'),
 };
-export type WorkloadFlags = FlagsOf<typeof clients & typeof application>;
+export const ownPipeline = {
+  input: text('<topic>', 'write numbered records to this topic, which your application reads'),
+  output: text('<topic>', 'check that each of them comes out in this topic'),
+  record: text('<template|file>', `such as '{"id":"{id}","amount":5}', or a file with functions`),
+  expect: option('<guarantee>', 'exactly-once (default) or at-least-once', oneOf(guarantees)),
+  anyOrder: yes('it may change the order of a key'),
+  inputRate: option('<n>', 'inputs a second (default: 50)', count),
+  patience: option('<duration>', 'after this time without output it is stuck (default: 2m)', duration),
+};
+export const pipeline = {
+  pipeline: option(
+    '<name>',
+    'run a known pipeline, such as streams (see "list pipelines")',
+    oneOf(pipelineNames),
+  ),
+  ...ownPipeline,
+  instances: option('<n>', 'start it n times, to share the work (usually 1)', count),
+  abortedInput: no('write no aborted transaction to the input'),
+};
+export type WorkloadFlags = FlagsOf<typeof clients & typeof application & typeof pipeline>;
 
 /** For people at a terminal, or for pull requests and CI servers. */
 export const readFormat = oneOf(['text', 'markdown']);

@@ -7,6 +7,7 @@ import { replicateTopics } from '../cluster/settings.ts';
 import { isPath } from '../runner/data-file.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { type Workload, withApplications, workloadSchema } from '../runner/workload.ts';
+import { readPipelineFlags } from './pipeline.ts';
 import type { WorkloadFlags } from './shared-options.ts';
 import { oneOf } from './values.ts';
 
@@ -17,10 +18,11 @@ export function readWorkloadFlags(
   const applications = readApplications(flags.client);
   const { acks, intervalMs: probeIntervalMs, partitions } = flags;
   const app = readApp(flags);
+  const changePipeline = readPipelineFlags(flags);
   return (experiment) => ({
     ...experiment,
     // A cluster that runs already has its own settings.
-    ...(app !== undefined &&
+    ...((app ?? flags.input) !== undefined &&
       flags.cluster === undefined && {
         settings: {
           ...experiment.settings,
@@ -33,21 +35,27 @@ export function readWorkloadFlags(
       ...(probeIntervalMs !== undefined && { intervalMs: probeIntervalMs }),
       ...(acks !== undefined && { acks }),
       ...(app !== undefined && { app }),
+      ...changePipeline(experiment.workload.pipeline),
     },
   });
 }
 
 /** The clients of `watch`, where an application may run already. */
 export function readWatchedClients(
-  flags: Pick<WorkloadFlags, 'client' | 'app' | 'appHealth'>,
-): Pick<Workload, 'applications' | 'app'> {
+  flags: WorkloadFlags,
+): Pick<Workload, 'applications' | 'app' | 'pipeline'> {
   const needsNoDocker = (choice: ClientChoice) =>
     flags.client !== 'all' || findLibrary(choice)!.javaVersion === undefined;
   const { applications } = withApplications(
     workloadSchema.parse({}),
     readApplications(flags.client).filter(needsNoDocker),
   );
-  return { applications, app: readApp(flags, { mayRunAlready: true }) };
+  // An open transaction would stop the readers of a topic that others use.
+  const pipeline = readPipelineFlags(
+    { ...flags, ...(flags.input && { abortedInput: false }) },
+    { mayRunAlready: true },
+  )(undefined);
+  return { applications, app: readApp(flags, { mayRunAlready: true }), ...pipeline };
 }
 
 function readApplications(client: string | undefined) {
@@ -85,12 +93,18 @@ function readClient(text: string): ClientChoice & { zone?: string } {
   return choice;
 }
 
-function readApp({ app, appHealth }: WorkloadFlags, { mayRunAlready = false } = {}): Workload['app'] {
+function readApp(flags: WorkloadFlags, { mayRunAlready = false } = {}): Workload['app'] {
+  const { appHealth } = flags;
+  // A pipeline starts its application itself.
+  const isPipeline = (flags.input ?? flags.output ?? flags.pipeline) !== undefined;
+  const app = isPipeline ? undefined : flags.app;
   if (app === undefined && appHealth === undefined) return undefined;
-  if (app === undefined && !mayRunAlready)
+  if (flags.app === undefined && !mayRunAlready)
     throw new UsageError('--app-health needs --app with the command of your application');
   if (appHealth === undefined) {
-    throw new UsageError('--app needs --app-health with an address such as http://127.0.0.1:3000/health');
+    throw new UsageError(
+      '--app needs --app-health with an address such as http://127.0.0.1:3000/health, or --input and --output',
+    );
   }
   const workload = workloadSchema.safeParse({ app: { command: app, health: appHealth } });
   if (workload.success) return workload.data.app;

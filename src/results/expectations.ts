@@ -100,7 +100,7 @@ function widenToThreshold(expectation: Expectation, run: MeasuredRun): Expectati
 
 /** Whether a measure counts records, of all clients or of one application. */
 function isAboutRecords(measure: Measure): boolean {
-  return /^(clients\.\w+\.)?safety\./.test(measure);
+  return /^(clients\.\w+\.)?safety\./.test(measure) || measure === 'pipeline.violations';
 }
 
 /** @param least the smallest possible value, and `most` the largest */

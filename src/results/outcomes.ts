@@ -135,6 +135,9 @@ export function describeExpectation(
   { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
 ): string {
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
+  // The row of the pipeline says how.
+  if (measure === 'pipeline.violations')
+    return `${measured === null ? 'unknown whether' : 'not true that'} ${name}`;
   if (measured === null) return `${name}: not measured, ${expected}`;
   const error = /^errors\.(\w+)$/.exec(measure ?? '')?.[1];
   if (error === undefined) {

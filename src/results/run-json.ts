@@ -77,7 +77,19 @@ const workload = z.object({
       intervalMs: interval('How often it was requested'),
     })
     .optional(),
+  pipeline: z
+    .object({
+      known: z.string().optional().describe('The name of a known pipeline'),
+      command: z
+        .string()
+        .optional()
+        .describe("The command of the user's application, if kafka-chaos started it"),
+      instances: z.int().describe('Processes that shared the work'),
+      rate: z.number().describe('Inputs a second'),
+    })
+    .optional(),
   consumer: z.boolean().optional().describe('false if there was no consumer group of kafkajs'),
+  members: z.int().positive().optional().describe('Members of that group; by default 1'),
   isolation: z.enum(['committed', 'uncommitted']).default('committed'),
   requestLog: z.boolean().optional().describe("Whether the run recorded the brokers' request log"),
   timeouts: z

@@ -29,6 +29,6 @@ export function requestCluster(
     ...(needsProxies(method) && { needsProxies: true }),
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     // The user's application can leave anything in the cluster.
-    ...(!leavesTraces && workload.app === undefined && { sharedAs: name }),
+    ...(!leavesTraces && (workload.app ?? workload.pipeline) === undefined && { sharedAs: name }),
   };
 }

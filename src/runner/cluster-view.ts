@@ -1,4 +1,5 @@
 /** Finds the nodes that have a role at this moment, such as the active controller, by asking the cluster. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntil } from '../base/promises.ts';
 import { type Cluster, withAbilities } from '../cluster/cluster.ts';
@@ -7,6 +8,7 @@ import type { Node } from '../cluster/topology.ts';
 import { findZooKeeperLeader } from '../cluster/zookeeper.ts';
 import type { Admin, PartitionState } from '../kafka/admin.ts';
 import { activeController, coordinator } from '../kafka/administration.ts';
+import { listForeignGroups, listForeignTransactionalIds } from '../kafka/foreign-clients.ts';
 
 export type ClusterView = ReturnType<typeof createClusterView>;
 
@@ -52,6 +54,14 @@ export function createClusterView(
     activeController: (timeoutMs?: number) => poll(controller, timeoutMs),
     coordinator: (kind: 'group' | 'transaction', timeoutMs?: number) =>
       poll(async () => withId(kafkaNodes, await coordinator(admin, kind, names[kind])), timeoutMs),
+    pipelineCoordinator: () =>
+      poll(async () => {
+        const [transactionalId] = await listForeignTransactionalIds(admin);
+        if (transactionalId !== undefined)
+          return withId(kafkaNodes, await coordinator(admin, 'transaction', transactionalId));
+        const [group] = (await listForeignGroups(admin)).sort((a, b) => b.members.length - a.members.length);
+        return group && withId(kafkaNodes, await coordinator(admin, 'group', group.id));
+      }),
     zookeeperLeader: () => poll(async () => (await findZooKeeperLeader(cluster))?.node),
   };
 }

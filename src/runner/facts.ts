@@ -15,6 +15,7 @@ import type { RunFacts } from '../results/run-facts.ts';
 import { zoneIntervalMs } from '../workloads/probes.ts';
 import { isExpected, withBound } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
+import { expectGuarantee } from './pipeline.ts';
 import {
   type Application,
   countProbedPartitions,
@@ -73,6 +74,7 @@ export function runFacts(
   const { experiment, seed } = plan;
   const { topology, kafkaVersion, images, bootMs, before } = cluster;
   const { mode } = topology;
+  const { pipeline } = experiment.workload;
   const predicted = predict(cluster, effectiveConfig, intervalMs, plan);
   return {
     mode,
@@ -100,7 +102,7 @@ export function runFacts(
       minIsr,
     },
     predicted: predicted ?? null,
-    expectations: experiment.expectations
+    expectations: [...experiment.expectations, ...(pipeline === undefined ? [] : [expectGuarantee(pipeline)])]
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
       .map((each) => withBound(each, predicted?.atMostMs)),
     harness: { version, node: process.version },

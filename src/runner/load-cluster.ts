@@ -90,6 +90,7 @@ export async function loadCluster(
       : startConsumer(clock, {
           ...target,
           groupId: group,
+          members: workload.members,
           readUncommitted,
           settings: toOwnNames(kafkajs, clientSettings.consumer),
           record,

@@ -92,6 +92,8 @@ async function resolveNodes(target: NodeTarget, context: TargetContext): Promise
       return found([await view.coordinator('group')]);
     case 'transaction-coordinator':
       return found([await view.coordinator('transaction')]);
+    case 'pipeline-coordinator':
+      return found([await view.pipelineCoordinator()]);
   }
   if ('leaderOf' in target) {
     const { leader } = await view.partition(target.leaderOf);

@@ -1,6 +1,7 @@
 /**
  * The loop that runs an experiment: nine steps from an empty machine to `run.json`.
  */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -22,6 +23,7 @@ import { nameResources } from '../kafka/own-resources.ts';
 import type { Run } from '../results/run-json.ts';
 import { writeResults } from '../results/write-results.ts';
 import { startObservers } from '../workloads/observers/index.ts';
+import { startPipeline } from '../workloads/pipeline/pipeline.ts';
 import type { PartitionStatus } from '../workloads/probe.ts';
 import { activeFaults } from './active-faults.ts';
 import { recordMonitoring, startMonitoring } from './alerts/monitoring.ts';
@@ -38,6 +40,7 @@ import { loadCluster } from './load-cluster.ts';
 import { executeSteps, expandMethod, letsOthersEndNodes, listFaults, listSeededTopics } from './method.ts';
 import { watchOtherClusters } from './neighbour-watch.ts';
 import { transactionalId } from './optional-clients.ts';
+import { preparePipeline } from './pipeline.ts';
 import { createRandom } from './random.ts';
 import { readBack } from './read-back.ts';
 import { refuseUnknownClientSettings } from './refuse-client-settings.ts';
@@ -100,6 +103,8 @@ export async function runExperiment(
   const topology = driver.topology ?? createTopology(plan.mode, plan.sizes);
   const request = requestCluster(experiment, topology, plan.settings);
   await refuseUnknownClientSettings(driver, plan);
+  const wanted =
+    experiment.workload.pipeline && (await preparePipeline(experiment.workload.pipeline, watcher.say));
   await using cleanUp = new AsyncDisposableStack();
 
   // 1. Boot the cluster, or attach to one that runs.
@@ -174,6 +179,11 @@ export async function runExperiment(
       movedAtNs = clock.now();
     }
   };
+  // First, because an application that starts slows the machine down.
+  if (wanted !== undefined) watcher.progress('starting the pipeline');
+  const logFileOf = (instance: number) => join(logFolder, `pipeline-${instance}.log`);
+  const scene = { ...base, clock, record, logFileOf, shape: watched === undefined ? shape : undefined };
+  const pipeline = wanted && cleanUp.use(await startPipeline(scene, wanted));
   const [load, prometheus] = await allSettledOrThrow([
     loadCluster({ ...base, group, logFolder, clock, record }, experiment, plan.settings, cleanUp),
     cluster.prometheus &&
@@ -226,6 +236,7 @@ export async function runExperiment(
     const context = {
       ...base,
       ...(consumer && { consumerGate: consumer.gate }),
+      pipeline,
       libraries: nameLibraries(experiment.workload),
       onDamage,
       view,
@@ -252,7 +263,7 @@ export async function runExperiment(
       emit({ kind: 'trouble', what });
     }
 
-    // 8. Stop the load, let the consumer catch up, and read all records.
+    // 8. Stop the load, let the consumers catch up, and read all records.
     await lookForOtherClusters();
     if (prometheus !== undefined) await recordMonitoring(prometheus, { clock, record, say: watcher.say });
     enter('catch-up');
@@ -261,6 +272,8 @@ export async function runExperiment(
     clearInterval(display);
     await load.stopWriting();
     if (isReadable) {
+      if (pipeline !== undefined) watcher.progress('waiting until the pipeline has caught up');
+      await pipeline?.finish();
       if (change !== undefined) emit(await unlessAborted(change.compare(), signal));
       const { workload } = experiment;
       const ends = await unlessAborted(endOffsets(admin, topic, `read_${workload.isolation}`), signal);

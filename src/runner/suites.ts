@@ -1,7 +1,7 @@
 /**
  * Smoke: a few minutes before each merge. Nightly: every kind of failure once. Claims: statements about Kafka
  * that depend only on its version. Upgrades: with failures during them. Controls: planted errors are
- * detected. Clients: failures in which client libraries differ. Zones, disks, replacements and requests: all experiments of their folders.
+ * detected. Clients: failures in which client libraries differ. Zones, disks, replacements, requests and pipelines: all experiments of their folders.
  */
 export const suites = [
   'smoke',
@@ -10,6 +10,7 @@ export const suites = [
   'upgrades',
   'controls',
   'requests',
+  'pipelines',
   'clients',
   'zones',
   'disks',

@@ -6,6 +6,7 @@ import type { Workload } from './workload.ts';
 export function findMissingClient(measure: Measure, workload: Workload): string | undefined {
   const [part, name] = measure.split('.');
   if (part === 'app') return workload.app === undefined ? '--app' : undefined;
+  if (part === 'pipeline') return workload.pipeline === undefined ? '--pipeline or --input' : undefined;
   if (part === 'admin') return workload.administer === undefined ? 'workload.administer' : undefined;
   if (part === 'transactions' || part === 'newClients') {
     return workload[part] === undefined ? `workload.${part}` : undefined;

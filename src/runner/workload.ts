@@ -1,4 +1,5 @@
 /** The clients that use the cluster during a run, as an experiment describes them. */
+
 import { z } from 'zod';
 import { type ClientChoice, findLibrary, libraryNames } from '../clients/index.ts';
 import { kafkajs } from '../clients/kafkajs.ts';
@@ -7,6 +8,7 @@ import type { Settings } from '../cluster/settings.ts';
 import { findNodes, type Topology } from '../cluster/topology.ts';
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import { milliseconds } from './data-file.ts';
+import { pipelineSchema } from './pipeline.ts';
 
 /** As in Kafka's producer. With "0", a record counts as acknowledged when the client has sent it. */
 const acks = z.enum(['all', '1', '0']);
@@ -62,6 +64,8 @@ export const workloadSchema = z.strictObject({
   probeTimeoutMs: milliseconds.default(defaultProbeTimeoutMs),
   /** Whether a consumer group of kafkajs reads all records. Default: true. */
   consumer: z.boolean().optional(),
+  /** The members of that group. `cut-consumer` cuts off the first one. Default: 1. */
+  members: z.int().min(1).max(10).optional(),
   /** Applications besides the probe, at most one for each library. */
   applications: z
     .array(applicationSchema)
@@ -96,6 +100,8 @@ export const workloadSchema = z.strictObject({
       intervalMs: milliseconds.default(100),
     })
     .optional(),
+  /** An application that reads one topic and writes another (docs/pipelines.md). */
+  pipeline: pipelineSchema.optional(),
   /** Record the brokers' request log, which explains more of what clients felt. It costs the brokers processor time. */
   requestLog: z.boolean().optional(),
   /** Isolation level of the consumer and of the final read. */

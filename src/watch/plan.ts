@@ -1,4 +1,5 @@
 /** What a watch will do in a cluster. Planning only reads, and refuses what cannot work. */
+
 import { resolve } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
@@ -10,9 +11,11 @@ import { nameResources, watchPrefix } from '../kafka/own-resources.ts';
 import { payloadBytes } from '../kafka/payload.ts';
 import { intact } from '../runner/expectation.ts';
 import { type Experiment, parseExperiment } from '../runner/experiment.ts';
+import { describePipelineLoad, loadRecord } from '../runner/pipeline.ts';
 import { countProbedPartitions, hasOwnGroup, listLibraries, type Workload } from '../runner/workload.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
+import { requireTopic } from '../workloads/pipeline/topics.ts';
 import { type FoundCluster, findCluster } from './find-cluster.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';
 
@@ -30,7 +33,7 @@ export interface WatchRequest {
   allowed?: readonly string[] | undefined;
   /** How long the cluster may need to be healthy after the change. */
   recoverWithinMs?: number | undefined;
-  clients?: Partial<Pick<Workload, 'applications' | 'app'>>;
+  clients?: Partial<Pick<Workload, 'applications' | 'app' | 'pipeline'>>;
   out?: string | undefined;
 }
 
@@ -52,7 +55,7 @@ const usualRecoveryMs = 300_000;
 
 /** @throws UsageError or EnvironmentError with one sentence */
 export async function planWatch(request: WatchRequest, say: Say): Promise<WatchPlan> {
-  const { applications = [], app } = request.clients ?? {};
+  const { applications = [], app, pipeline } = request.clients ?? {};
   if (listLibraries({ applications }).some(({ javaVersion }) => javaVersion !== undefined))
     throw new UsageError(`${javaNeedsDocker}; start your Java service with --app`);
   const cluster = await findCluster(request.address, request.clientConfig, say);
@@ -62,6 +65,10 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const topic = await (request.topic === undefined
     ? planNewTopic(admin, cluster, name)
     : inspectNamedTopic(admin, cluster, request.topic));
+  if (pipeline !== undefined) {
+    await loadRecord(pipeline.record);
+    for (const each of [pipeline.input!, pipeline.output!].flat()) await requireTopic(admin, each);
+  }
   const consumer = await mayUseGroup(admin.connections, group);
   const intervalMs = chooseInterval(countProbedPartitions(topic.partitions, cluster.topology), request);
   const experiment = parseExperiment(
@@ -78,6 +85,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
           reads: consumer,
         })),
         ...(app !== undefined && { app }),
+        ...(pipeline !== undefined && { pipeline }),
       },
       steadyMs: 2_000,
       method: [],
@@ -117,7 +125,7 @@ export function chooseInterval(
 
 /** What the owner of a cluster wants to know before it begins. */
 export function announceWatch({ cluster, topic, groups, experiment: { workload } }: WatchPlan): string[] {
-  const { intervalMs = 0, applications } = workload;
+  const { intervalMs = 0, applications, pipeline } = workload;
   const probed = countProbedPartitions(topic.partitions, cluster.topology);
   const perSecond = [intervalMs, ...applications.map((each) => each.intervalMs)].reduce(
     (sum, ms) => sum + (1_000 * probed) / ms,
@@ -128,6 +136,11 @@ export function announceWatch({ cluster, topic, groups, experiment: { workload }
   return [
     `Watching ${pluralize(cluster.brokers.length, 'broker')} with Kafka ${cluster.release}. kafka-chaos breaks nothing.`,
     `It writes ${Math.round(perSecond)} records of ${payloadBytes} bytes a second to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. Of other topics it reads only metadata.`,
+    ...(pipeline === undefined
+      ? []
+      : [
+          `But for your pipeline, it will ${describePipelineLoad(pipeline)}. These records stay, and reach everybody who reads these topics.`,
+        ]),
     `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read for this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. No consumer group is measured: that needs ${ofGroups}.`}`,
     ...(topic.uncovered.length === 0
       ? []

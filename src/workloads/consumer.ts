@@ -5,7 +5,7 @@ import { type ConsumerOptions, kafkajsConsumer } from '../clients/kafkajs-consum
 import type { GroupReports, Reading } from '../clients/library.ts';
 import type { RunClock } from '../history/clock.ts';
 import type { Entry, Operation } from '../history/entry.ts';
-import { connectionGate } from '../kafka/gate.ts';
+import { connectionGate, type Gate } from '../kafka/gate.ts';
 import type { Delivery } from '../kafka/payload.ts';
 import { waitAtMost } from './open-loop.ts';
 
@@ -111,39 +111,53 @@ export async function startConsumer(
   {
     record,
     signal,
+    members = 1,
     ...options
-  }: Pick<ConsumerOptions, 'access' | 'topic' | 'readUncommitted' | 'settings' | 'groupId'> &
+  }: { members?: number | undefined } & Pick<
+    ConsumerOptions,
+    'access' | 'topic' | 'readUncommitted' | 'settings' | 'groupId'
+  > &
     Pick<GroupOptions, 'record' | 'signal'>,
 ) {
-  const gate = connectionGate();
+  const gates = Array.from({ length: members }, connectionGate);
+  const join = (gate: Gate, reports: GroupReports, limit: AbortSignal) =>
+    kafkajsConsumer({
+      ...options,
+      ...reports,
+      sockets: gate.sockets,
+      signal: limit,
+      onIdleFetch: () => record({ type: 'event', timeNs: clock.now(), kind: 'idle-fetch' }),
+      // The only lines are about requests that had no answer in time.
+      log: () =>
+        record({
+          type: 'event',
+          timeNs: clock.now(),
+          kind: 'request-timeout',
+          client: 'kafkajs',
+          does: 'reads',
+        }),
+    });
   const group = await startGroup(clock, {
     kind: 'consume',
     process: 'consumer',
     groupId: options.groupId,
     record,
     signal,
-    open: (reports, limit) =>
-      kafkajsConsumer({
-        ...options,
-        ...reports,
-        sockets: gate.sockets,
-        signal: limit,
-        onIdleFetch: () => record({ type: 'event', timeNs: clock.now(), kind: 'idle-fetch' }),
-        // The only lines are about requests that had no answer in time.
-        log: () =>
-          record({
-            type: 'event',
-            timeNs: clock.now(),
-            kind: 'request-timeout',
-            client: 'kafkajs',
-            does: 'reads',
-          }),
-      }),
+    async open(reports, limit) {
+      const joining = gates.map((gate) => join(gate, reports, limit));
+      const close = async () =>
+        void (await Promise.allSettled(joining.map(async (each) => (await each).close())));
+      await Promise.all(joining).catch((error: unknown) => {
+        void close();
+        throw error;
+      });
+      return { close };
+    },
     // Otherwise kafkajs waits for its pending fetches, which take up to 5 s without new records.
-    disconnect: gate.close,
+    disconnect: () => Promise.all(gates.map((gate) => gate.close())),
   });
-  /** The gate can cut off this consumer alone. */
-  return { ...group, gate };
+  /** The gate can cut off the first member alone. */
+  return { ...group, gate: gates[0]! };
 }
 
 export function toReadOperation(

@@ -1,17 +1,11 @@
-/**
- * A program of the user that gets the addresses of the brokers. Like a supervisor, this starts it again when it has ended.
- */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { createInterface } from 'node:readline';
+/** A service of the user that gets the addresses of the brokers, and has an address that shows its health. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { writeClientFiles } from '../access/client-files.ts';
-import { runAfterThisProcess } from '../base/after-process.ts';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { tryLock } from '../base/lock.ts';
-import { endGroup } from '../base/process-group.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { Access } from '../cluster/access.ts';
-import { openLogFile } from './log-file.ts';
+import { supervise } from './supervise.ts';
 
 export interface ProgramOptions {
   /** A command line for the shell. */
@@ -30,7 +24,6 @@ export interface ProgramOptions {
 
 const readyWithinMs = 60_000;
 const readyPollMs = 100;
-const restartAfterMs = 1_000;
 /** The first start can fail because the program's topics do not exist. Kafka creates them on demand. */
 const maxStarts = 3;
 
@@ -57,52 +50,35 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
     throw error;
   }
   const files = writeClientFiles(options.access);
-  const log = openLogFile(options.logFile);
   let isReady = false;
-  let isStopping = false;
-  let failedStarts = 0;
-  let child: ChildProcess;
-  const start = () => {
-    // Its own process group, so that everything ends that the shell has started.
-    const env = { ...process.env, ...files.environment };
-    child = spawn(command, { shell: true, detached: true, env, stdio: ['ignore', 'pipe', 'pipe'] });
-    for (const output of [child.stdout!, child.stderr!]) {
-      createInterface({ input: output }).on('line', (line) => {
-        log.write(line);
-        onLine?.(line);
-      });
-    }
-    const guard = runAfterThisProcess('kill', '-9', `-${child.pid}`);
-    child.once('exit', async (status, ending) => {
-      guard[Symbol.dispose]();
-      if (isStopping) return;
-      if (isReady) onRestart?.(ending ?? `exit code ${status}`);
-      else if (++failedStarts === maxStarts) return;
-      await sleep(restartAfterMs, undefined, { ref: false });
-      if (!isStopping) start();
-    });
-  };
+  const failedStarts: string[] = [];
+  const program = supervise({
+    ...{ command, onLine, logFile: options.logFile, environment: files.environment },
+    onExit(reason) {
+      if (isReady) onRestart?.(reason);
+      return isReady || failedStarts.push(reason) < maxStarts;
+    },
+  });
   const end = async () => {
-    isStopping = true;
-    await endGroup(child);
-    log.close();
+    await program.close();
     files[Symbol.dispose]();
     lock[Symbol.dispose]();
   };
 
-  start();
   try {
     const deadline = performance.now() + readyWithinMs;
     while (!(await answers(health, signal))) {
-      const hasFailed = failedStarts === maxStarts;
+      const hasFailed = failedStarts.length === maxStarts;
       if (!hasFailed && performance.now() < deadline) {
         await sleep(readyPollMs, undefined, { signal });
         continue;
       }
       const problem = hasFailed
-        ? `ended ${maxStarts} times, with ${child!.signalCode ?? `exit code ${child!.exitCode}`}`
+        ? `ended ${maxStarts} times, with ${failedStarts.at(-1)}`
         : `does not answer at ${health} within ${readyWithinMs / 1000} s`;
-      throw new EnvironmentError(`the application "${command}" ${problem}; its last output:\n${log.last()}`);
+      throw new EnvironmentError(
+        `the application "${command}" ${problem}; its last output:\n${program.lastOutput()}`,
+      );
     }
   } catch (error) {
     await end();

@@ -25,6 +25,7 @@ const viewWith = (
     activeController: async () => node(names.controller),
     coordinator: async (kind) => node(kind === 'group' ? names.coordinator : null),
     zookeeperLeader: async () => node(names.zookeeper),
+    pipelineCoordinator: async () => undefined,
     isMember: ({ name }) => !names.missing?.includes(name),
   };
   return view;

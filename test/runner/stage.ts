@@ -25,6 +25,7 @@ export function stageOf(mode: Mode, roles: { controller?: string; coordinator?: 
     activeController: () => find(roles.controller),
     coordinator: () => find(roles.coordinator),
     zookeeperLeader: async () => undefined,
+    pipelineCoordinator: async () => undefined,
     isMember: () => true,
   };
   const emit = (body: EventBody) => events.push({ type: 'event', timeNs: clock.now(), ...body });

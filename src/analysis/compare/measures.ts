@@ -39,6 +39,7 @@ export const comparedMeasures: readonly ComparedMeasure[] = [
   { measure: 'groups.kafkajs.longestMs', label: 'kafkajs group waited', unit: 'ms' },
   { measure: 'admin.longestMs', label: 'administration unavailable', unit: 'ms' },
   { measure: 'newClients.longestMs', label: 'new clients unavailable', unit: 'ms' },
+  { measure: 'pipeline.silenceMs', label: 'pipeline without output', unit: 'ms' },
   { measure: 'app.longestMs', label: 'application unavailable', unit: 'ms' },
   { measure: 'recovery.fullIsrMs', label: 'time to full ISR', unit: 'ms' },
   { measure: 'actions.createTopicsMs', label: 'topic creation', unit: 'ms' },

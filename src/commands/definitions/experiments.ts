@@ -9,6 +9,7 @@ import {
   newFolder,
   oneMode,
   ownCluster,
+  pipeline,
   runOptions,
   security,
   settings,
@@ -41,6 +42,7 @@ export const experimentCommands = {
       'Your own cluster:': ownCluster,
       'Clients:': clients,
       'Your application:': application,
+      'Your pipeline:': pipeline,
       'Your alerts:': {
         alerts: list('<file>', 'let Prometheus evaluate these alert rules during each run; can be repeated'),
       },
@@ -212,6 +214,10 @@ export const experimentCommands = {
       },
       'Cluster:': { ...sizeOptions, ...zones, ...settings, ...security },
       'Clients:': clients,
+      'Your pipeline:': {
+        app: text('<command>', 'start it with the brokers in KAFKA_BOOTSTRAP_SERVERS'),
+        ...pipeline,
+      },
       'Runs:': {
         retry: no('do not retry an inconclusive rehearsal'),
         seed: runOptions.seed,

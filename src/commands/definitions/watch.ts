@@ -1,7 +1,7 @@
 /** Commands that measure a change of somebody else. */
 import { UsageError } from '../../base/errors.ts';
 import { type FlagsOf, list, option, text, yes } from '../../request/option.ts';
-import { application, newFolder } from '../../request/shared-options.ts';
+import { application, newFolder, ownPipeline } from '../../request/shared-options.ts';
 import { duration, rate } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
 
@@ -54,6 +54,7 @@ export const watchCommands = {
           'an address that answers while users are served; without --app, of a service that runs already',
         ),
       },
+      'Your pipeline, which gets test records:': ownPipeline,
       'Output:': {
         out: newFolder,
         verbose: yes('print all measures'),

@@ -2,7 +2,9 @@
  * The parts of run.json that follow from the history alone: their format, and how they are measured. To add one, write a file like
  * nodes.ts, and add a line here. Expectations, comparisons, trends, reports and the documentation find its numbers in the schema.
  */
+
 import type { z } from 'zod';
+import { checkPipeline, pipeline } from '../checkers/pipeline.ts';
 import { alerts, measureAlerts } from './alerts.ts';
 import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
@@ -33,6 +35,7 @@ export const parts = {
   inventory: part(inventory, collectInventory),
   trials: part(trials, collectTrials),
   alerts: part(alerts, measureAlerts),
+  pipeline: part(pipeline, checkPipeline),
   otherTopics: part(otherTopics, measureOtherTopics),
 };
 

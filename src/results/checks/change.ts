@@ -1,4 +1,5 @@
 /** Judges a change that somebody else made, with the checks of an upgrade. */
+
 import type { MeasuredChange } from '../../history/measures/change.ts';
 import type { Window } from '../../history/measures/windows.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
@@ -14,6 +15,7 @@ import {
   checkLatency,
   checkRecords,
 } from './cluster.ts';
+import { listPipelineChecks } from './pipeline.ts';
 import { describeFragileTopics } from './topics.ts';
 
 type Decision = NonNullable<Run['decision']>;
@@ -50,6 +52,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
   return [
     checkHealthBefore(run),
     checkRecords(withoutRetries(run)),
+    ...listPipelineChecks(run),
     ...(change.command === null ? [] : [checkCommand(change)]),
     checkInventory(run, 'No topic, setting, permission or offset lost'),
     // The cluster may have been about to recover.

@@ -11,6 +11,7 @@ import { pluralize, wrapText } from '../../text/words.ts';
 import { isExpected, type WrittenExpectation } from '../expectation.ts';
 import { changeFaults } from '../fault-parameters.ts';
 import { describeStep, expandMethod } from '../method.ts';
+import { describePipelineLoad } from '../pipeline.ts';
 import { refuseWrongClients } from '../refuse-client-settings.ts';
 import { findMissingClient } from '../unmeasured.ts';
 import { firstIntervalMs } from '../warm-up.ts';
@@ -109,6 +110,7 @@ function describeClients({
   administer,
   newClients,
   app,
+  pipeline,
 }: Workload): string[] {
   const settings = Object.entries(clientSettings).map((setting) => setting.join('='));
   return [
@@ -119,6 +121,7 @@ function describeClients({
     ...(transactions === undefined ? [] : [`begin a transaction every ${transactions.intervalMs} ms`]),
     ...(administer === undefined ? [] : [`create and delete a topic every ${administer.intervalMs} ms`]),
     ...(newClients === undefined ? [] : [`start a new client every ${newClients.intervalMs} ms`]),
+    ...(pipeline === undefined ? [] : [describePipelineLoad(pipeline)]),
     ...(app === undefined
       ? []
       : [

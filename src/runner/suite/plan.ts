@@ -67,7 +67,7 @@ export function plan(
 
 /** The user's application may create topics, and some methods create those of the user. They have the defaults of the brokers. */
 const hasOtherTopics = ({ workload, method }: Experiment) =>
-  workload.app !== undefined || listSeededTopics(method).length > 0;
+  (workload.app ?? workload.pipeline) !== undefined || listSeededTopics(method).length > 0;
 
 /** Part `index` of `of` parts, counted from 1. */
 interface Shard {

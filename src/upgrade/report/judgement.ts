@@ -16,6 +16,7 @@ import {
   checkLatency,
   checkRecords,
 } from '../../results/checks/cluster.ts';
+import { listPipelineChecks } from '../../results/checks/pipeline.ts';
 import { checkTopics } from '../../results/checks/topics.ts';
 import { findLongestOutage, formatOutage } from '../../results/checks/unavailability.ts';
 import { describeExpectation } from '../../results/outcomes.ts';
@@ -82,6 +83,7 @@ function listChecks(execution: Execution, rollbacks: readonly RollbackOption[]):
   return [
     checkHealthBefore(run),
     checkRecords(run),
+    ...listPipelineChecks(run),
     checkCrashes(run),
     checkSteps(execution),
     ...(isMigration ? [checkMigration(execution)] : []),
@@ -114,6 +116,7 @@ function describeSuccess({ run, request }: Execution): string[] {
   const [worst] = waits.toSorted((a, b) => b.ms - a.ms);
   return [
     'no acknowledged record lost',
+    ...listPipelineChecks(run).map(({ finding }) => `pipeline: ${finding}`),
     writes === null ? 'writes always available' : `writes unavailable for ${formatOutage(writes)}`,
     ...(worst !== undefined && worst.ms > (writes?.atMostMs ?? 0)
       ? [`a ${worst.client} group received nothing for up to ${formatDuration(worst.ms)}`]

@@ -19,6 +19,8 @@ const quickKill = fileURLToPath(new URL('../fixtures/quick-kill.ts', import.meta
 describe.skipIf(!hasJava)('three processes of this machine', () => {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-attached-'));
   const [file, env] = [join(folder, 'cluster.yaml'), { XDG_STATE_HOME: join(folder, 'state') }];
+  // A broker closes its port only just before it ends. With the usual file, a restart can have started it again by then.
+  const withEndlessStop = join(folder, 'endless-stop.yaml');
   let running: Awaited<ReturnType<typeof startMachines>>;
   let machines: Machine[];
 
@@ -33,6 +35,8 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
     for (const node of cluster.nodes)
       Object.assign(node, machines.find(({ id }) => id === node.id)!.commands);
     writeFileSync(file, yaml.stringify(cluster));
+    for (const node of cluster.nodes) node.stop += '; while kill -0 $PPID; do sleep 0.1; done';
+    writeFileSync(withEndlessStop, yaml.stringify(cluster));
   });
   afterAll(async () => {
     await running?.[Symbol.asyncDispose]();
@@ -64,7 +68,11 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
   test.each(['kill', 'pause', 'restart'])(
     'after a kill -9 in the middle of "%s", the next command heals',
     async (fault) => {
-      const program = start([file, fault, 'node-2'], env, breakAndWait);
+      const program = start(
+        [fault === 'restart' ? withEndlessStop : file, fault, 'node-2'],
+        env,
+        breakAndWait,
+      );
       await program.says(/broken/);
       // The restart has begun when the port refuses connections.
       const { run, address } = machines[1]!;

@@ -94,6 +94,7 @@ describe('random', () => {
       activeController: nobody,
       coordinator: nobody,
       zookeeperLeader: nobody,
+      pipelineCoordinator: nobody,
       isMember: () => true,
     };
     const damaged = { nodes: new Set<string>(), links: new Set<string>() };

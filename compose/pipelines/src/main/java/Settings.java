@@ -1,0 +1,27 @@
+import java.io.FileReader;
+import java.io.IOException;
+import java.util.Properties;
+
+/** What kafka-chaos tells every application, and the settings that all known pipelines have. */
+final class Settings {
+  static final String INPUT = System.getenv("KAFKA_CHAOS_INPUT");
+  static final String OUTPUT = System.getenv("KAFKA_CHAOS_OUTPUT");
+  static final String INSTANCE = System.getenv("KAFKA_CHAOS_INSTANCE");
+  static final String GROUP = "pipeline-" + INPUT;
+  /** For sessions and transactions. The defaults of 45 and 60 s would only make each run longer. */
+  static final String TIMEOUT_MS = "10000";
+
+  /** The brokers, certificates and login. */
+  static Properties access() throws IOException {
+    System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "warn");
+    var settings = new Properties();
+    settings.put("bootstrap.servers", System.getenv("KAFKA_BOOTSTRAP_SERVERS"));
+    var file = System.getenv("KAFKA_CLIENT_PROPERTIES");
+    if (file != null) {
+      try (var reader = new FileReader(file)) {
+        settings.load(reader);
+      }
+    }
+    return settings;
+  }
+}

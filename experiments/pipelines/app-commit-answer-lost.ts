@@ -1,0 +1,18 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-commit-answer-lost',
+  shows: 'Kafka executes a commit of a pipeline, and the answer is lost.',
+  suites: ['pipelines'],
+  workload: { consumer: false, pipeline: { known: 'streams-exactly-once' } },
+  method: [
+    {
+      do: 'inject',
+      fault: 'request',
+      with: { api: ['OffsetCommit', 'EndTxn'], do: 'lose-answer', client: 'pipeline', times: 1 },
+    },
+    { do: 'heal' },
+    { do: 'await-output', atMostMs: 120_000 },
+  ],
+  expectations: intact,
+});

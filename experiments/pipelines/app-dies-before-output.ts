@@ -1,0 +1,30 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-dies-before-output',
+  shows:
+    'Kills a pipeline whose outputs have not reached Kafka. If it has committed their offsets, they are lost.',
+  suites: ['pipelines'],
+  workload: { consumer: false, pipeline: { known: 'streams-exactly-once' } },
+  method: [
+    {
+      do: 'inject',
+      fault: 'request',
+      with: {
+        api: 'Produce',
+        do: 'lose-request',
+        connection: 'hangs',
+        client: 'pipeline',
+        waits: false,
+        mayMiss: true,
+      },
+    },
+    // Longer than the interval of automatic commits.
+    { do: 'wait', durationMs: 6_000 },
+    { do: 'inject', fault: 'kill-app' },
+    { do: 'heal', only: 'request' },
+    { do: 'heal' },
+    { do: 'await-output', atMostMs: 120_000 },
+  ],
+  expectations: intact,
+});

@@ -1,0 +1,25 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-freezes',
+  shows:
+    'Freezes one of two instances in the middle of its work, until the other has taken over. When it returns, it must be fenced.',
+  suites: ['pipelines'],
+  workload: { consumer: false, pipeline: { known: 'streams-exactly-once', instances: 2 } },
+  method: [
+    // Slow answers keep the instance busy, so that it holds records when it freezes.
+    {
+      do: 'inject',
+      fault: 'request',
+      with: { api: 'Produce', do: 'delay-answer', delayMs: 500, client: 'pipeline' },
+    },
+    { do: 'wait', durationMs: 2_000 },
+    { do: 'inject', fault: 'pause-app' },
+    { do: 'heal', only: 'request' },
+    { do: 'await-output', atMostMs: 120_000 },
+    { do: 'heal' },
+    { do: 'wait', durationMs: 5_000 },
+    { do: 'await-output', atMostMs: 120_000 },
+  ],
+  expectations: intact,
+});

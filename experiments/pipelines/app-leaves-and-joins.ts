@@ -1,0 +1,15 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-leaves-and-joins',
+  shows: 'One of two instances shuts down and starts again, as in a deployment. The work moves twice.',
+  suites: ['pipelines'],
+  workload: { consumer: false, pipeline: { known: 'streams-exactly-once', instances: 2 } },
+  method: [
+    { do: 'inject', fault: 'stop-app' },
+    { do: 'await-output', atMostMs: 120_000 },
+    { do: 'heal' },
+    { do: 'await-output', atMostMs: 120_000 },
+  ],
+  expectations: intact,
+});

@@ -1,0 +1,8 @@
+/** Kills an instance of a pipeline, like a crash or the out-of-memory killer: it commits nothing, and does not leave its group. */
+import { appFault } from './app-damage.ts';
+
+export const killApp = appFault({
+  kind: 'kill-app',
+  summary: 'sends SIGKILL to an instance of the pipeline; healed by starting it again',
+  apply: (instance) => instance.end('SIGKILL'),
+});

@@ -1,0 +1,9 @@
+/** Freezes an instance of a pipeline. When it returns, it goes on with work that another instance may have done meanwhile. */
+import { appFault } from './app-damage.ts';
+
+export const pauseApp = appFault({
+  kind: 'pause-app',
+  summary: 'freezes an instance of the pipeline; healed by resuming it',
+  apply: async (instance) => instance.signal('SIGSTOP'),
+  undo: (instance) => void instance.signal('SIGCONT'),
+});

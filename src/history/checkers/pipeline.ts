@@ -1,0 +1,160 @@
+/** Judges a pipeline by its records alone: did each input come out once, more often, or never? */
+import { z } from 'zod';
+import { type Event, guarantees, pipelineStates } from '../entry.ts';
+import { trackInjection } from '../measures/faults.ts';
+import type { Fold } from '../measures/fold.ts';
+import { count, countOrNull, ms, msOrNull } from '../measures/schema.ts';
+import { ceilMs } from '../measures/time.ts';
+import { createPipelineLedger, type JudgedInput } from '../pipeline-ledger.ts';
+
+const latency = (when: string) =>
+  z.object({
+    medianMs: msOrNull(`Median time from input to output, of inputs sent ${when}; null without any`),
+    maxMs: msOrNull(`Longest time from input to output, of inputs sent ${when}; null without any`),
+  });
+const period = z.object({ fromMs: z.number(), toMs: z.number() });
+
+export const pipeline = z
+  .object({
+    input: z.array(z.string()).describe('The topics that it reads'),
+    output: z.string().describe('The topic that it writes'),
+    expect: z.enum(guarantees).describe('What it has to keep'),
+    anyOrder: z.boolean().describe('Whether it may change the order of a key'),
+    state: z
+      .enum(pipelineStates)
+      .describe('At the end: it had passed all inputs, it had stopped, or it was not waited for any longer'),
+    inputs: count('Inputs that are in the log, and were to come out'),
+    violations: countOrNull('Findings that break the expected guarantee; null if unknown'),
+    lost: countOrNull('Inputs that never came out; null unless the pipeline caught up'),
+    late: count('Inputs that had not come out, of a pipeline that had not caught up'),
+    duplicated: count('Inputs that came out more than once'),
+    maxCopies: count('How often an input came out at most'),
+    reordered: countOrNull(
+      'Inputs that came out behind a later one of their key; null if no key came out twice',
+    ),
+    aborted: countOrNull('Inputs of an aborted transaction that came out; null if none were written'),
+    problems: z
+      .array(z.string())
+      .nullable()
+      .describe("What the user's function check found; null without one"),
+    lostSent: period.nullable().describe('When the first and the last lost input were sent'),
+    silenceMs: ms('The longest time in which nothing came out of an input partition'),
+    before: latency('before the first fault'),
+    during: latency('during the faults'),
+    after: latency('after the last healing'),
+    restarts: count('How often the application ended by itself, and was started again'),
+  })
+  .nullable()
+  .describe('The application that reads one topic and writes another; null if there was none');
+export type MeasuredPipeline = NonNullable<z.output<typeof pipeline>>;
+
+type EventOf<Kind extends Event['kind']> = Extract<Event, { kind: Kind }>;
+
+export function checkPipeline(): Fold<MeasuredPipeline | null> {
+  const ledger = createPipelineLedger();
+  const injection = trackInjection();
+  let began: EventOf<'pipeline-began'> | undefined;
+  let ended: EventOf<'pipeline-ended'> | undefined;
+  let restarts = 0;
+  let lastNs = 0;
+  /** Of all outputs together, for pipelines whose outputs name no input. */
+  const anyOutput = { lastNs: 0, silenceNs: 0 };
+  return {
+    add(entry) {
+      injection.add(entry);
+      if (entry.type !== 'event') return;
+      if (entry.kind === 'pipeline-began') began = entry;
+      if (entry.kind === 'pipeline-ended') ended = entry;
+      if (entry.kind === 'pipeline-restarted' && began !== undefined && ended === undefined) restarts++;
+      if (entry.kind !== 'input' && entry.kind !== 'output') return;
+      ledger.add(entry);
+      lastNs = entry.timeNs;
+      if (entry.kind === 'output' || began === undefined) anyOutput.lastNs = entry.timeNs;
+      else if (entry.role === 'judged')
+        anyOutput.silenceNs = Math.max(anyOutput.silenceNs, entry.timeNs - anyOutput.lastNs);
+    },
+    result() {
+      if (began === undefined) return null;
+      const { input, output, expect, anyOrder } = began;
+      const { state = 'behind', absent = [], problems = null } = ended ?? {};
+      // Without an ending, nobody has looked for the inputs that have no acknowledgement.
+      const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
+      const named = problems === null ? inputs : [];
+      const missing = named.filter(({ copies }) => copies === 0);
+      const isCaughtUp = state === 'caught-up';
+      const found = {
+        lost: isCaughtUp ? missing.length : null,
+        late: isCaughtUp ? 0 : missing.length,
+        duplicated: named.filter(({ copies }) => copies > 1).length,
+        maxCopies: named.reduce((most, { copies }) => Math.max(most, copies), 0),
+        reordered: countReordered(named),
+        aborted: problems === null ? ledger.countAborted() : null,
+      };
+      const violations = [
+        found.lost,
+        state === 'stuck' ? Math.max(1, found.late) : 0,
+        expect === 'exactly-once' ? found.duplicated : 0,
+        anyOrder ? 0 : found.reordered,
+        found.aborted,
+        isCaughtUp ? problems?.length : 0,
+      ].reduce((sum: number, each) => sum + (each ?? 0), 0);
+      const { beganNs = Infinity, lastDoneNs = Infinity } = injection.result();
+      const sentIn = (fromNs: number, toNs: number) =>
+        measureLatency(named.filter(({ sentNs }) => sentNs >= fromNs && sentNs < toNs));
+      return {
+        ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
+        inputs: inputs.length,
+        violations: violations > 0 || (isCaughtUp && inputs.length > 0) ? violations : null,
+        lostSent: found.lost
+          ? { fromMs: ceilMs(missing[0]!.sentNs), toMs: ceilMs(missing.at(-1)!.sentNs) }
+          : null,
+        silenceMs: ceilMs(
+          problems === null ? findSilenceNs(named, isCaughtUp ? undefined : lastNs) : anyOutput.silenceNs,
+        ),
+        before: sentIn(0, beganNs),
+        during: sentIn(beganNs, lastDoneNs),
+        after: sentIn(lastDoneNs, Infinity),
+      };
+    },
+  };
+}
+
+/** Kafka has an order only within a partition, and readers rely on it only for one key. Further copies do not count. */
+function countReordered(inputs: readonly JudgedInput[]): number | null {
+  const placed = inputs.filter(({ offset, first }) => offset !== undefined && first !== undefined);
+  const groups = Map.groupBy(
+    placed,
+    ({ source, key, first }) => `${source} ${key} ${first!.partition} ${first!.key}`,
+  );
+  if (groups.size === placed.length) return null;
+  let reordered = 0;
+  for (const group of groups.values()) {
+    let highest = -1;
+    for (const { offset } of group.sort((a, b) => a.first!.offset - b.first!.offset)) {
+      if (offset! < highest) reordered++;
+      highest = Math.max(highest, offset!);
+    }
+  }
+  return reordered;
+}
+
+/** @param openUntilNs until when inputs that are missing were waited for */
+function findSilenceNs(inputs: readonly JudgedInput[], openUntilNs: number | undefined): number {
+  let longestNs = 0;
+  for (const own of Map.groupBy(inputs, ({ source }) => source).values()) {
+    const times = own.flatMap(({ first }) => first?.timeNs ?? openUntilNs ?? []).sort((a, b) => a - b);
+    times.reduce((beforeNs, timeNs) => {
+      longestNs = Math.max(longestNs, timeNs - beforeNs);
+      return timeNs;
+    }, own[0]!.sentNs);
+  }
+  return longestNs;
+}
+
+function measureLatency(inputs: readonly JudgedInput[]): MeasuredPipeline['before'] {
+  const times = inputs
+    .flatMap(({ sentNs, first }) => (first ? first.timeNs - sentNs : []))
+    .sort((a, b) => a - b);
+  if (times.length === 0) return { medianMs: null, maxMs: null };
+  return { medianMs: ceilMs(times[times.length >> 1]!), maxMs: ceilMs(times.at(-1)!) };
+}

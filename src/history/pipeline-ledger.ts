@@ -1,0 +1,55 @@
+/** Joins the inputs of a pipeline with their outputs, by number. An output can come before the acknowledgement of its input. */
+import type { Event } from './entry.ts';
+
+type Input = Extract<Event, { kind: 'input' }>;
+type Output = Extract<Event, { kind: 'output' }>;
+
+export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
+  /** Missing without an acknowledgement. */
+  offset?: number | undefined;
+  /** How often it came out. */
+  copies: number;
+  first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key'>;
+}
+
+type Row = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>>;
+
+export function createPipelineLedger() {
+  const rows = new Map<number, Row>();
+  const rowOf = (number: number) => {
+    const row = rows.get(number) ?? { source: '', key: 0, sentNs: 0, copies: 0 };
+    rows.set(number, row);
+    return row;
+  };
+  return {
+    add(event: Input | Output) {
+      if (event.kind === 'input') {
+        const { source, key, sentNs, offset, role, outcome } = event;
+        Object.assign(rowOf(event.number), { source, key, sentNs, offset, role, outcome });
+        return;
+      }
+      const { timeNs, partition, offset, key } = event;
+      for (const row of event.numbers.map(rowOf)) {
+        row.copies++;
+        row.first ??= { timeNs, partition, offset, key };
+      }
+    },
+    /**
+     * The inputs that have to come out, in the order in which they were sent.
+     * @param absent those that were not found in the log
+     * @param isLogRead whether all others without an acknowledgement were found there
+     */
+    listJudged(absent: ReadonlySet<number>, isLogRead: boolean): JudgedInput[] {
+      const exists = (number: number, { outcome, copies }: Row) =>
+        copies > 0 || (!absent.has(number) && (outcome === 'ok' || (outcome === 'unknown' && isLogRead)));
+      return [...rows]
+        .flatMap(([number, row]) => (row.role === 'judged' && exists(number, row) ? row : []))
+        .sort((a, b) => a.sentNs - b.sentNs);
+    },
+    /** How many aborted inputs came out; null if none were written. */
+    countAborted(): number | null {
+      const aborted = [...rows.values()].filter(({ role }) => role === 'aborted');
+      return aborted.length === 0 ? null : aborted.filter(({ copies }) => copies > 0).length;
+    },
+  };
+}

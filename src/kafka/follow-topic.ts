@@ -1,0 +1,53 @@
+/** Reads the committed records of a topic as they come, also while its leaders change. It has no group, and so no rebalances. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Access } from '../cluster/access.ts';
+import { connectToLeaders } from './leaders.ts';
+import { fetchPage } from './log-requests.ts';
+import { type RawRecord, readBatches, visibleBatches } from './record-batches.ts';
+
+export interface TopicFollower {
+  /** Whether all records below these offsets (by partition) were read. */
+  hasReached(offsets: ReadonlyMap<number, number>): boolean;
+  stop(): Promise<void>;
+}
+
+const giveUpAfterMs = 2_000;
+const retryAfterMs = 100;
+
+/** @param firstOffsets by partition, where reading begins */
+export async function followTopic(
+  { access, topic, clientId }: { access: Access; topic: string; clientId: string },
+  firstOffsets: ReadonlyMap<number, number>,
+  onRecord: (record: RawRecord, partition: number) => void,
+): Promise<TopicFollower> {
+  const leaders = await connectToLeaders({ access, topic, clientId, giveUpAfterMs, isGentle: true });
+  const next = new Map(firstOffsets);
+  let isStopped = false;
+  const follow = async (partition: number) => {
+    while (!isStopped) {
+      const from = next.get(partition)!;
+      let page: Awaited<ReturnType<typeof fetchPage>> | undefined;
+      const { outcome } = await leaders.attempt(partition, async (connection, leader) => {
+        page = await fetchPage(connection, leader, from, 'read_committed');
+        return { outcome: 'ok' };
+      });
+      if (isStopped) return;
+      const { batches, unreadable } =
+        outcome === 'ok' ? readBatches(page!.bytes, Infinity) : { batches: [], unreadable: 'no answer' };
+      for (const { records } of visibleBatches(batches, page?.abortedTransactions ?? [])) {
+        for (const record of records) if (record.offset >= from) onRecord(record, partition);
+      }
+      next.set(partition, Math.max(from, (batches.at(-1)?.lastOffset ?? -1) + 1));
+      if (unreadable !== null) await sleep(retryAfterMs);
+    }
+  };
+  const following = Promise.all([...next.keys()].map(follow));
+  return {
+    hasReached: (offsets) => [...offsets].every(([partition, end]) => (next.get(partition) ?? 0) >= end),
+    async stop() {
+      isStopped = true;
+      await leaders.close();
+      await following;
+    },
+  };
+}

@@ -1,0 +1,47 @@
+/** Sends records with keys and headers to several topics. Like the probe, it sends each record once. */
+import { murmur2, produceV9 } from '@platformatic/kafka';
+import type { Access } from '../cluster/access.ts';
+import type { Attempt } from './attempt.ts';
+import { connectToLeaders } from './leaders.ts';
+
+interface KeyedRecord {
+  topic: string;
+  key: Buffer;
+  value: Buffer;
+  headers: Readonly<Record<string, Buffer>>;
+}
+
+export interface KeyedProducer {
+  /** As the Java client does. */
+  choosePartition(record: KeyedRecord): number;
+  send(record: KeyedRecord & { partition: number }): Promise<Attempt>;
+  close(): Promise<void>;
+}
+
+const giveUpAfterMs = 2_000;
+
+/** @param topics the number of partitions, by topic */
+export async function openKeyedProducer(
+  access: Access,
+  clientId: string,
+  topics: ReadonlyMap<string, number>,
+): Promise<KeyedProducer> {
+  const connect = async (topic: string) =>
+    [topic, await connectToLeaders({ access, clientId, topic, giveUpAfterMs, isGentle: true })] as const;
+  const leaders = new Map(await Promise.all([...topics.keys()].map(connect)));
+  return {
+    choosePartition: ({ topic, key }) => (murmur2(key) & 0x7fffffff) % topics.get(topic)!,
+    send: (record) =>
+      leaders.get(record.topic)!.attempt(record.partition, async (connection) => {
+        const headers = new Map(
+          Object.entries(record.headers).map(([name, value]) => [Buffer.from(name), value]),
+        );
+        const answer = await produceV9.api.async(connection, -1, giveUpAfterMs, [{ ...record, headers }]);
+        if (typeof answer === 'boolean') return { outcome: 'unknown' };
+        return { outcome: 'ok', offset: Number(answer.responses[0]!.partitionResponses[0]!.baseOffset) };
+      }),
+    async close() {
+      await Promise.all([...leaders.values()].map((each) => each.close()));
+    },
+  };
+}

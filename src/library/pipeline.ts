@@ -1,0 +1,112 @@
+/** A pipeline in the test of another program, with the same records and the same verdict as in a run. */
+import { z } from 'zod';
+import type { FaultKind, ParametersOf } from '../faults/index.ts';
+import { checkPipeline, type MeasuredPipeline } from '../history/checkers/pipeline.ts';
+import { startClock } from '../history/clock.ts';
+import type { Entry, EventBody, Guarantee } from '../history/entry.ts';
+import type { TopicSpec } from '../kafka/topics.ts';
+import { describePipeline } from '../results/checks/pipeline.ts';
+import { pipelineFields } from '../runner/pipeline.ts';
+import { parseData } from '../text/parse-data.ts';
+import { formatDuration } from '../text/words.ts';
+import { startPipeline } from '../workloads/pipeline/pipeline.ts';
+import { type RecordFunctions, usualTemplate } from '../workloads/pipeline/records.ts';
+import type { FaultScene, InjectedFault } from './inject.ts';
+
+const optionsSchema = z.strictObject({
+  ...pipelineFields,
+  /** A command line for the shell. Missing for an application that runs already. */
+  start: z.string().min(1).optional(),
+  /** A template with `{id}`, or functions. */
+  record: z
+    .custom<string | RecordFunctions>(
+      (record) =>
+        typeof record === 'string' ? record.includes('{id}') : typeof record === 'object' && record !== null,
+      'must be a template with {id}, or an object with functions',
+    )
+    .default(usualTemplate),
+  /** Gets the output of the first instance. Those of the others end with their number. */
+  logFile: z.string().optional(),
+});
+export type PipelineTestOptions = z.input<typeof optionsSchema>;
+
+/** Times are milliseconds since the pipeline was started. */
+export interface PipelineResult extends MeasuredPipeline {
+  /** Such as "at least once: 12 of 4,310 inputs twice". */
+  answer: string;
+}
+
+type AppFault = Extract<FaultKind, `${string}-app`>;
+
+/** `await using` ends the application at the end of the block; otherwise it ends with the vitest test, or with the cluster. */
+export interface PipelineTest extends AsyncDisposable {
+  /** Like `cluster.inject`, for the faults of the application. */
+  inject(kind: AppFault, parameters?: ParametersOf<AppFault>): Promise<InjectedFault>;
+  /** Waits until a new input of each partition has come out. @throws Error after `patienceMs` */
+  untilFlowing(): Promise<void>;
+  /** Ends the input, waits until the pipeline has caught up, and judges it. */
+  result(expect?: Guarantee): Promise<PipelineResult>;
+}
+
+export interface FaultAwarePipeline extends PipelineTest {
+  faultBegins(): void;
+  faultsEnd(): void;
+}
+
+export async function startPipelineTest(
+  scene: FaultScene & { shape: Omit<TopicSpec, 'name'> },
+  written: PipelineTestOptions,
+  inject: (scene: FaultScene, kind: FaultKind, fault: readonly unknown[]) => Promise<InjectedFault>,
+): Promise<FaultAwarePipeline> {
+  const {
+    start,
+    input,
+    logFile,
+    abortedInput = true,
+    ...options
+  } = parseData(optionsSchema, written, 'pipeline', 'option');
+  const clock = startClock();
+  const entries: Entry[] = [];
+  const emit = (body: EventBody) => entries.push({ type: 'event', timeNs: clock.now(), ...body });
+  const end = new AbortController();
+  const pipeline = await startPipeline(
+    {
+      ...{ ...scene, clock },
+      signal: AbortSignal.any([scene.signal, end.signal]),
+      record: (entry) => entries.push(entry),
+      logFileOf:
+        logFile === undefined ? undefined : (number) => (number === 1 ? logFile : `${logFile}.${number}`),
+    },
+    { ...options, abortedInput, command: start, input: [input].flat(), expect: 'exactly-once' },
+  );
+  let finishing: Promise<void> | undefined;
+  const own: InjectedFault[] = [];
+  return {
+    faultBegins: () => emit({ kind: 'phase', name: 'fault' }),
+    faultsEnd: () => emit({ kind: 'fault-healed', fault: 'all', evidence: {} }),
+    async inject(kind, parameters) {
+      own.push(await inject({ ...scene, pipeline }, kind, ['cluster', parameters]));
+      return own.at(-1)!;
+    },
+    async untilFlowing() {
+      if (await pipeline.untilFlowing(options.patienceMs)) return;
+      throw new Error(
+        `no new input has come out in ${options.output} after ${formatDuration(options.patienceMs)}`,
+      );
+    },
+    async result(expect = 'exactly-once') {
+      finishing ??= pipeline.finish();
+      await finishing;
+      const checker = checkPipeline();
+      for (const entry of entries)
+        checker.add(entry.kind === 'pipeline-began' ? { ...entry, expect } : entry);
+      const measured = checker.result()!;
+      return { ...measured, answer: describePipeline(measured) };
+    },
+    async [Symbol.asyncDispose]() {
+      end.abort();
+      await Promise.allSettled(own.map((fault) => fault.heal()));
+      await pipeline[Symbol.asyncDispose]();
+    },
+  };
+}

@@ -1,0 +1,73 @@
+/** The pipelines over kafkajs: `kafkajs-program.ts plain|transactions`. After an error it ends, and is started again. */
+import { type EachBatchPayload, Kafka, logLevel, Partitioners, type Producer } from 'kafkajs';
+import { readEnvironmentAccess } from '../access/client-files.ts';
+import { kafkajsSecurity } from '../kafka/security.ts';
+
+const { KAFKA_CHAOS_INPUT: input = '', KAFKA_CHAOS_OUTPUT: output = '' } = process.env;
+const hasTransactions = process.argv[2] === 'transactions';
+const groupId = `pipeline-${input}`;
+const access = readEnvironmentAccess(process.env);
+const brokers = [...access.bootstrapServers];
+const kafka = new Kafka({
+  clientId: 'pipeline',
+  brokers,
+  logLevel: logLevel.WARN,
+  ...kafkajsSecurity(access),
+});
+const consumer = kafka.consumer({
+  groupId,
+  sessionTimeout: 10_000,
+  maxWaitTimeInMs: 500,
+  retry: { restartOnFailure: async () => false },
+});
+
+/** kafkajs does not know KIP-447, so only a transactional id for each input partition fences an old instance. */
+const producers = new Map<number, Producer>();
+async function getProducer(partition: number): Promise<Producer> {
+  const transactional = {
+    transactionalId: `${groupId}-${partition}`,
+    transactionTimeout: 10_000,
+    maxInFlightRequests: 1,
+  };
+  let producer = producers.get(partition);
+  if (producer === undefined) {
+    producer = kafka.producer({
+      createPartitioner: Partitioners.DefaultPartitioner,
+      ...(hasTransactions && transactional),
+    });
+    await producer.connect();
+    producers.set(partition, producer);
+  }
+  return producer;
+}
+
+async function copy({ batch }: EachBatchPayload): Promise<void> {
+  const { topic, partition } = batch;
+  const record = { topic: output, messages: batch.messages.map(({ key, value }) => ({ key, value })) };
+  const producer = await getProducer(partition);
+  if (!hasTransactions) return void (await producer.send(record));
+  const offset = String(BigInt(batch.lastOffset()) + 1n);
+  const transaction = await producer.transaction();
+  await transaction.send(record);
+  await transaction.sendOffsets({
+    consumerGroupId: groupId,
+    topics: [{ topic, partitions: [{ partition, offset }] }],
+  });
+  await transaction.commit();
+}
+
+function end(error: unknown): never {
+  console.error(error);
+  process.exit(1);
+}
+
+consumer.on(consumer.events.CRASH, ({ payload }) => end(payload.error));
+// Another instance may have used the transactional ids meanwhile.
+consumer.on(consumer.events.GROUP_JOIN, () => {
+  for (const producer of producers.values()) void producer.disconnect();
+  producers.clear();
+});
+process.on('SIGTERM', () => consumer.disconnect().finally(() => process.exit()));
+await consumer.connect();
+await consumer.subscribe({ topic: input, fromBeginning: true });
+await consumer.run({ autoCommit: !hasTransactions, eachBatch: (payload) => copy(payload).catch(end) });

@@ -1,0 +1,25 @@
+/** The rows of a run's summary about its pipeline. */
+import { describePipeline } from '../results/checks/pipeline.ts';
+import type { Run } from '../results/run-json.ts';
+import { formatDuration, pluralize } from '../text/words.ts';
+import type { Row } from './rows.ts';
+
+export function summarizePipeline({ pipeline, faults, change }: Run): Row[] {
+  if (pipeline === null) return [];
+  const { silenceMs, before, during, after, restarts, state } = pipeline;
+  const what = change === null && faults.length > 0 ? 'the fault' : 'the change';
+  const times = [
+    ...(before.medianMs === null ? [] : [`${formatDuration(before.medianMs)} before (median)`]),
+    ...(during.maxMs === null ? [] : [`up to ${formatDuration(during.maxMs)} during ${what}`]),
+    ...(after.maxMs === null ? [] : [`up to ${formatDuration(after.maxMs)} after it`]),
+  ];
+  const ofAll = state === 'caught-up' ? '' : '; without those that have not come out';
+  return [
+    ['Pipeline', describePipeline(pipeline, faults[0]?.injectedAtMs)],
+    ['No output', `for up to ${formatDuration(silenceMs)} from one input partition`],
+    ...(times.length === 0 ? [] : [['Input to output', `${times.join(', ')}${ofAll}`] as const]),
+    ...(restarts === 0
+      ? []
+      : [['Application', `ended ${pluralize(restarts, 'time')} by itself, and was started again`] as const]),
+  ];
+}

@@ -1,0 +1,70 @@
+/** Options that describe a pipeline. */
+import { UsageError } from '../base/errors.ts';
+import { type Pipeline, pipelineSchema } from '../runner/pipeline.ts';
+import { nameOnCommandLine } from './option.ts';
+import type { WorkloadFlags } from './shared-options.ts';
+
+/** The options whose fields have other names. */
+const optionOf: Readonly<Record<string, string>> = {
+  command: 'app',
+  rate: 'inputRate',
+  patienceMs: 'patience',
+};
+
+/**
+ * @returns what replaces the pipeline of an experiment. It keeps the number of instances, which the faults need.
+ * @throws UsageError if the options contradict each other, or describe no pipeline
+ */
+export function readPipelineFlags(
+  flags: WorkloadFlags,
+  { mayRunAlready = false } = {},
+): (ofExperiment: Pipeline | undefined) => { pipeline?: Pipeline } {
+  const { pipeline: known, app: command, input, output, record, expect, anyOrder, instances } = flags;
+  const abortedInput = flags.abortedInput === false ? false : undefined;
+  const given = {
+    record,
+    expect,
+    anyOrder,
+    instances,
+    abortedInput,
+    rate: flags.inputRate,
+    patienceMs: flags.patience,
+  };
+  const details = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
+  const isChosen = (known ?? input ?? output) !== undefined;
+  if (known !== undefined && (command ?? input ?? output) !== undefined)
+    throw new UsageError(
+      '--pipeline has its own application and topics; remove it, or --app, --input and --output',
+    );
+  if ((input === undefined) !== (output === undefined))
+    throw new UsageError('--input and --output belong together');
+  if (input !== undefined && command === undefined && !mayRunAlready)
+    throw new UsageError('--input needs --app with the command of your application');
+  return (ofExperiment) => {
+    if (!isChosen && ofExperiment === undefined) {
+      if (Object.keys(details).length === 0) return {};
+      throw new UsageError('the options of a pipeline need --input and --output, or --pipeline');
+    }
+    if (!isChosen && command !== undefined)
+      throw new UsageError(
+        'this experiment tests a pipeline; name the topics of --app with --input and --output',
+      );
+    const needed = ofExperiment?.instances ?? 1;
+    if (instances !== undefined && instances < needed)
+      throw new UsageError(`--instances ${instances}: the experiment needs ${needed}`);
+    const chosen = {
+      known,
+      command,
+      input: input?.split(',').map((name) => name.trim()),
+      output,
+      instances: needed,
+    };
+    const { data, error } = pipelineSchema.safeParse({ ...(isChosen ? chosen : ofExperiment), ...details });
+    if (data !== undefined) return { pipeline: data };
+    const { path, message } = error.issues[0]!;
+    const [field] = path as string[];
+    throw new UsageError(
+      field === undefined ? message : `${nameOnCommandLine(optionOf[field] ?? field)}: ${message}`,
+    );
+  };
+}

@@ -1,0 +1,62 @@
+/** The answer about a pipeline, in the same words for runs, tests, upgrades and changes. */
+import type { MeasuredPipeline } from '../../history/checkers/pipeline.ts';
+import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import type { Check } from './check.ts';
+
+/** "at least once: 12 of 4,310 inputs twice". @param faultAtMs when the first fault took effect */
+export function describePipeline(pipeline: MeasuredPipeline, faultAtMs?: number): string {
+  const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
+    pipeline;
+  const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
+  if (inputs === 0) return 'not judged: no input was written';
+  if (state === 'caught-up' && problems !== null) {
+    if (problems.length === 0)
+      return `right in this run: your check accepts the output of ${pluralize(inputs, 'input')}`;
+    const more = problems.length > shownProblems ? [`${problems.length - shownProblems} more`] : [];
+    return `wrong output: ${[...problems.slice(0, shownProblems), ...more].join('; ')}`;
+  }
+  const waiting =
+    problems === null ? `${ofAll(late)} have not come out` : 'the output that your check expects is missing';
+  const copies = `${ofAll(duplicated)} ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
+  const findings = [
+    ...(state === 'stuck' ? [`stuck: its output has stopped, and ${waiting}`] : []),
+    ...(state === 'behind' ? [`not caught up: ${waiting}, and may still come`] : []),
+    ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs)}`] : []),
+    ...(duplicated > 0 ? [lost === 0 ? `at least once: ${copies}` : copies] : []),
+    ...(reordered && !pipeline.anyOrder
+      ? [`out of order: ${ofAll(reordered)} behind a later one of their key`]
+      : []),
+    ...(aborted
+      ? [
+          `${pluralize(aborted, 'input')} of an aborted transaction came out (set isolation.level=read_committed)`,
+        ]
+      : []),
+  ];
+  const order =
+    reordered === 0 ? ', each key in order' : reordered === null ? ', order not checked' : ', in any order';
+  return findings.join('; ') || `exactly once in this run: ${pluralize(inputs, 'input')}${order}`;
+}
+
+const shownProblems = 3;
+
+function describePeriod(
+  { fromMs, toMs }: NonNullable<MeasuredPipeline['lostSent']>,
+  faultAtMs?: number,
+): string {
+  const [from, to] = [fromMs, toMs].map((ms) =>
+    faultAtMs === undefined
+      ? `${formatDuration(ms)} after the start`
+      : `${formatDuration(Math.abs(ms - faultAtMs))} ${ms < faultAtMs ? 'before' : 'after'} the fault`,
+  );
+  return from === to ? `sent ${from}` : `all sent from ${from} to ${to}`;
+}
+
+/** None without a pipeline. */
+export function listPipelineChecks({ pipeline }: { pipeline: MeasuredPipeline | null }): Check[] {
+  if (pipeline === null) return [];
+  const { expect, violations } = pipeline;
+  const finding = describePipeline(pipeline);
+  const check = { title: `Pipeline: ${expect.replaceAll('-', ' ')}`, finding };
+  if (violations === null) return [{ ...check, passed: null, doubts: [`pipeline: ${finding}`] }];
+  return [{ ...check, passed: violations === 0, failures: violations === 0 ? [] : [`pipeline: ${finding}`] }];
+}

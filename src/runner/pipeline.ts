@@ -1,0 +1,107 @@
+/** The pipeline of an experiment: a known one, or the application of the user. */
+import { resolve } from 'node:path';
+import { z } from 'zod';
+import { UsageError } from '../base/errors.ts';
+import type { Say } from '../base/say.ts';
+import { guarantees } from '../history/entry.ts';
+import { findPipeline, pipelineNames } from '../pipelines/index.ts';
+import type { PipelineOptions } from '../workloads/pipeline/pipeline.ts';
+import { functionNames, type RecordFunctions, usualTemplate } from '../workloads/pipeline/records.ts';
+import { loadDefaultExport, milliseconds } from './data-file.ts';
+import type { WrittenExpectation } from './expectation.ts';
+
+const topic = z.string().regex(/^[\w.-]{1,249}$/, 'is no name of a topic');
+
+/** What experiments, the command line and `cluster.pipeline` have in common. */
+export const pipelineFields = {
+  /** Several for a join. */
+  input: z.union([topic, z.array(topic).nonempty()], { error: 'is no name of a topic' }),
+  output: topic,
+  /** How many processes of the application share the work. */
+  instances: z.int().min(1).max(10).default(1),
+  /** Inputs a second. */
+  rate: z.int().min(1).max(1_000).default(50),
+  /** Whether it may change the order of a key. */
+  anyOrder: z.boolean().default(false),
+  /** Whether a few inputs are written in a transaction that is aborted. Default: if exactly once is expected. */
+  abortedInput: z.boolean().optional(),
+  /** After this time without any output, the pipeline is stuck. */
+  patienceMs: milliseconds.default(120_000),
+};
+
+export const pipelineSchema = z
+  .strictObject({
+    ...pipelineFields,
+    input: pipelineFields.input.optional(),
+    output: pipelineFields.output.optional(),
+    /** A name of `list pipelines`. It has topics of its own. */
+    known: z.enum(pipelineNames).optional(),
+    /** A command line for the shell. Missing for an application that runs already. */
+    command: z.string().min(1).optional(),
+    /** A template with `{id}`, or the path of a file that exports functions (docs/pipelines.md). */
+    record: z.string().default(usualTemplate),
+    /** Default: exactly once, or what a known pipeline promises. */
+    expect: z.enum(guarantees).optional(),
+  })
+  .superRefine(({ known, command, input, output, record }, context) => {
+    const refuse = (message: string) => context.addIssue({ code: 'custom', message });
+    if (known !== undefined && (command ?? input ?? output) !== undefined)
+      refuse('a known pipeline has its own command and topics');
+    else if (known === undefined && (input === undefined || output === undefined))
+      refuse('a pipeline needs an input and an output');
+    else if (output !== undefined && [input].flat().includes(output))
+      refuse(`${output} is both input and output`);
+    else if (!isFile(record) && !record.includes('{id}'))
+      refuse(`a record is a template with {id}, such as ${usualTemplate}, or a .ts or .js file`);
+  });
+export type Pipeline = z.output<typeof pipelineSchema>;
+
+const isFile = (record: string) => /\.[mc]?[jt]s$/.test(record) && !record.includes('{id}');
+
+const getGuarantee = ({ expect, known }: Pipeline) =>
+  expect ?? (known === undefined ? 'exactly-once' : findPipeline(known).promises);
+
+/** Every run with a pipeline has it. */
+export const expectGuarantee = (pipeline: Pipeline): WrittenExpectation => ({
+  name: `the pipeline processes each input ${getGuarantee(pipeline).replaceAll('-', ' ')}`,
+  measure: 'pipeline.violations',
+  equals: 0,
+});
+
+/** @throws UsageError if the file cannot be loaded, or exports something else than the functions */
+export async function loadRecord(record: string): Promise<string | RecordFunctions> {
+  if (!isFile(record)) return record;
+  const hint = `write \`export default { … }\` with some of the functions ${functionNames.join(', ')}`;
+  const exported = Object.entries((await loadDefaultExport(resolve(record), hint)) as object);
+  const isKnown = ([name, value]: [string, unknown]) =>
+    (functionNames as readonly string[]).includes(name) && typeof value === 'function';
+  const wrong = exported.find((each) => !isKnown(each));
+  if (exported.length > 0 && wrong === undefined) return Object.fromEntries(exported);
+  throw new UsageError(
+    `${record} ${wrong === undefined ? 'exports no function' : `exports "${wrong[0]}"`}; ${hint}`,
+  );
+}
+
+/** Does what takes time or can fail before a cluster boots: a known pipeline may have to be built. */
+export async function preparePipeline(pipeline: Pipeline, say: Say): Promise<PipelineOptions> {
+  const { known, abortedInput, input, output, command } = pipeline;
+  const expect = getGuarantee(pipeline);
+  return {
+    ...pipeline,
+    ...(known === undefined
+      ? { input: [input!].flat(), output: output!, command }
+      : await findPipeline(known).prepare(say)),
+    record: await loadRecord(pipeline.record),
+    expect,
+    abortedInput: abortedInput ?? expect === 'exactly-once',
+  };
+}
+
+/** A line for a dry run. */
+export function describePipelineLoad(pipeline: Pipeline): string {
+  const { known, command, instances, rate, input = 'its input', output = 'its output' } = pipeline;
+  const program = known === undefined ? command : `the pipeline ${known}`;
+  const start = program === undefined ? '' : `run ${program}${instances > 1 ? ` ${instances} times` : ''}, `;
+  const guarantee = getGuarantee(pipeline).replaceAll('-', ' ');
+  return `${start}write ${rate} records a second to ${[input].flat().join(', ')}, and expect each ${guarantee} in ${output}`;
+}

@@ -1,0 +1,16 @@
+import { z } from 'zod';
+import { UsageError } from '../../base/errors.ts';
+import { milliseconds } from '../data-file.ts';
+import { defineStep } from './step.ts';
+
+export const awaitOutput = defineStep({
+  kind: 'await-output',
+  summary: 'waits until the pipeline puts out new inputs of every partition',
+  schema: z.strictObject({ do: z.literal('await-output'), atMostMs: milliseconds }),
+  describe: ({ atMostMs }) => `wait until the pipeline puts out new inputs, at most ${atMostMs / 1000} s`,
+  async execute({ atMostMs }, { pipeline }) {
+    if (pipeline === undefined)
+      throw new UsageError('await-output needs a pipeline; add --pipeline or --input');
+    await pipeline.untilFlowing(atMostMs);
+  },
+});

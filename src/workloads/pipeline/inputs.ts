@@ -1,0 +1,92 @@
+/** Writes the inputs of a pipeline. Each is sent once, without retries, so the input has no duplicates of its own. */
+import { crc32 } from 'node:zlib';
+import type { Access } from '../../cluster/access.ts';
+import type { RunClock } from '../../history/clock.ts';
+import type { EventBody, InputRole } from '../../history/entry.ts';
+import { writeAborted } from '../../kafka/aborted-records.ts';
+import { openKeyedProducer } from '../../kafka/keyed-producer.ts';
+import type { RecordFormat } from './records.ts';
+
+export type Input = Extract<EventBody, { kind: 'input' }>;
+
+interface InputOptions {
+  access: Access;
+  /** The number of partitions, by topic. */
+  topics: ReadonlyMap<string, number>;
+  format: RecordFormat;
+  /** Records a second. */
+  rate: number;
+  /** Is called before an input is sent: its output can come before its acknowledgement. */
+  onSend(input: Pick<Input, 'number' | 'role' | 'source'>): void;
+  onResult(input: Input): void;
+  onError(error: unknown): void;
+}
+
+/** Each attempt needs a connection. In an outage, further inputs are left out. */
+const maxInFlight = 16;
+
+export type Inputs = Awaited<ReturnType<typeof openInputs>>;
+
+export async function openInputs(clock: RunClock, options: InputOptions) {
+  const { access, topics, format, rate, onSend, onResult, onError } = options;
+  const producer = await openKeyedProducer(access, 'kafka-chaos-input', topics);
+  const inFlight = new Map<Promise<void>, string>();
+  let next = 0;
+  let timer: NodeJS.Timeout | undefined;
+  const prepare = (wanted: InputRole) => {
+    const number = next++;
+    const record = format.create(number);
+    const partition = producer.choosePartition(record);
+    const role = wanted !== 'aborted' && format.leavesOut(number) ? 'left-out' : wanted;
+    const input = { number, role, source: `${record.topic}-${partition}`, key: crc32(record.key) };
+    return {
+      record: { ...record, partition },
+      input: { kind: 'input', ...input, sentNs: clock.now() } as const,
+    };
+  };
+  const send = (role: InputRole) => {
+    const { record, input } = prepare(role);
+    if ([...inFlight.values()].filter((source) => source === input.source).length >= maxInFlight) return;
+    onSend(input);
+    const sending = producer.send(record).then(({ outcome, offset }) => {
+      inFlight.delete(sending);
+      onResult({ ...input, outcome, ...(offset !== undefined && { offset }) });
+    });
+    inFlight.set(sending, input.source);
+  };
+  /** Returns when each input has its result. */
+  const pause = async () => {
+    clearInterval(timer);
+    await Promise.all(inFlight.keys());
+  };
+  return {
+    /** From now on, writes inputs of this role. */
+    write(role: InputRole) {
+      clearInterval(timer);
+      const intervalNs = 1e9 / rate;
+      let dueNs = clock.now();
+      const sendDue = () => {
+        try {
+          for (; dueNs <= clock.now(); dueNs += intervalNs) send(role);
+        } catch (error) {
+          clearInterval(timer);
+          onError(error);
+        }
+      };
+      timer = setInterval(sendDue, 1_000 / rate);
+    },
+    async writeAborted(count: number) {
+      const all = Array.from({ length: count }, () => prepare('aborted'));
+      await writeAborted(
+        access,
+        all.map(({ record }) => record),
+      );
+      for (const { input } of all) onResult({ ...input, outcome: 'ok' });
+    },
+    pause,
+    async close() {
+      await pause();
+      await producer.close();
+    },
+  };
+}

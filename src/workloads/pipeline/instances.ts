@@ -1,0 +1,87 @@
+/** The processes of a pipeline's application. */
+import { writeClientFiles } from '../../access/client-files.ts';
+import { EnvironmentError } from '../../base/errors.ts';
+import { waitUntil } from '../../base/promises.ts';
+import type { Access } from '../../cluster/access.ts';
+import type { AppInstance, PipelineControl } from '../../cluster/pipeline-control.ts';
+import type { Admin } from '../../kafka/admin.ts';
+import { listForeignGroups } from '../../kafka/foreign-clients.ts';
+import { type Supervised, supervise } from '../supervise.ts';
+
+interface InstancesOptions {
+  command: string;
+  count: number;
+  access: Access;
+  admin: Admin;
+  environment: Readonly<Record<string, string>>;
+  /** Without it, their output is not kept. */
+  logFileOf?: ((instance: number) => string) | undefined;
+  onRestart(instance: number, reason: string): void;
+  note(what: string): void;
+  signal: AbortSignal;
+}
+
+export interface Instances extends Pick<PipelineControl, 'instances' | 'join'> {
+  /** @throws EnvironmentError if the first instance ends again and again */
+  requireStarting(): void;
+  /** Starts the other instances, when the first one works. */
+  startOthers(): Promise<void>;
+  lastOutput(): string;
+  close(): Promise<void>;
+}
+
+const maxStarts = 3;
+/** Longer than the session of a killed member, for which the group waits. */
+const joinWithinMs = 60_000;
+
+/** Starts the first instance. */
+export function startInstances(options: InstancesOptions): Instances {
+  const { command, count, admin, logFileOf, onRestart, note, signal } = options;
+  const files = writeClientFiles(options.access);
+  const instances: Supervised[] = [];
+  const endings: string[] = [];
+  const add = () => {
+    const number = instances.length + 1;
+    const environment = {
+      ...files.environment,
+      ...options.environment,
+      KAFKA_CHAOS_INSTANCE: String(number),
+    };
+    const onExit = (reason: string) => {
+      if (endings.length < maxStarts) endings.push(reason);
+      onRestart(number, reason);
+      return true;
+    };
+    instances.push(supervise({ command, environment, logFile: logFileOf?.(number), onExit }));
+  };
+  const listMembers = async () => (await listForeignGroups(admin)).flatMap(({ members }) => members);
+  /** A fault of an instance that has no work would prove nothing. */
+  const join = async (start: () => void) => {
+    if (count === 1 || signal.aborted) return start();
+    const before = new Set(await listMembers());
+    start();
+    const hasJoined = async () => signal.aborted || (await listMembers()).some((id) => !before.has(id));
+    if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 })))
+      note('no consumer group got a new member when an instance started, so it may have had no work');
+  };
+  const lastOutput = () => `the last output of "${command}":\n${instances[0]!.lastOutput()}`;
+  add();
+  return {
+    instances,
+    join: (instance: AppInstance) => join(instance.start),
+    requireStarting() {
+      if (endings.length < maxStarts) return;
+      throw new EnvironmentError(
+        `the application ended ${maxStarts} times, with ${endings.at(-1)}; ${lastOutput()}`,
+      );
+    },
+    async startOthers() {
+      while (instances.length < count) await join(add);
+    },
+    lastOutput,
+    async close() {
+      await Promise.all(instances.map((instance) => instance.close()));
+      files[Symbol.dispose]();
+    },
+  };
+}

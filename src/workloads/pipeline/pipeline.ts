@@ -1,0 +1,151 @@
+/** A pipeline under test: kafka-chaos writes its input, the application does its work, and kafka-chaos reads its output. */
+import { EnvironmentError } from '../../base/errors.ts';
+import { unlessAborted, waitUntil } from '../../base/promises.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { PipelineControl } from '../../cluster/pipeline-control.ts';
+import type { RunClock } from '../../history/clock.ts';
+import type { Entry, EventBody, Guarantee } from '../../history/entry.ts';
+import type { Admin } from '../../kafka/admin.ts';
+import type { TopicSpec } from '../../kafka/topics.ts';
+import { formatDuration } from '../../text/words.ts';
+import { catchUp, catchUpWithCheck } from './catch-up.ts';
+import { openInputs } from './inputs.ts';
+import { startInstances } from './instances.ts';
+import { followOutputs } from './outputs.ts';
+import { trackProgress } from './progress.ts';
+import { createRecordFormat, type RecordFunctions } from './records.ts';
+import { openTopic, requireTopic } from './topics.ts';
+
+export interface PipelineOptions {
+  input: readonly string[];
+  output: string;
+  /** A command line for the shell. Missing for an application that runs already. */
+  command?: string | undefined;
+  instances: number;
+  record: string | RecordFunctions;
+  rate: number;
+  expect: Guarantee;
+  anyOrder: boolean;
+  abortedInput: boolean;
+  patienceMs: number;
+}
+
+interface PipelineScene {
+  cluster: Pick<Cluster, 'access' | 'clientAccess'>;
+  admin: Admin;
+  clock: RunClock;
+  /** For topics that do not exist. Without it, they have to. */
+  shape?: Omit<TopicSpec, 'name'> | undefined;
+  logFileOf?: ((instance: number) => string) | undefined;
+  record(entry: Entry): void;
+  signal: AbortSignal;
+}
+
+export interface RunningPipeline extends PipelineControl, AsyncDisposable {
+  /** Ends the inputs that are judged, and waits until the pipeline has caught up. */
+  finish(): Promise<void>;
+}
+
+/** With fewer, a partition could get none. */
+const keysPerPartition = 8;
+const usualStartMs = 60_000;
+
+/**
+ * Returns when records of each input partition come out. Only later inputs are judged.
+ * @throws EnvironmentError with the last output of the application if none come
+ */
+export async function startPipeline(
+  scene: PipelineScene,
+  options: PipelineOptions,
+): Promise<RunningPipeline> {
+  const { cluster, admin, clock } = scene;
+  const { access } = cluster;
+  const { input, output, command, rate, expect, anyOrder, patienceMs } = options;
+  const emit = (body: EventBody) => scene.record({ type: 'event', timeNs: clock.now(), ...body });
+  const failure = new AbortController();
+  const onError = (error: unknown) => failure.abort(error);
+  const signal = AbortSignal.any([scene.signal, failure.signal]);
+  await using cleanUp = new AsyncDisposableStack();
+
+  for (const name of [...input, output]) await requireTopic(admin, name, scene.shape);
+  const inputTopics = await Promise.all(input.map((name) => openTopic(admin, name)));
+  const topics = new Map(inputTopics.map(({ name, firstOffsets }) => [name, firstOffsets.size]));
+  const partitions = Math.max(...topics.values());
+  const format = createRecordFormat(options.record, input, keysPerPartition * partitions);
+  const progress = trackProgress();
+  const outputs = await followOutputs({
+    ...{ access, admin, format, onError },
+    topic: await openTopic(admin, output),
+    onOutput(event) {
+      for (const number of event.numbers) progress.receive(number);
+      emit(event);
+    },
+  });
+  cleanUp.defer(outputs.stop);
+  const inputs = await openInputs(clock, {
+    ...{ access, topics, format, rate, onError },
+    onSend: progress.send,
+    onResult(event) {
+      if (event.outcome === 'fail') progress.forget(event.number);
+      emit(event);
+    },
+  });
+  cleanUp.defer(inputs.close);
+  const app =
+    command === undefined
+      ? undefined
+      : startInstances({
+          ...{ command, admin, signal },
+          count: options.instances,
+          access: cluster.clientAccess,
+          environment: { KAFKA_CHAOS_INPUT: input.join(','), KAFKA_CHAOS_OUTPUT: output },
+          logFileOf: scene.logFileOf,
+          onRestart: (instance, reason) => emit({ kind: 'pipeline-restarted', instance, reason }),
+          note: (what) => emit({ kind: 'note', what }),
+        });
+  cleanUp.defer(async () => await app?.close());
+
+  const untilFlowing = async (atMostMs: number, check?: () => void) => {
+    const [first, kept] = [progress.next(), outputs.kept.length];
+    const isFlowing = async () => {
+      check?.();
+      if (format.check !== undefined) return outputs.kept.length > kept;
+      // Before that, some partitions have had no input.
+      return progress.next() > format.round && progress.listBehind(first).length === 0;
+    };
+    return await waitUntil(isFlowing, { atMostMs, signal });
+  };
+  const startWithinMs = Math.max(patienceMs, usualStartMs);
+  const warmUp = async () => {
+    if (await untilFlowing(startWithinMs, app?.requireStarting)) return;
+    const within = `within ${formatDuration(startWithinMs)}`;
+    const problem = !Number.isFinite(outputs.getSilenceMs())
+      ? `nothing came out in ${output} ${within}; check the topics, and that the application accepts the records`
+      : format.check === undefined && !progress.hasAny()
+        ? `${output} gets records, but none has the id of an input; keep the id in the output, or write a function find`
+        : `before any fault, new inputs of some partitions did not come out in ${output} ${within}`;
+    throw new EnvironmentError(app === undefined ? problem : `${problem}; ${app.lastOutput()}`);
+  };
+  inputs.write('warm-up');
+  await warmUp();
+  await app?.startOthers();
+  if (options.abortedInput) await unlessAborted(inputs.writeAborted(partitions), signal);
+  await warmUp();
+  inputs.write('judged');
+  // Otherwise a fault could hit a batch that has only inputs of the warm-up.
+  await warmUp();
+  emit({ kind: 'pipeline-began', input: [...input], output, expect, anyOrder });
+
+  const running = cleanUp.move();
+  return {
+    instances: app?.instances ?? [],
+    join: async (instance) => await app?.join(instance),
+    untilFlowing: (atMostMs) => untilFlowing(atMostMs),
+    async finish() {
+      const wait = format.check === undefined ? catchUp : catchUpWithCheck;
+      const ending = await wait({ inputs, outputs, inputTopics, progress, format, patienceMs, signal });
+      emit({ kind: 'pipeline-ended', ...ending });
+    },
+    [Symbol.asyncDispose]: () => running.disposeAsync(),
+  };
+}

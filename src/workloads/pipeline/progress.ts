@@ -1,0 +1,45 @@
+/** Which inputs a pipeline has not put out yet. It decides only how long to wait: the verdict comes from the history. */
+import type { Input } from './inputs.ts';
+
+export type Progress = ReturnType<typeof trackProgress>;
+
+export function trackProgress() {
+  const waiting = new Map<number, Pick<Input, 'role' | 'source'>>();
+  /** By input partition: the number of the newest input that came out, and when any came out, by `performance.now()`. */
+  const sources = new Map<string, { newest: number; atMs: number }>();
+  let sent = 0;
+  return {
+    send({ number, role, source }: Pick<Input, 'number' | 'role' | 'source'>) {
+      sent = number + 1;
+      if (role === 'left-out') return;
+      waiting.set(number, { role, source });
+      if (!sources.has(source)) sources.set(source, { newest: -1, atMs: performance.now() });
+    },
+    /** For an input that is not in the log. */
+    forget: (number: number) => void waiting.delete(number),
+    receive(number: number) {
+      const input = waiting.get(number);
+      if (input === undefined) return;
+      waiting.delete(number);
+      const newest = Math.max(number, sources.get(input.source)!.newest);
+      sources.set(input.source, { newest, atMs: performance.now() });
+    },
+    hasAny: () => [...sources.values()].some(({ newest }) => newest >= 0),
+    /** The number of the next input. */
+    next: () => sent,
+    /** The input partitions from which no input of this number or a later one has come out. */
+    listBehind: (number: number) =>
+      [...sources].flatMap(([source, { newest }]) => (newest < number ? source : [])),
+    /** For how long nothing has come out of these input partitions, in ms. */
+    getSilenceMs: (some: readonly string[]) =>
+      performance.now() - Math.max(...some.map((source) => sources.get(source)!.atMs)),
+    /** Whether so many inputs in a row have come out, from this number on. */
+    hasRow(from: number, length: number): boolean {
+      let inRow = 0;
+      for (let number = from; number < sent && inRow < length; number++)
+        inRow = waiting.has(number) ? 0 : inRow + 1;
+      return inRow === length;
+    },
+    listMissing: () => [...waiting].flatMap(([number, { role }]) => (role === 'judged' ? number : [])),
+  };
+}

@@ -1,0 +1,118 @@
+/** How the inputs of a pipeline look, and how they are found again in its output. */
+import { randomInt } from 'node:crypto';
+import { UsageError } from '../../base/errors.ts';
+
+export interface PipelineRecord {
+  key: Buffer;
+  value: Buffer;
+  headers: Record<string, Buffer>;
+}
+
+export interface NumberedInput {
+  /** 15 digits that no other run uses. It fits a JSON number and a `long`. */
+  id: string;
+  /** From 0. */
+  number: number;
+  /** Such as `key-3`. Each key comes again and again. */
+  key: string;
+}
+
+type Bytes = string | Uint8Array;
+type Found = string | number | bigint;
+
+/** For inputs that a template cannot describe. All functions are optional. */
+export interface RecordFunctions {
+  /** Makes an input. By default it has the given key, and goes to the first input topic. */
+  create?(input: NumberedInput): {
+    value: Bytes;
+    key?: Bytes;
+    headers?: Record<string, Bytes>;
+    topic?: string;
+  };
+  /** The ids or numbers of the inputs for which an output stands; undefined for a record of others. */
+  find?(output: PipelineRecord): Found | readonly Found[] | undefined;
+  /** Whether the application leaves this input out on purpose. */
+  leavesOut?(input: NumberedInput): boolean;
+  /** For pipelines that count or join. @returns what is wrong with the outputs, a phrase each; none if they are right */
+  check?(
+    inputs: readonly (PipelineRecord & { topic: string })[],
+    outputs: readonly PipelineRecord[],
+  ): readonly string[];
+}
+
+export const functionNames = ['create', 'find', 'leavesOut', 'check'] as const;
+export const usualTemplate = '{"id":"{id}"}';
+/** With it, teams can tell the inputs from real records. */
+const idHeader = 'kafka-chaos-id';
+const numberDigits = 8;
+/** Of one key. Inputs that follow each other closely are the first that parallel work swaps. */
+const inputsInRow = 2;
+
+export type RecordFormat = ReturnType<typeof createRecordFormat>;
+
+/** Its functions throw UsageError if a function of the user throws. */
+export function createRecordFormat(
+  wanted: string | RecordFunctions,
+  topics: readonly string[],
+  keys: number,
+) {
+  const functions = typeof wanted === 'string' ? {} : wanted;
+  const template = typeof wanted === 'string' ? wanted : usualTemplate;
+  const prefix = String(randomInt(2e6, 9e6));
+  const ids = new RegExp(`${prefix}\\d{${numberDigits}}`, 'g');
+  const describe = (number: number): NumberedInput => ({
+    id: `${prefix}${String(number).padStart(numberDigits, '0')}`,
+    number,
+    key: `key-${Math.floor(number / inputsInRow) % keys}`,
+  });
+  const fill = (input: NumberedInput): ReturnType<NonNullable<RecordFunctions['create']>> => ({
+    value: template.replaceAll(/\{(id|number|key)\}/g, (_, name: keyof NumberedInput) => String(input[name])),
+  });
+  /** The value first: a join can have the headers of another input. */
+  const search = ({ key, value, headers }: PipelineRecord) =>
+    [value, key, ...Object.values(headers)].map((bytes) => bytes.toString('latin1').match(ids)).find(Boolean);
+  const readNumber = (found: Found) => {
+    const text = String(found);
+    if (text.length > numberDigits) return text.startsWith(prefix) ? [Number(text.slice(prefix.length))] : [];
+    return /^\d+$/.test(text) ? [Number(text)] : [];
+  };
+  return {
+    /** After so many inputs, each key has had one. */
+    round: keys * inputsInRow,
+    create: (number: number) =>
+      blame('create', () => {
+        const input = describe(number);
+        const { value, key = input.key, headers, topic = topics[0]! } = (functions.create ?? fill)(input);
+        if (!topics.includes(topic)) throw new Error(`${topic} is no input topic`);
+        const all = Object.entries({ ...headers, [idHeader]: input.id });
+        return {
+          topic,
+          key: Buffer.from(key),
+          value: Buffer.from(value),
+          headers: Object.fromEntries(all.map(([name, bytes]) => [name, Buffer.from(bytes)])),
+        };
+      }),
+    leavesOut: (number: number) => blame('leavesOut', () => functions.leavesOut?.(describe(number)) ?? false),
+    /** The numbers of the inputs for which an output stands. */
+    findInOutput: (output: PipelineRecord): number[] =>
+      blame('find', () => [
+        ...new Set([(functions.find ?? search)(output) ?? []].flat().flatMap(readNumber)),
+      ]),
+    findInInput: ({ headers }: PipelineRecord): number | undefined =>
+      readNumber(String(headers[idHeader]))[0],
+    check:
+      functions.check &&
+      (((...records) =>
+        blame('check', () =>
+          [...functions.check!(...records)].map(String),
+        )) satisfies RecordFunctions['check']),
+  };
+}
+
+function blame<T>(name: (typeof functionNames)[number], call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    throw new UsageError(`your function ${name} failed: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { readPipelineFlags } from '../../src/request/pipeline.ts';
+import { pipelineSchema } from '../../src/runner/pipeline.ts';
+
+const own = { app: './billing', input: 'orders', output: 'invoices' };
+const ofExperiment = pipelineSchema.parse({ known: 'streams', instances: 2 });
+
+test("the user's application replaces the pipeline of an experiment, with as many instances", () => {
+  const { pipeline } = readPipelineFlags(own)(ofExperiment);
+  expect(pipeline).toMatchObject({ command: './billing', input: ['orders'], known: undefined, instances: 2 });
+});
+
+test('without options, a run has no pipeline', () => {
+  expect(readPipelineFlags({ abortedInput: true })(undefined)).toEqual({});
+});
+
+test.each([
+  [{ input: 'orders' }, '--input and --output belong together'],
+  [{ ...own, app: undefined }, '--input needs --app'],
+  [{ ...own, pipeline: 'streams' as const }, '--pipeline has its own application'],
+  [{ ...own, output: 'orders' }, 'orders is both input and output'],
+  [{ ...own, output: 'my invoices' }, '--output: is no name of a topic'],
+  [{ ...own, record: '{"id":1}' }, 'a record is a template with {id}'],
+  [{ ...own, inputRate: 5_000 }, '--input-rate: '],
+  [{ ...own, instances: 1 }, '--instances 1: the experiment needs 2'],
+  [{ app: './billing' }, 'name the topics of --app'],
+])('refuses %j', (flags, message) => {
+  expect(() => readPipelineFlags(flags)(ofExperiment)).toThrow(message);
+});

@@ -1,0 +1,74 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { waitUntil } from '../../src/base/promises.ts';
+import { killApp } from '../../src/faults/kill-app.ts';
+import { trackProgress } from '../../src/workloads/pipeline/progress.ts';
+import { createRecordFormat } from '../../src/workloads/pipeline/records.ts';
+import { supervise } from '../../src/workloads/supervise.ts';
+
+const output = (value: string, key = '', headers = {}) => ({
+  key: Buffer.from(key),
+  value: Buffer.from(value),
+  headers,
+});
+
+test('finds an input in the value, else in the key, else in a header, and ignores other runs', () => {
+  const format = createRecordFormat('{id}', ['in'], 3);
+  const [five, six] = [5, 6].map((number) => String(format.create(number).value)) as [string, string];
+  const headers = { trace: Buffer.from(six) };
+  expect(format.findInOutput(output(`\u001e${five}é{"again":${five}}`, six, headers))).toEqual([5]);
+  expect(format.findInOutput(output('', five, headers))).toEqual([5]);
+  expect(format.findInOutput(output('', '', headers))).toEqual([6]);
+  expect(format.findInOutput(output(`[${five},${six}]`))).toEqual([5, 6]);
+  expect(format.findInOutput(output('100000000000005'))).toEqual([]);
+  expect(format.findInInput(format.create(5))).toBe(5);
+});
+
+test("uses the user's functions, and names the one that fails", () => {
+  const format = createRecordFormat(
+    {
+      create: ({ number }) => ({ value: Uint8Array.of(number), topic: 'b' }),
+      find: ({ value }) => JSON.parse(String(value)),
+    },
+    ['a', 'b'],
+    3,
+  );
+  expect(format.create(7)).toMatchObject({ topic: 'b', key: Buffer.from('key-0'), value: Buffer.of(7) });
+  expect(format.findInOutput(output('7'))).toEqual([7]);
+  expect(format.findInOutput(output('null'))).toEqual([]);
+  expect(() => format.findInOutput(output('{'))).toThrow(/^your function find failed: /);
+});
+
+test('a partition is behind until a new input of it has come out, and a row needs each input', () => {
+  const progress = trackProgress();
+  for (const number of [0, 1, 2, 3]) progress.send({ number, role: 'judged', source: `in-${number % 2}` });
+  for (const number of [1, 2]) progress.receive(number);
+  expect(progress.listBehind(2)).toEqual(['in-1']);
+  expect(progress.listMissing()).toEqual([0, 3]);
+  expect([progress.hasRow(0, 2), progress.hasRow(0, 3)]).toEqual([true, false]);
+});
+
+test('a killed instance stays down until it is healed, and one that ends by itself is started again', async () => {
+  const endings: string[] = [];
+  const instance = supervise({
+    command: 'exec sleep 60',
+    environment: {},
+    onExit: (reason) => endings.push(reason) > 0,
+  });
+  onTestFinished(instance.close);
+  const pipeline = { instances: [instance], join: async () => instance.start() };
+  const context = { pipeline, cluster: {}, signal: new AbortController().signal } as never;
+  const first = instance.pid()!;
+
+  const fault = await killApp.inject(context, null, { instance: 1 });
+  expect(() => process.kill(first, 0)).toThrow('ESRCH');
+  expect([instance.pid(), endings]).toEqual([undefined, []]);
+  await fault.undo();
+  const { pid } = await fault.awaitHealed();
+
+  process.kill(Number(pid), 'SIGTERM');
+  expect(await waitUntil(async () => (instance.pid() ?? pid) !== pid, { atMostMs: 10_000 })).toBe(true);
+  expect(endings).toEqual(['SIGTERM']);
+  await expect(killApp.inject(context, null, { instance: 2 })).rejects.toThrow(
+    'needs a pipeline with instance 2',
+  );
+});
