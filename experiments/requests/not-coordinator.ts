@@ -17,7 +17,14 @@ export default defineExperiment({
           do: 'inject',
           fault: 'request',
           with: {
-            api: ['Heartbeat', 'ConsumerGroupHeartbeat', 'OffsetCommit', 'JoinGroup', 'SyncGroup'],
+            api: [
+              'Heartbeat',
+              'ConsumerGroupHeartbeat',
+              'ShareGroupHeartbeat',
+              'OffsetCommit',
+              'JoinGroup',
+              'SyncGroup',
+            ],
             do: 'error',
             error: 'NOT_COORDINATOR',
             client: 'each-library',

@@ -97,7 +97,7 @@ async function planRuns(
     say(`--keep keeps only the cluster of the last of ${runs.length} runs; choose one with --mode`);
   }
   if (flags.record !== undefined) await loadRecord(flags.record);
-  if (flags.appHealth !== undefined && parallel > 1) {
+  if (flags.app !== undefined && parallel > 1) {
     throw new UsageError('--app has one address, so its runs cannot be parallel; remove --parallel');
   }
   const rules = flags.alerts && readRuleFiles(flags.alerts);

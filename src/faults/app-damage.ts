@@ -1,4 +1,5 @@
 /** What the faults of a pipeline's application have in common. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import type { AppInstance } from '../cluster/pipeline-control.ts';
@@ -8,6 +9,10 @@ import { defineFault, type Fault } from './fault.ts';
 const parameters = z.strictObject({
   instance: z.int().positive().default(1).describe('which instance of the application, from 1'),
 });
+
+/** Outputs that were on their way. */
+const lastOutputsMs = 500;
+const silenceMs = 1_500;
 
 export function appFault<const Kind extends string>(options: {
   kind: Kind;
@@ -35,7 +40,18 @@ export function appFault<const Kind extends string>(options: {
           pid = instance.pid();
           if (!(await apply(instance))) pid = undefined;
         },
-        proveEffect: async () => (pid === undefined ? undefined : { instance: number, pid }),
+        timeoutMs: 10_000,
+        async proveEffect() {
+          if (pid === undefined) return undefined;
+          // A signal does not reach a container, or the child of a daemon. With several instances, the output cannot tell.
+          if (pipeline.instances.length > 1) return { instance: number, pid };
+          await sleep(lastOutputsMs);
+          return (await pipeline.untilFlowing(silenceMs)) ? undefined : { instance: number, pid };
+        },
+        explainMiss: () =>
+          pid === undefined
+            ? `instance ${number} had ended already`
+            : 'records still come out; start the application itself, not through Docker or Gradle',
         undo: async () => (undo === undefined ? await pipeline.join(instance) : undo(instance)),
         proveHealed: async () => (instance.pid() === undefined ? undefined : { pid: instance.pid() }),
       });

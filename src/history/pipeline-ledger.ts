@@ -42,10 +42,14 @@ export function createPipelineLedger() {
     listJudged(absent: ReadonlySet<number>, isLogRead: boolean): JudgedInput[] {
       const exists = (number: number, { outcome, copies }: Row) =>
         copies > 0 || (!absent.has(number) && (outcome === 'ok' || (outcome === 'unknown' && isLogRead)));
+      // The others need not come out, but none may come out twice.
+      const isJudged = ({ role, copies }: Row) => role === 'judged' || (role === 'trailing' && copies > 1);
       return [...rows]
-        .flatMap(([number, row]) => (row.role === 'judged' && exists(number, row) ? row : []))
+        .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
         .sort((a, b) => a.sentNs - b.sentNs);
     },
+    countAcknowledged: (numbers: readonly number[]): number =>
+      numbers.filter((number) => rows.get(number)?.outcome === 'ok').length,
     /** How many aborted inputs came out; null if none were written. */
     countAborted(): number | null {
       const aborted = [...rows.values()].filter(({ role }) => role === 'aborted');

@@ -8,6 +8,8 @@ import { type RawRecord, readBatches, visibleBatches } from './record-batches.ts
 export interface TopicFollower {
   /** Whether all records below these offsets (by partition) were read. */
   hasReached(offsets: ReadonlyMap<number, number>): boolean;
+  /** Also reads those of these partitions that are new, from their start. */
+  include(partitions: Iterable<number>): void;
   stop(): Promise<void>;
 }
 
@@ -41,13 +43,20 @@ export async function followTopic(
       if (unreadable !== null) await sleep(retryAfterMs);
     }
   };
-  const following = Promise.all([...next.keys()].map(follow));
+  const following = [...next.keys()].map(follow);
   return {
+    include(partitions) {
+      for (const partition of partitions) {
+        if (next.has(partition)) continue;
+        next.set(partition, 0);
+        following.push(follow(partition));
+      }
+    },
     hasReached: (offsets) => [...offsets].every(([partition, end]) => (next.get(partition) ?? 0) >= end),
     async stop() {
       isStopped = true;
       await leaders.close();
-      await following;
+      await Promise.all(following);
     },
   };
 }

@@ -100,7 +100,7 @@ function listErrors(errors: WatchResult['errors']): string {
  * Whether a pipeline has kept a guarantee.
  * @throws Error if that is inconclusive, so that a test with `not` fails, too
  */
-export function describeGuarantee({ violations, answer }: PipelineResult): Verdict {
+export function describeGuarantee({ violations, lostByKafka, answer }: PipelineResult): Verdict {
   if (violations === null) throw new Error(`inconclusive: ${answer}`);
-  return { pass: violations === 0, message: () => answer };
+  return { pass: violations + lostByKafka === 0, message: () => answer };
 }

@@ -1,4 +1,5 @@
 /** An experiment as data: the cluster, the load, the steps that break something, and the expected result. */
+
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { checkClusterSettings } from '../cluster/cluster-settings.ts';
@@ -17,6 +18,7 @@ import { parseData } from '../text/parse-data.ts';
 import { kebabCase, milliseconds } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';
 import { listVersions, stepSchema, validateMethod } from './method.ts';
+import { expectGuarantee } from './pipeline.ts';
 import { suites } from './suites.ts';
 import { describeTopic, topicSchema } from './topic.ts';
 import { listLibraries, workloadSchema } from './workload.ts';
@@ -139,4 +141,12 @@ export function validateMode(
 export function listOtherVersions({ method, workload }: Experiment, ofCluster: string): string[] {
   const ofClients = listLibraries(workload).flatMap(({ javaVersion }) => javaVersion?.(ofCluster) ?? []);
   return [...listVersions(method), ...ofClients];
+}
+
+/** Those that are written, and that of its pipeline. */
+export function listExpectations({
+  expectations,
+  workload: { pipeline },
+}: Experiment): Experiment['expectations'] {
+  return pipeline === undefined ? expectations : [...expectations, expectGuarantee(pipeline)];
 }

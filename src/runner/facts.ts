@@ -14,8 +14,7 @@ import { ifAllowed } from '../kafka/request.ts';
 import type { RunFacts } from '../results/run-facts.ts';
 import { zoneIntervalMs } from '../workloads/probes.ts';
 import { isExpected, withBound } from './expectation.ts';
-import type { Experiment } from './experiment.ts';
-import { expectGuarantee } from './pipeline.ts';
+import { type Experiment, listExpectations } from './experiment.ts';
 import {
   type Application,
   countProbedPartitions,
@@ -74,7 +73,6 @@ export function runFacts(
   const { experiment, seed } = plan;
   const { topology, kafkaVersion, images, bootMs, before } = cluster;
   const { mode } = topology;
-  const { pipeline } = experiment.workload;
   const predicted = predict(cluster, effectiveConfig, intervalMs, plan);
   return {
     mode,
@@ -102,7 +100,7 @@ export function runFacts(
       minIsr,
     },
     predicted: predicted ?? null,
-    expectations: [...experiment.expectations, ...(pipeline === undefined ? [] : [expectGuarantee(pipeline)])]
+    expectations: listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
       .map((each) => withBound(each, predicted?.atMostMs)),
     harness: { version, node: process.version },

@@ -273,7 +273,10 @@ export async function runExperiment(
     await load.stopWriting();
     if (isReadable) {
       if (pipeline !== undefined) watcher.progress('waiting until the pipeline has caught up');
-      await pipeline?.finish();
+      await pipeline?.finish().catch(({ message }: Error) => {
+        signal.throwIfAborted();
+        emit({ kind: 'trouble', what: `the pipeline cannot be judged: ${message}` });
+      });
       if (change !== undefined) emit(await unlessAborted(change.compare(), signal));
       const { workload } = experiment;
       const ends = await unlessAborted(endOffsets(admin, topic, `read_${workload.isolation}`), signal);

@@ -31,8 +31,12 @@ const restartAfterMs = 1_000;
 export function supervise({ command, environment, logFile, onLine, onExit }: SuperviseOptions): Supervised {
   const log = openLogFile(logFile);
   let child: ChildProcess | undefined;
-  /** A shell that has ended can leave programs behind. */
-  let last: ChildProcess | undefined;
+  /** Also of shells that have ended, and left programs behind. Each is killed if this process is. */
+  const groups = new Map<ChildProcess, Disposable>();
+  const forget = (group: ChildProcess) => {
+    groups.get(group)?.[Symbol.dispose]();
+    groups.delete(group);
+  };
   let restart: NodeJS.Timeout | undefined;
   let isClosed = false;
   const start = () => {
@@ -47,12 +51,11 @@ export function supervise({ command, environment, logFile, onLine, onExit }: Sup
         onLine?.(line);
       });
     }
-    const guard = runAfterThisProcess('kill', '-9', `-${started.pid}`);
+    groups.set(started, runAfterThisProcess('kill', '-9', `-${started.pid}`));
     started.once('exit', (status, ending) => {
-      guard[Symbol.dispose]();
+      if (!signalGroup(started, 0)) forget(started);
       if (child !== started) return;
       child = undefined;
-      last = started;
       if (onExit(ending ?? `exit code ${status}`)) restart = setTimeout(start, restartAfterMs).unref();
     });
   };
@@ -61,8 +64,9 @@ export function supervise({ command, environment, logFile, onLine, onExit }: Sup
     const running = child;
     child = undefined;
     const exited = running && once(running, 'exit');
-    const group = running ?? last;
-    if (group !== undefined) await endGroup(group, signal, graceMs);
+    await Promise.all(
+      [...groups.keys()].map((group) => endGroup(group, signal, graceMs).then(() => forget(group))),
+    );
     await exited;
     return running !== undefined;
   };

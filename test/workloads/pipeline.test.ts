@@ -32,8 +32,10 @@ test("uses the user's functions, and names the one that fails", () => {
     ['a', 'b'],
     3,
   );
-  expect(format.create(7)).toMatchObject({ topic: 'b', key: Buffer.from('key-0'), value: Buffer.of(7) });
-  expect(format.findInOutput(output('7'))).toEqual([7]);
+  expect(format.create(7)).toMatchObject({ topic: 'b', value: Buffer.of(7) });
+  expect(format.findInOutput(output('{"number":7}'))).toEqual([7]);
+  // A real order with a short id is no input.
+  expect(format.findInOutput(output('7'))).toEqual([]);
   expect(format.findInOutput(output('null'))).toEqual([]);
   expect(() => format.findInOutput(output('{'))).toThrow(/^your function find failed: /);
 });
@@ -55,7 +57,11 @@ test('a killed instance stays down until it is healed, and one that ends by itse
     onExit: (reason) => endings.push(reason) > 0,
   });
   onTestFinished(instance.close);
-  const pipeline = { instances: [instance], join: async () => instance.start() };
+  const pipeline = {
+    instances: [instance],
+    join: async () => instance.start(),
+    untilFlowing: async () => false,
+  };
   const context = { pipeline, cluster: {}, signal: new AbortController().signal } as never;
   const first = instance.pid()!;
 

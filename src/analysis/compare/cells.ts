@@ -135,6 +135,7 @@ function listFacts({ kafkaVersion, harness, client, workload, cluster }: Run): [
     ['interval', `${workload.intervalMs} ms`],
     ['partitions', String(workload.partitions)],
     ['applications', workload.applications.map((each) => each.client).join(', ') || 'none'],
+    ['pipeline', workload.pipeline?.known ?? workload.pipeline?.command ?? 'none'],
     ...[...roles].map(([role, nodes]): [string, string] => [`${role} nodes`, String(nodes.length)]),
     ...settings.map(([key, value]): [string, string] => [key, value ?? '(not set)']),
   ];

@@ -26,13 +26,16 @@ export const pipeline = z
     inputs: count('Inputs that are in the log, and were to come out'),
     violations: countOrNull('Findings that break the expected guarantee; null if unknown'),
     lost: countOrNull('Inputs that never came out; null unless the pipeline caught up'),
+    lostByKafka: count('Acknowledged inputs that Kafka lost before the pipeline read them'),
     late: count('Inputs that had not come out, of a pipeline that had not caught up'),
     duplicated: count('Inputs that came out more than once'),
     maxCopies: count('How often an input came out at most'),
     reordered: countOrNull(
       'Inputs that came out behind a later one of their key; null if no key came out twice',
     ),
-    aborted: countOrNull('Inputs of an aborted transaction that came out; null if none were written'),
+    aborted: countOrNull(
+      'Inputs of an aborted transaction that came out; null unless some were written, and exactly once is expected',
+    ),
     problems: z
       .array(z.string())
       .nullable()
@@ -88,7 +91,7 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
         duplicated: named.filter(({ copies }) => copies > 1).length,
         maxCopies: named.reduce((most, { copies }) => Math.max(most, copies), 0),
         reordered: countReordered(named),
-        aborted: problems === null ? ledger.countAborted() : null,
+        aborted: problems === null && expect === 'exactly-once' ? ledger.countAborted() : null,
       };
       const violations = [
         found.lost,
@@ -104,6 +107,7 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
       return {
         ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
         inputs: inputs.length,
+        lostByKafka: ledger.countAcknowledged(absent),
         violations: violations > 0 || (isCaughtUp && inputs.length > 0) ? violations : null,
         lostSent: found.lost
           ? { fromMs: ceilMs(missing[0]!.sentNs), toMs: ceilMs(missing.at(-1)!.sentNs) }
@@ -129,10 +133,11 @@ function countReordered(inputs: readonly JudgedInput[]): number | null {
   if (groups.size === placed.length) return null;
   let reordered = 0;
   for (const group of groups.values()) {
-    let highest = -1;
-    for (const { offset } of group.sort((a, b) => a.first!.offset - b.first!.offset)) {
-      if (offset! < highest) reordered++;
-      highest = Math.max(highest, offset!);
+    let latest: JudgedInput | undefined;
+    for (const input of group.sort((a, b) => a.first!.offset - b.first!.offset)) {
+      // Offsets are used again after an unclean election, and two inputs can overtake each other on their way to Kafka.
+      if (latest === undefined || input.sentNs > latest.sentNs) latest = input;
+      else if (input.offset! < latest.offset!) reordered++;
     }
   }
   return reordered;

@@ -5,6 +5,12 @@ import type { Check } from './check.ts';
 
 /** "at least once: 12 of 4,310 inputs twice". @param faultAtMs when the first fault took effect */
 export function describePipeline(pipeline: MeasuredPipeline, faultAtMs?: number): string {
+  const { lostByKafka } = pipeline;
+  const ofKafka = `Kafka lost ${pluralize(lostByKafka, 'acknowledged input')}; of the others: `;
+  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(pipeline, faultAtMs)}`;
+}
+
+function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefined): string {
   const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
     pipeline;
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
@@ -54,9 +60,10 @@ function describePeriod(
 /** None without a pipeline. */
 export function listPipelineChecks({ pipeline }: { pipeline: MeasuredPipeline | null }): Check[] {
   if (pipeline === null) return [];
-  const { expect, violations } = pipeline;
+  const { expect, violations, lostByKafka } = pipeline;
   const finding = describePipeline(pipeline);
   const check = { title: `Pipeline: ${expect.replaceAll('-', ' ')}`, finding };
-  if (violations === null) return [{ ...check, passed: null, doubts: [`pipeline: ${finding}`] }];
-  return [{ ...check, passed: violations === 0, failures: violations === 0 ? [] : [`pipeline: ${finding}`] }];
+  const reasons = [`pipeline: ${finding}`];
+  if (violations || lostByKafka > 0) return [{ ...check, passed: false, failures: reasons }];
+  return [violations === null ? { ...check, passed: null, doubts: reasons } : { ...check, passed: true }];
 }

@@ -8,9 +8,10 @@ export const awaitOutput = defineStep({
   summary: 'waits until the pipeline puts out new inputs of every partition',
   schema: z.strictObject({ do: z.literal('await-output'), atMostMs: milliseconds }),
   describe: ({ atMostMs }) => `wait until the pipeline puts out new inputs, at most ${atMostMs / 1000} s`,
-  async execute({ atMostMs }, { pipeline }) {
+  async execute({ atMostMs }, { pipeline, emit }) {
     if (pipeline === undefined)
       throw new UsageError('await-output needs a pipeline; add --pipeline or --input');
-    await pipeline.untilFlowing(atMostMs);
+    if (!(await pipeline.untilFlowing(atMostMs)))
+      emit({ kind: 'note', what: `the pipeline has not put out new inputs within ${atMostMs / 1000} s` });
   },
 });

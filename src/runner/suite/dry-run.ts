@@ -9,6 +9,7 @@ import { explainReads } from '../../compatibility/names.ts';
 import { boundOf, formatBound } from '../../text/quantity.ts';
 import { pluralize, wrapText } from '../../text/words.ts';
 import { isExpected, type WrittenExpectation } from '../expectation.ts';
+import { listExpectations } from '../experiment.ts';
 import { changeFaults } from '../fault-parameters.ts';
 import { describeStep, expandMethod } from '../method.ts';
 import { describePipelineLoad } from '../pipeline.ts';
@@ -76,7 +77,7 @@ function describeRun(planned: Planned, options: DryRunOptions): string[] {
   const { running } = options;
   const topology = running ?? createTopology(mode, cluster.sizes);
   const settings = formatSettings(cluster.settings);
-  const { topic, workload, steadyMs, method, expectations } = experiment;
+  const { topic, workload, steadyMs, method } = experiment;
   const probed = countProbedPartitions(topic.partitions);
   return [
     `${running === undefined ? 'boot' : 'attach to'} ${describeTopology(topology)}, Kafka ${kafkaVersion}`,
@@ -85,7 +86,7 @@ function describeRun(planned: Planned, options: DryRunOptions): string[] {
     `probe ${probed === topic.partitions ? '' : `${probed} of `}${pluralize(topic.partitions, 'partition')}, each every ${workload.intervalMs ?? firstIntervalMs(probed)} ms, for ${steadyMs / 1000} s`,
     ...expandMethod(method, seed).map((step) => describeStep(step, topology)),
     'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:',
-    ...expectations
+    ...listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
       .map((each) => `  ${each.name} (${describeBound(each)})${describeObstacle(each, workload)}`),
   ];

@@ -1,4 +1,6 @@
 /** Waits until a pipeline has done all that it will do. Until then, a missing record is late, and not lost. */
+import { isDeepStrictEqual } from 'node:util';
+import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { EventBody } from '../../history/entry.ts';
 import type { Inputs } from './inputs.ts';
@@ -41,6 +43,11 @@ export async function catchUp(scene: Scene): Promise<Ending> {
     return silenceMs > patienceMs ? 'stuck' : undefined;
   };
   const state = (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
+  const behind = progress.listBehind(first);
+  if (state === 'stuck' && !progress.hasAcknowledged(behind))
+    throw new EnvironmentError(
+      `${behind.join(', ')} takes no writes, so it is unknown whether it has caught up`,
+    );
   // An inner step can still be stopped for a part of the records.
   const isWhole = async () => progress.listMissing().length === 0 || progress.hasRow(first, inputsInRow);
   if (state === 'caught-up') await waitUntil(isWhole, { atMostMs: patienceMs, pollMs: 250, signal });
@@ -67,7 +74,7 @@ export async function catchUp(scene: Scene): Promise<Ending> {
 }
 
 /**
- * The same for a pipeline whose outputs a function of the user checks. They are wrong only if they stay wrong for the whole
+ * The same for a pipeline whose outputs a function of the user checks. They are wrong only if the same problems stay for the whole
  * patience, and the pipeline then still reacts to new inputs.
  */
 export async function catchUpWithCheck(scene: Scene): Promise<Ending> {
@@ -76,20 +83,18 @@ export async function catchUpWithCheck(scene: Scene): Promise<Ending> {
   const written: (PipelineRecord & { topic: string })[] = [];
   for (const { name: topic, read } of inputTopics)
     await read((record) => written.push({ ...toPipelineRecord(record), topic }));
-  const beganMs = performance.now();
   let problems: string[] = [];
+  let changedMs = performance.now();
   const isDecided = async () => {
-    const silenceMs = Math.min(outputs.getSilenceMs(), performance.now() - beganMs);
-    if (silenceMs < settleMs) return false;
-    problems = format.check!(written, outputs.kept);
-    return problems.length === 0 || silenceMs > patienceMs;
+    const found = format.check!(written, outputs.kept);
+    if (!isDeepStrictEqual(found, problems)) [problems, changedMs] = [found, performance.now()];
+    return performance.now() - changedMs > (problems.length === 0 ? settleMs : patienceMs);
   };
   const limit = { atMostMs: maxPatiences * patienceMs, pollMs: 500, signal };
   if (!(await waitUntil(isDecided, limit))) return { state: 'behind', absent: [], problems };
   if (problems.length === 0) return { state: 'caught-up', absent: [], problems };
-  const before = outputs.kept.length;
   inputs.write('trailing');
-  const reacts = await waitUntil(async () => outputs.kept.length > before, { atMostMs: patienceMs, signal });
+  const reacts = await waitUntil(outputs.expectEverywhere(), { atMostMs: patienceMs, signal });
   await inputs.pause();
   return { state: reacts ? 'caught-up' : 'stuck', absent: [], problems };
 }

@@ -16,15 +16,16 @@ interface OutputOptions {
   topic: PipelineTopic;
   format: RecordFormat;
   onOutput(output: Extract<EventBody, { kind: 'output' }>): void;
-  onError(error: unknown): void;
 }
 
 export type Outputs = Awaited<ReturnType<typeof followOutputs>>;
 
-export async function followOutputs({ access, admin, topic, format, onOutput, onError }: OutputOptions) {
+export async function followOutputs({ access, admin, topic, format, onOutput }: OutputOptions) {
   /** Only for a function that checks them. */
   const kept: PipelineRecord[] = [];
-  let lastMs = -Infinity;
+  const lastOffsets = new Map<number, number>();
+  /** The user's function may fail for records of others, such as tombstones. */
+  const unreadable: { count: number; error?: unknown } = { count: 0 };
   const report = (raw: RawRecord, partition: number, wanted?: ReadonlySet<number>) => {
     const record = toPipelineRecord(raw);
     if (format.check !== undefined) kept.push(record);
@@ -36,25 +37,39 @@ export async function followOutputs({ access, admin, topic, format, onOutput, on
   };
   const source = { access, topic: topic.name, clientId: 'kafka-chaos-output-observer' };
   const follower = await followTopic(source, topic.firstOffsets, (raw, partition) => {
-    lastMs = performance.now();
+    lastOffsets.set(partition, raw.offset);
     try {
       report(raw, partition);
     } catch (error) {
-      onError(error);
+      unreadable.count++;
+      unreadable.error ??= error;
     }
   });
   return {
     kept,
-    /** For how long the topic has had no new record, in ms; Infinity before the first. */
-    getSilenceMs: () => performance.now() - lastMs,
+    unreadable,
+    hasAny: () => lastOffsets.size > 0,
+    /** @returns a function that says whether each partition with outputs has got a new one since */
+    expectEverywhere() {
+      const before = [...lastOffsets];
+      return async () =>
+        lastOffsets.size > 0 && before.every(([partition, offset]) => lastOffsets.get(partition)! > offset);
+    },
+    /** An application can add partitions when it starts. */
+    async followNewPartitions() {
+      follower.include((await admin.topicState(topic.name)).partitions.map(({ partition }) => partition));
+    },
     /** An open transaction hides the committed records behind it. @returns whether all records until now were read in time */
     async reachEnd(atMostMs: number, signal: AbortSignal): Promise<boolean> {
       const ends = await endOffsets(admin, topic.name);
+      follower.include(ends.keys());
       return await waitUntil(async () => follower.hasReached(ends), { atMostMs, signal });
     },
     /** After an unclean election, new records can have offsets that were read before. */
     async searchAgain(numbers: ReadonlySet<number>): Promise<void> {
       await follower.stop();
+      // The function may have failed for the missing ones.
+      if (unreadable.count > 0) throw unreadable.error;
       await topic.read((raw, partition) => report(raw, partition, numbers));
     },
     stop: follower.stop,

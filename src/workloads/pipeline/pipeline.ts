@@ -42,7 +42,7 @@ interface PipelineScene {
 }
 
 export interface RunningPipeline extends PipelineControl, AsyncDisposable {
-  /** Ends the inputs that are judged, and waits until the pipeline has caught up. */
+  /** Ends the inputs that are judged, and waits until the pipeline has caught up. @throws if that cannot be known */
   finish(): Promise<void>;
 }
 
@@ -74,7 +74,7 @@ export async function startPipeline(
   const format = createRecordFormat(options.record, input, keysPerPartition * partitions);
   const progress = trackProgress();
   const outputs = await followOutputs({
-    ...{ access, admin, format, onError },
+    ...{ access, admin, format },
     topic: await openTopic(admin, output),
     onOutput(event) {
       for (const number of event.numbers) progress.receive(number);
@@ -86,6 +86,7 @@ export async function startPipeline(
     ...{ access, topics, format, rate, onError },
     onSend: progress.send,
     onResult(event) {
+      if (event.outcome === 'ok') progress.acknowledge(event.number);
       if (event.outcome === 'fail') progress.forget(event.number);
       emit(event);
     },
@@ -106,20 +107,24 @@ export async function startPipeline(
   cleanUp.defer(async () => await app?.close());
 
   const untilFlowing = async (atMostMs: number, check?: () => void) => {
-    const [first, kept] = [progress.next(), outputs.kept.length];
+    const [first, hasNewOutputs] = [progress.next(), outputs.expectEverywhere()];
     const isFlowing = async () => {
       check?.();
-      if (format.check !== undefined) return outputs.kept.length > kept;
+      if (format.check !== undefined) return progress.next() > format.round && (await hasNewOutputs());
       // Before that, some partitions have had no input.
       return progress.next() > format.round && progress.listBehind(first).length === 0;
     };
     return await waitUntil(isFlowing, { atMostMs, signal });
   };
-  const startWithinMs = Math.max(patienceMs, usualStartMs);
+  const startWithinMs = Math.max(patienceMs, usualStartMs) + (1_000 * format.round) / rate;
+  const requireStarting = () => {
+    app?.requireStarting();
+    if (outputs.unreadable.count > format.round && !progress.hasAny()) throw outputs.unreadable.error;
+  };
   const warmUp = async () => {
-    if (await untilFlowing(startWithinMs, app?.requireStarting)) return;
+    if (await untilFlowing(startWithinMs, requireStarting)) return await outputs.followNewPartitions();
     const within = `within ${formatDuration(startWithinMs)}`;
-    const problem = !Number.isFinite(outputs.getSilenceMs())
+    const problem = !outputs.hasAny()
       ? `nothing came out in ${output} ${within}; check the topics, and that the application accepts the records`
       : format.check === undefined && !progress.hasAny()
         ? `${output} gets records, but none has the id of an input; keep the id in the output, or write a function find`

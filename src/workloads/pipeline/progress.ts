@@ -4,7 +4,7 @@ import type { Input } from './inputs.ts';
 export type Progress = ReturnType<typeof trackProgress>;
 
 export function trackProgress() {
-  const waiting = new Map<number, Pick<Input, 'role' | 'source'>>();
+  const waiting = new Map<number, Pick<Input, 'role' | 'source'> & { isAcknowledged?: true }>();
   /** By input partition: the number of the newest input that came out, and when any came out, by `performance.now()`. */
   const sources = new Map<string, { newest: number; atMs: number }>();
   let sent = 0;
@@ -15,6 +15,17 @@ export function trackProgress() {
       waiting.set(number, { role, source });
       if (!sources.has(source)) sources.set(source, { newest: -1, atMs: performance.now() });
     },
+    acknowledge(number: number) {
+      const input = waiting.get(number);
+      if (input !== undefined) input.isAcknowledged = true;
+    },
+    /** Whether any of these input partitions certainly has work for the pipeline. */
+    hasAcknowledged: (some: readonly string[]) =>
+      waiting
+        .values()
+        .some(
+          ({ role, source, isAcknowledged }) => role !== 'warm-up' && isAcknowledged && some.includes(source),
+        ),
     /** For an input that is not in the log. */
     forget: (number: number) => void waiting.delete(number),
     receive(number: number) {

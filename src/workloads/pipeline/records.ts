@@ -13,12 +13,13 @@ export interface NumberedInput {
   id: string;
   /** From 0. */
   number: number;
-  /** Such as `key-3`. Each key comes again and again. */
+  /** Each key comes again and again, but in no other run. */
   key: string;
 }
 
 type Bytes = string | Uint8Array;
-type Found = string | number | bigint;
+/** An id, or the number of an input. */
+type Found = string | number | bigint | { number: number };
 
 /** For inputs that a template cannot describe. All functions are optional. */
 export interface RecordFunctions {
@@ -29,7 +30,7 @@ export interface RecordFunctions {
     headers?: Record<string, Bytes>;
     topic?: string;
   };
-  /** The ids or numbers of the inputs for which an output stands; undefined for a record of others. */
+  /** The inputs for which an output stands; undefined for a record of others. */
   find?(output: PipelineRecord): Found | readonly Found[] | undefined;
   /** Whether the application leaves this input out on purpose. */
   leavesOut?(input: NumberedInput): boolean;
@@ -63,7 +64,7 @@ export function createRecordFormat(
   const describe = (number: number): NumberedInput => ({
     id: `${prefix}${String(number).padStart(numberDigits, '0')}`,
     number,
-    key: `key-${Math.floor(number / inputsInRow) % keys}`,
+    key: `key-${Math.floor(number / inputsInRow) % keys}-${prefix}`,
   });
   const fill = (input: NumberedInput): ReturnType<NonNullable<RecordFunctions['create']>> => ({
     value: template.replaceAll(/\{(id|number|key)\}/g, (_, name: keyof NumberedInput) => String(input[name])),
@@ -72,9 +73,12 @@ export function createRecordFormat(
   const search = ({ key, value, headers }: PipelineRecord) =>
     [value, key, ...Object.values(headers)].map((bytes) => bytes.toString('latin1').match(ids)).find(Boolean);
   const readNumber = (found: Found) => {
-    const text = String(found);
-    if (text.length > numberDigits) return text.startsWith(prefix) ? [Number(text.slice(prefix.length))] : [];
-    return /^\d+$/.test(text) ? [Number(text)] : [];
+    if (typeof found === 'object') return [found.number];
+    return (
+      String(found)
+        .match(ids)
+        ?.map((id) => Number(id.slice(prefix.length))) ?? []
+    );
   };
   return {
     /** After so many inputs, each key has had one. */

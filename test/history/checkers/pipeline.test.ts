@@ -83,7 +83,7 @@ test.each([
   ],
   [
     'Kafka does not have an input',
-    judge(3, [0, 2], { absent: [1] }),
+    judge([{}, unknown, {}], [0, 2], { absent: [1] }),
     true,
     'exactly once in this run: 2 inputs, each key in order',
   ],
@@ -154,6 +154,30 @@ test.each([
     judge(2, [], { state: 'behind', problems: ['a'] }),
     null,
     'not caught up: the output that your check expects is missing, and may still come',
+  ],
+  [
+    'Kafka has lost an input',
+    judge(3, [0, 2], { absent: [1] }),
+    false,
+    'Kafka lost 1 acknowledged input; of the others: exactly once in this run: 2 inputs, each key in order',
+  ],
+  [
+    'offsets are used again',
+    judge([{ offset: 5 }, { offset: 2 }], [0, 1]),
+    true,
+    'exactly once in this run: 2 inputs, each key in order',
+  ],
+  [
+    'at least once may read aborted input',
+    judge([{ role: 'aborted' }, {}, {}], [0, 1, 2], {}, atLeastOnce),
+    true,
+    'exactly once in this run: 2 inputs, each key in order',
+  ],
+  [
+    'a duplicate comes during the catch-up',
+    judge([{}, { role: 'trailing' }], [0, 1, 1]),
+    false,
+    'at least once: 1 of 2 inputs twice',
   ],
   ['there is no input', judge(0, []), null, 'not judged: no input was written'],
 ])('%s', (_, { answer, passed }, isPassed, sentence) => {
