@@ -25,6 +25,7 @@ import { allSteps, describeStep, expandMethod, listFaults, stepKinds } from '../
 import { loadStudies } from '../runner/sweep/study.ts';
 import { boundOf, formatBound } from '../text/quantity.ts';
 import { suggestNames } from '../text/suggest.ts';
+import { wrapText } from '../text/words.ts';
 
 interface Entry {
   name: string;
@@ -243,5 +244,5 @@ function shorten(text: string, maxLength: number): string {
 
 function hint(shown: string): string {
   const others = listNames.filter((each) => each !== shown).join(', ');
-  return `"${programName} list NAME" shows one of them in full.\nOther lists: ${others}`;
+  return `"${programName} list NAME" shows one of them in full.\n${wrapText(`Other lists: ${others}`, width).join('\n')}`;
 }

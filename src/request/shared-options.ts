@@ -101,7 +101,7 @@ export const application = {
 export const ownPipeline = {
   input: text('<topic>', 'write numbered records to this topic, which your application reads'),
   output: text('<topic>', 'check that each of them comes out in this topic'),
-  record: text('<template|file>', `such as '{"id":"{id}","amount":5}', or a file with functions`),
+  record: text('<template>', `such as '{"id":"{id}","amount":5}', or a file with functions`),
   expect: option('<guarantee>', 'exactly-once (default) or at-least-once', oneOf(guarantees)),
   anyOrder: yes('it may change the order of a key'),
   inputRate: option('<n>', 'inputs a second (default: 50)', count),

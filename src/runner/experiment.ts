@@ -19,6 +19,7 @@ import { kebabCase, milliseconds } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';
 import { listVersions, stepSchema, validateMethod } from './method.ts';
 import { expectGuarantee } from './pipeline.ts';
+import { validatePipelineUse } from './pipeline-use.ts';
 import { suites } from './suites.ts';
 import { describeTopic, topicSchema } from './topic.ts';
 import { listLibraries, workloadSchema } from './workload.ts';
@@ -134,7 +135,7 @@ export function validateMode(
   if (lost !== undefined) {
     return `the client ${lost.client} runs in zone ${lost.zone}, which the cluster does not have; use --zones 3`;
   }
-  return validateMethod(method, topology, topic.partitions);
+  return validatePipelineUse(method, workload.pipeline) ?? validateMethod(method, topology, topic.partitions);
 }
 
 /** The versions of Kafka besides that of the cluster that the experiment needs, for upgrades and for Java clients. */

@@ -101,6 +101,14 @@ describe('what is possible', () => {
 
   test('without containers and commands: only what Kafka does itself', async () => {
     const { possible } = listPossibleFaults(await previewCluster(withNode({})));
-    expect(possible).toEqual(['cut-consumer', 'reassign', 'elect-preferred', 'reconfigure']);
+    expect(possible).toEqual([
+      'cut-consumer',
+      'kill-app',
+      'stop-app',
+      'pause-app',
+      'reassign',
+      'elect-preferred',
+      'reconfigure',
+    ]);
   });
 });

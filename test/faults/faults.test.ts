@@ -34,8 +34,11 @@ test('the cases cover every fault, with its kind of target', () => {
   const tested = new Map(cases.map(({ kind, target }) => [kind, target]));
   expect(Object.fromEntries(tested)).toEqual(
     // What `request` does happens inside of Toxiproxy: test/live/requests.test.ts.
+    // Those of pipelines hit real processes: test/workloads/pipeline.test.ts.
     Object.fromEntries(
-      faults.filter(({ kind }) => kind !== 'request').map(({ kind, target }) => [kind, target]),
+      faults
+        .filter(({ kind }) => kind !== 'request' && !kind.endsWith('-app'))
+        .map(({ kind, target }) => [kind, target]),
     ),
   );
 });

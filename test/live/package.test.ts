@@ -97,6 +97,7 @@ test('its types and its exports are right', () => {
     '--types',
     'node',
     'order-service/order-service.test.ts',
+    'order-service/invoices.test.ts',
     'kill-leader.ts',
   );
   run('npx', '--yes', 'publint@0.3', 'run', tarball, '--strict');
@@ -121,8 +122,9 @@ test('from git, npm installs the same package, and a program runs an experiment'
   expect(runAsUser(process.execPath, 'kill-leader.ts')).toMatch(/^writes were unavailable for \d+ ms\n$/);
 });
 
-test('the order service loses no order when a leader dies, and its bug is found', () => {
-  run('npx', 'vitest', 'run', '--testNamePattern', 'loses no order|answers before Kafka');
+test('the order service loses no order when a leader dies, its bug is found, and every order gets an invoice', () => {
+  const names = 'loses no order|answers before Kafka|gets an invoice';
+  run('npx', 'vitest', 'run', '--no-file-parallelism', '--testNamePattern', names);
 });
 
 describe('examples in other languages', () => {

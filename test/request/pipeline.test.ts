@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { readPipelineFlags } from '../../src/request/pipeline.ts';
+import { intact } from '../../src/runner/expectation.ts';
+import { checkExperiment } from '../../src/runner/experiment.ts';
 import { pipelineSchema } from '../../src/runner/pipeline.ts';
 
 const own = { app: './billing', input: 'orders', output: 'invoices' };
@@ -26,4 +28,13 @@ test.each([
   [{ app: './billing' }, 'name the topics of --app'],
 ])('refuses %j', (flags, message) => {
   expect(() => readPipelineFlags(flags)(ofExperiment)).toThrow(message);
+});
+
+test('an experiment is refused before its run if it breaks an instance that it does not start', () => {
+  const method = [{ do: 'inject', fault: 'kill-app', with: { instance: 2 } }];
+  const check = (workload: object) => () =>
+    checkExperiment({ name: 'a', shows: 'A.', workload, method, expectations: intact }, 'a.ts');
+  expect(check({})).toThrow('kill-app needs a pipeline');
+  expect(check({ pipeline: { known: 'streams' } })).toThrow('kill-app needs instance 2');
+  expect(check({ pipeline: { known: 'streams', instances: 2 } })).not.toThrow();
 });

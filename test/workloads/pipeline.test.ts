@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../src/base/promises.ts';
 import { killApp } from '../../src/faults/kill-app.ts';
+import { pauseApp } from '../../src/faults/pause-app.ts';
 import { trackProgress } from '../../src/workloads/pipeline/progress.ts';
 import { createRecordFormat } from '../../src/workloads/pipeline/records.ts';
 import { supervise } from '../../src/workloads/supervise.ts';
@@ -47,6 +48,18 @@ test('a partition is behind until a new input of it has come out, and a row need
   expect(progress.listBehind(2)).toEqual(['in-1']);
   expect(progress.listMissing()).toEqual([0, 3]);
   expect([progress.hasRow(0, 2), progress.hasRow(0, 3)]).toEqual([true, false]);
+});
+
+test('a fault that does not stop the output has no proof', async () => {
+  const instance = supervise({ command: 'exec sleep 60', environment: {}, onExit: () => true });
+  onTestFinished(instance.close);
+  const ended = new AbortController();
+  const pipeline = {
+    instances: [instance],
+    untilFlowing: async () => ended.abort(new Error('no proof')) ?? true,
+  };
+  const context = { pipeline, cluster: {}, signal: ended.signal } as never;
+  await expect(pauseApp.inject(context, null, { instance: 1 })).rejects.toThrow('no proof');
 });
 
 test('a killed instance stays down until it is healed, and one that ends by itself is started again', async () => {

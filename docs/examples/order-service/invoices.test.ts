@@ -15,7 +15,6 @@ test('every order gets an invoice, even if the service crashes', async ({ cluste
   });
   await invoices.inject('kill-app');
   await cluster.heal();
-
   await expect(invoices).toProcessAtLeastOnce();
   await expect(invoices).not.toProcessExactlyOnce();
 });

@@ -12,7 +12,10 @@ const latency = (when: string) =>
     medianMs: msOrNull(`Median time from input to output, of inputs sent ${when}; null without any`),
     maxMs: msOrNull(`Longest time from input to output, of inputs sent ${when}; null without any`),
   });
-const period = z.object({ fromMs: z.number(), toMs: z.number() });
+const period = z.object({
+  fromMs: ms('When the first lost input was sent, since the run began'),
+  toMs: ms('When the last lost input was sent, since the run began'),
+});
 
 export const pipeline = z
   .object({
