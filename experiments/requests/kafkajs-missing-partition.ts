@@ -6,7 +6,8 @@ export default defineExperiment({
     'A broker answers with metadata that lacks a partition, ten times. kafkajs 2.2.4 acknowledges the records of that partition, and never sends them.',
   suites: ['requests'],
   workload: {
-    applications: ['kafkajs', 'platformatic', 'java'].map((client) => ({
+    // @platformatic/kafka 2.12 can throw in a callback then, which ends the process.
+    applications: ['kafkajs', 'java'].map((client) => ({
       client,
       reads: false,
       intervalMs: 250,

@@ -4,10 +4,10 @@ import type { Run } from '../results/run-json.ts';
 import { formatDuration, pluralize } from '../text/words.ts';
 import type { Row } from './rows.ts';
 
-export function summarizePipeline({ pipeline, faults, change }: Run): Row[] {
+export function summarizePipeline({ pipeline, faults, actions, change }: Run): Row[] {
   if (pipeline === null) return [];
   const { silenceMs, before, during, after, restarts, state } = pipeline;
-  const what = change === null && faults.length > 0 ? 'the fault' : 'the change';
+  const what = change === null && actions.length === 0 ? 'the fault' : 'the change';
   const times = [
     ...(before.medianMs === null ? [] : [`${formatDuration(before.medianMs)} before (median)`]),
     ...(during.maxMs === null ? [] : [`up to ${formatDuration(during.maxMs)} during ${what}`]),

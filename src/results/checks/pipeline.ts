@@ -61,7 +61,8 @@ function describePeriod(
 export function listPipelineChecks({ pipeline }: { pipeline: MeasuredPipeline | null }): Check[] {
   if (pipeline === null) return [];
   const { expect, violations, lostByKafka } = pipeline;
-  const finding = describePipeline(pipeline);
+  // A pause has no limit, so a go has to name it.
+  const finding = `${describePipeline(pipeline)} (no output for up to ${formatDuration(pipeline.silenceMs)})`;
   const check = { title: `Pipeline: ${expect.replaceAll('-', ' ')}`, finding };
   const reasons = [`pipeline: ${finding}`];
   if (violations || lostByKafka > 0) return [{ ...check, passed: false, failures: reasons }];
