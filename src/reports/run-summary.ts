@@ -37,7 +37,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...describeZones(run).map((text, i): Row => [i === 0 ? 'Clients in zones' : '', text]),
     ...(faults.every(isOfPipeline) ? [] : [['Recovery', describeRecovery(run)] as const]),
     ...listDelays(run).map((text, i): Row => [i === 0 ? 'Slower clients' : '', text]),
-    ['Records', describeRecords(run)],
+    ['Records', `${describeRecords(run)}${run.pipeline === null ? '' : ' (of the probe)'}`],
     ...(run.otherTopics === null
       ? []
       : [['Other topics', describeOtherTopics(run.otherTopics, change)] as const]),

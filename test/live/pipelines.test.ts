@@ -52,5 +52,4 @@ test('each planted error is found, and a correct pipeline raises no alarm', asyn
     expect.stringMatching(/^out of order: /),
     expect.stringMatching(/^wrong output: key-\d+: \d+ instead of \d+/),
   ]);
-  console.info(results.map(({ answer }) => answer).join('\n'));
 });

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { waitUntil } from '../../src/base/promises.ts';
 import { killApp } from '../../src/faults/kill-app.ts';
 import { pauseApp } from '../../src/faults/pause-app.ts';
@@ -48,6 +48,18 @@ test('a partition is behind until a new input of it has come out, and a row need
   expect(progress.listBehind(2)).toEqual(['in-1']);
   expect(progress.listMissing()).toEqual([0, 3]);
   expect([progress.hasRow(0, 2), progress.hasRow(0, 3)]).toEqual([true, false]);
+});
+
+test('a partition is not silent while the pipeline works off the backlog of another one', () => {
+  using now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const progress = trackProgress();
+  for (const number of [0, 1]) progress.send({ number, role: 'judged', source: `in-${number}` });
+  now.mockReturnValue(200_000);
+  progress.send({ number: 2, role: 'trailing', source: 'in-1' });
+  progress.receive(2);
+  expect(progress.getSilenceMs(['in-0'])).toBe(200_000);
+  progress.receive(1);
+  expect(progress.getSilenceMs(['in-0'])).toBe(0);
 });
 
 test('a fault that does not stop the output has no proof', async () => {

@@ -3,16 +3,24 @@ import type { Input } from './inputs.ts';
 
 export type Progress = ReturnType<typeof trackProgress>;
 
+/** An input that takes longer has waited in a backlog. */
+const backlogMs = 10_000;
+
 export function trackProgress() {
-  const waiting = new Map<number, Pick<Input, 'role' | 'source'> & { isAcknowledged?: true }>();
+  const waiting = new Map<
+    number,
+    Pick<Input, 'role' | 'source'> & { sentMs: number; isAcknowledged?: true }
+  >();
   /** By input partition: the number of the newest input that came out, and when any came out, by `performance.now()`. */
   const sources = new Map<string, { newest: number; atMs: number }>();
   let sent = 0;
+  /** When an old input came out last. */
+  let busyAtMs = -Infinity;
   return {
     send({ number, role, source }: Pick<Input, 'number' | 'role' | 'source'>) {
       sent = number + 1;
       if (role === 'left-out') return;
-      waiting.set(number, { role, source });
+      waiting.set(number, { role, source, sentMs: performance.now() });
       if (!sources.has(source)) sources.set(source, { newest: -1, atMs: performance.now() });
     },
     acknowledge(number: number) {
@@ -32,6 +40,7 @@ export function trackProgress() {
       const input = waiting.get(number);
       if (input === undefined) return;
       waiting.delete(number);
+      if (performance.now() - input.sentMs > backlogMs) busyAtMs = performance.now();
       const newest = Math.max(number, sources.get(input.source)!.newest);
       sources.set(input.source, { newest, atMs: performance.now() });
     },
@@ -41,9 +50,9 @@ export function trackProgress() {
     /** The input partitions from which no input of this number or a later one has come out. */
     listBehind: (number: number) =>
       [...sources].flatMap(([source, { newest }]) => (newest < number ? source : [])),
-    /** For how long nothing has come out of these input partitions, in ms. */
+    /** For how long nothing has come out of these input partitions, in ms. A backlog of others excuses that. */
     getSilenceMs: (some: readonly string[]) =>
-      performance.now() - Math.max(...some.map((source) => sources.get(source)!.atMs)),
+      performance.now() - Math.max(busyAtMs, ...some.map((source) => sources.get(source)!.atMs)),
     /** Whether so many inputs in a row have come out, from this number on. */
     hasRow(from: number, length: number): boolean {
       let inRow = 0;
