@@ -176,6 +176,6 @@ describe('node targets', () => {
     );
     for (const example of examples)
       expect(nodeTarget.parse(JSON.parse(example))).toEqual(JSON.parse(example));
-    expect(examples).toHaveLength(16);
+    expect(examples).toHaveLength(17);
   });
 });
