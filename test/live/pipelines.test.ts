@@ -50,6 +50,6 @@ test('each planted error is found, and a correct pipeline raises no alarm', asyn
     expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs twice$/),
     expect.stringMatching(/^3 inputs of an aborted transaction came out/),
     expect.stringMatching(/^out of order: /),
-    expect.stringMatching(/^wrong output: key-\d+: \d+ instead of \d+/),
+    expect.stringMatching(/^wrong output: key-[\d-]+: \d+ instead of \d+/),
   ]);
 });
