@@ -5,8 +5,11 @@ import { runProgram } from './commands/program.ts';
 const say = (line: string) => process.stderr.write(`${line}\n`);
 
 const interruption = new AbortController();
+let areSignalsHandled = false;
 
 function handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal {
+  if (areSignalsHandled) return interruption.signal;
+  areSignalsHandled = true;
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(name, () => {
       if (onSignal !== undefined) return onSignal(name);

@@ -1,6 +1,7 @@
 /** The cluster that somebody wants, in options of the command line or of a program, with the same checks for both. */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
+import type { Cluster } from './cluster.ts';
 import { rejectUnsupportedCluster } from './cluster-settings.ts';
 import { chooseKafkaVersion, explainUnsupported, type Mode, type Sizes, standingModes } from './mode.ts';
 import { rejectReservedSettings, rejectUnreadSettings, type Settings } from './settings.ts';
@@ -15,6 +16,8 @@ export interface WantedCluster {
   /** Only those that were given. */
   sizes: Partial<Sizes>;
   settings: Settings;
+  /** A cluster that runs already, and is broken instead of a new one. */
+  running?: Cluster;
 }
 
 const count = z.int().min(1).max(99).optional();

@@ -1,4 +1,5 @@
 /** `attach`: describes a cluster that runs already in a file, with which `run` can break it. */
+
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describeRunningCluster } from '../attached/attach.ts';
@@ -6,7 +7,6 @@ import { previewCluster } from '../attached/attached-cluster.ts';
 import { type ClusterFile, formatClusterFile } from '../attached/cluster-file.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import type { Say } from '../base/say.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modeNames } from '../cluster/mode.ts';
 import { formatRows } from '../reports/rows.ts';
@@ -14,17 +14,14 @@ import { explainFewBrokers, explainUnfit } from '../runner/fits.ts';
 import { loadAllExperiments } from '../runner/load.ts';
 import { wrapText } from '../text/words.ts';
 import { writeTextFile } from './arguments.ts';
+import type { Command } from './definitions/index.ts';
 import { formatPossibleFaults } from './list.ts';
 
 const defaultFile = 'cluster.yaml';
 const width = 80;
 
 /** @returns the exit status: 2 if no node can be broken yet */
-export async function attach(
-  address: string,
-  { out = defaultFile, clientConfig }: { out?: string | undefined; clientConfig?: string | undefined },
-  say: Say,
-): Promise<number> {
+export const attach: Command<'attach'> = async ({ address, out = defaultFile, clientConfig }, { say }) => {
   if (existsSync(out)) {
     throw new UsageError(`${out} exists; remove it, or write another file with --out`);
   }
@@ -54,7 +51,7 @@ export async function attach(
     ).join('\n'),
   );
   return exitStatus.inconclusive;
-}
+};
 
 /** Recommends the first experiment of the documentation, or the next best that can run there, or says why none can. */
 async function recommendNext(cluster: Cluster, out: string): Promise<string> {

@@ -1,21 +1,21 @@
 /** What a bisection measures: releases, or configurations between a good and a bad one. */
 import { basename } from 'node:path';
 import { UsageError } from '../base/errors.ts';
-import { compareVersions, kafkaReleases, type Mode } from '../cluster/mode.ts';
+import { compareVersions, kafkaReleases } from '../cluster/mode.ts';
 import {
   type DocumentedSettings,
   mergeSettings,
   type Settings,
   selectControllerSettings,
 } from '../cluster/settings.ts';
-import type { RequestedCluster } from '../request/cluster.ts';
+import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { findUnusedDefaults } from '../runner/topic.ts';
 import { parseBrokerFile, readBrokerConfig } from '../upgrade/broker-config.ts';
 import { nameFileInErrors, readTextFile } from './arguments.ts';
 
 /** A version, or the good configuration with some settings of the bad one. */
-export interface Point {
+export interface Candidate {
   /** What the step to this point changed. */
   name: string;
   folder: string;
@@ -26,7 +26,7 @@ export interface Point {
 export const isVersion = (text: string) => /^\d+\.\d+(\.\d+)?$/.test(text);
 
 /** The last patch of each release between two versions, and both. */
-export function listReleases(good: string, bad: string, settings: Settings): Point[] {
+export function listReleases(good: string, bad: string, settings: Settings): Candidate[] {
   if (good === bad) throw new UsageError(`--good and --bad are both ${good}`);
   const isForward = compareVersions(good, bad) < 0;
   const [oldest, newest] = isForward ? [good, bad] : [bad, good];
@@ -43,7 +43,7 @@ export function listReleases(good: string, bad: string, settings: Settings): Poi
 }
 
 interface Configurations {
-  points: Point[];
+  points: Candidate[];
   /** Settings that differ, and that have no effect on a test cluster. */
   untested: string[];
 }
@@ -54,16 +54,8 @@ interface Configurations {
  */
 export function listConfigurations(
   files: readonly [good: string, bad: string],
-  {
-    mode,
-    kafkaVersion,
-    settings,
-    sizes,
-    topic,
-  }: { mode: Mode; kafkaVersion: string; settings: Settings; topic: Experiment['topic'] } & Pick<
-    RequestedCluster,
-    'sizes'
-  >,
+  { modes: [mode], kafkaVersion, settings, sizes }: WantedCluster,
+  topic: Experiment['topic'],
   known?: DocumentedSettings,
 ): Configurations {
   const [good, bad] = files.map((file, index) => {

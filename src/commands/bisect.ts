@@ -1,75 +1,64 @@
 /** `bisect`: finds the release, or the one setting, that made a measure worse. */
 
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Bisection, bisect, compareMeasure, mostRuns } from '../analysis/bisect.ts';
+import { type Bisection, compareMeasure, bisect as findFirstBad, mostRuns } from '../analysis/bisect.ts';
 import { defaultThreshold } from '../analysis/compare/compare.ts';
 import { readMeasure } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
-import type { Say } from '../base/say.ts';
 import { completeVersion } from '../cluster/mode.ts';
-import type { DockerDriver } from '../docker/driver.ts';
+import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { prepareEnvironment } from '../docker/environment.ts';
 import { readDocumentedSettings } from '../docker/image-facts.ts';
-import { type RequestedCluster, readClusterFlags } from '../request/cluster.ts';
+import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import { getComparableValue, type Measure } from '../results/measures.ts';
 import { computeMedianInterval } from '../results/median.ts';
+import { getFinalResults } from '../results/outcomes.ts';
 import type { Results } from '../results/results.ts';
+import type { Experiment } from '../runner/experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
-import { hasResults, shortenPath } from '../session/results-folder.ts';
-import { openSession } from '../session/session.ts';
+import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
+import { openSession, type Session } from '../session/session.ts';
 import { formatMeasure } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
 import { loadExperiments } from './arguments.ts';
-import { isVersion, listConfigurations, listReleases, type Point } from './bisect-points.ts';
-import { measurePoint } from './bisect-runs.ts';
-import type { BisectFlags } from './definitions/experiments.ts';
+import { type Candidate, isVersion, listConfigurations, listReleases } from './bisect-points.ts';
+import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */
-export async function bisectCommand(
-  name: string | undefined,
-  flags: BisectFlags,
-  say: Say,
-  signal: AbortSignal,
-): Promise<number> {
+export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, { say, handleSignals }) => {
+  const signal = handleSignals();
   if (name === undefined) throw new UsageError('name one experiment, such as kill-leader');
   const measure = readMeasure(flags.measure ?? 'produce.longestMs');
   const [named] = await loadExperiments([name]);
-  const experiment = readWorkloadFlags(flags)(named!);
+  const experiment = (await readWorkloadFlags(flags))(named!);
   const { good, bad, areVersions } = readEnds(flags);
-  const request = readClusterFlags(areVersions ? { ...flags, kafka: completeVersion(bad) } : flags, [
-    'kraft',
-  ]);
-  const [mode, ...others] = request.modes;
-  if (others.length > 0) throw new UsageError(`--mode ${flags.mode}: a bisection is of one mode`);
+  const kafka = areVersions ? completeVersion(bad) : flags.kafka;
+  const cluster = readClusterFlags({ ...flags, kafka }, ['kraft']);
+  requireOneMode(cluster, 'a bisection is of one mode');
 
-  const driverOf = provideDrivers(request, say, signal);
   const readConfigurations = async () => {
-    const { docker, image } = await driverOf(request.kafkaVersion);
+    const { docker, image } = await prepareEnvironment(cluster, say, signal);
     const known = await readDocumentedSettings(docker, image);
-    return listConfigurations([good, bad], { ...request, mode: mode!, topic: experiment.topic }, known);
+    return listConfigurations([good, bad], cluster, experiment.topic, known);
   };
   const { points, untested } = areVersions
-    ? { points: listReleases(completeVersion(good), completeVersion(bad), request.settings), untested: [] }
+    ? { points: listReleases(completeVersion(good), completeVersion(bad), cluster.settings), untested: [] }
     : await readConfigurations();
   // An experiment that does not fit is refused before a folder is created.
-  const { sizes } = request;
-  for (const { settings } of points) {
-    plan([experiment], { modes: [mode!], sizes, settings, repeat: 1, skipUnfit: false });
-  }
+  for (const { settings } of points) plan([experiment], { ...cluster, settings });
 
-  const seed = chooseSeed(flags.seed);
   const { out } = flags;
-  const isResumed = hasResults(out && join(out, points[0]!.folder));
-  await using session = await openSession({ what: `bisect-${experiment.name}`, out, isResumed }, say, signal);
-  say(
-    `${pluralize(points.length - 1, 'step')} between ${good} and ${bad}; to resume after an interruption, run the same command with --out ${shortenPath(session.folder)}`,
-  );
+  const isResumed = readEarlierResults(out && join(out, points[0]!.folder)) !== undefined;
+  const wanted = { what: `bisect-${experiment.name}`, out, seed: chooseSeed(flags.seed), isResumed };
+  await using session = await openSession(wanted, say, signal);
+  say(`${pluralize(points.length - 1, 'step')} between ${good} and ${bad}; to resume ${session.howToResume}`);
 
-  const runs = { experiment, mode: mode!, sizes, seed, driverOf };
-  const measureAt = (index: number, atLeast: number) => measurePoint(points[index]!, atLeast, runs, session);
-  const found = await bisect(points.length, measureAt, (base, head) =>
+  const measureAt = (index: number, atLeast: number) =>
+    measureCandidate(points[index]!, atLeast, { experiment, cluster, session });
+  const found = await findFirstBad(points.length, measureAt, (base, head) =>
     compareMeasure(base, head, measure, defaultThreshold),
   );
   const medianOf = async (index: number) => formatMedian(await measureAt(index, 1), measure);
@@ -84,9 +73,13 @@ export async function bisectCommand(
       : `\nNot tested, because a test cluster does not use it: ${untested.join(', ')}.`;
   process.stdout.write(`\n${answer}${remark}\n\n`);
   return found.isWorse ? exitStatus.passed : exitStatus.inconclusive;
-}
+};
 
-function readEnds({ good, bad }: BisectFlags): { good: string; bad: string; areVersions: boolean } {
+function readEnds({ good, bad }: Pick<Request<'bisect'>, 'good' | 'bad'>): {
+  good: string;
+  bad: string;
+  areVersions: boolean;
+} {
   if (good === undefined || bad === undefined) {
     throw new UsageError('--good and --bad are both needed: two versions, or two server.properties files');
   }
@@ -97,16 +90,40 @@ function readEnds({ good, bad }: BisectFlags): { good: string; bad: string; areV
   return { good, bad, areVersions };
 }
 
-/** Each version gets its image when the first run needs it. */
-function provideDrivers(request: RequestedCluster, say: Say, signal: AbortSignal) {
-  const drivers = new Map<string, DockerDriver>();
-  return async (kafkaVersion: string): Promise<DockerDriver> => {
-    const driver =
-      drivers.get(kafkaVersion) ??
-      (await prepareEnvironment({ ...request, kafkaVersion, isVersionOpen: false }, say, signal));
-    drivers.set(kafkaVersion, driver);
-    return driver;
-  };
+/**
+ * Each candidate has its own folder, and gets more runs only when they are needed. Those of an interrupted bisection count.
+ * @returns results with at least so many runs
+ */
+async function measureCandidate(
+  { name, folder: ownFolder, kafkaVersion, settings }: Candidate,
+  atLeast: number,
+  {
+    experiment,
+    cluster: wanted,
+    session,
+  }: { experiment: Experiment; cluster: WantedCluster; session: Session },
+): Promise<Results> {
+  const folder = join(session.folder, ownFolder);
+  const cluster = { ...wanted, kafkaVersion, settings, isVersionOpen: false };
+  const before = readEarlierResults(folder);
+  const results = before?.results ?? [];
+  const planned = plan([experiment], cluster, { repeat: Math.max(atLeast, ...results.map(({ n }) => n)) });
+  // The name has the value of the setting, which the results do not have.
+  const isSame = (before?.what ?? name) === name;
+  const completed = findCompletedRuns(isSame ? planned : [], kafkaVersion, {
+    folder,
+    results,
+    kind: 'bisection',
+  });
+  if (before !== undefined && getFinalResults(completed).length >= atLeast) return before;
+
+  session.say(`measuring ${name}`);
+  mkdirSync(folder, { recursive: true });
+  const startedAt = before?.startedAt ?? new Date().toISOString();
+  const driver = await session.boot(cluster);
+  const { suite } = await session.run(planned, driver, { what: name, folder, startedAt, completed });
+  session.signal.throwIfAborted();
+  return suite;
 }
 
 function formatMedian({ results }: Results, measure: Measure): string {
@@ -118,7 +135,7 @@ function formatMedian({ results }: Results, measure: Measure): string {
 
 function describeFound(
   { firstBad, steps, unclear }: Bisection,
-  points: readonly Point[],
+  points: readonly Candidate[],
   measured: { experiment: string; measure: Measure; before: string; after: string },
 ): string {
   const { experiment, measure, before, after } = measured;

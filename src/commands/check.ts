@@ -1,4 +1,5 @@
 /** `check`: computes the numbers of stored histories again and compares them with their run.json. */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -8,9 +9,10 @@ import { formatRun } from '../reports/terminal.ts';
 import { evaluate } from '../results/evaluate.ts';
 import { type Run, runSchema, runSchemaVersion, serializeRun } from '../results/run-json.ts';
 import { readStored } from '../results/stored-file.ts';
+import type { Command } from './definitions/index.ts';
 
 /** @returns the exit status: that of the worst outcome, or 1 if a run.json has different numbers */
-export async function check(folder: string): Promise<number> {
+export const check: Command<'check'> = async ({ dir: folder }) => {
   const histories = findHistories(folder);
   if (histories.length === 0)
     throw new UsageError(`there is no history.ndjson in ${folder} or below; name the folder of a run`);
@@ -33,7 +35,7 @@ export async function check(folder: string): Promise<number> {
     process.stdout.write(`${lines.join('\n')}\n\n`);
   }
   return exitStatus[worstOutcome(outcomes)];
-}
+};
 
 /** Of several histories, a damaged one is reported and the others are still checked. */
 async function evaluateHistory(path: string, isOnly: boolean): Promise<Run | undefined> {

@@ -1,4 +1,5 @@
 /** `claims`: common claims about Kafka, and whether measurements confirm them. `--run` runs what is missing for a verdict. */
+
 import { fileURLToPath } from 'node:url';
 import { claims as allClaims } from '../analysis/claims/claims.ts';
 import { decideClaim, findMissingRuns } from '../analysis/claims/decide.ts';
@@ -6,28 +7,23 @@ import { minRuns } from '../analysis/run-counts.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { isInstalled } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
-import type { Say } from '../base/say.ts';
 import { claimsInTerminal, claimsMd } from '../reports/claims.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { readResults, removeCopies } from '../results/read-results.ts';
 import type { Result } from '../results/results.ts';
 import { writeTextFile } from './arguments.ts';
-import type { ClaimsFlags } from './definitions/results.ts';
-import { defaultModes, run } from './run.ts';
+import type { Command } from './definitions/index.ts';
+import { defaultModes, runSelected } from './run-selected.ts';
 
 /** The results that come with the project. */
 const reference = fileURLToPath(new URL('../../results/reference', import.meta.url));
 
-/**
- * @param folders folders of results; without any, those that come with the project
- * @returns the exit status: 2 if `--run` was inconclusive, otherwise 0: a refuted claim is no failure
- */
-export async function claims(
-  folders: readonly string[],
-  { run: runThem, file, format, ...flags }: ClaimsFlags,
-  say: Say,
-  signal: AbortSignal,
-): Promise<number> {
+/** @returns the exit status: 2 if `--run` was inconclusive, otherwise 0: a refuted claim is no failure */
+export const claims: Command<'claims'> = async (
+  { dir: folders, run: runThem, file, format, ...flags },
+  terminal,
+) => {
+  const { say } = terminal;
   const { out, dryRun = false } = flags;
   if (runThem && out === undefined && !dryRun) {
     throw new UsageError('--run needs a folder for the results: add --out FOLDER');
@@ -52,17 +48,16 @@ export async function claims(
   );
   for (const study of studies) say(`some claims need a sweep: run "${programName} sweep --study ${study}"`);
   if (experiments.length === 0) say(`every claim has ${minRuns} runs already`);
-  const status =
+  const { status, results } =
     experiments.length === 0
-      ? exitStatus.passed
-      : await run(experiments, { ...flags, repeat: minRuns }, say, signal, {
+      ? { status: exitStatus.passed, results: [] }
+      : await runSelected({ ...flags, experiment: experiments, repeat: minRuns }, terminal, {
           only: ({ experiment, mode, n }) => isMissing(experiment.name, mode, n),
         });
   if (dryRun) return status;
-  const made: readonly Result[] = experiments.length === 0 ? [] : readResults(out!).results;
-  show([...known, ...made], isMarkdown, file);
+  show([...known, ...results], isMarkdown, file);
   return status === exitStatus.inconclusive ? exitStatus.inconclusive : exitStatus.passed;
-}
+};
 
 function show(results: readonly Result[], isMarkdown: boolean, file: string | undefined): void {
   const decided = allClaims.map((claim) => decideClaim(claim, results));

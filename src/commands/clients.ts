@@ -1,6 +1,6 @@
 /** `clients`: the same failures with every client library. */
+
 import { readClientSettings } from '../access/client-settings.ts';
-import type { Say } from '../base/say.ts';
 import { findUnusedSettings } from '../clients/check-settings.ts';
 import { libraries } from '../clients/index.ts';
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
@@ -9,25 +9,19 @@ import { oneOf } from '../request/values.ts';
 import { intact } from '../runner/expectation.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { listLibraries } from '../runner/workload.ts';
-import type { ClientsFlags } from './definitions/experiments.ts';
-import { run } from './run.ts';
+import type { Command } from './definitions/index.ts';
+import { runSelected } from './run-selected.ts';
 
 /** Many clients share the machine with the cluster. */
 const probeIntervalMs = 100;
 const warmUpAtMostMs = 45_000;
 
-/** @returns the exit status */
-export function testClients(
-  names: readonly string[],
-  { clientConfig, ...flags }: ClientsFlags,
-  say: Say,
-  signal: AbortSignal,
-): Promise<number> {
+export const clients: Command<'clients'> = async ({ clientConfig, ...flags }, terminal) => {
   // The clients of a run are many, and what they leave in a cluster could delay those of the next run.
   const defaults = {
     client: 'all',
     clusters: 'fresh',
-    ...(names.length === 0 && { suite: 'clients' as const }),
+    ...(flags.experiment.length === 0 && { suite: 'clients' as const }),
   } as const;
   const settings = clientConfig === undefined ? undefined : readClientSettings(clientConfig);
   const unused = new Set<string>();
@@ -37,11 +31,11 @@ export function testClients(
     const found = findUnusedSettings(clientSettings, listLibraries(changed.workload), libraries);
     const news = found.filter((name) => !unused.has(name));
     for (const name of news) unused.add(name);
-    if (news.length > 0) say(`${clientConfig}: no chosen client has ${news.join(', ')}`);
+    if (news.length > 0) terminal.say(`${clientConfig}: no chosen client has ${news.join(', ')}`);
     return changed;
   };
-  return run(names, { ...defaults, ...flags }, say, signal, { change, format: formatClients });
-}
+  return (await runSelected({ ...defaults, ...flags }, terminal, { change, format: formatClients })).status;
+};
 
 /** @param settings of a team */
 function configureClients(

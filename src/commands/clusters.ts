@@ -11,16 +11,15 @@ import { isOwnerDead, isOwnerVisible } from '../docker/engine/ownership.ts';
 import { describeCluster, type Removal, removeClusters, removeLeftovers } from '../docker/environment.ts';
 import { removeUnfinishedBuilds } from '../docker/images/build.ts';
 import { ask, type ClusterStatus, startInBackground } from '../library/background.ts';
-import { readFlagsOfNodes } from '../request/cluster.ts';
+import { readFlagsOfNodes, requireOneMode } from '../request/cluster.ts';
 import { pluralize } from '../text/words.ts';
-import type { UpFlags } from './definitions/clusters.ts';
+import type { Command } from './definitions/index.ts';
 
 /** Boots a cluster and leaves it running. */
-export async function up(flags: UpFlags, say: Say, signal: AbortSignal): Promise<number> {
-  const { modes, ...request } = readFlagsOfNodes('up', flags, ['kraft']);
-  const [mode, ...others] = modes;
-  if (others.length > 0)
-    throw new UsageError(`--mode ${flags.mode}: "up" boots one cluster; choose one mode`);
+export const up: Command<'up'> = async (flags, { say, handleSignals }) => {
+  const signal = handleSignals();
+  const request = readFlagsOfNodes('up', flags);
+  const mode = requireOneMode(request, '"up" boots one cluster; choose one mode');
   const { kafkaVersion, isVersionOpen, image, sizes } = request;
   const options = {
     mode: mode as StandingMode,
@@ -33,7 +32,7 @@ export async function up(flags: UpFlags, say: Say, signal: AbortSignal): Promise
   const status = await startInBackground(options, say, signal);
   process.stdout.write(flags.json ? `${JSON.stringify(status)}\n` : describeBoot(status));
   return exitStatus.passed;
-}
+};
 
 function describeBoot({
   cluster,
@@ -58,11 +57,7 @@ function describeBoot({
 }
 
 /** Removes a cluster that `up` or `--keep` left running, or all of them. */
-export async function down(
-  id: string | undefined,
-  { json = false }: { json?: boolean | undefined },
-  say: Say,
-): Promise<number> {
+export const down: Command<'down'> = async ({ cluster: id, json }, { say }) => {
   const docker = await connectEngine({ install: false, say });
   const kept = (await findClusterResources(docker)).filter((each) => each.kept);
   const wanted = id === undefined ? kept : kept.filter((each) => each.cluster === id);
@@ -75,7 +70,7 @@ export async function down(
   if (json) process.stdout.write(`${JSON.stringify(wanted.map(({ cluster }) => cluster))}\n`);
   if (wanted.length === 0) say(`nothing to remove: no cluster is running${await describeLeftovers(docker)}`);
   return stuck > 0 ? exitStatus.inconclusive : exitStatus.passed;
-}
+};
 
 /** What a killed run left, as the end of a sentence: people who look for it with "down" or "status" would miss it. */
 export async function describeLeftovers(docker: EngineConnection['docker']): Promise<string> {
@@ -98,7 +93,7 @@ async function removeKept(
 }
 
 /** Removes leftovers of interrupted runs; with `all` also the clusters of `up`, of `--keep` and of other containers. */
-export async function clean({ all = false }: { all?: boolean | undefined }, say: Say): Promise<number> {
+export const clean: Command<'clean'> = async ({ all = false }, { say }) => {
   const docker = await connectEngine({ install: false, say });
   const leftovers = await removeLeftovers(docker, say);
   const alive = (await findClusterResources(docker)).filter((each) => each.kept || !isOwnerDead(each.owner));
@@ -115,4 +110,4 @@ export async function clean({ all = false }: { all?: boolean | undefined }, say:
   if (builds > 0) say(`removed the files of ${pluralize(builds, 'unfinished build')}`);
   if (leftovers.removed + others.removed + builds + stuck === 0) say('nothing to clean');
   return stuck > 0 ? exitStatus.inconclusive : exitStatus.passed;
-}
+};

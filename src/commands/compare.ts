@@ -1,4 +1,5 @@
 /** `compare`: the results of two folders side by side: which numbers got better, and which got worse. */
+
 import { resolve, sep } from 'node:path';
 import {
   compareFolders,
@@ -10,10 +11,10 @@ import { exitStatus, UsageError } from '../base/errors.ts';
 import { reportInMarkdown, reportInTerminal, reportSections } from '../reports/comparison.ts';
 import { readResults } from '../results/read-results.ts';
 import { writeTextFile } from './arguments.ts';
-import type { CompareFlags } from './definitions/results.ts';
+import type { Command } from './definitions/index.ts';
 
 /** @returns the exit status: 2 if the folders have no experiment in common; with `gate`, 1 if anything is worse, and 2 if HEAD has more inconclusive runs */
-export function compare(base: string, head: string, flags: CompareFlags): number {
+export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
   const threshold = {
     percent: flags.smallestPercent ?? defaultThreshold.percent,
     ms: flags.smallestMs ?? defaultThreshold.ms,
@@ -21,7 +22,7 @@ export function compare(base: string, head: string, flags: CompareFlags): number
   refuseSameRuns(base, head);
   const [before, after] = [readResults(base), readResults(head)];
   const compared = compareFolders(before, after, threshold);
-  const { all = false, file } = flags;
+  const { all = false, out: file } = flags;
   const markdown = () => reportInMarkdown(reportSections(compared, all));
   // First, because the exit status of a comparison that cannot be written is no verdict.
   if (file !== undefined) writeTextFile(file, markdown());
@@ -34,7 +35,7 @@ export function compare(base: string, head: string, flags: CompareFlags): number
   if (!hasMoreInconclusiveRuns(before, after)) return exitStatus.passed;
   process.stderr.write('HEAD has more inconclusive runs than BASE, so --gate cannot decide\n');
   return exitStatus.inconclusive;
-}
+};
 
 /** A wrong path in CI must not pass the gate: results never differ from themselves. */
 function refuseSameRuns(base: string, head: string): void {

@@ -1,21 +1,23 @@
 /** `compose`: writes the cluster as a Docker Compose file that works without kafka-chaos. */
+
 import { dirname } from 'node:path';
 import { EnvironmentError, exitStatus, UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { mergeSizes } from '../cluster/mode.ts';
 import { type DocumentedSettings, hasKafkaSettings, rejectUnknownSettings } from '../cluster/settings.ts';
 import { createTopology } from '../cluster/topology.ts';
+import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { composeFile } from '../docker/compose-file.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { readDocumentedSettings } from '../docker/image-facts.ts';
 import { findKafkaImage } from '../docker/images/kafka-image.ts';
-import { type RequestedCluster, readFlagsOfNodes } from '../request/cluster.ts';
+import { readFlagsOfNodes } from '../request/cluster.ts';
 import { writeTextFile } from './arguments.ts';
-import type { ComposeFlags } from './definitions/clusters.ts';
+import type { Command } from './definitions/index.ts';
 
 /** @throws UsageError if the options do not fit, or the file cannot be written */
-export async function compose(flags: ComposeFlags, say: Say): Promise<number> {
-  const request = readFlagsOfNodes('compose', flags, ['kraft']);
+export const compose: Command<'compose'> = async (flags, { say }) => {
+  const request = readFlagsOfNodes('compose', flags);
   const { modes, kafkaVersion, sizes, settings, image } = request;
   if (flags.out !== undefined && modes.length > 1) {
     throw new UsageError('--out names one file; use it with one --mode only');
@@ -36,11 +38,11 @@ export async function compose(flags: ComposeFlags, say: Say): Promise<number> {
     process.stdout.write(`${path}\n`);
   }
   return exitStatus.passed;
-}
+};
 
 /** Asks Kafka for its settings. Without a Docker engine, the file is written unchecked and the user is warned. */
 async function keysOfKafka(
-  { kafkaVersion: version, isVersionOpen, image, settings }: RequestedCluster,
+  { kafkaVersion: version, isVersionOpen, image, settings }: WantedCluster,
   say: Say,
 ): Promise<DocumentedSettings | undefined> {
   try {

@@ -1,4 +1,5 @@
 /** `inject`, `heal` and `status`: faults in the clusters of `up`, for tests in any language. */
+
 import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
 import { repairInterrupted } from '../attached/repair.ts';
@@ -13,24 +14,22 @@ import { ask, type ClusterStatus, type FaultStatus, socketPath } from '../librar
 import { readFault } from '../library/inject.ts';
 import { parseValue } from '../runner/fault-parameters.ts';
 import { describeLeftovers } from './clusters.ts';
-import type { ControlFlags } from './definitions/clusters.ts';
+import type { Command, Request } from './definitions/index.ts';
 
 /** Injects a fault, and returns when its effect is proved. */
-export async function inject(
-  fault: string,
-  target: string | undefined,
-  { with: parameters = [], ...flags }: ControlFlags & { with?: string[] | undefined },
-  say: Say,
-): Promise<number> {
+export const inject: Command<'inject'> = async (
+  { fault, target, with: parameters = [], ...flags },
+  { say },
+) => {
   const body = { fault: fault as FaultKind, target: readTarget(target), with: readParameters(parameters) };
   readFault(body.fault, body.target, body.with); // A mistake is reported even if no cluster is running.
   const injected = await ask(await chooseCluster(flags.cluster, say), 'inject', body);
   print(flags, injected, formatFaults([injected], 'injected'));
   return exitStatus.passed;
-}
+};
 
 /** Heals the newest fault of a kind, or all faults, and returns when that is proved. */
-export async function heal(fault: string | undefined, flags: ControlFlags, say: Say): Promise<number> {
+export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
   const hasRepaired = (await repairInterrupted(say)) > 0;
   if (hasRepaired && flags.cluster === undefined) {
     // A machine that breaks only others may have no engine.
@@ -41,10 +40,10 @@ export async function heal(fault: string | undefined, flags: ControlFlags, say: 
   const healed = await ask(cluster, 'heal', fault === undefined ? {} : { fault });
   print(flags, healed, healed.length === 0 ? 'there is no active fault\n' : formatFaults(healed, 'healed'));
   return exitStatus.passed;
-}
+};
 
 /** Shows the clusters that run, and their faults. */
-export async function status(flags: ControlFlags, say: Say): Promise<number> {
+export const status: Command<'status'> = async (flags, { say }) => {
   const ids =
     flags.cluster === undefined ? await findClusters(say) : [await chooseCluster(flags.cluster, say)];
   const answers = await Promise.allSettled(ids.map((id) => ask(id, 'status', {})));
@@ -54,7 +53,7 @@ export async function status(flags: ControlFlags, say: Say): Promise<number> {
   const nothing = ids.length === 0 ? `no cluster is running${left}; start one: ${programName} up\n` : '';
   print(flags, clusters, clusters.map(formatStatus).join('\n') || nothing);
   return clusters.length === ids.length ? exitStatus.passed : exitStatus.inconclusive;
-}
+};
 
 function formatStatus({
   cluster,
@@ -85,7 +84,7 @@ const formatEvidence = ({ evidence }: FaultStatus) =>
     .map(([fact, value]) => `  ${fact}: ${value}\n`)
     .join('');
 
-function print({ json = false }: ControlFlags, data: unknown, text: string): void {
+function print({ json }: Request<'status'>, data: unknown, text: string): void {
   process.stdout.write(json ? `${JSON.stringify(data)}\n` : text);
 }
 

@@ -1,4 +1,5 @@
 /** `doctor`: checks the machine and says how to fix what is missing. It changes nothing. */
+
 import { readFileSync, statfsSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +12,7 @@ import { findLocalKafkaImage } from '../docker/images/kafka-image.ts';
 import { imageSourceVariable } from '../docker/images/source.ts';
 import { hasToxiproxyImage, toxiproxyReference } from '../docker/images/toxiproxy-image.ts';
 import { wrapText } from '../text/words.ts';
+import type { Command } from './definitions/index.ts';
 import { usualKafkaVersions } from './setup.ts';
 
 /** The result of one check. */
@@ -26,11 +28,11 @@ const gibibyte = 2 ** 30;
 const required = { node: 24, cores: 2, memoryBytes: 4 * gibibyte, diskBytes: 5 * gibibyte };
 
 /** Prints a line for each check. @returns the exit status: 2 if one of them failed */
-export async function doctor(): Promise<number> {
+export const doctor: Command<'doctor'> = async () => {
   const findings = [...aboutProgram(), ...(await aboutEngine())];
   process.stdout.write(`${findings.map(formatFinding).join('\n')}\n`);
   return findings.every(({ fix }) => fix === undefined) ? exitStatus.passed : exitStatus.inconclusive;
-}
+};
 
 /** "ok   cores        2"; what to do stands below. */
 export function formatFinding({ subject, found, fix }: Diagnosis): string {

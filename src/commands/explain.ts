@@ -4,36 +4,23 @@
  */
 
 import { exitStatus, UsageError } from '../base/errors.ts';
-import type { Say } from '../base/say.ts';
 import { nameProgram } from '../clients/index.ts';
 import type { Delay } from '../history/measures/delays.ts';
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import { type Culprit, describeProof, findCulprit, formatDivision } from '../reports/delays.ts';
-import { formatResults } from '../reports/terminal.ts';
 import { filterConclusive } from '../results/outcomes.ts';
+import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { isPath } from '../runner/data-file.ts';
 import type { Experiment } from '../runner/experiment.ts';
-import type { RunFlags } from './definitions/experiments.ts';
-import { run } from './run.ts';
+import type { Command, Request } from './definitions/index.ts';
+import { runSelected } from './run-selected.ts';
 
 /** @returns the exit status of the first run, or of the proof if that is worse */
-export async function explain(
-  names: readonly string[],
-  flags: RunFlags,
-  say: Say,
-  signal: AbortSignal,
-): Promise<number> {
+export const explain: Command<'run'> = async (flags, terminal) => {
   if (flags.json) throw new UsageError('--explain prints text; remove --json, and read "delays" in run.json');
-  let runs: Run[] = [];
-  const format: typeof formatResults = (results, options) => {
-    const all = results.flatMap((each) => each.run ?? []);
-    const conclusive = filterConclusive(all);
-    // An application that never comes back makes a run inconclusive, and needs an explanation most.
-    runs = conclusive.length > 0 ? conclusive : all;
-    return formatResults(results, options);
-  };
-  const status = await run(names, flags, say, signal, { change: gatherEvidence(flags), format });
+  const { status, results } = await runSelected(flags, terminal, { change: gatherEvidence(flags) });
+  const runs = chooseRuns(results);
   if (flags.dryRun) {
     process.stdout.write('If --explain then blames a setting, a second run proves it with another value.\n');
   }
@@ -49,37 +36,43 @@ export async function explain(
   });
   // Only its owner can change the settings of an application.
   const isOfOthers = delays.some(({ does }) => does === 'serves');
-  if (first === undefined || blamed.length === 0 || isOfOthers || signal.aborted) return status;
+  if (first === undefined || blamed.length === 0 || isOfOthers) return status;
+  if (terminal.handleSignals().aborted) return status;
 
   const set = blamed.map(
     ({ delay, culprit, otherValue }) =>
       `${delay.does === 'writes' ? 'producer' : 'consumer'}:${culprit.setting}=${otherValue}`,
   );
-  say(`\nto prove it, the same run with ${set.map((each) => `--set ${each}`).join(' ')}`);
+  terminal.say(`\nto prove it, the same run with ${set.map((each) => `--set ${each}`).join(' ')}`);
   const { out, repeat: _, ...others } = flags;
   const changed = {
     ...others,
     set: [...(flags.set ?? []), ...set],
     ...(out !== undefined && { out: `${out}-proof` }),
   };
-  runs = [];
-  const proofStatus = await run(names, changed, say, signal, {
+  const { status: proofStatus, results: proved } = await runSelected(changed, terminal, {
     only: ({ experiment, mode }) => experiment.name === first.experiment && mode === first.mode,
     change: (experiment) => gatherEvidence(flags)(keepClient(experiment, delays[0]!)),
-    format,
   });
-  const [proof] = runs;
+  const [proof] = chooseRuns(proved);
   if (proof === undefined) return proofStatus;
   for (const each of blamed) {
     const measuredMs = findOutageMs(proof, each.delay);
     process.stdout.write(`\n${describeProof({ ...each, measuredMs })}\n`);
   }
   return status === exitStatus.passed ? proofStatus : status;
+};
+
+/** An application that never comes back makes a run inconclusive, and needs an explanation most. */
+function chooseRuns(results: readonly Result[]): Run[] {
+  const all = results.flatMap((each) => each.run ?? []);
+  const conclusive = filterConclusive(all);
+  return conclusive.length > 0 ? conclusive : all;
 }
 
 /** Brokers that run already keep their log as it is: after a `kill -9`, they would go on writing a line for each request. */
 const gatherEvidence =
-  ({ cluster }: RunFlags) =>
+  ({ cluster }: Request<'run'>) =>
   ({ workload, ...experiment }: Experiment): Experiment => ({
     ...experiment,
     workload: {
@@ -94,7 +87,7 @@ const gatherEvidence =
  * The delays of the client that lost most time to a setting, with their run: of the user's application, or of the clients that the
  * command names, if any.
  */
-function findSlowest(runs: readonly Run[], { app, client }: RunFlags) {
+function findSlowest(runs: readonly Run[], { app, client }: Request<'run'>) {
   const nameOf = (each: string) => (isPath(each) ? nameProgram(each) : each.replace(/@.*/, ''));
   const asked = client === undefined || client === 'all' ? undefined : client.split(',').map(nameOf);
   const isAsked = (delay: Delay) => {

@@ -26,6 +26,7 @@ import { loadStudies } from '../runner/sweep/study.ts';
 import { boundOf, formatBound } from '../text/quantity.ts';
 import { suggestNames } from '../text/suggest.ts';
 import { wrapText } from '../text/words.ts';
+import type { Command } from './definitions/index.ts';
 
 interface Entry {
   name: string;
@@ -184,14 +185,7 @@ export function formatPossibleFaults(cluster: Cluster): string {
 
 const width = 80;
 
-/**
- * @param name one of {@link listNames}, or an entry of any list; by default the experiments
- * @returns the exit status
- */
-export async function list(
-  name = 'experiments',
-  { cluster }: { cluster?: string | undefined } = {},
-): Promise<number> {
+export const list: Command<'list'> = async ({ name = 'experiments', cluster }) => {
   if (cluster !== undefined) {
     if (name !== 'faults')
       throw new UsageError('--cluster needs the list of faults: list faults --cluster FILE');
@@ -213,7 +207,7 @@ export async function list(
   const { summary, details = () => [] } = entry;
   process.stdout.write(`${name}\n\n${formatRows([['Summary', summary], ...details()], width)}\n`);
   return exitStatus.passed;
-}
+};
 
 function formatList(entries: readonly Entry[]): string {
   const groups = [...Map.groupBy(entries, ({ group }) => group)];

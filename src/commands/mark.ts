@@ -1,13 +1,14 @@
 /** `mark`: adds a line to the time line of a watch. */
+
 import { exitStatus, UsageError } from '../base/errors.ts';
-import type { Say } from '../base/say.ts';
 import { addMark, cleanMark } from '../watch/marks.ts';
+import type { Command } from './definitions/index.ts';
 
 /** Succeeds without a watch, too, so that scripts can keep their marks. */
-export function mark(words: readonly string[], say: Say): number {
+export const mark: Command<'mark'> = async ({ text: words }, { say }) => {
   const text = words.join(' ');
   if (cleanMark(text) === '')
     throw new UsageError('the mark is empty; write what happened, such as "node drained"');
   if (addMark(text) === 0) say('no watch is measuring, so the mark is not recorded');
   return exitStatus.passed;
-}
+};

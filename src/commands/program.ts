@@ -9,28 +9,27 @@ import { renameOption } from '../compatibility/names.ts';
 import { isOption, nameOnCommandLine, type Option as OptionOfUser } from '../request/option.ts';
 import { wrapText } from '../text/words.ts';
 import { listWatches } from '../watch/journal.ts';
-import type { CommandDefinition, Execute, Terminal } from './definitions/definition.ts';
-import { type CommandName, commandGroups, commands } from './definitions/index.ts';
-import { execute } from './execute.ts';
+import type { CommandDefinition, Terminal } from './definitions/definition.ts';
+import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
 import { findHint } from './hints.ts';
+import { loadCommand } from './load-command.ts';
 
 /** @returns the exit status */
 export async function runProgram(args: readonly string[], terminal: Terminal): Promise<number> {
   let status: number = exitStatus.passed;
-  const program = createProgram(async (name, given, flags) => {
+  const program = createProgram(async (name, request) => {
     const { repairs, isQuick }: CommandDefinition = commands[name];
     if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
     if (!isQuick && listWatches().some(({ isRunning }) => !isRunning)) {
       await (await import('../watch/finish-interrupted.ts')).finishInterruptedWatches(terminal.say);
     }
-    // The values fit, because commander has them from the definition.
-    status = await (execute[name] as Execute<CommandDefinition>)(terminal, given, flags);
+    status = await execute(name, request as never, terminal);
   });
   // What follows `--` belongs to the user's command.
   const isOwn = (index: number) => !args.slice(0, index).includes('--');
   try {
     await program.parseAsync(
-      args.map((each, i) => (isOwn(i) ? renameOption(each) : each)),
+      args.map((each, i) => (isOwn(i) ? renameOption(each, args[0]) : each)),
       { from: 'user' },
     );
     return status;
@@ -42,6 +41,11 @@ export async function runProgram(args: readonly string[], terminal: Terminal): P
     const isUsage = error instanceof CommanderError || causes(error)[0] instanceof UsageError;
     return isUsage ? exitStatus.usage : exitStatus.inconclusive;
   }
+}
+
+/** The request fits, because commander has it from the definition. */
+async function execute<Name extends CommandName>(name: Name, request: Request<Name>, terminal: Terminal) {
+  return await (await loadCommand[name]())[name](request, terminal);
 }
 
 /** A killed process may have left a cluster of others broken. */
@@ -74,9 +78,7 @@ function explain(error: unknown): string[] {
 }
 
 /** @param act gets the arguments and options of the command that the user has chosen */
-export function createProgram(
-  act: (command: CommandName, args: object, flags: object) => Promise<void>,
-): Command {
+export function createProgram(act: (command: CommandName, request: object) => Promise<void>): Command {
   const program = new Command(programName)
     .description(
       'Boots real Kafka clusters in containers, breaks them, and measures the damage: how long writes and reads were unavailable, which errors clients saw, and whether any acknowledged record was lost. It can also break a cluster that you already run.',
@@ -96,7 +98,9 @@ export function createProgram(
       command.action((...given) => {
         rejectOptionsOfNpm(command);
         const args = command.registeredArguments.map((argument, i) => [argument.name(), given[i]]);
-        return act(name as CommandName, Object.fromEntries(args), command.opts());
+        const [twice] = args.find(([key, value]) => (value && command.opts()[key]) !== undefined) ?? [];
+        if (twice !== undefined) throw new UsageError(`--${twice} is the same as the argument; remove one`);
+        return act(name as CommandName, { ...Object.fromEntries(args), ...command.opts() });
       });
     }
   }

@@ -1,4 +1,5 @@
 /** `recommend`: which settings of a sweep to use, with their outage and their false failovers. */
+
 import { statSync } from 'node:fs';
 import { readLongestPause } from '../analysis/tradeoff/gc-log.ts';
 import { isComplete, readPoints } from '../analysis/tradeoff/points.ts';
@@ -17,7 +18,7 @@ import { mergeResults, readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import { formatDuration, pluralize, wrapText } from '../text/words.ts';
 import { writeTextFile } from './arguments.ts';
-import type { RecommendFlags } from './definitions/results.ts';
+import type { Command, Request } from './definitions/index.ts';
 
 const statuses: Record<Recommendation['kind'], number> = {
   recommended: exitStatus.passed,
@@ -28,7 +29,8 @@ const statuses: Record<Recommendation['kind'], number> = {
 };
 
 /** @returns the exit status: 1 if no setting meets the limits, 2 if there are not enough measurements */
-export function recommend(folders: readonly string[], flags: RecommendFlags): number {
+export const recommend: Command<'recommend'> = async (flags) => {
+  const { dir: folders } = flags;
   // The shell has expanded a pattern.
   if (
     flags.gcLog !== undefined &&
@@ -50,7 +52,7 @@ export function recommend(folders: readonly string[], flags: RecommendFlags): nu
   };
   const tradeoff = analyzeTradeoff(results, sweep, limits);
   process.stdout.write(`${formatTradeoff(results.what, tradeoff)}\n`);
-  const { file, svg } = flags;
+  const { out: file, svg } = flags;
   if (file !== undefined)
     writeTextFile(file, `${[`# ${results.what}`, ...tradeoffMarkdown(tradeoff)].join('\n\n')}\n`);
   const drawing = svg === undefined ? undefined : tradeoffSvg(tradeoff, results.what);
@@ -59,10 +61,10 @@ export function recommend(folders: readonly string[], flags: RecommendFlags): nu
     process.stdout.write(`no chart in ${svg}: no setting has both an outage and false failovers\n`);
   }
   return statuses[tradeoff.recommendation.kind];
-}
+};
 
 /** Says what the logs have, because the reader has to know which number decides. */
-function findLongestPauseMs({ longestPause, gcLog }: RecommendFlags): number | undefined {
+function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): number | undefined {
   if (gcLog === undefined) return longestPause;
   const { ms, file, pauses, files } = readLongestPause(gcLog);
   const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}: ${file}. If your machines or your network stop for longer, add --longest-pause.`;

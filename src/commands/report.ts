@@ -1,4 +1,5 @@
 /** `report`: writes the reports of existing results again, or combines the shards of a suite. */
+
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { compareFolders } from '../analysis/compare/compare.ts';
@@ -14,7 +15,8 @@ import { type Result, type Results, serializeSuite } from '../results/results.ts
 import { serializeRun } from '../results/run-json.ts';
 import { loadAbout } from '../runner/load.ts';
 import { createResultsFolder, lockResultsFolder, shortenPath, writeInto } from '../session/results-folder.ts';
-import type { ReportFlags } from './definitions/results.ts';
+import type { EndedSuite } from '../session/run-and-report.ts';
+import type { Command } from './definitions/index.ts';
 import {
   evaluateAttempts,
   formatVerdict,
@@ -27,10 +29,7 @@ import {
  * Prints the runs that did not pass, with the reason.
  * @returns the exit status: that of the worst outcome, or of the verdict of an upgrade
  */
-export async function report(
-  folders: readonly string[],
-  { out, since, title }: ReportFlags,
-): Promise<number> {
+export const report: Command<'report'> = async ({ dir: folders, out, since, title }) => {
   if (folders.length > 1 && out === undefined) {
     throw new UsageError('several folders need a new one for the combined results: add --out FOLDER');
   }
@@ -60,11 +59,11 @@ export async function report(
   if (notPassed.length > 0) process.stdout.write(formatResults(notPassed));
   else if (previous !== undefined) process.stdout.write('\n');
   process.stdout.write(formatAlerts(results.results));
-  printTotals(results, folder, true);
+  printTotals({ suite: results, folder, hasReports: true });
   return rehearsal === undefined
     ? exitStatus[getSuiteOutcome(results.results)]
     : verdictStatus[rehearsal.verdict];
-}
+};
 
 /** Results with the folder of their files. */
 interface Source {
@@ -114,16 +113,14 @@ function copyRuns(sources: readonly Source[], to: string, { results, ...about }:
 
 /** Prints the totals of several runs, where the report is, and on GitHub annotations for runs that did not pass. */
 export function printTotals(
-  { results, ...about }: Results,
-  folder: string,
-  hasReports: boolean,
+  { suite, folder, hasReports }: Omit<EndedSuite, 'status'>,
   stream: NodeJS.WritableStream = process.stdout,
 ): void {
   const path = shortenPath(folder);
   const lines = [
-    ...(results.length > 1 ? [`  Runs    ${formatOutcomeCounts(results)}`] : []),
+    ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}`] : []),
     hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
-    ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations({ ...about, results }) : []),
+    ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite) : []),
   ];
   stream.write(`${lines.join('\n')}\n`);
 }

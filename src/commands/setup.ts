@@ -1,20 +1,19 @@
 /** `setup`: installs what runs need: the Docker engine and the images. */
 
 import { exitStatus, UsageError } from '../base/errors.ts';
-import type { Say } from '../base/say.ts';
 import { defaultKafkaVersion, explainUnsupported, newestKafkaVersion } from '../cluster/mode.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { findKafkaImage } from '../docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../docker/images/toxiproxy-image.ts';
+import type { Command } from './definitions/index.ts';
 
 export const usualKafkaVersions = [defaultKafkaVersion, newestKafkaVersion] as const;
 
 /**
- * @returns the exit status
  * @throws UsageError for an unsupported version
  * @throws EnvironmentError if something cannot be installed
  */
-export async function setup({ kafka }: { kafka?: string | undefined }, say: Say): Promise<number> {
+export const setup: Command<'setup'> = async ({ kafka }, { say }) => {
   const versions = kafka?.split(',').map((version) => version.trim()) ?? usualKafkaVersions;
   const reason = versions
     .map((version) => explainUnsupported('kraft', version))
@@ -29,4 +28,4 @@ export async function setup({ kafka }: { kafka?: string | undefined }, say: Say)
     say(`image:  ${reference} (${source})`);
   }
   return exitStatus.passed;
-}
+};

@@ -7,57 +7,48 @@ import { analyzeTradeoff, comparableSweep, explainIncomparable } from '../analys
 import { readMeasure } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import type { Say } from '../base/say.ts';
 import { rejectUnsupportedCluster } from '../cluster/cluster-settings.ts';
 import type { Mode } from '../cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../cluster/settings.ts';
 import { formatTradeoff } from '../reports/tradeoff-text.ts';
-import { readClusterFlags } from '../request/cluster.ts';
+import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
-import { readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { removeDuplicates } from '../runner/load.ts';
-import { type Axis, grid, gridSize, type Point, readAxes, sample } from '../runner/sweep/grid.ts';
-import { findCompletedRuns, findSkipReason, planSweep } from '../runner/sweep/plan-sweep.ts';
+import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../runner/sweep/grid.ts';
+import { findSkipReason, planSweep } from '../runner/sweep/plan-sweep.ts';
 import { loadStudy, type Study, studySchema } from '../runner/sweep/study.ts';
-import { hasResults, shortenPath } from '../session/results-folder.ts';
+import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { describeSession, openSession } from '../session/session.ts';
 import { pluralize } from '../text/words.ts';
 import { loadExperiments } from './arguments.ts';
-import type { SweepFlags } from './definitions/experiments.ts';
+import type { Command, Request } from './definitions/index.ts';
 import { printTotals } from './report.ts';
 
 /** Without `--points`, a larger grid is sampled. */
 const maxPoints = 32;
 
-/** @returns the exit status */
-export async function sweep(
-  names: readonly string[],
-  flags: SweepFlags,
-  say: Say,
-  signal: AbortSignal,
-): Promise<number> {
-  const requested = await readSweep(names, flags);
-  const before = hasResults(flags.out) ? { folder: flags.out, ...readResults(flags.out) } : undefined;
+export const sweep: Command<'sweep'> = async (flags, { say, handleSignals }) => {
+  const signal = handleSignals();
+  const { out, parallel, retry } = flags;
+  const requested = await readSweep(flags);
+  const { what, speed, steadiness, repeat, mode } = requested;
+  const before = readEarlierResults(out);
   // The default version may have changed since the sweep began.
   const kafka = flags.kafka ?? before?.results[0]?.kafkaVersion;
-  const request = readClusterFlags(
-    { ...flags, mode: [requested.mode], set: [], ...(kafka !== undefined && { kafka }) },
-    [requested.mode],
-  );
-  const seed = flags.seed === undefined && before !== undefined ? before.seed : chooseSeed(flags.seed);
+  const cluster = readClusterFlags({ ...flags, mode: [mode], set: [], kafka }, [mode]);
+  const seed = chooseSeed(flags.seed ?? before?.seed);
   const points = selectPoints(requested.axes, flags.points ?? maxPoints, seed);
-  const { speed, steadiness, repeat, mode } = requested;
-  for (const point of points) rejectUnsupportedCluster(mode, request.kafkaVersion, parseSettings(point));
-  const experiments = removeDuplicates([...speed, ...steadiness]);
-  const planned = planSweep({ points, experiments, mode, sizes: request.sizes, repeat, seed });
-  const completed = before === undefined ? undefined : findCompletedRuns(planned, request, before);
-  const wanted = { what: requested.what, out: flags.out, isResumed: before !== undefined };
+  for (const point of points) rejectUnsupportedCluster(mode, cluster.kafkaVersion, parseSettings(point));
+  const planned = planSweep(removeDuplicates([...speed, ...steadiness]), cluster, { points, repeat, seed });
+  const completed =
+    before && findCompletedRuns(planned, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
+  const wanted = { what, out, seed, isResumed: before !== undefined };
   const extent = describeExtent(requested, points);
   if (flags.dryRun) {
-    process.stdout.write(`${extent}\n${describeSession(wanted, planned, { ...request, seed })}`);
+    process.stdout.write(`${extent}\n${describeSession(wanted, planned, cluster)}`);
     return exitStatus.passed;
   }
 
@@ -65,25 +56,21 @@ export async function sweep(
   say(extent);
   say(
     completed === undefined
-      ? `to resume after an interruption, run the same command with --out ${shortenPath(session.folder)}`
+      ? `to resume ${session.howToResume}`
       : `resuming: ${completed.length} of ${planned.length} runs are complete`,
   );
-  const { suite, hasReports, status } = await session.run({
-    planned,
-    cluster: request,
-    driver: await session.boot(request),
-    seed,
-    parallel: flags.parallel ?? 1,
+  const ended = await session.run(planned, await session.boot(cluster), {
+    parallel,
     sweep: describeSweep(requested, points),
-    ...(before && { startedAt: before.startedAt }),
-    retry: flags.retry,
+    startedAt: before?.startedAt,
+    retry,
     completed,
     findSkipReason,
   });
-  process.stdout.write(formatSweep(suite));
-  printTotals(suite, session.folder, hasReports);
-  return status;
-}
+  process.stdout.write(formatSweep(ended.suite));
+  printTotals(ended);
+  return ended.status;
+};
 
 interface SweepRequest extends Pick<Study, 'repeat' | 'defaults' | 'measure' | 'alarms'> {
   what: string;
@@ -94,17 +81,17 @@ interface SweepRequest extends Pick<Study, 'repeat' | 'defaults' | 'measure' | '
 }
 
 /** Reads the study that the flags name, or makes one of the flags. Other flags override a named study. */
-async function readSweep(names: readonly string[], flags: SweepFlags): Promise<SweepRequest> {
-  const { set = [], against = [] } = flags;
+async function readSweep(flags: Request<'sweep'>): Promise<SweepRequest> {
+  const { experiment: names, set = [], against = [] } = flags;
   if (flags.study !== undefined && names.length + set.length + against.length > 0) {
     throw new UsageError('name a study, or experiments and settings, not both');
   }
   const study = flags.study === undefined ? createStudy(names, set, against) : await loadStudy(flags.study);
-  const mode = readSingleMode(flags.mode ?? [study.mode]);
+  const mode = requireOneMode({ modes: flags.mode ?? [study.mode] }, 'a sweep is of one mode');
   const settings = parseSettings(study.set);
   rejectReservedSettings(settings);
   rejectUnreadSettings(mode, settings);
-  const changeWorkload = readWorkloadFlags({ client: study.clients.join(',') || undefined, ...flags });
+  const changeWorkload = await readWorkloadFlags({ client: study.clients.join(',') || undefined, ...flags });
   const [speed, steadiness] = [await loadExperiments(study.speed), await loadExperiments(study.steadiness)];
   return {
     what:
@@ -143,19 +130,13 @@ function createStudy(speed: readonly string[], set: readonly string[], steadines
   });
 }
 
-/** Only points of one mode can be compared. */
-function readSingleMode(mode: Mode[]): Mode {
-  if (mode.length > 1) throw new UsageError(`--mode ${mode}: a sweep is of one mode`);
-  return readClusterFlags({ mode }, []).modes[0]!;
-}
-
-function selectPoints(axes: readonly Axis[], most: number, seed: number): Point[] {
+function selectPoints(axes: readonly Axis[], most: number, seed: number): Combination[] {
   return gridSize(axes) <= most ? grid(axes) : sample(axes, most, seed);
 }
 
 function describeSweep(
   { axes, speed, measure, steadiness, alarms, defaults }: SweepRequest,
-  points: readonly Point[],
+  points: readonly Combination[],
 ): Sweep {
   const all = gridSize(axes);
   return {
@@ -172,7 +153,7 @@ function describeSweep(
 /** "4 combinations × 3 experiments × 5 times in zk: 60 runs of about a minute". */
 function describeExtent(
   { axes, speed, steadiness, repeat, mode }: SweepRequest,
-  points: readonly Point[],
+  points: readonly Combination[],
 ): string {
   const experiments = new Set([...speed, ...steadiness].map(({ name }) => name)).size;
   const sampled =

@@ -1,4 +1,5 @@
 /** `trend`: the numbers of experiments over many nights. A database keeps them after their folders are deleted. */
+
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { prepareSchema, removeEmptyDatabase, withDatabase } from '../analysis/trend/database.ts';
@@ -7,7 +8,6 @@ import { compareLastNights } from '../analysis/trend/last-nights.ts';
 import { groupIntoSeries, type Point, readMeasure, readPoints } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { resultsFolder } from '../base/installation.ts';
-import type { Say } from '../base/say.ts';
 import { modes } from '../cluster/mode.ts';
 import { renameExperiment } from '../compatibility/names.ts';
 import { trendSvg } from '../reports/trend-svg.ts';
@@ -15,28 +15,16 @@ import { formatLastNights, formatTrend, formatTrends } from '../reports/trend-te
 import { findSuites } from '../results/read-results.ts';
 import { suggestNames } from '../text/suggest.ts';
 import { writeTextFile } from './arguments.ts';
-import type { TrendFlags } from './definitions/results.ts';
+import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status: always 0, because a trend has no expectations */
-export async function trend(
-  experiment: string | undefined,
-  {
-    results = resultsFolder,
-    db,
-    measure: asked = 'produce.longestMs',
-    mode = [...modes],
-    kafka,
-    svg,
-  }: TrendFlags,
-  say: Say,
-  signal: AbortSignal,
-): Promise<number> {
-  const measure = readMeasure(asked);
+export const trend: Command<'trend'> = async (request, { say, handleSignals }) => {
+  const signal = handleSignals();
+  const { db, mode = modes, kafka, svg } = request;
+  const { experiment, results } = readArguments(request);
+  const measure = readMeasure(request.measure ?? 'produce.longestMs');
   if (svg !== undefined && experiment === undefined) {
     throw new UsageError('--svg draws one experiment; add its name, such as trend kill-leader');
-  }
-  if (experiment !== undefined && existsSync(experiment) && findSuites(experiment).length > 0) {
-    throw new UsageError(`${experiment} is a folder of results; name it with --results`);
   }
   const folder = resolve(results);
   const suites = findSuites(folder);
@@ -68,6 +56,14 @@ export async function trend(
   process.stdout.write(worse + (experiment === undefined ? formatTrends : formatTrend)(series, measure));
   if (svg !== undefined) writeTextFile(svg, trendSvg(series, measure));
   return exitStatus.passed;
+};
+
+/** A single argument can be either. */
+function readArguments({ experiment, results }: Request<'trend'>) {
+  const isFolder = (name: string) => name.includes('/') || (existsSync(name) && findSuites(name).length > 0);
+  return results === undefined && experiment !== undefined && isFolder(experiment)
+    ? { experiment: undefined, results: experiment }
+    : { experiment, results: results ?? resultsFolder };
 }
 
 function pointsOf(experiment: string, points: readonly Point[]): Point[] {

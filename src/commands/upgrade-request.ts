@@ -4,7 +4,7 @@ import { UsageError } from '../base/errors.ts';
 import { isReversible, migrationPhases } from '../cluster/migration.ts';
 import { defaultKafkaVersion } from '../cluster/mode.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
-import { readClusterFlags } from '../request/cluster.ts';
+import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { duration } from '../request/values.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { readFaultIn } from '../runner/fault-in.ts';
@@ -16,7 +16,7 @@ import type { UpgradeRequest } from '../upgrade/report/request.ts';
 import { readTopics } from '../upgrade/topics-file.ts';
 import { nameFileInErrors, readTextFile } from './arguments.ts';
 import { compareBeforeAfter } from './before-after.ts';
-import type { UpgradeFlags } from './definitions/experiments.ts';
+import type { Request } from './definitions/index.ts';
 
 /** Longer than any leader election, shorter than the retries of most clients. */
 const defaultMaxOutageMs = 10_000;
@@ -30,7 +30,7 @@ interface Rehearsal {
 }
 
 /** @throws UsageError for a wrong flag, or an upgrade that Kafka does not support */
-export function readUpgrade(flags: UpgradeFlags): Rehearsal {
+export function readUpgrade(flags: Request<'upgrade'>): Rehearsal {
   const { from, to, maxOutage: maxOutageMs = defaultMaxOutageMs } = flags;
   if (from === undefined || to === undefined) {
     throw new UsageError(
@@ -70,7 +70,7 @@ interface CommonOptions {
 function readRollingUpgrade(
   from: string,
   to: string,
-  flags: UpgradeFlags,
+  flags: Request<'upgrade'>,
   { maxOutageMs, topics }: CommonOptions,
 ): Rehearsal {
   const option = (['kafka', 'then', 'skipBroker'] as const).find((each) => flags[each] !== undefined);
@@ -79,9 +79,8 @@ function readRollingUpgrade(
       `--${option === 'skipBroker' ? 'skip-broker' : option} is only for a migration: --from zk --to kraft`,
     );
   }
-  const { modes } = readClusterFlags({ mode: flags.mode ?? ['kraft'], kafka: from }, []);
-  if (modes.length > 1) throw new UsageError('an upgrade has one cluster; give --mode one mode');
-  const mode = modes[0]!;
+  const cluster = readClusterFlags({ mode: flags.mode ?? ['kraft'], kafka: from }, []);
+  const mode = requireOneMode(cluster, 'an upgrade has one cluster');
   const rollbackAfter = readRollback(flags.rollbackAfter, rollbackPoints, 'finalize');
   const request = { from, to, mode, rollbackAfter, maxOutageMs };
   const meanwhile = readFaults(flags.faultIn, upgradeParts);
@@ -93,7 +92,7 @@ function readRollingUpgrade(
 function readMigration(
   from: string,
   to: string,
-  flags: UpgradeFlags,
+  flags: Request<'upgrade'>,
   { maxOutageMs, topics }: CommonOptions,
 ): Rehearsal {
   if (from !== 'zk' || to !== 'kraft') {

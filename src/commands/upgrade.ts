@@ -7,15 +7,13 @@ import { mergeSettings } from '../cluster/settings.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
-import type { Experiment } from '../runner/experiment.ts';
-import { loadRecord } from '../runner/pipeline.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { seedTopics } from '../runner/upgrade-experiment.ts';
 import { shortenPath } from '../session/results-folder.ts';
 import { tryToWrite } from '../session/run-and-report.ts';
 import { describeSession, openSession } from '../session/session.ts';
 import { type Rehearsal, refuseUpgrade } from '../upgrade/report/rehearsal.ts';
-import type { UpgradeFlags } from './definitions/experiments.ts';
+import type { Command } from './definitions/index.ts';
 import { printTotals } from './report.ts';
 import { checkConfiguration, readBrokerConfigFile } from './upgrade-configuration.ts';
 import {
@@ -27,21 +25,18 @@ import {
 import { readUpgrade } from './upgrade-request.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
-export async function upgrade(flags: UpgradeFlags, say: Say, signal: AbortSignal): Promise<number> {
+export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals }) => {
+  const signal = handleSignals();
   const { request, experiment, topics } = readUpgrade(flags);
   const { mode, from } = request;
   const cluster = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
-  const changeWorkload = readWorkloadFlags(flags);
-  if (flags.record !== undefined) await loadRecord(flags.record);
-  const planRuns = (rehearsed: Experiment) =>
-    plan([changeWorkload(rehearsed)], { ...cluster, repeat: 1, skipUnfit: false });
-  const planned = planRuns(experiment);
-  const seed = chooseSeed(flags.seed);
+  const changeWorkload = await readWorkloadFlags(flags);
+  const planned = plan([changeWorkload(experiment)], cluster);
   const brokerConfig =
     flags.brokerConfig === undefined ? undefined : readBrokerConfigFile(flags.brokerConfig, request);
-  const wanted = { what: experiment.name, out: flags.out };
+  const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
   if (flags.dryRun) {
-    process.stdout.write(describeSession(wanted, planned, { ...cluster, seed }));
+    process.stdout.write(describeSession(wanted, planned, cluster));
     return exitStatus.passed;
   }
   await using session = await openSession(wanted, say, signal);
@@ -55,21 +50,20 @@ export async function upgrade(flags: UpgradeFlags, say: Say, signal: AbortSignal
     return conclude(folder, refuseUpgrade(checkedRequest, checked.refused), say);
   }
 
-  const { suite, hasReports } = await session.run({
-    planned: planRuns(seedTopics(experiment, checked.topics)),
-    cluster: { ...cluster, settings: mergeSettings(checked.settings, cluster.settings) },
-    driver,
-    seed,
-    retry: flags.retry,
-  });
+  // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
+  const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
+    ...run,
+    settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
+  }));
+  const ended = await session.run(seeded, driver, { retry: flags.retry });
   if (signal.aborted) {
-    printTotals(suite, folder, hasReports);
+    printTotals(ended);
     return exitStatus.inconclusive;
   }
-  const status = conclude(folder, evaluateAttempts(folder, checkedRequest, suite.results), say);
+  const status = conclude(folder, evaluateAttempts(folder, checkedRequest, ended.suite.results), say);
   process.stdout.write(`  Details  ${join(shortenPath(folder), 'report.html')}\n`);
   return status;
-}
+};
 
 /** Prints the verdict and writes the documents. @returns the exit status */
 function conclude(folder: string, rehearsal: Rehearsal, say: Say): number {

@@ -1,4 +1,5 @@
 /** `watch`: measures what clients feel of a change that somebody else makes. */
+
 import { once } from 'node:events';
 import { EnvironmentError, exitStatus } from '../base/errors.ts';
 import { unlessAborted } from '../base/promises.ts';
@@ -18,17 +19,14 @@ import { marksVariable } from '../watch/marks.ts';
 import { narrate } from '../watch/narrate.ts';
 import { announceWatch, planWatch, usualMaxOutageMs, type WatchRequest } from '../watch/plan.ts';
 import { type Changer, type Ending, watchChange } from '../watch/watch-change.ts';
-import type { Terminal } from './definitions/definition.ts';
-import type { WatchFlags } from './definitions/watch.ts';
+import type { Command } from './definitions/index.ts';
 import { printTotals } from './report.ts';
 
 /** @returns the exit status: that of the command if it failed, or else that of the verdict */
-export async function watch(
-  address: string,
-  words: readonly string[],
-  flags: WatchFlags,
-  { say, handleSignals }: Terminal,
-): Promise<number> {
+export const watch: Command<'watch'> = async (
+  { address, command: words, ...flags },
+  { say, handleSignals },
+) => {
   const hasCommand = words.length > 0;
   if (hasCommand) requireProgram(words[0]!);
   const { clientConfig, topic, rate, allow: allowed, recoverWithin: recoverWithinMs, out } = flags;
@@ -55,18 +53,15 @@ export async function watch(
     };
     return { ...told, show, end: () => live?.end() };
   };
-  const { suite, folder, hasReports, status } = await watchChange(plan, request, changer, {
-    say,
-    signal,
-    begin,
-  });
+  const ended = await watchChange(plan, request, changer, { say, signal, begin });
+  const { suite, status } = ended;
   const { run } = suite.results[0]!;
   if (run === undefined) return exitStatus.inconclusive;
   process.stdout.write(formatResults(suite.results, { verbose: flags.verbose }));
-  printTotals(suite, folder, hasReports);
+  printTotals(ended);
   const isUnproved = flags.requireChange && run.decision?.verdict === 'no change';
   return run.change?.exitStatus || (isUnproved ? exitStatus.inconclusive : status);
-}
+};
 
 /** npm passes Ctrl-C on, so one key can come twice. */
 const sameSignalMs = 1_000;

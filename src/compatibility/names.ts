@@ -30,6 +30,10 @@ const removedFields = ['decides', 'maxInFlight'];
 
 const steps: Names = { hold: 'wait', furnish: 'seed' };
 const options: Names = { '--no-again': '--no-retry', '--forget': '--skip-broker' };
+const optionsOfCommands: Readonly<Record<string, Names>> = {
+  compare: { '--file': '--out' },
+  recommend: { '--file': '--out' },
+};
 const experiments: Names = {
   'zk-all-down-newcomers': 'zk-all-down-new-clients',
   'migration-broker-forgotten': 'migration-broker-skipped',
@@ -41,10 +45,9 @@ const outcomes: Names = { pass: 'passed', fail: 'failed', unknown: 'inconclusive
 const renameWith = (names: Names) => (name: string) => (Object.hasOwn(names, name) ? names[name]! : name);
 
 export const renameField = renameWith(fields);
-const renameOptionName = renameWith(options);
 /** @param argument `--option`, or `--option=value` */
-export const renameOption = (argument: string) =>
-  argument.replace(/^--[\w-]+/, (option) => renameOptionName(option));
+export const renameOption = (argument: string, command = '') =>
+  argument.replace(/^--[\w-]+/, renameWith({ ...options, ...optionsOfCommands[command] }));
 export const renameExperiment = renameWith(experiments);
 export const renameGuarantee = renameWith(guarantees);
 export const renameOutcome = renameWith(outcomes);

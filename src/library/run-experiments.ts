@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Say } from '../base/say.ts';
+import { chooseKafkaVersion } from '../cluster/mode.ts';
 import { formatSettings, type Settings } from '../cluster/settings.ts';
 import { clusterOptions, wantCluster } from '../cluster/wanted-cluster.ts';
 import { describeEvent } from '../reports/terminal.ts';
@@ -13,6 +14,7 @@ import { type ExperimentInput, parseExperiment } from '../runner/experiment.ts';
 import { loadExperiment, removeDuplicates } from '../runner/load.ts';
 import type { RunWatcher } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
+import { leaveOutUnfitClients } from '../runner/unfit-clients.ts';
 import { openSession } from '../session/session.ts';
 import { parseData } from '../text/parse-data.ts';
 import { cleanAfterThisProcess } from './clean-after-this-process.ts';
@@ -69,23 +71,19 @@ export async function runExperiments(
     typeof each === 'string' ? loadExperiment(each) : parseExperiment(each, `experiment "${each.name}"`);
   const chosen = removeDuplicates(await Promise.all(experiments.map(load)));
   const cluster = wantCluster([options.mode], options, options.settings as Settings);
-  const set = formatSettings(cluster.settings);
-  // Migrations, and experiments of one mode, run in their own mode.
-  const { modes, sizes } = cluster;
-  const planned = plan(chosen, {
-    modes,
-    sizes,
-    repeat,
-    set,
-    useOwnModes: rest.mode === undefined,
-    skipUnfit: false,
-  });
+  // Migrations, and experiments of one mode, run in their own mode. The newest Kafka may not have it.
+  const useOwnModes = rest.mode === undefined;
+  if (useOwnModes && cluster.isVersionOpen) {
+    const ownModes = chosen.flatMap(({ modes }) => (modes.includes(options.mode) ? [] : modes));
+    cluster.kafkaVersion = chooseKafkaVersion(ownModes, cluster.image);
+  }
+  const all = plan(chosen, cluster, { repeat, useOwnModes, set: formatSettings(cluster.settings) });
+  const planned = leaveOutUnfitClients(all, cluster.kafkaVersion, onProgress);
   const what = chosen.map(({ name }) => name).join(', ');
-  await using session = await openSession({ what, out }, onProgress, signal);
+  await using session = await openSession({ what, out, seed }, onProgress, signal);
   using _ = cleanAfterThisProcess();
-  const driver = await session.boot(cluster);
   const begin = (run: string) => tellProgress(run, onProgress);
-  const { suite } = await session.run({ planned, cluster, driver, seed, retry, begin });
+  const { suite } = await session.run(planned, await session.boot(cluster), { retry, begin });
   return getFinalResults(suite.results).map((result) => ({
     experiment: result.experiment,
     outcome: result.outcome,

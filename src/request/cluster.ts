@@ -2,41 +2,35 @@
 
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import { chooseKafkaVersion, explainUnsupported, type Mode, modeNames } from '../cluster/mode.ts';
+import { chooseKafkaVersion, explainUnsupported, type Mode } from '../cluster/mode.ts';
 import { parseSettings, workloadRoles } from '../cluster/settings.ts';
 import { type WantedCluster, wantCluster } from '../cluster/wanted-cluster.ts';
 import { maxZones, type Zones, zonesSchema } from '../cluster/zones.ts';
 import type { ClusterFlags } from './shared-options.ts';
 
-export interface RequestedCluster extends WantedCluster {
-  /** Why a default mode is left out, as a sentence; undefined if none is. */
-  leftOut: string | undefined;
-}
-
 /** @throws UsageError for what is not possible, before anything is started */
-export function readClusterFlags(flags: ClusterFlags, defaultModes: readonly Mode[]): RequestedCluster {
+export function readClusterFlags(flags: ClusterFlags, defaultModes: readonly Mode[]): WantedCluster {
   const { set = [], zones } = flags;
   const requested = flags.mode ?? defaultModes;
   const version = flags.kafka ?? chooseKafkaVersion(requested, flags.image);
   const supported = requested.filter((mode) => explainUnsupported(mode, version) === undefined);
   const modes = flags.mode === undefined && supported.length > 0 ? supported : requested;
   const given = { ...flags, zones: zones === undefined ? undefined : readZones(zones) };
-  return {
-    ...wantCluster(modes, given, parseSettings(set)),
-    leftOut:
-      modes.length === requested.length
-        ? undefined
-        : `Kafka ${version} has no ZooKeeper mode, so it runs in ${modes.map((mode) => modeNames[mode]).join(' and ')} only`,
-  };
+  return wantCluster(modes, given, parseSettings(set));
+}
+
+/**
+ * @param reason why the command has only one mode
+ * @throws UsageError if the user wants several
+ */
+export function requireOneMode({ modes }: Pick<WantedCluster, 'modes'>, reason: string): Mode {
+  if (modes.length > 1) throw new UsageError(`--mode ${modes}: ${reason}`);
+  return modes[0]!;
 }
 
 /** The same for commands that make a cluster, and no topic and no clients. */
-export function readFlagsOfNodes(
-  command: string,
-  flags: ClusterFlags,
-  defaultModes: readonly Mode[],
-): RequestedCluster {
-  const request = readClusterFlags(flags, defaultModes);
+export function readFlagsOfNodes(command: string, flags: ClusterFlags): WantedCluster {
+  const request = readClusterFlags(flags, ['kraft']);
   const other = [...workloadRoles, 'fault' as const].find((each) => request.settings[each] !== undefined);
   if (other !== undefined)
     throw new UsageError(`--set ${other}:…: "${command}" creates no ${other}; remove the option`);

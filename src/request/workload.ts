@@ -6,19 +6,21 @@ import type { ClientLibrary } from '../clients/library.ts';
 import { replicateTopics } from '../cluster/settings.ts';
 import { isPath } from '../runner/data-file.ts';
 import type { Experiment } from '../runner/experiment.ts';
+import { loadRecord } from '../runner/pipeline.ts';
 import { type Workload, withApplications, workloadSchema } from '../runner/workload.ts';
 import { readPipelineFlags } from './pipeline.ts';
 import type { WorkloadFlags } from './shared-options.ts';
 import { oneOf } from './values.ts';
 
-/** @throws UsageError for what is no client library, or not installed */
-export function readWorkloadFlags(
+/** @throws UsageError for what is no client library, is not installed, or is no record */
+export async function readWorkloadFlags(
   flags: WorkloadFlags & { cluster?: string | undefined },
-): (experiment: Experiment) => Experiment {
+): Promise<(experiment: Experiment) => Experiment> {
   const applications = readApplications(flags.client);
   const { acks, intervalMs: probeIntervalMs, partitions } = flags;
   const app = readApp(flags);
   const changePipeline = readPipelineFlags(flags);
+  if (flags.record !== undefined) await loadRecord(flags.record);
   return (experiment) => ({
     ...experiment,
     // A cluster that runs already has its own settings.

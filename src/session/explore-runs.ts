@@ -3,14 +3,14 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Driver } from '../cluster/driver.ts';
-import type { Mode, Sizes } from '../cluster/mode.ts';
+import { mergeSizes } from '../cluster/mode.ts';
 import { formatSettings } from '../cluster/settings.ts';
+import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { writeBugReport, writeExperiment } from '../explore/finding-files.ts';
 import { createExperiment, type Judged, judge } from '../explore/judge.ts';
 import { giveClientsTime } from '../explore/missing-client.ts';
 import type { Seeker } from '../explore/search.ts';
 import type { Finding } from '../explore/search-file.ts';
-import type { RequestedCluster } from '../request/cluster.ts';
 import { getFinalResults } from '../results/outcomes.ts';
 import { readRunFile } from '../results/read-results.ts';
 import type { Experiment } from '../runner/experiment.ts';
@@ -23,18 +23,17 @@ const repeats = 5;
 
 interface SeekerOptions extends Pick<Seeker, 'saved'> {
   driver: Driver;
-  mode: Mode;
-  request: RequestedCluster;
-  sizes: Sizes;
-  seed: number;
+  /** It has one mode. */
+  cluster: WantedCluster;
   session: Session;
   changeWorkload(experiment: Experiment): Experiment;
 }
 
 /** A schedule gets a cluster that may have served others. Repetitions of a finding get new ones. */
 export function createSeeker(options: SeekerOptions): Seeker {
-  const { driver, mode, request, sizes, seed, changeWorkload, saved, session } = options;
-  const { say, signal } = session;
+  const { driver, cluster, changeWorkload, saved, session } = options;
+  const { modes, sizes, settings } = cluster;
+  const { say, signal, seed } = session;
   const quiet = { progress() {}, happened() {}, show() {}, say };
   return {
     say,
@@ -42,7 +41,7 @@ export function createSeeker(options: SeekerOptions): Seeker {
     async run(made, folder) {
       mkdirSync(folder, { recursive: true });
       const experiment = giveClientsTime(changeWorkload(made));
-      const runPlan = { experiment, mode, sizes, settings: request.settings, seed, folder };
+      const runPlan = { experiment, mode: modes[0]!, sizes: mergeSizes(sizes), settings, seed, folder };
       const run = await runExperiment(driver, runPlan, quiet, signal);
       // Such a run says nothing about its schedule, and the next one would fail as well.
       const failure = run.harness.troubles.find(({ task }) => task === 'environment');
@@ -56,7 +55,7 @@ export function createSeeker(options: SeekerOptions): Seeker {
 async function repeatFinding(
   { what, shortest, faults, client }: Finding,
   name: string,
-  { driver, mode, request, sizes, seed, changeWorkload, session }: SeekerOptions,
+  { driver, cluster, changeWorkload, session }: SeekerOptions,
 ): Promise<Judged[]> {
   const made = createExperiment(
     name,
@@ -65,30 +64,18 @@ async function repeatFinding(
     // As in the search: not every fault is possible at its time in each run.
     { optional: true, healInOrder: shortest?.healInOrder ?? false, client },
   );
-  const experiment: Experiment = { ...giveClientsTime(changeWorkload(made)), modes: [mode] };
+  const experiment: Experiment = { ...giveClientsTime(changeWorkload(made)), modes: cluster.modes };
   const parent = session.folder;
   const folder = join(parent, name);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
 
-  const { settings } = request;
-  const set = formatSettings(settings);
-  const planned = plan([experiment], {
-    modes: [mode],
-    sizes: request.sizes,
-    repeat: repeats,
-    set,
-    skipUnfit: false,
-  });
-  const startedAt = new Date().toISOString();
-  const { suite } = await session.run({
+  const { settings } = cluster;
+  const planned = plan([experiment], cluster, { repeat: repeats, set: formatSettings(settings) });
+  const { suite } = await session.run(planned, driver, {
     what: name,
-    startedAt,
     folder,
-    planned,
-    cluster: request,
-    driver,
-    seed,
+    startedAt: new Date().toISOString(),
   });
   session.signal.throwIfAborted();
 
@@ -96,7 +83,7 @@ async function repeatFinding(
     run === undefined ? [] : [{ run, folder, judged: judge(run) }],
   );
   const broken = runs.filter(({ judged }) => judged.judgement === 'broken');
-  const found = { experiment, settings, sizes };
+  const found = { experiment, settings, sizes: mergeSizes(cluster.sizes) };
   writeFileSync(join(parent, `${name}.ts`), writeExperiment(found));
   const example = broken[0] ? join(folder, broken[0].folder) : join(parent, `${name}-first`);
   // A copied search may be without its runs.

@@ -1,6 +1,6 @@
 /** The folder of a suite's results. */
 import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { accessSync, constants, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { resultsFolder } from '../base/installation.ts';
@@ -87,11 +87,6 @@ export function writeInto(folder: string, write: () => void): void {
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
     throw new EnvironmentError(`results cannot be written to ${folder}: ${(error as Error).message}`);
   }
-}
-
-/** Whether a folder has results that a sweep can resume. */
-export function hasResults(folder: string | undefined): folder is string {
-  return folder !== undefined && existsSync(join(folder, 'suite.json'));
 }
 
 /** 20261124T101500Z: sorts by time, and is safe for every file system. */

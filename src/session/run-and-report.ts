@@ -5,12 +5,21 @@ import type { Say } from '../base/say.ts';
 import { progress } from '../reports/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../reports/write-reports.ts';
 import { getSuiteOutcome } from '../results/outcomes.ts';
+import type { Results } from '../results/results.ts';
 import { listOtherVersions } from '../runner/experiment.ts';
 import { loadAbout } from '../runner/load.ts';
 import { watchOtherClusters } from '../runner/neighbour-watch.ts';
 import { runSuite, type Suite, type SuiteWatcher, storeResults } from '../runner/suite/run-suite.ts';
 import { display } from './display.ts';
 import { writeInto } from './results-folder.ts';
+
+export interface EndedSuite {
+  suite: Results;
+  folder: string;
+  hasReports: boolean;
+  /** The exit status: the worst outcome, or inconclusive after an interruption or without reports. */
+  status: number;
+}
 
 /**
  * @param begin shows each run; by default in the terminal
@@ -22,7 +31,7 @@ export async function runAndReport(
   say: Say,
   signal: AbortSignal,
   begin: SuiteWatcher['begin'] = (run) => display(run, request.about.parallel === 1),
-) {
+): Promise<EndedSuite> {
   const { planned, about, folder, completed = [] } = request;
   const { parallel } = about;
   // Before the first run, so that a broken file costs no time.
@@ -49,9 +58,8 @@ export async function runAndReport(
     writeReports(folder, { ...about, results }, { experiments });
   }, say);
   const isComplete = hasReports && !signal.aborted;
-  /** The exit status: the worst outcome, or inconclusive after an interruption or without reports. */
   const status = isComplete ? exitStatus[getSuiteOutcome(results)] : exitStatus.inconclusive;
-  return { results, hasReports, status };
+  return { suite: { ...about, results }, folder, hasReports, status };
 }
 
 /** Provides all Kafka versions that the experiments use, before a cluster boots. */

@@ -1,13 +1,15 @@
 /** `run --cluster FILE`: experiments on a cluster that runs already, and the consent to break it. */
 import { createInterface } from 'node:readline/promises';
 import { previewCluster } from '../attached/attached-cluster.ts';
-import { readClusterFile } from '../attached/cluster-file.ts';
+import { type ClusterFile, readClusterFile } from '../attached/cluster-file.ts';
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Sizes } from '../cluster/mode.ts';
 import { findNodes, type Topology } from '../cluster/topology.ts';
-import type { RequestedCluster } from '../request/cluster.ts';
+import type { WantedCluster } from '../cluster/wanted-cluster.ts';
+import { readClusterFlags } from '../request/cluster.ts';
+import type { ClusterFlags } from '../request/shared-options.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { describeUse } from '../runner/fault-use.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/fits.ts';
@@ -27,37 +29,29 @@ const ofBootedClusters = [
   'clusters',
 ] as const;
 
+/** With `file`, it runs already. */
+export type ChosenCluster = WantedCluster & { file?: ClusterFile };
+
 /** @throws UsageError for options of clusters that kafka-chaos boots, and if the file is no cluster */
 export async function readRunningCluster(
   path: string,
-  flags: Partial<Record<(typeof ofBootedClusters)[number], unknown>>,
-) {
+  flags: ClusterFlags & Partial<Record<(typeof ofBootedClusters)[number], unknown>>,
+): Promise<ChosenCluster> {
   const option = ofBootedClusters.find((name) => flags[name] !== undefined);
   if (option !== undefined) {
     throw new UsageError(`--${option}: the cluster of ${path} runs already; remove the option`);
   }
   const file = readClusterFile(path);
-  return { file, cluster: await previewCluster(file) };
-}
-
-/** What a plan needs to know of the cluster. */
-export function describeRequest(
-  { topology, kafkaVersion }: Cluster,
-  request: RequestedCluster,
-): RequestedCluster {
+  const running = await previewCluster(file);
+  const { topology, kafkaVersion } = running;
+  const wanted = readClusterFlags(flags, [topology.mode]);
   const ofNodes = (['broker', 'controller', 'zookeeper', 'cluster'] as const).find(
-    (role) => request.settings[role],
+    (role) => wanted.settings[role],
   );
   if (ofNodes !== undefined) {
     throw new UsageError(`--set ${ofNodes}:…: kafka-chaos does not configure a cluster that runs already`);
   }
-  return {
-    ...request,
-    modes: [topology.mode],
-    leftOut: undefined,
-    kafkaVersion,
-    sizes: countNodes(topology),
-  };
+  return { ...wanted, kafkaVersion, sizes: countNodes(topology), running, file };
 }
 
 function countNodes(topology: Topology): Partial<Sizes> {

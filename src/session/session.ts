@@ -12,24 +12,27 @@ import type { DockerDriver } from '../docker/driver.ts';
 import { prepareEnvironment } from '../docker/environment.ts';
 import type { Results } from '../results/results.ts';
 import { dryRun } from '../runner/suite/dry-run.ts';
+import type { Planned } from '../runner/suite/plan.ts';
 import type { Suite, SuiteWatcher } from '../runner/suite/run-suite.ts';
 import { type Sharing, shareClusters } from '../runner/suite/share-clusters.ts';
-import { createResultsFolder, lockResultsFolder, refuseUsedFolder } from './results-folder.ts';
-import { runAndReport } from './run-and-report.ts';
+import { createResultsFolder, lockResultsFolder, refuseUsedFolder, shortenPath } from './results-folder.ts';
+import { type EndedSuite, runAndReport } from './run-and-report.ts';
 
 export interface SessionRequest {
   /** What the session does, such as `kill-leader`. It names the folder if the user does not. */
   what: string;
   /** The folder that the user names. */
   out: string | undefined;
+  /** Of random choices, such as "one follower". */
+  seed: number;
   /** Whether `out` has the results of the same request, which was interrupted. */
   isResumed?: boolean;
 }
 
-/** The runs of a suite. By default, they have the name, the folder and the start of the session, and are not parallel. */
-export type SessionRuns = Omit<Suite, 'about' | 'folder' | 'retry'> &
-  Pick<Results, 'seed'> &
-  Partial<Pick<Results, 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep'>> & {
+/** By default, a suite has the name, the folder and the start of the session, and its runs are not parallel. */
+type SuiteOptions = {
+  [Name in 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep']?: Results[Name] | undefined;
+} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason'> & {
     folder?: string;
     retry?: boolean | undefined;
     /** Shows each run; by default in the terminal. */
@@ -39,41 +42,32 @@ export type SessionRuns = Omit<Suite, 'about' | 'folder' | 'retry'> &
 export type Session = Awaited<ReturnType<typeof openSession>>;
 
 /** @throws UsageError if the folder cannot be used */
-export async function openSession({ what, out, isResumed }: SessionRequest, say: Say, signal: AbortSignal) {
+export async function openSession(request: SessionRequest, say: Say, signal: AbortSignal) {
+  const { out, seed, isResumed } = request;
   const now = new Date();
   const cleanUp = new AsyncDisposableStack();
   const { path } = cleanUp.use(
     isResumed && out !== undefined
       ? await lockResultsFolder(resolve(out))
-      : await createResultsFolder(out, what.replaceAll(/[^\w.-]+/g, '-'), now),
+      : await createResultsFolder(out, request.what.replaceAll(/[^\w.-]+/g, '-'), now),
   );
   return {
     folder: path,
+    seed,
     say,
     signal,
+    howToResume: `after an interruption, run the same command with --out ${shortenPath(path)}`,
     /** A driver that boots a cluster for each run. */
     boot: (cluster: WantedCluster): Promise<DockerDriver> => prepareEnvironment(cluster, say, signal),
     /** Lets runs that leave no traces use the same clusters. */
     share: (driver: Driver, sharing: Sharing): Driver => cleanUp.use(shareClusters(driver, say, sharing)),
     /** A driver for a cluster that runs already. */
     attach: (file: ClusterFile): Promise<Driver> => attachedDriver(file, say),
-    async run({ seed, parallel = 1, shard, sweep, retry = true, begin, ...runs }: SessionRuns) {
-      const { what: name = what, startedAt = now.toISOString(), folder = path, ...others } = runs;
-      const about = {
-        what: name,
-        startedAt,
-        seed,
-        parallel,
-        ...(shard && { shard }),
-        ...(sweep && { sweep }),
-      };
-      const { results, ...ending } = await runAndReport(
-        { ...others, about, folder, retry },
-        say,
-        signal,
-        begin,
-      );
-      return { suite: { ...about, results } satisfies Results, ...ending };
+    run(planned: readonly Planned[], driver: Driver, options: SuiteOptions = {}): Promise<EndedSuite> {
+      const { what = request.what, startedAt = now.toISOString(), parallel = 1, ...others } = options;
+      const { shard, sweep, folder = path, retry = true, begin, ...rest } = others;
+      const about = { what, startedAt, seed, parallel, ...(shard && { shard }), ...(sweep && { sweep }) };
+      return runAndReport({ ...rest, planned, driver, about, folder, retry }, say, signal, begin);
     },
     [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
   };
@@ -84,9 +78,10 @@ export async function openSession({ what, out, isResumed }: SessionRequest, say:
  * @throws UsageError for what the session would refuse
  */
 export function describeSession(
-  { out, isResumed }: Omit<SessionRequest, 'what'>,
-  ...runs: Parameters<typeof dryRun>
+  { out, seed, isResumed }: SessionRequest,
+  planned: readonly Planned[],
+  cluster: WantedCluster,
 ): string {
   if (out !== undefined && !isResumed) refuseUsedFolder(out);
-  return dryRun(...runs);
+  return dryRun(planned, cluster, seed);
 }

@@ -1,6 +1,7 @@
 /** Measures a change that somebody else makes: an ordinary run, with the change in place of a method. */
 import type { Say } from '../base/say.ts';
 import type { Access } from '../cluster/access.ts';
+import { defaultSizes } from '../cluster/mode.ts';
 import type { EventBody } from '../history/entry.ts';
 import { type Admin, openAdmin } from '../kafka/admin.ts';
 import { type Stock, takeStock } from '../kafka/stock.ts';
@@ -42,7 +43,7 @@ export async function watchChange(
   { command, act, cutShort }: Changer,
   { say, signal, begin }: Surroundings,
 ) {
-  await using session = await openSession({ what: 'watch', out }, say, signal);
+  await using session = await openSession({ what: 'watch', out, seed: 1 }, say, signal);
   const { folder } = session;
   await using cleanUp = new AsyncDisposableStack();
   let start: { admin: Admin; stock: Stock } | undefined;
@@ -76,14 +77,14 @@ export async function watchChange(
       ),
   };
   const { experiment, cluster } = plan;
-  const ended = await session.run({
-    planned: [{ index: 0, experiment, mode: cluster.topology.mode, n: 1 }],
-    cluster: { sizes: {}, settings: {} },
-    driver: watchedDriver(plan, { folder, onProvided: takeFirstStock }, say),
-    change,
-    seed: 1,
-    retry: false,
-    begin,
-  });
-  return { ...ended, folder };
+  const run = {
+    index: 0,
+    n: 1,
+    experiment,
+    mode: cluster.topology.mode,
+    sizes: defaultSizes,
+    settings: experiment.settings,
+  };
+  const driver = watchedDriver(plan, { folder, onProvided: takeFirstStock }, say);
+  return await session.run([run], driver, { change, retry: false, begin });
 }

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { describeRunningCluster } from '../../src/attached/attach.ts';
 import { attach } from '../../src/commands/attach.ts';
 import { combinedFile } from './combined-file.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../src/attached/attach.ts', () => ({ describeRunningCluster: vi.fn() }));
 vi.mock('../../src/docker/engine/engine.ts', () => ({
@@ -29,7 +30,9 @@ afterEach(() => {
 async function attachTo(brokers: number): Promise<string> {
   const file = combinedFile(brokers, (n) => ({ container: `shop-kafka${n}-1` }));
   vi.mocked(describeRunningCluster).mockResolvedValue(file);
-  expect(await attach('localhost:19092', { out: join(folder, 'cluster.yaml') }, () => {})).toBe(0);
+  expect(await attach({ address: 'localhost:19092', out: join(folder, 'cluster.yaml') }, terminalOf())).toBe(
+    0,
+  );
   return printed.replaceAll(/\s+/g, ' ');
 }
 

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { wantCluster } from '../../src/cluster/wanted-cluster.ts';
 import { listConfigurations, listReleases } from '../../src/commands/bisect-points.ts';
 import { topicSchema } from '../../src/runner/topic.ts';
 
@@ -25,7 +26,7 @@ function listBetween(good: string, bad: string, mode: 'kraft' | 'kraft-combined'
   writeFileSync(files[0], good);
   writeFileSync(files[1], bad);
   const topic = topicSchema.parse({});
-  return listConfigurations(files, { mode, kafkaVersion: '4.4.0', settings: {}, sizes: {}, topic });
+  return listConfigurations(files, wantCluster([mode], {}, {}), topic);
 }
 
 describe('between two configurations', () => {

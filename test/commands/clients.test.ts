@@ -2,12 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { testClients } from '../../src/commands/clients.ts';
-import { run } from '../../src/commands/run.ts';
+import { clients } from '../../src/commands/clients.ts';
+import { runSelected } from '../../src/commands/run-selected.ts';
 import { loadExperiment } from '../../src/runner/load.ts';
 import { withApplications } from '../../src/runner/workload.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
-vi.mock('../../src/commands/run.ts', () => ({ run: vi.fn() }));
+vi.mock('../../src/commands/run-selected.ts', () => ({ runSelected: vi.fn(async () => ({ status: 0 })) }));
 
 test('the clients get the settings of a file, and a setting that none of them has is named', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-clients-'));
@@ -17,9 +18,9 @@ test('the clients get the settings of a file, and a setting that none of them ha
   writeFileSync(clientConfig, settings.join('\n'));
   const said: string[] = [];
   const say = (line: string) => said.push(line);
-  await testClients(['kill-leader'], { clientConfig }, say, new AbortController().signal);
+  await clients({ experiment: ['kill-leader'], clientConfig }, terminalOf(say));
 
-  const { change } = vi.mocked(run).mock.calls[0]![4]!;
+  const { change } = vi.mocked(runSelected).mock.calls[0]![2]!;
   const { workload, ...experiment } = await loadExperiment('kill-leader');
   const changed = change!({ ...experiment, workload: withApplications(workload, [{ client: 'kafkajs' }]) });
   expect(changed.workload.applications).toMatchObject([{ acks: 'all', idempotent: true }]);

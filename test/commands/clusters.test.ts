@@ -1,4 +1,5 @@
 /** Which clusters `down` and `clean` remove, and which they must keep. */
+
 import { beforeEach, expect, test, vi } from 'vitest';
 import { clean, down } from '../../src/commands/clusters.ts';
 import { status } from '../../src/commands/control.ts';
@@ -7,6 +8,7 @@ import {
   findClusterResources,
   removeClusterResources,
 } from '../../src/docker/engine/leftovers.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
 const resources = (cluster: string, owner: string, kept = false): ClusterResources => {
   return { cluster, owner, kept, containers: [cluster], networks: [], volumes: [] };
@@ -43,31 +45,33 @@ beforeEach(() => {
 const removed = () => vi.mocked(removeClusterResources).mock.calls.map(([, { containers }]) => containers[0]);
 
 test('"clean" removes only what an interrupted run left', async () => {
-  expect(await clean({}, say)).toBe(0);
+  expect(await clean({}, terminalOf(say))).toBe(0);
   expect(removed()).toEqual(['interrupted']);
   expect(said).toMatch(/not removed, because a run still uses it: cluster running/);
   expect(said).toContain('removed the files of 1 unfinished build');
 });
 
 test('"clean --all" also removes kept clusters and those of other containers, but no running one', async () => {
-  expect(await clean({ all: true }, say)).toBe(0);
+  expect(await clean({ all: true }, terminalOf(say))).toBe(0);
   expect(removed()).toEqual(['interrupted', 'of-up', 'elsewhere']);
 });
 
 test('"down" removes the clusters of "up", or the named one', async () => {
-  await down(undefined, {}, say);
+  await down({ cluster: undefined }, terminalOf(say));
   expect(removed()).toEqual(['of-up']);
-  await expect(down('running', {}, say)).rejects.toThrow('there is no cluster "running"; running: of-up');
+  await expect(down({ cluster: 'running' }, terminalOf(say))).rejects.toThrow(
+    'there is no cluster "running"; running: of-up',
+  );
 });
 
 test('"down" and "status" name what a killed run left, and which command removes it', async () => {
   vi.mocked(findClusterResources).mockResolvedValue(all.filter(({ kept }) => !kept));
-  await down(undefined, {}, say);
+  await down({ cluster: undefined }, terminalOf(say));
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
     say(String(text));
     return true;
   });
-  await status({}, say);
+  await status({}, terminalOf(say));
   vi.restoreAllMocks();
   const left = /no cluster is running, but an interrupted run left 1 container; ".* clean" removes them/g;
   expect(said.match(left)).toHaveLength(2);

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { doctor, formatFinding } from '../../src/commands/doctor.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
 it('shows each check in one line, and how to fix a problem', () => {
   expect(formatFinding({ subject: 'cores', found: '2' })).toBe('ok   cores        2');
@@ -10,7 +11,7 @@ it('shows each check in one line, and how to fix a problem', () => {
 
 it('ends with status 2 if no engine answers, and says how to fix it', async () => {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  expect(await doctor()).toBe(2);
+  expect(await doctor({}, terminalOf())).toBe(2);
   expect(write.mock.calls.join('')).toMatch(/^FIX {2}engine +no Docker engine answers/m);
   write.mockRestore();
 });

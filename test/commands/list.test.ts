@@ -1,6 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { list, listNames } from '../../src/commands/list.ts';
+import { list as command, listNames } from '../../src/commands/list.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+const list = (name?: string) => command({ name }, terminalOf());
 
 let printed: string;
 beforeEach(() => {

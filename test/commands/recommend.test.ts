@@ -4,11 +4,16 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { recommend } from '../../src/commands/recommend.ts';
+import type { Request } from '../../src/commands/definitions/index.ts';
+import { recommend as command } from '../../src/commands/recommend.ts';
 import type { Results } from '../../src/results/results.ts';
 import { at, pointOf, sweepOf, timeoutStudy, writeResults } from '../analysis/tradeoff/literal-sweep.ts';
 import { parsedXml } from '../reports/charts/xml.ts';
 import { literalResult, literalResults } from '../results/literal-results.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+const recommend = (dir: string[], flags: Omit<Request<'recommend'>, 'dir'>) =>
+  command({ dir, ...flags }, terminalOf());
 
 let folder: string;
 let printed: string;
@@ -33,7 +38,7 @@ function written(results: Results, name = 'results'): string {
   return path;
 }
 
-test('refuses results with a different load', () => {
+test('refuses results with a different load', async () => {
   const one = written(timeoutStudy(), 'one');
   const other = timeoutStudy();
   for (const { run } of other.results) {
@@ -41,12 +46,12 @@ test('refuses results with a different load', () => {
     Object.assign(run, { startedAt: '2026-11-25T10:15:00.000Z' });
     run.workload.partitions = 12;
   }
-  expect(() => recommend([one, written(other, 'other')], {})).toThrow(
+  await expect(recommend([one, written(other, 'other')], {})).rejects.toThrow(
     /they need the same sweep, mode, version, load and nodes/,
   );
 });
 
-test('refuses runs whose probe gave up after another time, and says what to do', () => {
+test('refuses runs whose probe gave up after another time, and says what to do', async () => {
   const one = written(timeoutStudy(), 'one');
   const other = timeoutStudy();
   for (const { run } of other.results) {
@@ -54,14 +59,14 @@ test('refuses runs whose probe gave up after another time, and says what to do',
     Object.assign(run, { startedAt: '2026-11-25T10:15:00.000Z' });
     run.workload.probeTimeoutMs = 30_000;
   }
-  expect(() => recommend([one, written(other, 'other')], {})).toThrow(
+  await expect(recommend([one, written(other, 'other')], {})).rejects.toThrow(
     /gave up an attempt after another time, .*; run the older sweep again$/,
   );
 });
 
 describe('a recommendation', () => {
-  test('is printed below the trade-off, with the lines for the configuration file', () => {
-    expect(recommend([written(timeoutStudy())], {})).toBe(0);
+  test('is printed below the trade-off, with the lines for the configuration file', async () => {
+    expect(await recommend([written(timeoutStudy())], {})).toBe(0);
     expect(printed).toBe(`study zookeeper-session-timeout
 
    zookeeper.session.timeout.ms  outage  false failovers
@@ -88,14 +93,14 @@ server.properties of the brokers:
     [14_000, 0.5, 12_000],
     [13_900, 0.2, 15_000],
     [6_000, 2, 6_000],
-  ])('meets an outage of %i ms and %f false failovers', (maxOutage, maxFalseFailovers, timeout) => {
-    expect(recommend([written(timeoutStudy())], { maxOutage, maxFalseFailovers })).toBe(0);
+  ])('meets an outage of %i ms and %f false failovers', async (maxOutage, maxFalseFailovers, timeout) => {
+    expect(await recommend([written(timeoutStudy())], { maxOutage, maxFalseFailovers })).toBe(0);
     expect(printed).toMatch(new RegExp(`^ {4}zookeeper\\.session\\.timeout\\.ms=${timeout}$`, 'm'));
   });
 
-  test('is also written to files', () => {
+  test('is also written to files', async () => {
     const [file, svg] = [join(folder, 'trade.md'), join(folder, 'trade.svg')];
-    recommend([written(timeoutStudy())], { file, svg });
+    await recommend([written(timeoutStudy())], { out: file, svg });
     const md = readFileSync(file, 'utf8');
     expect(md).toMatch(/^# study zookeeper-session-timeout\n\n## Outage against false failovers\n/);
     expect(md).toContain("| → | 18000 | 15.5 s (15.0 to 16.4 s) | 0 | 10 | recommended; Kafka's default |");
@@ -103,7 +108,7 @@ server.properties of the brokers:
     expect(texts).toEqual(expect.arrayContaining(['18000', 'recommended', 'default']));
   });
 
-  test('uses the results of all folders', () => {
+  test('uses the results of all folders', async () => {
     const half = (timeouts: number[]) => {
       const { results, sweep } = timeoutStudy();
       return sweepOf(
@@ -112,40 +117,40 @@ server.properties of the brokers:
       );
     };
     const [one, two] = [written(half([6_000, 12_000]), 'one'), written(half([15_000, 18_000]), 'two')];
-    expect(recommend([one, two], {})).toBe(0);
+    expect(await recommend([one, two], {})).toBe(0);
     expect(printed.match(/^[→●]/gm)).toHaveLength(4);
   });
 });
 
 describe('nothing is recommended', () => {
-  test('if no setting meets the limits: status 1, and the closest settings', () => {
-    expect(recommend([written(timeoutStudy())], { maxOutage: 14_000, maxFalseFailovers: 0 })).toBe(1);
+  test('if no setting meets the limits: status 1, and the closest settings', async () => {
+    expect(await recommend([written(timeoutStudy())], { maxOutage: 14_000, maxFalseFailovers: 0 })).toBe(1);
     expect(printed).toContain('Closest: 18000 (outage up to 16.4 s, no false failover)');
     expect(printed).not.toContain('server.properties');
   });
 
-  test('if only one side was measured: status 2, and no chart', () => {
+  test('if only one side was measured: status 2, and no chart', async () => {
     const svg = join(folder, 'trade.svg');
-    expect(recommend([written(timeoutStudy({ steadiness: [] }))], { svg })).toBe(2);
+    expect(await recommend([written(timeoutStudy({ steadiness: [] }))], { svg })).toBe(2);
     expect(printed).toContain('No recommendation: the sweep measured only outages');
     expect(printed).toContain('no setting has both an outage and false failovers');
     expect(existsSync(svg)).toBe(false);
   });
 
-  test('if no run was conclusive: status 2', () => {
+  test('if no run was conclusive: status 2', async () => {
     const dead = pointOf(at(6_000), [[5], [0]]).map((result) => ({
       ...result,
       ...({ outcome: 'not run', run: undefined, reason: 'broker-1 did not start' } as const),
     }));
-    expect(recommend([written(sweepOf(dead))], {})).toBe(2);
+    expect(await recommend([written(sweepOf(dead))], {})).toBe(2);
     expect(printed).toContain('6000: no conclusive run (2 not run): broker-1 did not start');
   });
 });
 
 describe('wrong usage', () => {
-  const refusal = (folders: string[], flags = {}) => {
+  const refusal = async (folders: string[], flags = {}) => {
     try {
-      recommend(folders, flags);
+      await recommend(folders, flags);
     } catch (error) {
       expect(error).toBeInstanceOf(UsageError);
       return (error as Error).message;
@@ -153,44 +158,48 @@ describe('wrong usage', () => {
     throw new Error('it was not refused');
   };
 
-  test('a folder without a sweep', () => {
+  test('a folder without a sweep', async () => {
     const plain = written(literalResults([literalResult()]));
-    expect(refusal([plain])).toBe(`${plain} has no results of a sweep; run "npm run chaos -- sweep" first`);
+    expect(await refusal([plain])).toBe(
+      `${plain} has no results of a sweep; run "npm run chaos -- sweep" first`,
+    );
   });
 
-  test('a pause for runs that do not say what each pause has cost', () => {
-    expect(refusal([written(timeoutStudy())], { longestPause: 5_000 })).toMatch(
+  test('a pause for runs that do not say what each pause has cost', async () => {
+    expect(await refusal([written(timeoutStudy())], { longestPause: 5_000 })).toMatch(
       /leave out --longest-pause and --gc-log, or run a new sweep/,
     );
   });
 
-  test('logs that the shell has expanded into arguments', () => {
+  test('logs that the shell has expanded into arguments', async () => {
     const results = written(timeoutStudy());
-    expect(refusal([results, join(results, 'suite.json')], { gcLog: ['gc.log'] })).toMatch(
+    expect(await refusal([results, join(results, 'suite.json')], { gcLog: ['gc.log'] })).toMatch(
       /^--gc-log takes one path/,
     );
   });
 
-  test('folders of different sweeps', () => {
+  test('folders of different sweeps', async () => {
     const [one, two] = [written(timeoutStudy(), 'one'), written(timeoutStudy({ speed: ['cut'] }), 'two')];
-    expect(refusal([one, two])).toBe(
+    expect(await refusal([one, two])).toBe(
       `${one} and ${two}: these results cannot be compared; they need the same sweep, mode, version, load and nodes`,
     );
   });
 
-  test('the same sweep in two modes', () => {
+  test('the same sweep in two modes', async () => {
     const { results, sweep } = timeoutStudy();
     const kraft = sweepOf(
       results.map((result) => ({ ...result, mode: 'kraft' })),
       sweep!,
     );
-    expect(refusal([written(timeoutStudy(), 'zk'), written(kraft, 'kraft')])).toMatch(
+    expect(await refusal([written(timeoutStudy(), 'zk'), written(kraft, 'kraft')])).toMatch(
       /they need the same sweep, mode, version, load and nodes$/,
     );
   });
 
-  test('a file that cannot be written', () => {
+  test('a file that cannot be written', async () => {
     const file = join(folder, 'missing/trade.md');
-    expect(refusal([written(timeoutStudy())], { file })).toMatch(/^cannot write .*missing\/trade\.md/);
+    expect(await refusal([written(timeoutStudy())], { out: file })).toMatch(
+      /^cannot write .*missing\/trade\.md/,
+    );
   });
 });

@@ -6,6 +6,7 @@ import { EnvironmentError } from '../../src/base/errors.ts';
 import { report } from '../../src/commands/report.ts';
 import { writeResults } from '../analysis/tradeoff/literal-sweep.ts';
 import { literalResult, literalResults } from '../results/literal-results.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../src/runner/load.ts', () => ({ loadAbout: async () => new Map() }));
 
@@ -18,7 +19,7 @@ afterEach(() => rmSync(place, { recursive: true }));
 test('says in one sentence that a report cannot be written', async () => {
   writeResults(place, literalResults([literalResult()]));
   mkdirSync(join(place, 'summary.md'));
-  const written = report([place], {});
+  const written = report({ dir: [place] }, terminalOf());
   await expect(written).rejects.toThrow(EnvironmentError);
   await expect(written).rejects.toThrow(`results cannot be written to ${place}: EISDIR`);
 });
@@ -32,20 +33,20 @@ test('reports the missing shards if only one is combined', async () => {
   writeResults(unpacked, shard);
   for (const folder of [unpacked, join(place, 'shards')]) {
     const out = join(place, `whole-${folder.length}`);
-    expect(await report([folder], { out })).toBe(2);
+    expect(await report({ dir: [folder], out }, terminalOf())).toBe(2);
     expect(readFileSync(join(out, 'summary.md'), 'utf8')).toContain(
       'the results of shard 2 of 2 are missing',
     );
   }
   // Its own pages are those of a shard.
-  expect(await report([unpacked], {})).toBe(0);
+  expect(await report({ dir: [unpacked] }, terminalOf())).toBe(0);
   vi.restoreAllMocks();
 });
 
 test('writes the documents of an upgrade again', async () => {
   vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
   const out = join(place, 'upgrade');
-  expect(await report(['results/reference/upgrade'], { out })).toBe(0);
+  expect(await report({ dir: ['results/reference/upgrade'], out }, terminalOf())).toBe(0);
   expect(readFileSync(join(out, 'upgrade.md'), 'utf8')).toMatch(
     /^# Go, .*no acknowledged record lost.*A group of kafkajs got no records for 33.4 to 35.9 s/s,
   );

@@ -2,14 +2,28 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { RunFlags } from '../../src/commands/definitions/experiments.ts';
+import { alerts } from '../../src/commands/alerts.ts';
+import type { Request } from '../../src/commands/definitions/index.ts';
 import { run } from '../../src/commands/run.ts';
 import type { Alert } from '../../src/history/measures/alerts.ts';
+import type { Result } from '../../src/results/results.ts';
 import { runAndReport } from '../../src/session/run-and-report.ts';
 import { literalResult, literalRun } from '../results/literal-results.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../src/session/run-and-report.ts', () => ({ runAndReport: vi.fn() }));
-vi.mock('../../src/docker/environment.ts', () => ({ prepareEnvironment: vi.fn() }));
+vi.mock('../../src/docker/environment.ts', () => ({
+  prepareEnvironment: async () => ({ addMonitoring() {} }),
+}));
+
+type Flags = Partial<Request<'run'>>;
+const endWith = (results: Result[]) =>
+  vi.mocked(runAndReport).mockImplementation(async ({ about, folder }) => ({
+    suite: { ...about, results },
+    folder,
+    hasReports: true,
+    status: 0,
+  }));
 
 let out: string;
 const printed = { stdout: '', stderr: '' };
@@ -23,15 +37,14 @@ beforeEach(() => {
     });
   }
   const results = [literalResult(), literalResult({ index: 1, mode: 'zk' })];
-  vi.mocked(runAndReport).mockResolvedValue({ results, hasReports: true, status: 0 });
+  endWith(results);
 });
 afterEach(() => {
   vi.restoreAllMocks();
   rmSync(out, { recursive: true });
 });
 
-const runLeader = (flags: RunFlags) =>
-  run(['kill-leader'], { out, ...flags }, () => {}, new AbortController().signal);
+const runLeader = (flags: Flags) => run({ experiment: ['kill-leader'], out, ...flags }, terminalOf());
 
 test('prints the summaries, the totals and the path of the report', async () => {
   await runLeader({});
@@ -49,7 +62,7 @@ test('with --json, standard output is one JSON document', async () => {
   expect(printed.stderr).toMatch(/report\.html/);
 });
 
-test.each<[string, object, RunFlags, RegExp]>([
+test.each<[string, object, Flags, RegExp]>([
   ['zones', { zone: 'b' }, { zones: '3' }, /the cluster has no zones; use --zones 3/],
   ['partitions', { leaderOf: 5 }, { partitions: 6 }, /the topic has only 3 partitions/],
 ])('judges an experiment with the option --%s', async (_, target, flags, refusal) => {
@@ -61,8 +74,7 @@ test.each<[string, object, RunFlags, RegExp]>([
     expectations: [{ name: 'nothing lost', measure: 'safety.lost', equals: 0 }],
   };
   writeFileSync(file, `export default ${JSON.stringify(experiment)};`);
-  const dryRun = (options: RunFlags) =>
-    run([file], { dryRun: true, ...options }, () => {}, new AbortController().signal);
+  const dryRun = (options: Flags) => run({ experiment: [file], dryRun: true, ...options }, terminalOf());
   expect(await dryRun(flags)).toBe(0);
   await expect(dryRun({})).rejects.toThrow(refusal);
 });
@@ -75,9 +87,10 @@ test.each([
 ] as const)('--gate %s', async (_, outageMs, state, status) => {
   const rules: Alert[] =
     state === null ? [] : [{ name: 'Down', state, afterMs: 0, forMs: 0, active: [], missing: [] }];
-  const alerts = state === null ? null : { fired: 0, falseAlarms: 0, withoutData: 0, rules };
-  const results = [literalResult({ run: literalRun({ alerts }, outageMs) })];
-  vi.mocked(runAndReport).mockResolvedValue({ results, hasReports: true, status: 0 });
-  expect(await runLeader({ gate: true })).toBe(status);
-  expect(await runLeader({ out: join(out, 'without') })).toBe(0);
+  const measured = state === null ? null : { fired: 0, falseAlarms: 0, withoutData: 0, rules };
+  const results = [literalResult({ run: literalRun({ alerts: measured }, outageMs) })];
+  endWith(results);
+  const file = ['docs/alerts/kafka.rules.yml'];
+  expect(await alerts({ file, out, gate: true }, terminalOf())).toBe(status);
+  expect(await alerts({ file, out: join(out, 'without') }, terminalOf())).toBe(0);
 });

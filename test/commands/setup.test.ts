@@ -4,6 +4,7 @@ import { setup } from '../../src/commands/setup.ts';
 import { connectEngine } from '../../src/docker/engine/engine.ts';
 import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
 import { image } from '../../src/request/shared-options.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../src/docker/engine/engine.ts', () => ({
   connectEngine: vi.fn(async () => ({ version: async () => ({ Version: '29' }) })),
@@ -16,7 +17,7 @@ vi.mock('../../src/docker/images/kafka-image.ts', () => ({
 }));
 beforeEach(() => vi.clearAllMocks());
 
-const setUp = (kafka: string) => setup({ kafka }, () => {});
+const setUp = (kafka: string) => setup({ kafka }, terminalOf());
 
 test('accepts spaces between versions', async () => {
   await setUp('3.9.2, 4.3.1');

@@ -14,15 +14,20 @@ import type { Suite } from '../../src/runner/suite/run-suite.ts';
 /** Instead of runs, the stored ones of the same experiments. Everything around them is real. */
 vi.mock('../../src/session/run-and-report.ts', async (original) => ({
   ...(await original<object>()),
-  async runAndReport({ planned, about }: Suite) {
-    const folder = storedRuns.find(([what]) => about.what.startsWith(what))![1];
-    const results = readResults(join('results/reference', folder)).results.filter((result) =>
+  async runAndReport({ planned, about, folder }: Suite) {
+    const stored = storedRuns.find(([what]) => about.what.startsWith(what))![1];
+    const results = readResults(join('results/reference', stored)).results.filter((result) =>
       planned.some(
         ({ experiment, mode, n }) =>
           experiment.name === result.experiment && mode === result.mode && n === result.n,
       ),
     );
-    return { results, hasReports: true, status: exitStatus[getSuiteOutcome(results)] };
+    return {
+      suite: { ...about, results },
+      folder,
+      hasReports: true,
+      status: exitStatus[getSuiteOutcome(results)],
+    };
   },
 }));
 const storedRuns = [
@@ -108,9 +113,9 @@ const examples: Record<string, readonly string[]> = {
     'compare results/reference/upgrade results/reference/upgrade --smallest-ms 1s',
   ],
   trend: [
-    'trend --results results/reference/nightly --mode zk',
-    'trend kill-leader --results results/reference/nightly',
-    'trend kil-leader --results results/reference/nightly',
+    'trend results/reference/nightly --mode zk',
+    'trend kill-leader results/reference/nightly',
+    'trend kil-leader results/reference/nightly',
     'trend --measure outage',
     'trend --svg trend.svg',
   ],

@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import type { TrendFlags } from '../../src/commands/definitions/results.ts';
+import type { Request } from '../../src/commands/definitions/index.ts';
 import { trend } from '../../src/commands/trend.ts';
 import { resultsOf, writeNight } from '../analysis/trend/nights.ts';
+import { terminalOf } from './quiet-terminal.ts';
 
 let root: string;
 let results: string;
@@ -22,8 +23,11 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-const call = (experiment?: string, flags: TrendFlags = {}) =>
-  trend(experiment, { results, ...flags }, (line) => said.push(line), new AbortController().signal);
+const call = (experiment?: string, flags: Partial<Request<'trend'>> = {}) =>
+  trend(
+    { experiment, results, ...flags },
+    terminalOf((line) => said.push(line)),
+  );
 const printed = () => vi.mocked(process.stdout.write).mock.calls.map(([text]) => text as string);
 
 const threeNights = () => {
@@ -115,7 +119,7 @@ test('writes a chart', async () => {
   expect(readFileSync(svg, 'utf8')).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg"/);
 });
 
-test.each<[string, string | undefined, TrendFlags, RegExp]>([
+test.each<[string, string | undefined, Partial<Request<'trend'>>, RegExp]>([
   [
     'an experiment without runs',
     'kill-header',

@@ -98,7 +98,12 @@ test.each<[string, string[], RegExp]>([
   ],
   ['a cluster of the user', ['run', 'none', '--bootstrap-server=a:9092'], /"run --cluster" breaks it/],
   ['the brokers of the user', ['up', '--brokers', 'a:9092'], /attach" describes a cluster that runs already/],
-  ['a folder as an experiment', ['trend', 'results/reference'], /folder of results; name it with --results/],
+  [
+    'two folders of nights',
+    ['trend', 'kill-leader', 'a', '--results', 'b'],
+    /--results is the same as the argument/,
+  ],
+  ['two clusters to remove', ['down', 'a', '--cluster', 'b'], /--cluster is the same as the argument/],
   ['no experiment', ['run'], /which experiment\?/],
   ['a suite that does not exist', ['run', '--suite', 'weekly'], /--suite weekly is unknown; there are smoke/],
   ['a suite and names', ['run', 'none', '--suite', 'smoke'], /experiments or a suite, not both/],

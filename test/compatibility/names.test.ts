@@ -1,5 +1,6 @@
 /** Names of earlier versions in files and on the command line. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
@@ -9,6 +10,7 @@ import { measureHistory, migration } from '../../src/index.ts';
 import { describeExpectation } from '../../src/results/outcomes.ts';
 import { checkExperiment } from '../../src/runner/experiment.ts';
 import { loadExperiment } from '../../src/runner/load.ts';
+import { terminalOf } from '../commands/quiet-terminal.ts';
 import { operation } from '../history/literals.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-names-'));
@@ -71,6 +73,18 @@ test('an expectation that counts on the earlier rate of the probe names the opti
 test('measures have their earlier names', () => {
   expect(readMeasure('processes.endedByThemselves')).toBe('processes.crashes');
   expect(() => readMeasure('newcomers.longest')).toThrow(/no measure "newClients.longest"/);
+});
+
+test.each([
+  'compare results/reference/compared/nine results/reference/compared/four-1',
+  'recommend results/reference/broker-session-timeout',
+])('--file is --out in: %s', async (command) => {
+  const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  const [earlier, present] = [join(folder, 'earlier.md'), join(folder, 'present.md')];
+  await runProgram([...command.split(' '), '--file', earlier], terminalOf());
+  await runProgram([...command.split(' '), '--out', present], terminalOf());
+  print.mockRestore();
+  expect(readFileSync(earlier, 'utf8')).toBe(readFileSync(present, 'utf8'));
 });
 
 test('options and experiments have their earlier names', async () => {

@@ -3,6 +3,7 @@
  * night, a history and a trend database; the first one has a sweep, too, and the second one an upgrade. The third one has a single run,
  * a history, a trend database, an upgrade, a search and a cluster.yaml.
  */
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -20,6 +21,7 @@ import { readSearch } from '../../src/explore/search-file.ts';
 import { listValues } from '../../src/results/measures.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import type { Result } from '../../src/results/results.ts';
+import { terminalOf } from '../commands/quiet-terminal.ts';
 
 const versions = ['run-1', 'run-2'] as const;
 const allVersions = [...versions, 'run-3'] as const;
@@ -70,7 +72,7 @@ test('the first sweeps measured the outage of writes', () => {
 
 test.each(allVersions)('%s has a history that gives the numbers of its run.json', async (version) => {
   const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  expect(await check(join(root, version, 'history'))).toBe(0);
+  expect(await check({ dir: join(root, version, 'history') }, terminalOf())).toBe(0);
   expect(print.mock.calls.join('')).toContain('its run.json has the same numbers');
   print.mockRestore();
 });

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { readWorkloadFlags } from '../../src/request/workload.ts';
 import { checkExperiment } from '../../src/runner/experiment.ts';
 
-test('--app replicates topics of new clusters, and demands no settings of one that runs already', () => {
+test('--app replicates topics of new clusters, and demands no settings of one that runs already', async () => {
   const experiment = checkExperiment(
     { name: 'a', shows: 'b', method: [], expectations: [{ name: 'c', measure: 'safety.lost', equals: 0 }] },
     'here',
   );
   const app = { app: 'node shop.js', appHealth: 'http://127.0.0.1:3000' };
-  const settingsWith = (flags: Parameters<typeof readWorkloadFlags>[0]) =>
-    readWorkloadFlags(flags)(experiment).settings;
-  expect(settingsWith(app).broker).toHaveProperty('default.replication.factor', '3');
-  expect(settingsWith({ ...app, cluster: 'cluster.yaml' })).toEqual(experiment.settings);
+  const settingsWith = async (flags: Parameters<typeof readWorkloadFlags>[0]) =>
+    (await readWorkloadFlags(flags))(experiment).settings;
+  expect((await settingsWith(app)).broker).toHaveProperty('default.replication.factor', '3');
+  expect(await settingsWith({ ...app, cluster: 'cluster.yaml' })).toEqual(experiment.settings);
 });

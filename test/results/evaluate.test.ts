@@ -9,6 +9,7 @@ import { openJournal } from '../../src/history/journal.ts';
 import { evaluate } from '../../src/results/evaluate.ts';
 import type { RunFacts } from '../../src/results/run-facts.ts';
 import { serializeRun } from '../../src/results/run-json.ts';
+import { terminalOf } from '../commands/quiet-terminal.ts';
 import {
   consume,
   event,
@@ -216,7 +217,7 @@ describe('"check"', () => {
   test('returns the outcome of the run if run.json has the same numbers', async () => {
     const lines = printed();
     writeFileSync(join(folder, 'run.json'), serializeRun(await evaluate(history([...whole, ...ending]))));
-    expect(await check(folder)).toBe(exitStatus.failed);
+    expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
     expect(lines.join('')).toMatch(/its run\.json has the same numbers/);
   });
 
@@ -228,10 +229,10 @@ describe('"check"', () => {
     );
     const run = await evaluate(history(inTime(whole, deliveries, ending), passing));
     writeFileSync(join(folder, 'run.json'), serializeRun(run));
-    expect(await check(folder), lines.join('')).toBe(exitStatus.passed);
+    expect(await check({ dir: folder }, terminalOf()), lines.join('')).toBe(exitStatus.passed);
     const other = { ...run, produce: { ...run.produce, ok: run.produce.ok + 1 } };
     writeFileSync(join(folder, 'run.json'), serializeRun(other));
-    expect(await check(folder)).toBe(exitStatus.failed);
+    expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
     expect(lines.join('')).toMatch(
       new RegExp(
         `run.json differs: produce.ok is ${run.produce.ok + 1}, the history gives ${run.produce.ok}`,
@@ -242,7 +243,7 @@ describe('"check"', () => {
   test('reports a missing run.json', async () => {
     const lines = printed();
     history([...whole, ...ending]);
-    expect(await check(folder)).toBe(exitStatus.failed);
+    expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
     expect(lines.join('')).toMatch(/there is no run\.json beside it to compare with/);
   });
 
@@ -256,15 +257,15 @@ describe('"check"', () => {
     }
     rmSync(path);
     // The two others fail, which is worse than inconclusive.
-    expect(await check(folder)).toBe(exitStatus.failed);
+    expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
     expect(lines.join('').match(/there is no run\.json/g)).toHaveLength(2);
     expect(lines.join('')).toMatch(/b.history\.ndjson is damaged at line \d+/);
     // Alone it is refused.
-    await expect(check(join(folder, 'b'))).rejects.toThrow(UsageError);
+    await expect(check({ dir: join(folder, 'b') }, terminalOf())).rejects.toThrow(UsageError);
   });
 
   test('refuses a folder without a history', async () => {
-    await expect(check(folder)).rejects.toThrow(UsageError);
-    await expect(check(join(folder, 'none'))).rejects.toThrow(/there is no folder/);
+    await expect(check({ dir: folder }, terminalOf())).rejects.toThrow(UsageError);
+    await expect(check({ dir: join(folder, 'none') }, terminalOf())).rejects.toThrow(/there is no folder/);
   });
 });

@@ -12,6 +12,7 @@ import { addTimeline, mergeResults, readResults } from '../../src/results/read-r
 import { type Result, type Results, serializeSuite } from '../../src/results/results.ts';
 import { runFolder } from '../../src/results/run-folder.ts';
 import { serializeRun } from '../../src/results/run-json.ts';
+import { terminalOf } from '../commands/quiet-terminal.ts';
 import { literalResult, literalResults } from './literal-results.ts';
 
 let root: string;
@@ -167,7 +168,7 @@ test('a packed suite is read like its folders, and unpacked by a report', async 
 
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const unpacked = join(root, 'unpacked');
-  expect(await report([folder], { out: unpacked })).toBe(0);
+  expect(await report({ dir: [folder], out: unpacked }, terminalOf())).toBe(0);
   vi.restoreAllMocks();
   expect(existsSync(join(unpacked, whole.results[0]!.folder, 'run.json'))).toBe(true);
   expect(readResults(unpacked)).toEqual(whole);
@@ -250,8 +251,8 @@ describe('shards', () => {
         writeSuite(`shard-${index}`, { ...shard(index), seed: whole.seed }),
       );
       const [all, merged] = [writeSuite('all', whole), join(root, 'merged')];
-      expect(await report([all], {})).toBe(0);
-      expect(await report(folders, { out: merged })).toBe(0);
+      expect(await report({ dir: [all] }, terminalOf())).toBe(0);
+      expect(await report({ dir: folders, out: merged }, terminalOf())).toBe(0);
       for (const file of ['summary.md', 'junit.xml', 'report.html']) {
         expect(text(merged, file), file).toBe(text(all, file));
       }
@@ -292,7 +293,7 @@ test('two merged suites keep all their runs, even if the folders have the same n
   try {
     const folders = [writeSuite('monday', whole), writeSuite('tuesday', tuesday)];
     const out = join(root, 'both');
-    await report(folders, { out });
+    await report({ dir: folders, out }, terminalOf());
     expect(readResults(out).results.map(getFolder)).toEqual(
       ['1-monday/', '2-tuesday/'].flatMap((night) => whole.results.map((each) => night + each.folder)),
     );
@@ -308,7 +309,7 @@ test('a run counts once, even if the folder also contains merged results', async
     const nights = join(root, 'nights');
     mkdirSync(nights);
     const folders = [writeSuite('nights/monday', whole), writeSuite('nights/tuesday', tuesday)];
-    await report(folders, { out: join(nights, 'both') });
+    await report({ dir: folders, out: join(nights, 'both') }, terminalOf());
     expect(readResults(nights).results).toHaveLength(12);
     expect(mergeResults([readResults(nights), readResults(folders[0]!)]).results).toHaveLength(12);
   } finally {
@@ -323,7 +324,7 @@ test('runs that did not start do not change the folders of others', async () => 
     const [first, ...left] = whole.results;
     const folder = writeSuite('killed', { ...whole, results: [first!] }, left);
     const out = join(root, 'again');
-    expect(await report([folder], { out })).toBe(2);
+    expect(await report({ dir: [folder], out }, terminalOf())).toBe(2);
     expect(readResults(out).results[0]!.folder).toBe(first!.folder);
   } finally {
     process.stdout.write = silence;

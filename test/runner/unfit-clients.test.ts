@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import type { Mode } from '../../src/cluster/mode.ts';
-import { newestKafkaVersion } from '../../src/cluster/mode.ts';
+import { defaultSizes, newestKafkaVersion } from '../../src/cluster/mode.ts';
 import { checkExperiment } from '../../src/runner/experiment.ts';
 import type { Planned } from '../../src/runner/suite/plan.ts';
 import { leaveOutUnfitClients } from '../../src/runner/unfit-clients.ts';
@@ -17,7 +17,9 @@ function leaveOut(clients: readonly string[], modes: readonly Mode[], kafkaVersi
     },
     'test',
   );
-  const planned = modes.map((mode, index): Planned => ({ index, experiment, mode, n: 1 }));
+  const planned = modes.map(
+    (mode, index): Planned => ({ index, experiment, mode, n: 1, sizes: defaultSizes, settings: {} }),
+  );
   const said: string[] = [];
   const runs = leaveOutUnfitClients(planned, kafkaVersion, (line) => said.push(line));
   return { said, left: runs.map((run) => run.experiment.workload.applications.map(({ client }) => client)) };

@@ -19,8 +19,7 @@ afterEach(() => {
 function perform(folder: string) {
   const driver = { kafkaVersion: '3.9.2', findOtherClusters: async () => [] };
   const about = { what: 'nothing', startedAt: new Date(0).toISOString(), seed: 1, parallel: 1 };
-  const cluster = { sizes: {}, settings: {} };
-  const request = { planned: [], about, folder, cluster, driver, retry: false };
+  const request = { planned: [], about, folder, driver, retry: false };
   return runAndReport(request as never, () => {}, new AbortController().signal);
 }
 

@@ -1,5 +1,5 @@
 /** Commands for clusters that keep running, and for this machine. */
-import { type FlagsOf, list, option, text, yes } from '../../request/option.ts';
+import { list, option, text, yes } from '../../request/option.ts';
 import { json, nodesOnly, security, zones } from '../../request/shared-options.ts';
 import { versions } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
@@ -8,7 +8,6 @@ const control = {
   cluster: text('<cluster>', 'name of the cluster; needed only if several are running'),
   ...json,
 };
-export type ControlFlags = FlagsOf<typeof control>;
 
 export const clusterCommands = {
   attach: {
@@ -38,7 +37,7 @@ export const clusterCommands = {
   down: {
     summary: 'Remove clusters that were left running.',
     arguments: { '[cluster]': 'remove only this cluster; "up" prints its name' },
-    options: json,
+    options: { cluster: text('<cluster>', 'the same as the argument'), ...json },
     examples: ['down'],
   },
   inject: {
@@ -92,6 +91,3 @@ export const clusterCommands = {
     examples: ['clean', 'clean --all'],
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;
-
-export type UpFlags = FlagsOf<typeof clusterCommands.up.options>;
-export type ComposeFlags = FlagsOf<typeof clusterCommands.compose.options>;

@@ -6,6 +6,7 @@ export interface Terminal {
   say(line: string): void;
   /**
    * Aborts on Ctrl-C, SIGTERM and SIGHUP, for commands that clean up. A signal ends the other commands at once.
+   * Further calls return the same signal.
    * @param onSignal gets the signals instead; then only a defect aborts
    */
   handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal;
@@ -41,9 +42,6 @@ type ArgumentsOf<Definition> = Definition extends { arguments: infer Arguments }
   ? { [Usage in keyof Arguments as NameOf<Usage>]: ValueOf<Usage> }
   : object;
 
-/** What a command does. @returns the exit status */
-export type Execute<Definition extends CommandDefinition> = (
-  terminal: Terminal,
-  args: ArgumentsOf<Definition>,
-  flags: Definition extends { options: infer Groups } ? FlagsOf<Groups> : object,
-) => Promise<number>;
+/** The arguments and options that a user has given, checked. */
+export type RequestOf<Definition> = ArgumentsOf<Definition> &
+  (Definition extends { options: infer Groups } ? FlagsOf<Groups> : object);

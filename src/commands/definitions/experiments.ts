@@ -1,6 +1,6 @@
 /** Commands that run experiments. */
 import { defaultKafkaVersion } from '../../cluster/mode.ts';
-import { type FlagsOf, list, no, option, text, yes } from '../../request/option.ts';
+import { list, no, option, text, yes } from '../../request/option.ts';
 import {
   application,
   bothModes,
@@ -167,6 +167,7 @@ export const experimentCommands = {
       ...bothModes,
       gate: yes('exit with status 1 if writes are unavailable for 10 s and no alert notices it'),
       out: newFolder,
+      dryRun: runOptions.dryRun,
     },
     examples: ['alerts docs/alerts/kafka.rules.yml', 'alerts "rules/*.yml" --suite nightly --gate'],
   },
@@ -232,10 +233,3 @@ export const experimentCommands = {
     ],
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;
-
-export type RunFlags = FlagsOf<typeof experimentCommands.run.options> & { gate?: boolean | undefined };
-export type SweepFlags = FlagsOf<typeof experimentCommands.sweep.options>;
-export type ExploreFlags = FlagsOf<typeof experimentCommands.explore.options>;
-export type BisectFlags = FlagsOf<typeof experimentCommands.bisect.options>;
-export type ClientsFlags = FlagsOf<typeof experimentCommands.clients.options>;
-export type UpgradeFlags = FlagsOf<typeof experimentCommands.upgrade.options>;

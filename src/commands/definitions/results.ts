@@ -1,5 +1,5 @@
 /** Commands that read results. None of them needs Docker. */
-import { type FlagsOf, list, option, text, yes } from '../../request/option.ts';
+import { list, option, text, yes } from '../../request/option.ts';
 import { readFormat } from '../../request/shared-options.ts';
 import { decimal, duration, listOfModes, versions } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
@@ -32,7 +32,7 @@ export const resultCommands = {
       ),
       smallestMs: option('<n>', 'ignore smaller differences of durations, in ms (default: 250)', decimal),
       format: option('<format>', 'text or markdown (default: text)', readFormat),
-      file: text('<file>', 'also write the comparison as Markdown'),
+      out: text('<file>', 'also write the comparison as Markdown'),
     },
     examples: [
       'compare results/monday results/tuesday',
@@ -42,16 +42,24 @@ export const resultCommands = {
   },
   trend: {
     summary: 'Show how numbers changed over many nights.',
-    arguments: { '[experiment]': 'show each night of this experiment (default: a line for each)' },
+    arguments: {
+      '[experiment]': 'show each night of this experiment (default: a line for each)',
+      '[results]': 'folder that has a folder for each night (default: results)',
+    },
     options: {
-      results: text('<dir>', 'folder that has a folder for each night (default: results)'),
+      results: text('<dir>', 'the same as the argument'),
       db: text('<file>', 'database that keeps the numbers (default: trend.duckdb in that folder)'),
       measure: text('<name>', 'number of run.json (default: produce.longestMs)'),
       mode: option('<modes>', 'show only these modes, such as zk,kraft', listOfModes),
       kafka: option('<version>', 'show only this Kafka version', versions),
       svg: text('<file>', 'also draw a chart of the experiment'),
     },
-    examples: ['trend', 'trend kill-leader --mode kraft', 'trend kill-leader --svg trend.svg'],
+    examples: [
+      'trend',
+      'trend nights',
+      'trend kill-leader nights --mode kraft',
+      'trend kill-leader --svg trend.svg',
+    ],
   },
   recommend: {
     summary: 'Recommend a value from the results of a sweep.',
@@ -61,7 +69,7 @@ export const resultCommands = {
       gcLog: list('<path>', 'read it from a GC log of a broker, or a folder of them; can be repeated'),
       maxOutage: option('<duration>', 'longest outage that you accept: 10s, 500ms, 2m', duration),
       maxFalseFailovers: option('<n>', 'false failovers per round that you accept', decimal),
-      file: text('<file>', 'also write the recommendation as Markdown'),
+      out: text('<file>', 'also write the recommendation as Markdown'),
       svg: text('<file>', 'also draw outage against false failovers'),
     },
     examples: [
@@ -103,9 +111,3 @@ export const resultCommands = {
     examples: ['list', 'list faults', 'list kill-leader'],
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;
-
-export type ReportFlags = FlagsOf<typeof resultCommands.report.options>;
-export type CompareFlags = FlagsOf<typeof resultCommands.compare.options>;
-export type TrendFlags = FlagsOf<typeof resultCommands.trend.options>;
-export type RecommendFlags = FlagsOf<typeof resultCommands.recommend.options>;
-export type ClaimsFlags = FlagsOf<typeof resultCommands.claims.options>;

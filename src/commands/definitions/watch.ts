@@ -1,6 +1,6 @@
 /** Commands that measure a change of somebody else. */
 import { UsageError } from '../../base/errors.ts';
-import { type FlagsOf, list, option, text, yes } from '../../request/option.ts';
+import { list, option, text, yes } from '../../request/option.ts';
 import { application, newFolder, ownPipeline } from '../../request/shared-options.ts';
 import { duration, rate } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
@@ -74,5 +74,3 @@ export const watchCommands = {
     isQuick: true,
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;
-
-export type WatchFlags = FlagsOf<typeof watchCommands.watch.options>;

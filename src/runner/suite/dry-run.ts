@@ -5,6 +5,7 @@ import { findLibrary } from '../../clients/index.ts';
 import { isInitialNode } from '../../cluster/migration.ts';
 import { formatSettings } from '../../cluster/settings.ts';
 import { createTopology, type Topology } from '../../cluster/topology.ts';
+import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { explainReads } from '../../compatibility/names.ts';
 import { boundOf, formatBound } from '../../text/quantity.ts';
 import { pluralize, wrapText } from '../../text/words.ts';
@@ -17,25 +18,18 @@ import { refuseWrongClients } from '../refuse-client-settings.ts';
 import { findMissingClient } from '../unmeasured.ts';
 import { firstIntervalMs } from '../warm-up.ts';
 import { countProbedPartitions, type Workload } from '../workload.ts';
-import { type ClusterChanges, chooseCluster, type Planned } from './plan.ts';
-
-interface DryRunOptions extends ClusterChanges {
-  kafkaVersion: string;
-  seed: number;
-  /** The topology of a cluster that runs already. */
-  running?: Topology | undefined;
-}
+import type { Planned } from './plan.ts';
 
 /**
  * Describes repetitions once, because they execute the same steps.
  * @throws UsageError if no run could start, like the runs themselves
  */
-export function dryRun(planned: readonly Planned[], options: DryRunOptions): string {
+export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed: number): string {
   const byName = Map.groupBy(planned, ({ experiment, mode, set = [] }) =>
     [experiment.name, mode, ...set].join(' '),
   );
   const repeats = [...byName.values()];
-  const refusals = repeats.map(([first]) => findRefusal(first!, options));
+  const refusals = repeats.map(([first]) => findRefusal(first!));
   if (refusals.every((each) => each !== undefined)) throw refusals[0];
   const parts = repeats.map((runs, i) => {
     const [first] = runs as [Planned];
@@ -43,17 +37,19 @@ export function dryRun(planned: readonly Planned[], options: DryRunOptions): str
     const at = set === undefined ? '' : ` at ${set.join(' ')}`;
     const times = runs.length === 1 ? '' : `, ${runs.length} times`;
     const steps =
-      refusals[i] === undefined ? describeRun(first, options) : [`cannot start: ${refusals[i].message}`];
+      refusals[i] === undefined
+        ? describeRun(first, cluster, seed)
+        : [`cannot start: ${refusals[i].message}`];
     const about = wrapText(`${experiment.name} ${mode}${times}${at}: ${experiment.shows}`, 80);
     return [...about, '', ...steps.flatMap(wrapStep)].join('\n');
   });
   const count = pluralize(planned.length, 'run');
-  return `${parts.join('\n\n')}\n\n${count}, with the random choices of --seed ${options.seed}. Nothing was started.\n`;
+  return `${parts.join('\n\n')}\n\n${count}, with the random choices of --seed ${seed}. Nothing was started.\n`;
 }
 
-function findRefusal(planned: Planned, options: ClusterChanges): UsageError | undefined {
+function findRefusal(planned: Planned): UsageError | undefined {
   try {
-    refuseWrongClients({ ...planned, ...chooseCluster(planned, options) });
+    refuseWrongClients(planned);
     return undefined;
   } catch (error) {
     if (error instanceof UsageError) return error;
@@ -69,14 +65,11 @@ function wrapStep(step: string): string[] {
   );
 }
 
-function describeRun(planned: Planned, options: DryRunOptions): string[] {
+function describeRun(planned: Planned, { kafkaVersion, running }: WantedCluster, seed: number): string[] {
   const { mode } = planned;
-  const { kafkaVersion, seed } = options;
-  const cluster = chooseCluster(planned, options);
-  const experiment = changeFaults(planned.experiment, cluster.settings);
-  const { running } = options;
-  const topology = running ?? createTopology(mode, cluster.sizes);
-  const settings = formatSettings(cluster.settings);
+  const experiment = changeFaults(planned.experiment, planned.settings);
+  const topology = running?.topology ?? createTopology(mode, planned.sizes);
+  const settings = formatSettings(planned.settings);
   const { topic, workload, steadyMs, method } = experiment;
   const probed = countProbedPartitions(topic.partitions);
   return [

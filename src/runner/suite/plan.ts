@@ -1,9 +1,9 @@
 /** The plan of a suite: its runs in order, and how they are split into shards. */
 
 import { UsageError } from '../../base/errors.ts';
-import { type Mode, mergeSizes, type RequestedSizes } from '../../cluster/mode.ts';
+import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
-import type { Topology } from '../../cluster/topology.ts';
+import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { type Experiment, validateMode } from '../experiment.ts';
 import { listSeededTopics } from '../method.ts';
 import { rejectUnusedDefaults } from '../topic.ts';
@@ -15,24 +15,21 @@ export interface Planned {
   mode: Mode;
   /** Number of the repetition, from 1. */
   n: number;
-  /** Settings in addition to those of the experiment, each `role:key=value`. */
+  /** The settings that name the run, each `role:key=value`. */
   set?: readonly string[];
+  /** Those of the experiment, and on top of them those of the request. */
+  sizes: Sizes;
+  settings: Settings;
 }
 
 interface PlanOptions {
-  modes: readonly Mode[];
-  /** Run an experiment that has none of these modes in all modes of its own. */
+  /** Run an experiment that has none of the wanted modes in all modes of its own. */
   useOwnModes?: boolean;
-  /** Sizes that override those of the experiments. */
-  sizes: RequestedSizes;
-  repeat: number;
-  /** Those that are not in `set`. */
-  settings?: Settings;
+  repeat?: number | undefined;
+  /** Settings that name the runs, on top of those of the cluster. */
   set?: readonly string[];
-  /** The topology of a cluster that runs already. */
-  running?: Topology | undefined;
   /** Skip an experiment that has none of the modes, instead of throwing an error. */
-  skipUnfit: boolean;
+  skipUnfit?: boolean;
 }
 
 /**
@@ -41,33 +38,47 @@ interface PlanOptions {
  */
 export function plan(
   experiments: readonly Experiment[],
-  { modes, useOwnModes = false, sizes, repeat, settings = {}, set = [], running, skipUnfit }: PlanOptions,
+  cluster: WantedCluster,
+  { repeat = 1, set = [], ...options }: PlanOptions = {},
 ): Planned[] {
-  const requested = mergeSettings(settings, parseSettings(set));
+  const requested = mergeSettings(cluster.settings, parseSettings(set));
   const planned = experiments.flatMap((experiment) => {
-    const common = modes.filter((mode) => experiment.modes.includes(mode));
-    const supported = common.length === 0 && useOwnModes ? experiment.modes : common;
-    if (supported.length === 0 && !skipUnfit) {
-      throw new UsageError(
-        `${experiment.name} runs only in ${experiment.modes.join(', ')}, not in ${modes.join(', ')}`,
-      );
-    }
+    const modes = chooseModes(experiment, cluster, options);
     if (!hasOtherTopics(experiment)) rejectUnusedDefaults(experiment.topic, requested);
-    const changed = { ...experiment, settings: mergeSettings(experiment.settings, requested) };
-    for (const mode of supported) {
-      const reason = validateMode(mode, changed, sizes, running);
+    const sizes = mergeSizes(experiment.sizes, cluster.sizes);
+    const settings = mergeSettings(experiment.settings, requested);
+    for (const mode of modes) {
+      const reason = validateMode(mode, { ...experiment, settings }, sizes, cluster.running?.topology);
       if (reason !== undefined) throw new UsageError(`${experiment.name} in ${mode}: ${reason}`);
     }
     return Array.from({ length: repeat }, (_, i) =>
-      supported.map((mode) => ({ experiment, mode, n: i + 1, ...(set.length > 0 && { set }) })),
+      modes.map((mode) => ({ experiment, mode, n: i + 1, ...(set.length > 0 && { set }), sizes, settings })),
     ).flat();
   });
   return planned.map((each, index) => ({ index, ...each }));
 }
 
+function chooseModes(
+  { name, modes: own }: Experiment,
+  { modes, kafkaVersion }: WantedCluster,
+  { useOwnModes, skipUnfit }: PlanOptions,
+): Mode[] {
+  const common = modes.filter((mode) => own.includes(mode));
+  const possible = own.filter((mode) => explainUnsupported(mode, kafkaVersion) === undefined);
+  const chosen = common.length === 0 && useOwnModes ? possible : common;
+  if (chosen.length > 0 || skipUnfit) return chosen;
+  const reason = useOwnModes ? `which Kafka ${kafkaVersion} does not have` : `not in ${modes.join(', ')}`;
+  throw new UsageError(`${name} runs only in ${own.join(', ')}, ${reason}`);
+}
+
 /** The user's application may create topics, and some methods create those of the user. They have the defaults of the brokers. */
 const hasOtherTopics = ({ workload, method }: Experiment) =>
   (workload.app ?? workload.pipeline) !== undefined || listSeededTopics(method).length > 0;
+
+type Named = { set?: readonly string[] | undefined };
+
+export const hasSameSettings = ({ set: first = [] }: Named, { set: second = [] }: Named): boolean =>
+  first.join(' ') === second.join(' ');
 
 /** Part `index` of `of` parts, counted from 1. */
 interface Shard {
@@ -87,19 +98,4 @@ export function readShard(text: string): Shard {
 /** Takes every `of`-th run, so that the runs of a long experiment are spread over the shards. */
 export function selectShard(planned: readonly Planned[], { index, of }: Shard): Planned[] {
   return planned.filter((each) => each.index % of === index - 1);
-}
-
-/** Sizes and settings that override those of the experiments. */
-export interface ClusterChanges {
-  sizes: RequestedSizes;
-  settings: Settings;
-}
-
-/** The sizes and settings of the cluster on which a run takes place. */
-export function chooseCluster({ experiment, set = [] }: Planned, { sizes, settings }: ClusterChanges) {
-  const requested = mergeSettings(settings, parseSettings(set));
-  return {
-    sizes: mergeSizes(experiment.sizes, sizes),
-    settings: mergeSettings(experiment.settings, requested),
-  };
 }

@@ -8,7 +8,7 @@ import { type Result, type Results, serializeSuite } from '../../results/results
 import { runFolder } from '../../results/run-folder.ts';
 import type { Run } from '../../results/run-json.ts';
 import { type RunPlan, type RunWatcher, runExperiment } from '../run.ts';
-import { type ClusterChanges, chooseCluster, type Planned } from './plan.ts';
+import type { Planned } from './plan.ts';
 
 export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
   driver: Driver;
@@ -17,7 +17,6 @@ export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
   about: Omit<Results, 'results'>;
   /** The folder for the results. */
   folder: string;
-  cluster: ClusterChanges;
   /** Whether an inconclusive run is retried once. A run that was wrongly requested is not. */
   retry: boolean;
   /** Results of the same plan from an interrupted suite. These runs are not executed again. */
@@ -132,7 +131,7 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
 
 async function execute(
   planned: Planned,
-  { driver, planned: all, cluster, about: { seed }, ...suite }: Suite,
+  { driver, planned: all, about: { seed }, change, ...suite }: Suite,
   folder: string,
   watcher: RunWatcher,
   signal: AbortSignal,
@@ -140,19 +139,9 @@ async function execute(
   // An interrupted run may have left files.
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const { experiment, mode } = planned;
   // An earlier cluster would disturb the next run.
   const keep = suite.keep && planned === all.at(-1);
-  const plan = {
-    experiment,
-    mode,
-    ...chooseCluster(planned, cluster),
-    seed,
-    keep,
-    folder,
-    change: suite.change,
-  };
-  return await runExperiment(driver, plan, watcher, signal);
+  return await runExperiment(driver, { ...planned, seed, keep, folder, change }, watcher, signal);
 }
 
 function reportFailure(error: unknown, folder: string, { say }: RunWatcher, signal: AbortSignal): void {
@@ -173,8 +162,8 @@ export function storeResults({ folder, about, driver, planned }: Suite, results:
   renameSync(`${path}.new`, path);
 }
 
-function withExperimentName({ experiment, ...others }: Planned) {
-  return { ...others, experiment: experiment.name };
+function withExperimentName({ index, experiment, mode, n, set }: Planned) {
+  return { index, mode, n, ...(set && { set }), experiment: experiment.name };
 }
 
 function isConclusive({ outcome }: Result): boolean {

@@ -13,7 +13,7 @@ import { restoreLeaders } from '../../kafka/administration.ts';
 import { deleteOwnResources, waitUntilForgotten } from '../../kafka/own-resources.ts';
 import { requestCluster } from '../cluster-request.ts';
 import { changeFaults } from '../fault-parameters.ts';
-import { type ClusterChanges, chooseCluster, type Planned } from './plan.ts';
+import type { Planned } from './plan.ts';
 
 /** Five minutes after the boot, Kafka moves leaders back to their preferred brokers. That may not happen while outages are measured. */
 const usuallyForMs = 240_000;
@@ -101,9 +101,9 @@ export function shareClusters(
 }
 
 /** Puts runs that can share a cluster next to each other. All experiments come before their first repetition. */
-export function planSharing(planned: readonly Planned[], changes: ClusterChanges) {
+export function planSharing(planned: readonly Planned[]) {
   const requests = planned.map((each) => {
-    const { sizes, settings } = chooseCluster(each, changes);
+    const { sizes, settings } = each;
     const experiment = changeFaults(each.experiment, settings);
     const request = requestCluster(experiment, createTopology(each.mode, sizes), settings);
     return { each, key: clusterKey(request), experiment: request.sharedAs };

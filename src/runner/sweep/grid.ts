@@ -9,7 +9,7 @@ import { createRandom } from '../random.ts';
 export type Axis = Sweep['axes'][number];
 
 /** One value for each setting, as `role:key=value`, in the order of the axes. */
-export type Point = readonly string[];
+export type Combination = readonly string[];
 
 /**
  * Reads texts such as `broker:zookeeper.session.timeout.ms=6000,12000`.
@@ -44,8 +44,8 @@ export function gridSize(axes: readonly Axis[]): number {
 }
 
 /** Lists every combination. The last setting changes fastest. */
-export function grid(axes: readonly Axis[]): Point[] {
-  return axes.reduce<Point[]>(
+export function grid(axes: readonly Axis[]): Combination[] {
+  return axes.reduce<Combination[]>(
     (points, { setting, values }) =>
       points.flatMap((point) => values.map((value) => [...point, `${setting}=${value}`])),
     [[]],
@@ -53,14 +53,14 @@ export function grid(axes: readonly Axis[]): Point[] {
 }
 
 /** Selects different random points as a Latin hypercube: the values of a setting occur equally often, ±1. */
-export function sample(axes: readonly Axis[], size: number, seed: number): Point[] {
+export function sample(axes: readonly Axis[], size: number, seed: number): Combination[] {
   const random = createRandom(seed);
   const columns = axes.map(({ setting, values }) => {
     const order = random.shuffle(values);
     return random.shuffle(Array.from({ length: size }, (_, i) => `${setting}=${order[i % order.length]}`));
   });
-  const key = (point: Point) => point.join(' ');
-  const points: Point[] = [];
+  const key = (point: Combination) => point.join(' ');
+  const points: Combination[] = [];
   for (let i = 0; i < size; i++) points.push(columns.map((column) => column[i]!));
   // While two points are equal, one of them exchanges a value with a random other point.
   for (let tries = 0; tries < size * 100; tries++) {

@@ -8,6 +8,7 @@ import { assignNights } from '../../../src/analysis/trend/ingest.ts';
 import { UsageError } from '../../../src/base/errors.ts';
 import { report } from '../../../src/commands/report.ts';
 import { findSuites } from '../../../src/results/read-results.ts';
+import { terminalOf } from '../../commands/quiet-terminal.ts';
 import { ask, at, ingestAll, resultsOf, writeNight } from './nights.ts';
 
 let root: string;
@@ -98,7 +99,10 @@ test.each([
   async (_, order) => {
     twoNights();
     vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-    await report([join(results, 'a'), join(results, 'b')], { out: join(root, 'merged'), title: 'November' });
+    await report(
+      { dir: [join(results, 'a'), join(results, 'b')], out: join(root, 'merged'), title: 'November' },
+      terminalOf(),
+    );
     for (const each of order) await ingestAll(join(root, each), file);
     expect(await runs()).toEqual(theThree);
     expect(await ask(file, 'SELECT DISTINCT suite FROM runs WHERE night > TIMESTAMP $$2026-11-25$$')).toEqual(

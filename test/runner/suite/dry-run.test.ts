@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
+import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment.ts';
 import { dryRun } from '../../../src/runner/suite/dry-run.ts';
+import { plan } from '../../../src/runner/suite/plan.ts';
+
+const cluster = wantCluster(['kraft'], { kafka: '3.9.2' }, {});
 
 test('lists the expectations with their bounds and units', () => {
   const experiment = checkExperiment(
@@ -19,8 +23,8 @@ test('lists the expectations with their bounds and units', () => {
     },
     'here',
   );
-  const planned = [{ index: 0, experiment, mode: 'kraft' as const, n: 1 }];
-  const text = dryRun(planned, { kafkaVersion: '3.9.2', sizes: {}, settings: {}, seed: 1 });
+  const planned = plan([experiment], cluster);
+  const text = dryRun(planned, cluster, 1);
   expect(text).toContain(`check:
     the outage is felt (produce.longestMs ≤ the predicted time)
     and not for long (admin.longestMs ≥ 900 ms and ≤ 10.0 s)
@@ -36,8 +40,8 @@ test('names the settings that clients get from a file', () => {
   };
   const expectations = [{ name: 'nothing is lost', measure: 'safety.lost' as const, equals: 0 }];
   const experiment = checkExperiment({ name: 'a', shows: 'b', method: [], workload, expectations }, 'here');
-  const planned = [{ index: 0, experiment, mode: 'kraft' as const, n: 1 }];
-  const text = dryRun(planned, { kafkaVersion: '3.9.2', sizes: {}, settings: {}, seed: 1 });
+  const planned = plan([experiment], cluster);
+  const text = dryRun(planned, cluster, 1);
   expect(text).toContain('with acks=1 ');
   expect(text).toContain('\n  give the clients requestTimeout=5000\n');
 });
@@ -54,10 +58,7 @@ test('says which expectations have nobody who measures them', () => {
   ];
   const written = expectations.map(([measure]) => ({ name: 'short', measure, atMost: 1_000 }));
   const about = { name: 'a', shows: 'b', method: [], workload, expectations: written };
-  const planned = [{ index: 0, experiment: checkExperiment(about, 'here'), mode: 'kraft' as const, n: 1 }];
-  const text = dryRun(planned, { kafkaVersion: '3.9.2', sizes: {}, settings: {}, seed: 1 }).replace(
-    /\n {6}/g,
-    ' ',
-  );
+  const planned = plan([checkExperiment(about, 'here')], cluster);
+  const text = dryRun(planned, cluster, 1).replace(/\n {6}/g, ' ');
   for (const [measure, obstacle] of expectations) expect(text).toContain(`(${measure} ≤ 1.0 s)${obstacle}\n`);
 });

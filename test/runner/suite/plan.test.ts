@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
+import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
 import { checkExperiment, type ExperimentInput } from '../../../src/runner/experiment.ts';
 import { plan, readShard, selectShard } from '../../../src/runner/suite/plan.ts';
 
@@ -14,13 +15,13 @@ const experiment = (name: string, changes: Partial<ExperimentInput> = {}) =>
     },
     `${name}.ts`,
   );
-const asked = { modes: ['zk', 'kraft'] as const, sizes: {}, repeat: 1, skipUnfit: false };
+const asked = wantCluster(['zk', 'kraft'], {}, {});
 const inShort = (planned: ReturnType<typeof plan>) =>
   planned.map((each) => `${each.index} ${each.experiment.name} ${each.mode} ${each.n}`);
 
 describe('a plan', () => {
   test('has the modes of each repetition one after the other', () => {
-    expect(inShort(plan([experiment('a'), experiment('b')], { ...asked, repeat: 2 }))).toEqual([
+    expect(inShort(plan([experiment('a'), experiment('b')], asked, { repeat: 2 }))).toEqual([
       '0 a zk 1',
       '1 a kraft 1',
       '2 a zk 2',
@@ -34,15 +35,15 @@ describe('a plan', () => {
 
   test('has the settings in every run', () => {
     const set = ['broker:a=1'];
-    expect(plan([experiment('a')], { ...asked, set }).map((each) => each.set)).toEqual([set, set]);
-    expect(plan([experiment('a')], { ...asked, set: [] })[0]).not.toHaveProperty('set');
+    expect(plan([experiment('a')], asked, { set }).map((each) => each.set)).toEqual([set, set]);
+    expect(plan([experiment('a')], asked, { set: [] })[0]).not.toHaveProperty('set');
   });
 
   test.each([
     ['broker:default.replication.factor=4', 'not 3; use --brokers 4'],
     ['broker:log.retention.hours=1', 'it has no effect here'],
   ])('uses %s for the topic under test, or refuses it', (setting, refusal) => {
-    expect(() => plan([experiment('a')], { ...asked, set: [setting] })).toThrow(refusal);
+    expect(() => plan([experiment('a')], asked, { set: [setting] })).toThrow(refusal);
   });
 
   test('runs an experiment only in its own modes', () => {
@@ -52,15 +53,15 @@ describe('a plan', () => {
 
   test('skips experiments of a suite that have none of the modes, but refuses named ones', () => {
     const alone = experiment('a', { modes: ['kraft-combined'] });
-    expect(plan([alone], { ...asked, skipUnfit: true })).toEqual([]);
+    expect(plan([alone], asked, { skipUnfit: true })).toEqual([]);
     expect(() => plan([alone], asked)).toThrow(UsageError);
     expect(() => plan([alone], asked)).toThrow(/a runs only in kraft-combined, not in zk, kraft/);
   });
 
   test('can run such experiments in their own modes', () => {
     const alone = experiment('a', { modes: ['kraft-combined', 'zk-to-kraft'] });
-    const own = { ...asked, useOwnModes: true };
-    expect(inShort(plan([alone, experiment('b')], { ...own, repeat: 2 }))).toEqual([
+    const own = { useOwnModes: true };
+    expect(inShort(plan([alone, experiment('b')], asked, { ...own, repeat: 2 }))).toEqual([
       '0 a kraft-combined 1',
       '1 a zk-to-kraft 1',
       '2 a kraft-combined 2',
@@ -70,12 +71,33 @@ describe('a plan', () => {
       '6 b zk 2',
       '7 b kraft 2',
     ]);
-    expect(inShort(plan([alone], { ...own, skipUnfit: true }))).toHaveLength(2);
+    expect(inShort(plan([alone], asked, { ...own, skipUnfit: true }))).toHaveLength(2);
+  });
+
+  test('has no mode that the version of Kafka does not have', () => {
+    const old = experiment('a', { modes: ['zk'] });
+    const newest = wantCluster(['kraft'], { kafka: '4.3.1' }, {});
+    const own = { useOwnModes: true };
+    expect(() => plan([old], newest, own)).toThrow('a runs only in zk, which Kafka 4.3.1 does not have');
+    expect(inShort(plan([old, experiment('b')], newest, { ...own, skipUnfit: true }))).toEqual([
+      '0 b kraft 1',
+    ]);
+  });
+
+  test('gives each run the sizes and settings of its experiment, and on top of them those of the request', () => {
+    const mine = experiment('a', {
+      sizes: { brokers: 4, controllers: 1 },
+      settings: { broker: { a: '1', b: '1', c: '1' } },
+    });
+    const cluster = wantCluster(['kraft'], { brokers: 5 }, { broker: { b: '2', c: '2' } });
+    expect(plan([mine], cluster, { set: ['broker:c=3'] })).toMatchObject([
+      { sizes: { brokers: 5, controllers: 1 }, settings: { broker: { a: '1', b: '2', c: '3' } } },
+    ]);
   });
 
   test('uses only the requested modes if the experiment has one of them', () => {
     const both = experiment('a', { modes: ['kraft', 'kraft-combined'] });
-    expect(inShort(plan([both], { ...asked, useOwnModes: true }))).toEqual(['0 a kraft 1']);
+    expect(inShort(plan([both], asked, { useOwnModes: true }))).toEqual(['0 a kraft 1']);
   });
 
   test('uses the sizes of the experiment unless others are requested', () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
+import { defaultSizes } from '../../../src/cluster/mode.ts';
 import type { Result } from '../../../src/results/results.ts';
 import type { Run } from '../../../src/results/run-json.ts';
 import { checkExperiment } from '../../../src/runner/experiment.ts';
@@ -28,7 +29,7 @@ const planned = (...names: string[]): Planned[] =>
   names.map((name, index) => {
     const expectations = [{ name: 'x', measure: 'safety.lost', equals: 0 }];
     const experiment = checkExperiment({ name, shows: 'nothing', method: [], expectations }, name);
-    return { index, experiment, mode: 'kraft', n: 1 };
+    return { index, experiment, mode: 'kraft', n: 1, sizes: defaultSizes, settings: {} };
   });
 
 type Ending = Run['outcome'] | Error;
@@ -60,7 +61,6 @@ async function suite(
     planned,
     about: { what: 'test', startedAt: new Date(0).toISOString(), seed: 1, parallel },
     folder,
-    cluster: { sizes: {}, settings: {} },
     driver: { kafkaVersion: '3.9.2' },
     retry: true,
     ...changes,

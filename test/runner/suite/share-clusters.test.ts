@@ -3,9 +3,11 @@ import type { Cluster } from '../../../src/cluster/cluster.ts';
 import type { ClusterRequest, Driver } from '../../../src/cluster/driver.ts';
 import { defaultSizes } from '../../../src/cluster/mode.ts';
 import { createTopology } from '../../../src/cluster/topology.ts';
+import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { deleteOwnResources, waitUntilForgotten } from '../../../src/kafka/own-resources.ts';
 import { checkExperiment } from '../../../src/runner/experiment.ts';
+import { plan } from '../../../src/runner/suite/plan.ts';
 import { planSharing, shareClusters } from '../../../src/runner/suite/share-clusters.ts';
 
 vi.mock('../../../src/kafka/admin.ts');
@@ -92,7 +94,7 @@ describe('runs that need the same cluster', () => {
 describe('a cluster is removed after a run', () => {
   test('if no later one can use it', async () => {
     const planned = ['a', 'b', 'a'].map((name) => ({ ...named(name), n: 1 }));
-    const { run, removed } = setUp(planSharing(planned, { sizes: {}, settings: {} }));
+    const { run, removed } = setUp(planSharing(planned));
     await run('a');
     expect(removed).toEqual([]);
     await run('b');
@@ -143,7 +145,7 @@ describe('a cluster is removed after a run', () => {
 function named(name: string, changes = {}) {
   const expectations = [{ name: 'x', measure: 'safety.lost', equals: 0 }];
   const experiment = checkExperiment({ name, shows: 'x', method: [], expectations, ...changes }, name);
-  return { index: 0, experiment, mode: 'kraft' as const };
+  return plan([experiment], wantCluster(['kraft'], {}, {}))[0]!;
 }
 
 test('a plan is ordered by cluster, and repetitions come last', () => {
@@ -153,7 +155,7 @@ test('a plan is ordered by cluster, and repetitions come last', () => {
   };
   const runs = [named('a'), named('b', slow), named('x', damaging), named('c'), named('d', slow)];
   const planned = [1, 2].flatMap((n) => runs.map((run) => ({ ...run, n })));
-  const { planned: order } = planSharing(planned, { sizes: {}, settings: {} });
+  const { planned: order } = planSharing(planned);
   expect(order.map(({ experiment: { name }, n }) => `${name}${n}`).join(' ')).toBe(
     'a1 c1 b1 d1 x1 a2 c2 b2 d2 x2',
   );

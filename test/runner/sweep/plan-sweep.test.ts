@@ -1,13 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { type Mode, mergeSizes } from '../../../src/cluster/mode.ts';
 import { createTopology } from '../../../src/cluster/topology.ts';
+import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
 import type { WorkloadFlags } from '../../../src/request/shared-options.ts';
 import { readWorkloadFlags } from '../../../src/request/workload.ts';
 import type { Result } from '../../../src/results/results.ts';
 import { checkExperiment } from '../../../src/runner/experiment.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
 import { grid, readAxes } from '../../../src/runner/sweep/grid.ts';
-import { findCompletedRuns, findSkipReason, planSweep } from '../../../src/runner/sweep/plan-sweep.ts';
+import { findSkipReason, planSweep } from '../../../src/runner/sweep/plan-sweep.ts';
+import { findCompletedRuns } from '../../../src/session/resume.ts';
 import { literalRun } from '../../results/literal-results.ts';
 
 const experiment = (name: string) =>
@@ -21,11 +23,8 @@ const experiment = (name: string) =>
     name,
   );
 const sweep = (seed: number) =>
-  planSweep({
+  planSweep([experiment('fast'), experiment('steady')], wantCluster(['kraft'], {}, {}), {
     points: grid(readAxes(['broker:a=1,2'])),
-    experiments: [experiment('fast'), experiment('steady')],
-    mode: 'kraft',
-    sizes: {},
     repeat: 3,
     seed,
   });
@@ -70,36 +69,36 @@ const nodesOf = (mode: Mode) =>
   createTopology(mode, mergeSizes()).nodes.map((node) => ({ ...node, roles: [...node.roles] }));
 const notRun = { outcome: 'not run', reason: 'broker-1 did not start', run: undefined } as const;
 
-describe('a resumed sweep', () => {
+describe('a resumed sweep', async () => {
   const planned = sweep(1);
   const results = planned.map((each, i) =>
     resultOf(each, i < 5 ? {} : { ...notRun, reason: 'interrupted', tookMs: 0 }),
   );
 
-  const request = { kafkaVersion: '3.9.2', sizes: {} };
+  const before = { folder: 'x', results, kind: 'sweep' };
 
   test('keeps the completed runs', () => {
-    const made = findCompletedRuns(planned, request, { folder: 'x', results });
+    const made = findCompletedRuns(planned, '3.9.2', before);
     expect(made.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4]);
   });
 
-  const changed = (flags: WorkloadFlags) =>
-    planned.map((each) => ({ ...each, experiment: readWorkloadFlags(flags)(each.experiment) }));
+  const changed = async (flags: WorkloadFlags) => {
+    const change = await readWorkloadFlags(flags);
+    return planned.map((each) => ({ ...each, experiment: change(each.experiment) }));
+  };
 
-  test.each<[string, Planned[], Partial<typeof request>?]>([
+  test.each<[string, Planned[], string?]>([
     ['another seed', sweep(2)],
     ['fewer runs', planned.slice(1)],
     ['other points', planned.map((each) => ({ ...each, set: ['broker:a=3'] }))],
-    ['another version', planned, { kafkaVersion: '3.8.1' }],
-    ['more nodes', planned, { sizes: { brokers: 4 } }],
-    ['other acks', changed({ acks: '1' })],
-    ['another interval', changed({ intervalMs: 50 })],
-    ['another topic', changed({ partitions: 1 })],
-    ['an application beside it', changed({ client: 'java' })],
-  ])('is refused with %s', (_, other, changes = {}) => {
-    expect(() => findCompletedRuns(other, { ...request, ...changes }, { folder: 'x', results })).toThrow(
-      /x has the results of a different sweep/,
-    );
+    ['another version', planned, '3.8.1'],
+    ['more nodes', planned.map((each) => ({ ...each, sizes: mergeSizes({ brokers: 4 }) }))],
+    ['other acks', await changed({ acks: '1' })],
+    ['another interval', await changed({ intervalMs: 50 })],
+    ['another topic', await changed({ partitions: 1 })],
+    ['an application beside it', await changed({ client: 'java' })],
+  ])('is refused with %s', (_, other, version = '3.9.2') => {
+    expect(() => findCompletedRuns(other, version, before)).toThrow(/x has the results of a different sweep/);
   });
 });
 

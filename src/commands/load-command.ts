@@ -1,0 +1,31 @@
+/** The file of each command. It is loaded when the command runs, so that `--help` is fast. */
+import type { Command, CommandName } from './definitions/index.ts';
+
+export const loadCommand: { [Name in CommandName]: () => Promise<Record<Name, Command<Name>>> } = {
+  run: () => import('./run.ts'),
+  sweep: () => import('./sweep.ts'),
+  explore: () => import('./explore.ts'),
+  bisect: () => import('./bisect.ts'),
+  clients: () => import('./clients.ts'),
+  alerts: () => import('./alerts.ts'),
+  upgrade: () => import('./upgrade.ts'),
+  watch: () => import('./watch.ts'),
+  mark: () => import('./mark.ts'),
+  report: () => import('./report.ts'),
+  compare: () => import('./compare.ts'),
+  trend: () => import('./trend.ts'),
+  recommend: () => import('./recommend.ts'),
+  claims: () => import('./claims.ts'),
+  check: () => import('./check.ts'),
+  list: () => import('./list.ts'),
+  attach: () => import('./attach.ts'),
+  up: () => import('./clusters.ts'),
+  down: () => import('./clusters.ts'),
+  inject: () => import('./control.ts'),
+  heal: () => import('./control.ts'),
+  status: () => import('./control.ts'),
+  compose: () => import('./compose.ts'),
+  doctor: () => import('./doctor.ts'),
+  setup: () => import('./setup.ts'),
+  clean: () => import('./clusters.ts'),
+};
