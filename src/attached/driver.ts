@@ -18,7 +18,7 @@ import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
 import { type ClusterFile, topologyOf } from './cluster-file.ts';
 import type { Engine } from './containers.ts';
 import { requireExpected, requireHealthy, requireOwnContainers } from './entry-checks.ts';
-import { openJournal } from './journal.ts';
+import { openRepairJournal } from './journal.ts';
 
 /** Between runs, replicas have to catch up. Before the first, nothing should be wrong. */
 const healthyWithinMs = { first: 5_000, later: 120_000 };
@@ -45,7 +45,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     // Before the journal, whose repair deletes topics: these may belong to another run.
     await requireExpected(admin, file);
     if (engine !== undefined) await requireOwnContainers(engine.docker, file, access, withinMs, signal);
-    const journal = openJournal(id, file);
+    const journal = openRepairJournal(id, file);
     const temporary = engine && (await findTemporary(engine.docker, file));
     const cluster = createAttachedCluster(id, file, access, engine, { journal, temporary });
     try {

@@ -23,7 +23,7 @@ export interface ClusterJournal extends Journal {
 /** For a cluster that nobody breaks. */
 export const noJournal: ClusterJournal = { add() {}, remove() {}, close() {} };
 
-export function openJournal(id: string, cluster: ClusterFile): ClusterJournal {
+export function openRepairJournal(id: string, cluster: ClusterFile): ClusterJournal {
   const path = nameStateFile('attached', id);
   const entries: Entries = { owner: ownerLabels(id)[ownerLabel]!, cluster, repairs: [] };
   const write = () => writeStateFile(path, entries);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ClusterFile } from '../../src/attached/cluster-file.ts';
-import { findInterrupted, openJournal } from '../../src/attached/journal.ts';
+import { findInterrupted, openRepairJournal } from '../../src/attached/journal.ts';
 import { repairInterrupted } from '../../src/attached/repair.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-journal-'));
@@ -18,11 +18,11 @@ const cluster = { id: 'abc', kafka: '3.9', mode: 'kraft', nodes: [] } as unknown
 
 test('a process that was killed leaves what has to be repaired, a living one nothing', () => {
   expect(findInterrupted()).toEqual([]);
-  const own = openJournal('own', cluster);
+  const own = openRepairJournal('own', cluster);
   own.add({ node: 'broker-1', do: 'start' });
   const module = join(import.meta.dirname, '../../src/attached/journal.ts');
-  const script = `import { openJournal } from '${module}';
-    const journal = openJournal('killed', ${JSON.stringify(cluster)});
+  const script = `import { openRepairJournal } from '${module}';
+    const journal = openRepairJournal('killed', ${JSON.stringify(cluster)});
     journal.add({ node: 'broker-1', do: 'limit cpus', cpus: 2 });
     journal.add({ node: 'broker-1', do: 'limit cpus', cpus: 0.1 });
     journal.add({ node: 'broker-2', do: 'resume' });
@@ -54,7 +54,7 @@ test('a process that was killed leaves what has to be repaired, a living one not
 test.each(['', '{"owner":"{}","cluster":', '{}', 'null'])(
   'a damaged file is named once, and stops nothing: %j',
   async (content) => {
-    openJournal('own', cluster).close();
+    openRepairJournal('own', cluster).close();
     const path = join(folder, 'kafka-chaos/attached/ab12cd34.json');
     writeFileSync(path, content);
     const said: string[] = [];
