@@ -4,7 +4,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import type { Access } from '../cluster/access.ts';
 import { readLogin } from './login.ts';
-import { readSettings } from './settings.ts';
+import { readPropertiesFile } from './properties-file.ts';
 import { readTls } from './tls.ts';
 
 /**
@@ -13,7 +13,7 @@ import { readTls } from './tls.ts';
  * @throws UsageError with one sentence that names the setting
  */
 export async function readClientConfig(path: string, say: Say): Promise<Pick<Access, 'tls' | 'login'>> {
-  const settings = readSettings(path);
+  const settings = readPropertiesFile(path);
   try {
     const protocol = (settings.get('security.protocol') ?? 'PLAINTEXT').toUpperCase();
     const parts = /^(SASL_)?(?:(SSL)|PLAINTEXT)$/.exec(protocol);

@@ -1,5 +1,5 @@
 /** The settings of `client.properties` that decide how clients behave: timeouts, retries, acks. */
-import { readSettings } from './settings.ts';
+import { readPropertiesFile } from './properties-file.ts';
 
 /** What belongs to one cluster, to one application, or to Java. */
 const ofOthers =
@@ -10,7 +10,7 @@ const ofOthers =
  * @throws UsageError if the file cannot be read, or has no settings
  */
 export function readClientSettings(path: string): Record<string, string> {
-  const settings = readSettings(path);
+  const settings = readPropertiesFile(path);
   return Object.fromEntries(
     settings.names
       .filter((name) => !ofOthers.test(name.replace(/^(producer|consumer)\./, '')))

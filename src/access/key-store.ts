@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { UsageError } from '../base/errors.ts';
 import { readTextFile } from '../text/read-text-file.ts';
 import { type KeyStore, readCertificate, readPem, refusePassword } from './pem.ts';
-import type { PropertiesFile } from './settings.ts';
+import type { PropertiesFile } from './properties-file.ts';
 
 interface BinaryStore {
   /** DER. */

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../base/errors.ts';
 import { type Login, type Mechanism, mechanisms } from '../cluster/access.ts';
-import type { PropertiesFile } from './settings.ts';
+import type { PropertiesFile } from './properties-file.ts';
 
 const escapes: Record<string, string> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 

@@ -8,7 +8,7 @@ import type { Tls } from '../cluster/access.ts';
 import { readAuthorityFolder } from './authority-folder.ts';
 import { readKeyStore } from './key-store.ts';
 import { type KeyStore, readPem } from './pem.ts';
-import type { PropertiesFile } from './settings.ts';
+import type { PropertiesFile } from './properties-file.ts';
 
 /** Java's settings, and those of librdkafka. */
 const trustNames = [

@@ -38,7 +38,7 @@ const parseSettings = (text: string): Record<string, string> =>
  * Reads the names as Kafka has them. Those that only producers or only consumers get begin with `producer.` or `consumer.`.
  * @throws UsageError if the file cannot be read, or has no settings
  */
-export function readSettings(path: string): PropertiesFile {
+export function readPropertiesFile(path: string): PropertiesFile {
   const { text, isUnmarkedUtf8 } = readEncodedText(path, { allowLatin1: true });
   const values = parseSettings(text);
   const valuesOfJava = isUnmarkedUtf8 ? parseSettings(Buffer.from(text).toString('latin1')) : values;
