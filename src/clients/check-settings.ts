@@ -1,7 +1,7 @@
 /** Refuses settings that no client of a run has. */
 import { UsageError } from '../base/errors.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
-import { hasSetting, isTranslated, listOwnNames } from './settings.ts';
+import { hasSetting, isTranslated, listOwnNames } from './library-settings.ts';
 
 const clientRoles = ['producer', 'consumer'] as const satisfies ClientRole[];
 

@@ -1,7 +1,7 @@
 /** The options of kafkajs, by the names of Kafka's Java client. */
 import type { ConsumerConfig, KafkaConfig, RequestTimeoutEvent, RetryOptions } from 'kafkajs';
 import type { ClientSettings, LibrarySettings } from './library.ts';
-import { pickNumbers } from './settings.ts';
+import { pickNumbers } from './library-settings.ts';
 
 const ofClient = {
   'request.timeout.ms': ['requestTimeout', 30_000],

@@ -14,7 +14,7 @@ import { decodePayload, encodePayload } from '../kafka/payload.ts';
 import { requestLog } from '../kafka/request-log.ts';
 import { platformaticSecurity } from '../kafka/security.ts';
 import type { ClientLibrary, ProducerOptions, Reading, ReadOptions } from './library.ts';
-import { pickNumbers } from './settings.ts';
+import { pickNumbers } from './library-settings.ts';
 
 const common = {
   'request.timeout.ms': ['requestTimeout', 30_000],

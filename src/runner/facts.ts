@@ -3,7 +3,7 @@
 import { version } from '../base/version.ts';
 import { findLibrary } from '../clients/index.ts';
 import { kafkajs } from '../clients/kafkajs.ts';
-import { mapToOwnNames, readTimeouts } from '../clients/settings.ts';
+import { mapToOwnNames, readTimeouts } from '../clients/library-settings.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Settings } from '../cluster/settings.ts';
 import { findNodes, type Node } from '../cluster/topology.ts';

@@ -4,7 +4,7 @@ import { UsageError } from '../base/errors.ts';
 import { allSettledOrThrow, waitUntil } from '../base/promises.ts';
 import { findLibrary } from '../clients/index.ts';
 import { kafkajs } from '../clients/kafkajs.ts';
-import { toOwnNames } from '../clients/settings.ts';
+import { toOwnNames } from '../clients/library-settings.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Settings } from '../cluster/settings.ts';
 import { findNodes } from '../cluster/topology.ts';

@@ -3,7 +3,7 @@
 import { UsageError } from '../base/errors.ts';
 import { checkClientSettings } from '../clients/check-settings.ts';
 import { kafkajs } from '../clients/kafkajs.ts';
-import { hasSetting } from '../clients/settings.ts';
+import { hasSetting } from '../clients/library-settings.ts';
 import type { Driver } from '../cluster/driver.ts';
 import type { Settings } from '../cluster/settings.ts';
 import type { Experiment } from './experiment.ts';

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { ClientLibrary, WriteOptions } from '../clients/library.ts';
-import { toOwnNames } from '../clients/settings.ts';
+import { toOwnNames } from '../clients/library-settings.ts';
 import type { RunClock } from '../history/clock.ts';
 import type { Entry } from '../history/entry.ts';
 import { nameGroup, type RunningGroup, startGroup } from './consumer.ts';

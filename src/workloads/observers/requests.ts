@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { libraries } from '../../clients/index.ts';
-import { mapToOwnNames, readTimeouts } from '../../clients/settings.ts';
+import { mapToOwnNames, readTimeouts } from '../../clients/library-settings.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { findNodes, type Node } from '../../cluster/topology.ts';
 import type { RunClock } from '../../history/clock.ts';

@@ -4,10 +4,10 @@ import { checkClientSettings, findUnusedSettings } from '../../src/clients/check
 import { findLibrary, libraries } from '../../src/clients/index.ts';
 import { kafkajs } from '../../src/clients/kafkajs.ts';
 import { kafkajsSettings } from '../../src/clients/kafkajs-settings.ts';
+import { pickNumbers, readTimeouts, toOwnNames } from '../../src/clients/library-settings.ts';
 import { librdkafka } from '../../src/clients/librdkafka.ts';
 import { parseLibrdkafkaSettings } from '../../src/clients/librdkafka-package.ts';
 import { platformatic } from '../../src/clients/platformatic.ts';
-import { pickNumbers, readTimeouts, toOwnNames } from '../../src/clients/settings.ts';
 
 const timeouts = {
   'request.timeout.ms': '5000',
