@@ -47,7 +47,7 @@ export async function discoverCluster(
   // People copy `PLAINTEXT://localhost:9092` from `advertised.listeners`.
   const access = { bootstrapServers: [address.replace(/^\w+:\/\//, '')], ...security };
   await requireReachable(access);
-  const admin = openAdmin(access, 'kafka-chaos-attach');
+  await using admin = openAdmin(access, 'kafka-chaos-attach');
   try {
     return await readCluster(admin, access);
   } catch (error) {
@@ -57,8 +57,6 @@ export async function discoverCluster(
       `${access.login?.username ?? 'the client'} may not administer the cluster (${refusal}), as kafka-chaos does; use another login`,
       { cause: error },
     );
-  } finally {
-    await admin.close();
   }
 }
 

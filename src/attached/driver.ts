@@ -39,9 +39,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
   ): Promise<Cluster> => {
     const id = newClusterId();
     const removeContainers = async () => engine && (await removeCluster(engine.docker, id));
-    await using cleanUp = new AsyncDisposableStack();
-    const admin = openAdmin(access, 'kafka-chaos');
-    cleanUp.defer(() => admin.close());
+    await using admin = openAdmin(access, 'kafka-chaos');
     // Before the journal, whose repair deletes topics: these may belong to another run.
     await requireExpected(admin, file);
     if (engine !== undefined) await requireOwnContainers(engine.docker, file, access, withinMs, signal);
@@ -64,7 +62,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     return {
       ...cluster,
       async release() {
-        const admin = openAdmin(access, 'kafka-chaos');
+        await using admin = openAdmin(access, 'kafka-chaos');
         try {
           // First, because clients in them could create the topics again.
           await removeContainers();
@@ -72,8 +70,6 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
           journal.close();
         } catch (error) {
           say(`the next command tries it again: ${(error as Error).message}`);
-        } finally {
-          await admin.close();
         }
       },
     };

@@ -44,7 +44,7 @@ export async function requireReachable(access: Access): Promise<void> {
     throw new UsageError(`${address} needs TLS; ${chooseConfig(access)}`);
   const isKafka = isTls || (answer.length >= 8 && answer.readInt32BE(4) === 1);
   if (!isKafka) throw new UsageError(`${address} is no Kafka broker: it answers in another protocol`);
-  const admin = openAdmin(access, 'kafka-chaos-attach');
+  await using admin = openAdmin(access, 'kafka-chaos-attach');
   try {
     await admin.clusterId();
   } catch (cause) {
@@ -57,8 +57,6 @@ export async function requireReachable(access: Access): Promise<void> {
       throw new UsageError(`${address} needs ${wanted}; ${chooseConfig(access)}`, { cause });
     }
     throw cause;
-  } finally {
-    await admin.close();
   }
 }
 

@@ -63,8 +63,7 @@ async function repair(
   const healed = (what: string) => say(`healed ${what}, which an interrupted run had left broken`);
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(async () => engine && (await removeCluster(engine.docker, id)));
-  const admin = openAdmin(access, 'kafka-chaos');
-  cleanUp.defer(() => admin.close());
+  await using admin = openAdmin(access, 'kafka-chaos');
 
   for (const each of ofNodes) {
     if (each.do === 'start') await cluster.processes!.start(nodeOf(each));

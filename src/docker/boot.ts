@@ -90,15 +90,6 @@ export async function bootCluster(
   return cluster;
 }
 
-async function allowApplications({ access }: Cluster): Promise<void> {
-  const admin = openAdmin(access, 'kafka-chaos');
-  try {
-    await createAcls(admin, aclsOfApplications(applicationUser));
-  } finally {
-    await admin.close();
-  }
-}
-
 /** The ids of images whose formatting tool must run for each node. */
 const formattedSeparately = new Set<string>();
 
@@ -249,6 +240,9 @@ async function boot(
     protection,
   };
   const cluster = createCluster(docker, { ...parts, bootMs: bootTimes.totalMs });
-  if (protection !== undefined) await allowApplications(cluster);
+  if (protection !== undefined) {
+    await using admin = openAdmin(cluster.access, 'kafka-chaos');
+    await createAcls(admin, aclsOfApplications(applicationUser));
+  }
   return { ...cluster, bootTimes };
 }

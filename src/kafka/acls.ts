@@ -49,22 +49,18 @@ const topicAuthorizationFailed = 29;
 
 /** What the client may do with a topic, by Kafka's names of the operations. */
 export async function listAllowed(access: Access, topic: string): Promise<Operation[]> {
-  const admin = openAdmin(access, 'kafka-chaos-access');
-  try {
-    const bits = await admin.connections.sendToAny(async (connection) => {
-      const { topics } = await fetchMetadata(connection, [topic], { listAllowed: true });
-      const [found] = topics;
-      // Every other permission for a topic includes this one: to describe it. The topic need not exist.
-      return found === undefined || found.errorCode === topicAuthorizationFailed
-        ? 0
-        : found.topicAuthorizedOperations;
-    });
-    return (Object.keys(AclOperations) as Operation[]).filter(
-      (operation) => bits & (1 << AclOperations[operation]),
-    );
-  } finally {
-    await admin.close();
-  }
+  await using admin = openAdmin(access, 'kafka-chaos-access');
+  const bits = await admin.connections.sendToAny(async (connection) => {
+    const { topics } = await fetchMetadata(connection, [topic], { listAllowed: true });
+    const [found] = topics;
+    // Every other permission for a topic includes this one: to describe it. The topic need not exist.
+    return found === undefined || found.errorCode === topicAuthorizationFailed
+      ? 0
+      : found.topicAuthorizedOperations;
+  });
+  return (Object.keys(AclOperations) as Operation[]).filter(
+    (operation) => bits & (1 << AclOperations[operation]),
+  );
 }
 
 /** Whether every broker has the rule. From then on, each of them applies it. */

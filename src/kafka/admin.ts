@@ -21,7 +21,7 @@ export interface TopicState {
   brokers: { id: number; server: string }[];
 }
 
-export interface Admin {
+export interface Admin extends AsyncDisposable {
   connections: BrokerConnections;
   /** @throws UsageError if Kafka refuses the topic's configuration */
   createTopic(topic: TopicSpec): Promise<void>;
@@ -77,6 +77,7 @@ export function openAdmin(
           .map(({ partitionIndex }) => `${name}-${partitionIndex}`),
       );
     },
-    close: () => connections.close(),
+    close: connections.close,
+    [Symbol.asyncDispose]: connections.close,
   };
 }

@@ -12,8 +12,7 @@ import {
 } from '@platformatic/kafka';
 import { type Access, accessThrough } from '../cluster/access.ts';
 import { acl } from './acls.ts';
-import type { Admin } from './admin.ts';
-import { brokerConnections } from './broker-connections.ts';
+import { type Admin, openAdmin } from './admin.ts';
 import type { ByName, Properties } from './inventory.ts';
 import { fetchPage, findLeaders, type Source } from './log-requests.ts';
 import { encodePayload } from './payload.ts';
@@ -67,20 +66,14 @@ export async function tryPermissions(
     const failure = `the permissions of ${user} cannot be tried`;
     const answers = await retryRequest(failure, async () => {
       const [leader] = await findLeaders(admin, triedTopic.name);
-      const connections = brokerConnections(accessThrough(access, leader!.server), {
-        clientId: 'kafka-chaos-permissions',
+      await using own = openAdmin(accessThrough(access, leader!.server), 'kafka-chaos-permissions');
+      const each = Object.entries(operations).map(async ([name, operation]): Promise<[string, string]> => {
+        const answer = await own.connections
+          .send(leader!.server, (connection) => operation(connection, leader!))
+          .then(() => 'allowed', nameRefusal);
+        return [name, answer];
       });
-      try {
-        const each = Object.entries(operations).map(async ([name, operation]): Promise<[string, string]> => {
-          const answer = await connections
-            .send(leader!.server, (connection) => operation(connection, leader!))
-            .then(() => 'allowed', nameRefusal);
-          return [name, answer];
-        });
-        return Object.fromEntries(await Promise.all(each));
-      } finally {
-        await connections.close();
-      }
+      return Object.fromEntries(await Promise.all(each));
     });
     found.push([user, answers]);
   }

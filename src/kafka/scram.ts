@@ -34,13 +34,11 @@ export async function setScramPassword(
 
 /** @returns what a broker says to a new connection: `OK`, or the name of the error */
 export async function tryLogin(access: Access): Promise<string> {
-  const admin = openAdmin(access, 'kafka-chaos-login');
+  await using admin = openAdmin(access, 'kafka-chaos-login');
   try {
     await admin.clusterId();
     return 'OK';
   } catch (error) {
     return platformaticError(error as Error).name;
-  } finally {
-    await admin.close();
   }
 }

@@ -6,21 +6,18 @@ import type { Traces } from './journal.ts';
 
 /** @throws EnvironmentError if the topic stays; at once if no broker answers */
 export async function deleteTraces(access: Access, { clusterId, topics, groups }: Traces): Promise<void> {
+  await using cleanUp = new AsyncDisposableStack();
   const admins = access.bootstrapServers.map((server) =>
-    openAdmin(accessThrough(access, server), 'kafka-chaos'),
+    cleanUp.use(openAdmin(accessThrough(access, server), 'kafka-chaos')),
   );
-  try {
-    const found = await Promise.any(
-      admins.map(async (admin) => ({ admin, id: await admin.clusterId() })),
-    ).catch(() => undefined);
-    // Kafka forgets groups without members by itself.
-    if (found === undefined && topics.length > 0)
-      throw new EnvironmentError(`topic ${topics.join(', ')} cannot be deleted: no broker answers`);
-    // The same address can have a new cluster by now.
-    if (found?.id !== clusterId) return;
-    await deleteTopics(found.admin, topics);
-    await deleteGroups(found.admin, groups);
-  } finally {
-    await Promise.all(admins.map((admin) => admin.close()));
-  }
+  const found = await Promise.any(
+    admins.map(async (admin) => ({ admin, id: await admin.clusterId() })),
+  ).catch(() => undefined);
+  // Kafka forgets groups without members by itself.
+  if (found === undefined && topics.length > 0)
+    throw new EnvironmentError(`topic ${topics.join(', ')} cannot be deleted: no broker answers`);
+  // The same address can have a new cluster by now.
+  if (found?.id !== clusterId) return;
+  await deleteTopics(found.admin, topics);
+  await deleteGroups(found.admin, groups);
 }

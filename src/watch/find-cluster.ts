@@ -39,36 +39,32 @@ export async function findCluster(
   const first = await Promise.any(given.map(reach)).catch(({ errors }: AggregateError) => {
     throw errors[0];
   });
-  const admin = openAdmin({ ...security, bootstrapServers: [first] }, 'kafka-chaos');
-  try {
-    const { connections } = admin;
-    const requests = await connections.sendToAny(fetchKnownRequests);
-    const release = findRelease(requests);
-    if (release === undefined) throw new UsageError(`${first} runs a Kafka that is older than 3.3`);
-    const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
-    const brokers = metadata.brokers
-      .map((each) => ({ id: each.nodeId, server: formatServer(each), rack: each.rack ?? null }))
-      .sort((a, b) => a.id - b.id);
-    if (brokers.length === 0) throw new EnvironmentError(`${first} knows no broker yet; try again`);
-    await Promise.all(
-      brokers.map(({ id, server }) =>
-        connections.send(server, fetchKnownRequests).catch((cause) => {
-          const message = `broker ${id} does not answer at ${server}, the address that it gives to clients of ${first}`;
-          throw new EnvironmentError(message, { cause });
-        }),
-      ),
-    );
-    const quorum = hasQuorum(requests) ? await ifAllowed(fetchQuorum(connections)) : undefined;
-    const voters = (quorum?.voters ?? []).map(({ id }) => id);
-    const nodes = listNodes(brokers, voters);
-    const areCombined = nodes.every(({ roles }) => roles.length === 2);
-    const mode = !hasQuorum(requests) ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
-    const bootstrapServers = [...new Set([...brokers.map(({ server }) => server), ...given])];
-    const access = { ...security, bootstrapServers };
-    return { id: metadata.clusterId ?? '', release, topology: { mode, nodes, links: [] }, brokers, access };
-  } finally {
-    await admin.close();
-  }
+  await using admin = openAdmin({ ...security, bootstrapServers: [first] }, 'kafka-chaos');
+  const { connections } = admin;
+  const requests = await connections.sendToAny(fetchKnownRequests);
+  const release = findRelease(requests);
+  if (release === undefined) throw new UsageError(`${first} runs a Kafka that is older than 3.3`);
+  const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
+  const brokers = metadata.brokers
+    .map((each) => ({ id: each.nodeId, server: formatServer(each), rack: each.rack ?? null }))
+    .sort((a, b) => a.id - b.id);
+  if (brokers.length === 0) throw new EnvironmentError(`${first} knows no broker yet; try again`);
+  await Promise.all(
+    brokers.map(({ id, server }) =>
+      connections.send(server, fetchKnownRequests).catch((cause) => {
+        const message = `broker ${id} does not answer at ${server}, the address that it gives to clients of ${first}`;
+        throw new EnvironmentError(message, { cause });
+      }),
+    ),
+  );
+  const quorum = hasQuorum(requests) ? await ifAllowed(fetchQuorum(connections)) : undefined;
+  const voters = (quorum?.voters ?? []).map(({ id }) => id);
+  const nodes = listNodes(brokers, voters);
+  const areCombined = nodes.every(({ roles }) => roles.length === 2);
+  const mode = !hasQuorum(requests) ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
+  const bootstrapServers = [...new Set([...brokers.map(({ server }) => server), ...given])];
+  const access = { ...security, bootstrapServers };
+  return { id: metadata.clusterId ?? '', release, topology: { mode, nodes, links: [] }, brokers, access };
 }
 
 function listNodes(brokers: FoundCluster['brokers'], voters: readonly number[]): Node[] {

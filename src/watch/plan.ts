@@ -59,8 +59,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   if (listLibraries({ applications }).some(({ javaVersion }) => javaVersion !== undefined))
     throw new UsageError(`${javaNeedsDocker}; start your Java service with --app`);
   const cluster = await findCluster(request.address, request.clientConfig, say);
-  await using cleanUp = new AsyncDisposableStack();
-  const admin = cleanUp.adopt(openAdmin(cluster.access, 'kafka-chaos'), (each) => each.close());
+  await using admin = openAdmin(cluster.access, 'kafka-chaos');
   const { topic: name, group } = nameResources(watchPrefix);
   const topic = await (request.topic === undefined
     ? planNewTopic(admin, cluster, name)

@@ -47,7 +47,7 @@ export async function watchChange(
   await using cleanUp = new AsyncDisposableStack();
   let start: { admin: Admin; stock: Stock } | undefined;
   const takeFirstStock = async (access: Access) => {
-    const admin = cleanUp.adopt(openAdmin(access, 'kafka-chaos'), (each) => each.close());
+    const admin = cleanUp.use(openAdmin(access, 'kafka-chaos'));
     start = { admin, stock: await takeStock(admin) };
   };
   const change: Change = {

@@ -31,13 +31,12 @@ export function controlCertificates(
       const file = await protection.replaceKeyStore(node, listener, options);
       await containerOf(node).putArchive(tarOf([file]), { path: '/' });
       // In ZooKeeper mode only the broker itself can do it, and its certificate may be the bad one.
-      const admin = openAdmin({ ...access, tls: { ...access.tls!, trustsAnybody: true } }, 'kafka-chaos');
-      try {
-        const key = `listener.name.${services[listener]}.ssl.keystore.location`;
-        await alterConfig(admin, { broker: node.id }, { [key]: file.name });
-      } finally {
-        await admin.close();
-      }
+      await using admin = openAdmin(
+        { ...access, tls: { ...access.tls!, trustsAnybody: true } },
+        'kafka-chaos',
+      );
+      const key = `listener.name.${services[listener]}.ssl.keystore.location`;
+      await alterConfig(admin, { broker: node.id }, { [key]: file.name });
     },
     async read(node, listener) {
       const { address, container } = hostOf(node);

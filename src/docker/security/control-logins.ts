@@ -6,12 +6,8 @@ import { setScramPassword } from '../../kafka/scram.ts';
 export function controlLogins(access: Access): Logins {
   return {
     async setPassword(login) {
-      const admin = openAdmin(access, 'kafka-chaos');
-      try {
-        await setScramPassword(admin, login);
-      } finally {
-        await admin.close();
-      }
+      await using admin = openAdmin(access, 'kafka-chaos');
+      await setScramPassword(admin, login);
     },
   };
 }
