@@ -1,6 +1,7 @@
 /** The consumer groups and transactional ids of other programs. Brokers that do not answer are left out. */
-import { type Connection, describeGroupsV5, listGroupsV4, listTransactionsV0 } from '@platformatic/kafka';
+import { type Connection, describeGroupsV5, listTransactionsV0 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
+import { listGroups } from './group-offsets.ts';
 import { isOwn } from './own-resources.ts';
 
 interface ForeignGroup {
@@ -11,8 +12,7 @@ interface ForeignGroup {
 
 export function listForeignGroups(admin: Admin): Promise<ForeignGroup[]> {
   return askEachBroker(admin, async (connection) => {
-    const listed = await listGroupsV4.api.async(connection, [], []);
-    const ids = listed.groups.map(({ groupId }) => groupId).filter((id) => !isOwn(id));
+    const ids = (await listGroups(connection)).filter((id) => !isOwn(id));
     const { groups } = await describeGroupsV5.api.async(connection, ids, false).catch(() => ({ groups: [] }));
     // This request does not describe groups of KIP-848.
     const stable = groups.filter(({ groupState }) => groupState === 'Stable');

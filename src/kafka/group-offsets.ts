@@ -5,10 +5,11 @@ import {
   describeGroupsV5,
   findCoordinatorV4,
   leaveGroupV5,
+  listGroupsV4,
   offsetFetchV8,
 } from '@platformatic/kafka';
 import type { BrokerConnections } from './broker-connections.ts';
-import { ifAllowed } from './request.ts';
+import { ifAllowed, type Request } from './request.ts';
 
 /**
  * Returns the id and the address of the broker that coordinates a group or a transactional id.
@@ -24,6 +25,25 @@ export async function findCoordinator(
   );
   const { nodeId, host, port } = coordinators[0]!;
   return { broker: nodeId, server: `${host}:${port}` };
+}
+
+/** @throws ResponseError while the group has no coordinator */
+export async function sendToCoordinator<T>(
+  connections: BrokerConnections,
+  group: string,
+  request: Request<T>,
+): Promise<T> {
+  const { server } = await findCoordinator(connections, 'group', group);
+  return await connections.send(server, request);
+}
+
+/** The groups that this broker coordinates. @param states such as `Empty`; by default all */
+export async function listGroups(
+  connection: Connection,
+  states: Parameters<typeof listGroupsV4.createRequest>[0] = [],
+): Promise<string[]> {
+  const { groups } = await listGroupsV4.api.async(connection, states, []);
+  return groups.map(({ groupId }) => groupId);
 }
 
 /**
@@ -73,8 +93,7 @@ export async function isCoordinated(
   topic: string,
 ): Promise<boolean> {
   try {
-    const { server } = await findCoordinator(connections, 'group', group);
-    await connections.send(server, (connection) => fetchOffsets(connection, group, topic));
+    await sendToCoordinator(connections, group, (connection) => fetchOffsets(connection, group, topic));
     return true;
   } catch {
     return false;

@@ -14,14 +14,13 @@ import {
   describeAclsV3,
   describeClientQuotasV1,
   describeUserScramCredentialsV0,
-  listGroupsV4,
   ResourcePatternTypes,
   ResourceTypes,
   ScramMechanisms,
 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { type Config, type ConfigResource, fetchConfigs } from './configuration.ts';
-import { fetchOffsets, findCoordinator } from './group-offsets.ts';
+import { fetchOffsets, listGroups, sendToCoordinator } from './group-offsets.ts';
 import { errorNamesOf, fetchMetadata, ifAllowed, type Request, retryRequest } from './request.ts';
 
 export type ByName<T> = Readonly<Record<string, T>>;
@@ -150,9 +149,9 @@ export async function fetchGroups(
 ): Promise<Inventory['groups']> {
   // Each broker only lists the groups that it coordinates.
   const listed = await retry('groups cannot be listed', () =>
-    fetchFromEveryBroker(admin, (connection) => listGroupsV4.api.async(connection, [], [])),
+    fetchFromEveryBroker(admin, (connection) => listGroups(connection)),
   );
-  const ids = new Set(listed.flatMap(({ response }) => response.groups.map(({ groupId }) => groupId)));
+  const ids = new Set(listed.flatMap(({ response }) => response));
   const groups: [string, Properties][] = [];
   for (const group of [...ids].filter((id) => !without.some((prefix) => id.startsWith(prefix))).sort()) {
     const failure = `the offsets of group ${group} cannot be read`;
@@ -174,10 +173,7 @@ export async function requestCoordinator<T>(
   group: string,
   request: Request<T>,
 ): Promise<T> {
-  return await retry(failure, async () => {
-    const { server } = await findCoordinator(admin.connections, 'group', group);
-    return await admin.connections.send(server, request);
-  });
+  return await retry(failure, () => sendToCoordinator(admin.connections, group, request));
 }
 
 /** Also waits until coordinators have loaded their logs, and brokers know of new and deleted topics. */

@@ -1,29 +1,22 @@
 /** The lag of consumer groups: how many records they have not committed yet. */
-import { listGroupsV4, listOffsetsV7 } from '@platformatic/kafka';
+import { listOffsetsV7 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
-import { fetchOffsets, findCoordinator } from './group-offsets.ts';
+import { fetchOffsets, listGroups, sendToCoordinator } from './group-offsets.ts';
 import { isOwn } from './own-resources.ts';
-import { fetchMetadata } from './request.ts';
+import { fetchMetadata, formatServer } from './request.ts';
 
 const newest = -1n;
 
 /** @returns the sum over all partitions, by group; at most `most` groups, in alphabetical order */
 export async function readLags({ connections }: Admin, most: number): Promise<Map<string, number>> {
   const { brokers, topics } = await connections.sendToAny((connection) => fetchMetadata(connection, null));
-  const serverOf = (id: number) => brokers.find(({ nodeId }) => nodeId === id);
-  const lists = await Promise.all(
-    brokers.map(({ host, port }) =>
-      connections.send(`${host}:${port}`, (connection) => listGroupsV4.api.async(connection, [], [])),
-    ),
-  );
-  const groups = lists.flatMap((list) => list.groups.map(({ groupId }) => groupId));
+  const servers = new Map(brokers.map((broker) => [broker.nodeId, formatServer(broker)]));
+  const lists = await Promise.all(servers.values().map((server) => connections.send(server, listGroups)));
+  const groups = lists.flat().filter((each) => !isOwn(each));
   const committed = new Map<string, Awaited<ReturnType<typeof fetchOffsets>>>();
-  for (const group of groups
-    .filter((each) => !isOwn(each))
-    .sort()
-    .slice(0, most)) {
-    const { server } = await findCoordinator(connections, 'group', group);
-    committed.set(group, await connections.send(server, (connection) => fetchOffsets(connection, group)));
+  for (const group of groups.sort().slice(0, most)) {
+    const offsets = await sendToCoordinator(connections, group, (each) => fetchOffsets(each, group));
+    committed.set(group, offsets);
   }
 
   const wanted = new Set(
@@ -35,8 +28,8 @@ export async function readLags({ connections }: Admin, most: number): Promise<Ma
   const read = partitions.filter(({ topic, partition }) => wanted.has(`${topic}/${partition}`));
   const ends = new Map<string, number>();
   for (const [leader, own] of Map.groupBy(read, ({ leaderId }) => leaderId)) {
-    const broker = serverOf(leader);
-    if (broker === undefined) continue;
+    const server = servers.get(leader);
+    if (server === undefined) continue;
     const request = [...Map.groupBy(own, ({ topic }) => topic)].map(([name, all]) => ({
       name,
       partitions: all.map(({ partition }) => ({
@@ -45,7 +38,7 @@ export async function readLags({ connections }: Admin, most: number): Promise<Ma
         timestamp: newest,
       })),
     }));
-    const response = await connections.send(`${broker.host}:${broker.port}`, (connection) =>
+    const response = await connections.send(server, (connection) =>
       listOffsetsV7.api.async(connection, -1, 0, request),
     );
     for (const { name, partitions } of response.topics) {

@@ -1,10 +1,10 @@
 /** The topics and groups that kafka-chaos creates in a cluster that others use, too. Their names begin alike. */
 import { randomInt } from 'node:crypto';
-import { type Connection, deleteGroupsV2, deleteTopicsV6, listGroupsV4 } from '@platformatic/kafka';
+import { type Connection, deleteGroupsV2, deleteTopicsV6 } from '@platformatic/kafka';
 import { waitUntil } from '../base/promises.ts';
 import { groupOfRun } from '../history/measures/workload.ts';
 import type { Admin } from './admin.ts';
-import { findCoordinator, removeMembers } from './group-offsets.ts';
+import { listGroups, removeMembers, sendToCoordinator } from './group-offsets.ts';
 import { errorNamesOf, fetchMetadata, requestTimeoutMs, sendWithRetries } from './request.ts';
 
 export const isOwn = (name: string) => /^kafka-chaos(-|$)/.test(name);
@@ -56,14 +56,11 @@ export async function waitUntilForgotten(
  * @throws EnvironmentError if a topic cannot be deleted
  */
 export async function deleteOwnResources(admin: Admin): Promise<void> {
-  const { connections } = admin;
   await deleteTopics(admin, await findOwnTopics(admin));
   const { brokers } = await admin.topicState('');
   for (const { server } of brokers) {
-    const { groups } = await connections.send(server, (connection) =>
-      listGroupsV4.api.async(connection, [], []),
-    );
-    await deleteGroups(admin, groups.map(({ groupId }) => groupId).filter(isOwn));
+    const groups = await admin.connections.send(server, listGroups);
+    await deleteGroups(admin, groups.filter(isOwn));
   }
 }
 
@@ -86,9 +83,9 @@ export async function deleteTopics({ connections }: Admin, names: readonly strin
 /** Ignores errors: Kafka forgets a group without members by itself. */
 export async function deleteGroups({ connections }: Admin, groups: readonly string[]): Promise<void> {
   for (const group of groups) {
-    await findCoordinator(connections, 'group', group)
-      .then(({ server }) => connections.send(server, (connection) => deleteGroup(connection, group)))
-      .catch(() => {});
+    await sendToCoordinator(connections, group, (connection) => deleteGroup(connection, group)).catch(
+      () => {},
+    );
   }
 }
 

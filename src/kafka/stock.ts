@@ -1,8 +1,9 @@
 /** What a cluster in use has, as far as a login may read it. Unlike an inventory, it asks only one broker for what all of them know. */
-import { type Connection, listGroupsV4 } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { type Config, fetchConfigs, fetchTopicConfigs } from './configuration.ts';
 import { type Features, fetchFeatures } from './features.ts';
+import { listGroups } from './group-offsets.ts';
 import {
   type ByName,
   fetchAcls,
@@ -63,9 +64,7 @@ export async function takeStock(admin: Admin): Promise<Stock> {
     () =>
       fetchFromEveryBroker(admin, async (connection, broker) => ({
         release: findRelease(await fetchKnownRequests(connection)) ?? 'older than 3.3',
-        idleGroups: (await listGroupsV4.api.async(connection, ['Empty'], [])).groups.map(
-          ({ groupId }) => groupId,
-        ),
+        idleGroups: await listGroups(connection, ['Empty']),
         settings: hasSettings ? await fetchStaticSettings(connection, broker) : {},
       })),
     ['COORDINATOR_LOAD_IN_PROGRESS'],
