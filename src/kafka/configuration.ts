@@ -1,12 +1,7 @@
 /** The configuration of topics and brokers, as they report it and change it at run time. */
-import {
-  type Connection,
-  describeConfigsV4,
-  incrementalAlterConfigsV1,
-  ResponseError,
-} from '@platformatic/kafka';
+import { type Connection, describeConfigsV4, incrementalAlterConfigsV1 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
-import { sendWithRetries } from './request.ts';
+import { getResponse, sendWithRetries } from './request.ts';
 
 /** A topic, one broker, the levels of its loggers, or the dynamic default of all brokers. */
 export type ConfigResource = { topic: string } | { broker: number } | { loggersOf: number } | 'all-brokers';
@@ -88,10 +83,7 @@ export async function fetchTopicConfigs(
   }));
   const { results } = await describeConfigsV4.api
     .async(connection, wanted, false, false)
-    .catch((error: unknown) => {
-      if (!(error instanceof ResponseError) || error.response === undefined) throw error;
-      return error.response as Described;
-    });
+    .catch(getResponse<Described>);
   const readable = results.filter(({ errorCode }) => errorCode === 0);
   return new Map(readable.map((each) => [each.resourceName, toConfig(each, dynamicSource)]));
 }

@@ -18,11 +18,11 @@ import {
   produceV11,
   protocolErrorsCodesById,
   Reader,
-  ResponseError,
 } from '@platformatic/kafka';
 import type { ISocketFactory } from 'kafkajs';
 import type { SentRequest } from './attempt.ts';
 import { findPayloads } from './payload.ts';
+import { getResponse } from './request.ts';
 import { openSocket } from './security.ts';
 
 export type RequestLog = ReturnType<typeof requestLog>;
@@ -141,12 +141,10 @@ function parseErrors(response: Buffer, apiVersion: number): Map<number, string> 
 
 type ProduceResponse = { responses: { partitionResponses: { index: number; errorCode: number }[] }[] };
 
-/** The library throws a response that contains errors. */
 function parseOrCatch(parse: () => ProduceResponse): ProduceResponse {
   try {
     return parse();
   } catch (error) {
-    if (error instanceof ResponseError) return error.response as ProduceResponse;
-    throw error;
+    return getResponse(error);
   }
 }

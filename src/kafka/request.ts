@@ -136,19 +136,19 @@ export function describeError(error: Error): string {
     .join('; ');
 }
 
-/**
- * Fetches the metadata of these topics, or of all (null). The library throws the whole response if one
- * partition has an error, such as "no leader"; this function returns it.
- */
+/** The library throws the whole response if one part of it has an error, such as "no leader". This returns the response. */
+export function getResponse<Response>(error: unknown): Response {
+  if (!(error instanceof ResponseError) || error.response === undefined) throw error;
+  return error.response as Response;
+}
+
+/** Fetches the metadata of these topics, or of all (null), also if some of them have errors. */
 export async function fetchMetadata(
   connection: Connection,
   topics: string[] | null,
   { listAllowed = false } = {},
 ): Promise<metadataV12.MetadataResponse> {
-  try {
-    return await metadataV12.api.async(connection, topics, false, listAllowed);
-  } catch (error) {
-    if (!(error instanceof ResponseError) || error.response === undefined) throw error;
-    return error.response as metadataV12.MetadataResponse;
-  }
+  return await metadataV12.api
+    .async(connection, topics, false, listAllowed)
+    .catch(getResponse<metadataV12.MetadataResponse>);
 }
