@@ -13,6 +13,7 @@ import type { Mode } from '../cluster/mode.ts';
 import type { Admin, PartitionState } from './admin.ts';
 import { electLeadersV2 } from './elect-leaders.ts';
 import { findCoordinator } from './group-offsets.ts';
+import { metadataLog } from './quorum.ts';
 import {
   acceptOnRetry,
   errorNamesOf,
@@ -48,9 +49,8 @@ export async function describeController(
     const { controllerId } = await describeClusterV0.api.async(connection, false, 1);
     return controllerId < 0 ? null : { id: controllerId, epoch: null };
   }
-  const log = { topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] };
   try {
-    const { topics } = await describeQuorumV0.api.async(connection, [log]);
+    const { topics } = await describeQuorumV0.api.async(connection, [metadataLog]);
     const { leaderId, leaderEpoch } = topics[0]!.partitions[0]!;
     return leaderId < 0 ? null : { id: leaderId, epoch: leaderEpoch };
   } catch (error) {

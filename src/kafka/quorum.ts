@@ -1,5 +1,5 @@
 /** The voters of a KRaft quorum. */
-import { type Connection, describeQuorumV0, describeQuorumV2 } from '@platformatic/kafka';
+import { describeQuorumV0, describeQuorumV2 } from '@platformatic/kafka';
 import type { BrokerConnections } from './broker-connections.ts';
 
 export interface Quorum {
@@ -13,40 +13,27 @@ export interface Quorum {
   }[];
 }
 
-const log = { topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] };
+export const metadataLog = { topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] };
 
+/** Only version 2 has the addresses of the voters. Kafka before 3.9 does not support it. */
 export async function fetchQuorum(connections: BrokerConnections): Promise<Quorum> {
-  return await connections.sendToAny(describeWithAddresses).catch(() => connections.sendToAny(describe));
-}
-
-/** Since Kafka 3.9. */
-async function describeWithAddresses(connection: Connection): Promise<Quorum> {
-  const { topics, nodes } = await describeQuorumV2.api.async(connection, [log]);
-  return toQuorum(
-    topics[0]!.partitions[0]!,
-    new Map(nodes.map(({ nodeId, listeners }) => [nodeId, listeners[0]])),
-  );
-}
-
-async function describe(connection: Connection): Promise<Quorum> {
-  const { topics } = await describeQuorumV0.api.async(connection, [log]);
-  return toQuorum(topics[0]!.partitions[0]!);
+  const send = (version: typeof describeQuorumV0 | typeof describeQuorumV2) =>
+    connections.sendToAny(async (connection) => toQuorum(await version.api.async(connection, [metadataLog])));
+  return await send(describeQuorumV2).catch(() => send(describeQuorumV0));
 }
 
 function toQuorum(
-  {
-    highWatermark,
-    currentVoters,
-  }: { highWatermark: bigint; currentVoters: { replicaId: number; logEndOffset: bigint }[] },
-  listeners?: ReadonlyMap<number, Quorum['voters'][number]['listener']>,
+  response: describeQuorumV0.DescribeQuorumResponse | describeQuorumV2.DescribeQuorumResponse,
 ): Quorum {
+  const { highWatermark, currentVoters } = response.topics[0]!.partitions[0]!;
+  const nodes = 'nodes' in response ? response.nodes : [];
   return {
     highWatermark: Number(highWatermark),
     voters: currentVoters.map(({ replicaId: id, logEndOffset }) => ({
       id,
       isKnown: logEndOffset >= 0,
       logEndOffset: Number(logEndOffset),
-      listener: listeners?.get(id),
+      listener: nodes.find(({ nodeId }) => nodeId === id)?.listeners[0],
     })),
   };
 }
