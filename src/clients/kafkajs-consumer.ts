@@ -12,7 +12,7 @@ import { type Consumer, type ISocketFactory, Kafka, logLevel } from 'kafkajs';
 import { unlessAborted } from '../base/promises.ts';
 import { kafkajsError } from '../kafka/client-errors.ts';
 import { decodePayload } from '../kafka/payload.ts';
-import { kafkajsSecurity } from '../kafka/security.ts';
+import { kafkajsAccess } from '../kafka/security.ts';
 import { defaultMaxWaitMs, describeTimeout, kafkajsSettings } from './kafkajs-settings.ts';
 import type { ClientSettings, GroupReports, Reading, ReadOptions } from './library.ts';
 
@@ -35,8 +35,7 @@ export async function kafkajsConsumer(options: ConsumerOptions): Promise<Reading
   const { client, own } = kafkajsSettings(options.settings ?? {});
   const kafka = new Kafka({
     clientId: groupId,
-    brokers: [...access.bootstrapServers],
-    ...kafkajsSecurity(access),
+    ...kafkajsAccess(access),
     logLevel: logLevel.NOTHING,
     ...(options.sockets !== undefined && { socketFactory: options.sockets }),
     ...client,

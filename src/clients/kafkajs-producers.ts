@@ -24,7 +24,7 @@ import { type Attempt, failed, type Producer, sentTo } from '../kafka/attempt.ts
 import { kafkajsError } from '../kafka/client-errors.ts';
 import { encodePayload } from '../kafka/payload.ts';
 import { type RequestLog, requestLog } from '../kafka/request-log.ts';
-import { kafkajsSecurity } from '../kafka/security.ts';
+import { kafkajsAccess } from '../kafka/security.ts';
 import { describeTimeout, kafkajsSettings } from './kafkajs-settings.ts';
 import type { ProducerOptions } from './library.ts';
 
@@ -44,8 +44,7 @@ export async function kafkajsApplication(options: ProducerOptions): Promise<Prod
   const requests = requestLog();
   const kafka = new Kafka({
     clientId,
-    brokers: [...access.bootstrapServers],
-    ...kafkajsSecurity(access),
+    ...kafkajsAccess(access),
     logLevel: logLevel.NOTHING,
     socketFactory: requests.sockets,
     ...client,
@@ -110,8 +109,7 @@ export async function kafkajsTransactions(options: TransactionalOptions): Promis
   const requests = requestLog();
   const kafka = new Kafka({
     clientId: 'kafka-chaos-transactions',
-    brokers: [...access.bootstrapServers],
-    ...kafkajsSecurity(access),
+    ...kafkajsAccess(access),
     logLevel: logLevel.NOTHING,
     socketFactory: requests.sockets,
   });

@@ -1,15 +1,14 @@
 import { Kafka, logLevel, type Message, Partitioners } from 'kafkajs';
 import type { Access } from '../cluster/access.ts';
 import { nameResources } from './own-resources.ts';
-import { kafkajsSecurity } from './security.ts';
+import { kafkajsAccess } from './security.ts';
 
 /** Writes records in a transaction, and aborts it. They stay in the log, and only `read_committed` consumers skip them. */
 export async function writeAborted(
   access: Access,
   records: readonly (Message & { topic: string })[],
 ): Promise<void> {
-  const brokers = [...access.bootstrapServers];
-  const client = { clientId: 'kafka-chaos', brokers, logLevel: logLevel.NOTHING, ...kafkajsSecurity(access) };
+  const client = { clientId: 'kafka-chaos', logLevel: logLevel.NOTHING, ...kafkajsAccess(access) };
   const producer = new Kafka(client).producer({
     transactionalId: nameResources().topic,
     transactionTimeout: 10_000,

@@ -4,7 +4,7 @@
  */
 import { Connection, ResponseError } from '@platformatic/kafka';
 import { type Access, splitAddress } from '../cluster/access.ts';
-import { getConnectTimeoutMs, platformaticSecurity } from './security.ts';
+import { platformaticSecurity } from './security.ts';
 
 export interface BrokerConnections {
   /** Sends a request to one broker, by its address `host:port`. */
@@ -14,18 +14,31 @@ export interface BrokerConnections {
   close(): Promise<void>;
 }
 
+/** On a busy machine, the first TLS handshake or login of a broker takes over a second. */
+const securedConnectTimeoutMs = 5_000;
+const connectTimeoutMs = 1_000;
+
+/** It is not connected yet. */
+export function createConnection(access: Access, clientId: string, requestTimeoutMs: number): Connection {
+  const isSecured = access.tls !== undefined || access.login !== undefined;
+  return new Connection(clientId, {
+    connectTimeout: isSecured ? securedConnectTimeoutMs : connectTimeoutMs,
+    requestTimeout: requestTimeoutMs,
+    ...platformaticSecurity(access),
+  });
+}
+
 export function brokerConnections(
   access: Access,
   options: { clientId: string; requestTimeoutMs?: number },
 ): BrokerConnections {
   const { clientId, requestTimeoutMs = 5_000 } = options;
   const { bootstrapServers: servers } = access;
-  const limits = { connectTimeout: getConnectTimeoutMs(access), requestTimeout: requestTimeoutMs };
   const open = new Map<string, Promise<Connection>>();
   let preferred = 0;
 
   const connectTo = async (server: string): Promise<Connection> => {
-    const connection = new Connection(clientId, { ...limits, ...platformaticSecurity(access) });
+    const connection = createConnection(access, clientId, requestTimeoutMs);
     // An error event without a listener would end the process. The pending request is rejected anyway.
     connection.on('error', () => {});
     const { host, port } = splitAddress(server);

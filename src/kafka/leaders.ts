@@ -4,15 +4,15 @@
  * A broker handles the requests of a connection one at a time. On a shared connection an attempt would wait behind the
  * one before, and the probe would measure its own queue.
  */
-import { Connection, ResponseError } from '@platformatic/kafka';
+import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { type Access, splitAddress } from '../cluster/access.ts';
 import { openAdminsInTurn } from './admins-in-turn.ts';
 import { type Attempt, failed, type SentRequest } from './attempt.ts';
+import { createConnection } from './broker-connections.ts';
 import { platformaticError } from './client-errors.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
-import { getConnectTimeoutMs, platformaticSecurity } from './security.ts';
 
 export interface LeaderOptions {
   access: Access;
@@ -112,11 +112,7 @@ function connectionPool(access: Access, clientId: string, requestTimeoutMs: numb
   /** The network's error is an event. The request only fails because the connection is closed. */
   const errors = new WeakMap<Connection, Error>();
   const connect = async (server: string) => {
-    const connection = new Connection(clientId, {
-      connectTimeout: getConnectTimeoutMs(access),
-      requestTimeout: requestTimeoutMs,
-      ...platformaticSecurity(access),
-    });
+    const connection = createConnection(access, clientId, requestTimeoutMs);
     connection.on('error', (error) => errors.set(connection, error));
     connection.on('close', () => open.delete(connection));
     open.add(connection);

@@ -10,10 +10,6 @@ import type { ConnectionOptions } from '@platformatic/kafka';
 import type { ISocketFactory, KafkaConfig, SASLOptions } from 'kafkajs';
 import type { Access, Tls } from '../cluster/access.ts';
 
-/** On a busy machine, the first TLS handshake or login of a broker takes over a second. */
-const securedConnectTimeoutMs = 5_000;
-const connectTimeoutMs = 1_000;
-
 /** Hundreds of authorities take 50 ms to read, for which connections must not wait. */
 const contexts = new WeakMap<Tls, SecureContext>();
 
@@ -49,12 +45,10 @@ export function platformaticSecurity({
   };
 }
 
-export function getConnectTimeoutMs({ tls, login }: Access): number {
-  return tls === undefined && login === undefined ? connectTimeoutMs : securedConnectTimeoutMs;
-}
-
-export function kafkajsSecurity({ tls, login }: Access): Pick<KafkaConfig, 'ssl' | 'sasl'> {
+/** The options with which kafkajs finds the brokers, and gets in. */
+export function kafkajsAccess({ bootstrapServers, tls, login }: Access): KafkaConfig {
   return {
+    brokers: [...bootstrapServers],
     ...(tls !== undefined && { ssl: tlsOptions(tls) }),
     ...(login !== undefined && {
       sasl: { ...login, mechanism: login.mechanism.toLowerCase() } as SASLOptions,

@@ -1,19 +1,13 @@
 /** The pipelines over kafkajs: `kafkajs-program.ts plain|transactions`. After an error it ends, and is started again. */
 import { type EachBatchPayload, Kafka, logLevel, Partitioners, type Producer } from 'kafkajs';
 import { readEnvironmentAccess } from '../access/client-files.ts';
-import { kafkajsSecurity } from '../kafka/security.ts';
+import { kafkajsAccess } from '../kafka/security.ts';
 
 const { KAFKA_CHAOS_INPUT: input = '', KAFKA_CHAOS_OUTPUT: output = '' } = process.env;
 const hasTransactions = process.argv[2] === 'transactions';
 const groupId = `pipeline-${input}`;
 const access = readEnvironmentAccess(process.env);
-const brokers = [...access.bootstrapServers];
-const kafka = new Kafka({
-  clientId: 'pipeline',
-  brokers,
-  logLevel: logLevel.WARN,
-  ...kafkajsSecurity(access),
-});
+const kafka = new Kafka({ clientId: 'pipeline', logLevel: logLevel.WARN, ...kafkajsAccess(access) });
 const consumer = kafka.consumer({
   groupId,
   sessionTimeout: 10_000,
