@@ -2,11 +2,11 @@
  * Parses the output of Kafka's own verifiable clients: one JSON object per line. Source:
  * tools/src/main/java/org/apache/kafka/tools/Verifiable*.java.
  */
-import { Partitioners } from 'kafkajs';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import type { OperationError } from '../history/entry.ts';
 import type { Attempt } from '../kafka/attempt.ts';
+import { partitionOfKey } from '../kafka/keyed-producer.ts';
 import { type Delivery, decodePayload } from '../kafka/payload.ts';
 import type { GroupChange } from './library.ts';
 
@@ -154,18 +154,7 @@ function javaError(className: string, message: string): OperationError {
  * partition (KAFKA-9965). And both avoid a partition without a leader, which would hide its outage.
  */
 export function findPartitionCycle(partitions: number): number[] {
-  const partitionMetadata = Array.from({ length: partitions }, (_, partitionId) => ({
-    partitionId,
-    leader: 0,
-    partitionErrorCode: 0,
-    replicas: [],
-    isr: [],
-  }));
-  const partitionOf = Partitioners.DefaultPartitioner();
   const cycle: number[] = [];
-  while (new Set(cycle).size < partitions) {
-    const message = { key: String(cycle.length), value: null };
-    cycle.push(partitionOf({ topic: '', partitionMetadata, message }));
-  }
+  while (new Set(cycle).size < partitions) cycle.push(partitionOfKey(String(cycle.length), partitions));
   return cycle;
 }

@@ -12,13 +12,16 @@ interface KeyedRecord {
 }
 
 export interface KeyedProducer {
-  /** As the Java client does. */
   choosePartition(record: KeyedRecord): number;
   send(record: KeyedRecord & { partition: number }): Promise<Attempt>;
   close(): Promise<void>;
 }
 
 const giveUpAfterMs = 2_000;
+
+/** As the Java client chooses it. */
+export const partitionOfKey = (key: Buffer | string, partitions: number): number =>
+  (murmur2(key) & 0x7fffffff) % partitions;
 
 /** @param topics the number of partitions, by topic */
 export async function openKeyedProducer(
@@ -30,7 +33,7 @@ export async function openKeyedProducer(
     [topic, await connectToLeaders({ access, clientId, topic, giveUpAfterMs, isGentle: true })] as const;
   const leaders = new Map(await Promise.all([...topics.keys()].map(connect)));
   return {
-    choosePartition: ({ topic, key }) => (murmur2(key) & 0x7fffffff) % topics.get(topic)!,
+    choosePartition: ({ topic, key }) => partitionOfKey(key, topics.get(topic)!),
     send: (record) =>
       leaders.get(record.topic)!.attempt(record.partition, async (connection) => {
         const headers = new Map(
