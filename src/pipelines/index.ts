@@ -1,19 +1,65 @@
-/** The known pipelines. A new one needs a file in this folder and an entry here. */
-import { connect, mirrorMaker } from './connect.ts';
-import { javaLoop, javaTransactions } from './java-loops.ts';
-import { kafkajsLoop, kafkajsTransactions } from './kafkajs-loops.ts';
-import type { KnownPipeline } from './known-pipeline.ts';
-import { streams, streamsExactlyOnce } from './streams.ts';
+/** The known pipelines. A new one needs a program and an entry here. */
+import { extname, join } from 'node:path';
+import { javaProgram } from './java-program.ts';
+import { definePipeline, type KnownPipeline } from './known-pipeline.ts';
+
+const kafkajsProgram = join(import.meta.dirname, `kafkajs-program${extname(import.meta.filename)}`);
+
+/** A mirrored topic begins with the name of its source cluster. */
+const nameMirrored = (input: string) => `kafka-chaos-mirror.${input}`;
 
 export const pipelines = [
-  streams,
-  streamsExactlyOnce,
-  connect,
-  mirrorMaker,
-  javaLoop,
-  javaTransactions,
-  kafkajsLoop,
-  kafkajsTransactions,
+  definePipeline({
+    name: 'streams',
+    summary: 'Kafka Streams with its default, at_least_once',
+    promises: 'at-least-once',
+    findProgram: javaProgram('Streams', 'at_least_once'),
+  }),
+  definePipeline({
+    name: 'streams-exactly-once',
+    summary: 'Kafka Streams with exactly_once_v2',
+    promises: 'exactly-once',
+    findProgram: javaProgram('Streams', 'exactly_once_v2'),
+  }),
+  // Kafka's only connector from a topic to a topic is that of MirrorMaker 2, which here mirrors within one cluster.
+  definePipeline({
+    name: 'connect',
+    summary: 'a Connect worker with exactly.once.source.support, and a source connector',
+    promises: 'exactly-once',
+    findProgram: javaProgram('Connect', 'worker'),
+    nameOutput: nameMirrored,
+  }),
+  definePipeline({
+    name: 'mirror-maker',
+    summary: 'MirrorMaker 2 as a process of its own, without transactions',
+    promises: 'at-least-once',
+    findProgram: javaProgram('Connect', 'mirror-maker'),
+    nameOutput: nameMirrored,
+  }),
+  definePipeline({
+    name: 'java-loop',
+    summary: 'the Java client: poll, send, flush, commit',
+    promises: 'at-least-once',
+    findProgram: javaProgram('Loop', 'plain'),
+  }),
+  definePipeline({
+    name: 'java-transactions',
+    summary: 'the Java client, with outputs and offsets in one transaction',
+    promises: 'exactly-once',
+    findProgram: javaProgram('Loop', 'transactions'),
+  }),
+  definePipeline({
+    name: 'kafkajs-loop',
+    summary: 'kafkajs: eachBatch, send, and its automatic commit',
+    promises: 'at-least-once',
+    findProgram: async () => [process.execPath, kafkajsProgram, 'plain'],
+  }),
+  definePipeline({
+    name: 'kafkajs-transactions',
+    summary: 'kafkajs, with outputs and offsets in one transaction',
+    promises: 'exactly-once',
+    findProgram: async () => [process.execPath, kafkajsProgram, 'transactions'],
+  }),
 ] as const;
 
 type PipelineName = (typeof pipelines)[number]['name'];
