@@ -8,42 +8,24 @@ import { rejectUnsupportedCluster } from '../cluster/cluster-settings.ts';
 import { isInitialNode } from '../cluster/migration.ts';
 import { NodeStoppedError, waitUntilServing } from '../cluster/node-start.ts';
 import { getSecurity } from '../cluster/security.ts';
-import { hasKafkaSettings, rejectUnknownSettings, type Settings } from '../cluster/settings.ts';
-import { clients, findNodes, getPort, isClients, type Node, type Topology } from '../cluster/topology.ts';
+import { hasKafkaSettings, rejectUnknownSettings } from '../cluster/settings.ts';
+import { clients, findNodes, getPort, isClients, type Node } from '../cluster/topology.ts';
 import { randomUuid } from '../cluster/uuid.ts';
 import { aclsOfApplications, createAcls } from '../kafka/acls.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { type BootTimes, bootClock } from './boot-clock.ts';
+import type { BootOptions } from './boot-options.ts';
 import { createCluster } from './booted-cluster.ts';
 import { removeCluster } from './engine/leftovers.ts';
 import { createFormatter } from './formatting.ts';
 import { type Host, startHost } from './hosts.ts';
 import { readDocumentedSettings } from './image-facts.ts';
-import type { KafkaImage } from './images/kafka-image.ts';
 import { followLog } from './logs.ts';
-import { startNodeProcess } from './node-process.ts';
 import { createProcesses } from './processes.ts';
-import { type Monitoring, prometheusPort } from './prometheus.ts';
+import { prometheusPort } from './prometheus.ts';
 import { startProxies } from './proxies.ts';
 import { applicationUser, protect } from './security/protection.ts';
 import { createZooKeeperUsers } from './security/zookeeper-users.ts';
-
-export interface BootOptions {
-  topology: Topology;
-  image: KafkaImage;
-  /** Images of other Kafka versions, by version, for upgrades and for clients. */
-  images?: ReadonlyMap<string, KafkaImage> | undefined;
-  toxiproxyImage: string;
-  settings: Settings;
-  /** The size of each node's data directory, which is then in memory and can fill up. Default: no limit. */
-  diskBytes?: number | undefined;
-  /** The names of the nodes whose disks can be slow. */
-  slowDisks?: readonly string[] | undefined;
-  /** Makes every node serve its metrics, and the cluster able to start a Prometheus. */
-  monitoring?: Monitoring | undefined;
-  /** Starts the process of a node. The boot benchmark compares other ways. */
-  launch?: typeof startNodeProcess;
-}
 
 type BootedCluster = Cluster & { bootTimes: BootTimes };
 
@@ -96,19 +78,10 @@ const formattedSeparately = new Set<string>();
 async function boot(
   docker: Docker,
   id: string,
-  {
-    topology,
-    image,
-    images = new Map(),
-    toxiproxyImage,
-    settings,
-    diskBytes,
-    slowDisks = [],
-    monitoring,
-    launch = startNodeProcess,
-  }: BootOptions,
+  options: BootOptions,
   signal: AbortSignal,
 ): Promise<BootedCluster> {
+  const { topology, image, toxiproxyImage, settings, diskBytes, monitoring } = options;
   const initial = topology.nodes.filter((node) => isInitialNode(topology, node));
   const later = topology.nodes.filter((node) => !initial.includes(node));
   const isInQuorum = (node: Node) => node.roles.some((role) => role !== 'broker');
@@ -123,13 +96,8 @@ async function boot(
 
   const clusterId = randomUuid();
   const hosts = new Map<string, Host>();
-  const proxiesStart = startProxies(
-    docker,
-    id,
-    topology,
-    toxiproxyImage,
-    monitoring === undefined ? [] : [prometheusPort],
-  );
+  const otherPorts = monitoring === undefined ? [] : [prometheusPort];
+  const proxiesStart = startProxies(docker, id, topology, toxiproxyImage, otherPorts);
   const clientPorts = proxiesStart.then((proxies) => proxies.clientPorts);
   clientPorts.catch(() => {});
   const security = getSecurity(settings);
@@ -137,9 +105,7 @@ async function boot(
     security.protocol === 'PLAINTEXT' ? Promise.resolve(undefined) : protect(security, topology.nodes);
   protecting.catch(() => {});
   const { format, sharedFiles, directoryIds } = createFormatter(docker, {
-    image,
-    topology,
-    settings,
+    ...options,
     clusterId,
     // A migration copies its users from ZooKeeper.
     users: protecting.then((protection) =>
@@ -148,19 +114,13 @@ async function boot(
     separately: formattedSeparately.has(image.id),
   });
   const processes = createProcesses(docker, {
+    ...options,
     cluster: id,
-    image,
-    images,
-    topology,
-    settings,
     clientPorts,
     hosts,
-    launch,
     format,
-    slowDisks,
     directoryIds,
     protection: protecting,
-    metrics: monitoring?.agent,
   });
 
   const linksFrom = (source: string) => topology.links.filter((link) => link.source === source);
@@ -226,19 +186,7 @@ async function boot(
   const proxies = await proxiesStart;
   const bootTimes = clock.read();
   const protection = await protecting;
-  const parts = {
-    id,
-    topology,
-    image,
-    images,
-    toxiproxyImage,
-    proxies,
-    hosts,
-    processes,
-    slowDisks,
-    monitoring,
-    protection,
-  };
+  const parts = { ...options, id, proxies, hosts, processes, protection };
   const cluster = createCluster(docker, { ...parts, bootMs: bootTimes.totalMs });
   if (protection !== undefined) {
     await using admin = openAdmin(cluster.access, 'kafka-chaos');

@@ -2,15 +2,8 @@
 import type Docker from 'dockerode';
 import type { AbilityName } from '../cluster/abilities.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import {
-  clients,
-  clientsIn,
-  findNode,
-  isClients,
-  listZones,
-  type Node,
-  type Topology,
-} from '../cluster/topology.ts';
+import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
+import type { BootOptions } from './boot-options.ts';
 import { dataDirectory } from './configuration.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
@@ -19,7 +12,6 @@ import { keepCluster, removeCluster } from './engine/leftovers.ts';
 import { helpersOf } from './helpers.ts';
 import { pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
-import type { KafkaImage } from './images/kafka-image.ts';
 import { javaClients } from './java-clients.ts';
 import { runJava } from './java-tools.ts';
 import { controlLinks, controlRequests } from './link-control.ts';
@@ -28,24 +20,18 @@ import { controlMemory } from './memory.ts';
 import { propertiesPath } from './node-command.ts';
 import { controlPackets, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
-import { type Monitoring, startPrometheus } from './prometheus.ts';
+import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
 import { controlCertificates } from './security/control-certificates.ts';
 import { controlLogins } from './security/control-logins.ts';
 import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
 import { controlSlowDisks } from './slow-disks.ts';
 
-interface BootedParts {
+interface BootedParts extends BootOptions {
   id: string;
-  topology: Topology;
-  image: KafkaImage;
-  images: ReadonlyMap<string, KafkaImage>;
-  toxiproxyImage: string;
   proxies: Proxies;
   hosts: ReadonlyMap<string, Host>;
   processes: NodeProcesses;
-  slowDisks: readonly string[];
-  monitoring: Monitoring | undefined;
   /** undefined if every listener is open. */
   protection: Protection | undefined;
   bootMs: number;
@@ -60,8 +46,8 @@ const missing: Partial<Record<AbilityName, string>> = {
 };
 
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {
-  const { id, topology, image, images, toxiproxyImage, proxies, hosts, processes } = parts;
-  const { slowDisks, monitoring, protection, bootMs } = parts;
+  const { id, topology, image, images = [], toxiproxyImage, proxies, hosts, processes } = parts;
+  const { slowDisks = [], monitoring, protection, bootMs } = parts;
   const { containerOf, imageOf, isMember, coordinatedBy, replacement } = processes;
   const hostNamed = (name: string) => hosts.get(findNode(topology, name).name)!;
   const hostOf = ({ name }: Node) => hostNamed(name);

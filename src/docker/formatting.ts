@@ -5,12 +5,11 @@
 import type Docker from 'dockerode';
 import type { Login } from '../cluster/access.ts';
 import { hasDynamicQuorum } from '../cluster/cluster-settings.ts';
-import type { Settings } from '../cluster/settings.ts';
-import { findNodes, getPort, type Node, type Topology } from '../cluster/topology.ts';
+import { findNodes, getPort, type Node } from '../cluster/topology.ts';
 import { randomUuid } from '../cluster/uuid.ts';
+import type { BootOptions } from './boot-options.ts';
 import { type ConfigurationContext, nodeProperties } from './configuration.ts';
 import { formatDataDirectory } from './image-facts.ts';
-import type { KafkaImage } from './images/kafka-image.ts';
 import type { ContainerFile } from './tar.ts';
 
 interface Formatter {
@@ -24,10 +23,7 @@ interface Formatter {
 
 export function createFormatter(
   docker: Docker,
-  options: {
-    image: KafkaImage;
-    topology: Topology;
-    settings: Settings;
+  options: BootOptions & {
     clusterId: string;
     users: Promise<readonly Login[]>;
     /** Whether the tool has to run for each node, because this Kafka version refuses copies. */

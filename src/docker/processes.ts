@@ -6,15 +6,14 @@ import { EnvironmentError } from '../base/errors.ts';
 import type { NodeChange, Replacement } from '../cluster/abilities.ts';
 import { listLogDirectories } from '../cluster/cluster-settings.ts';
 import { type Coordination, getInitialCoordination } from '../cluster/migration.ts';
-import type { Settings } from '../cluster/settings.ts';
-import { findNode, type Node, type Topology } from '../cluster/topology.ts';
+import { findNode, type Node } from '../cluster/topology.ts';
+import type { BootOptions } from './boot-options.ts';
 import type { ConfigurationContext } from './configuration.ts';
 import { type FindContainer, ignoreStatus } from './container-control.ts';
 import { controlDisk } from './disk.ts';
 import type { Host } from './hosts.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
-import type { startNodeProcess } from './node-process.ts';
-import type { MetricsAgent } from './prometheus.ts';
+import { startNodeProcess } from './node-process.ts';
 import type { Protection } from './security/protection.ts';
 import { dataFiles, needsFormatting } from './storage.ts';
 import type { ContainerFile } from './tar.ts';
@@ -35,32 +34,24 @@ export interface NodeProcesses {
 
 export function createProcesses(
   docker: Docker,
-  options: {
+  options: Omit<BootOptions, 'toxiproxyImage'> & {
     cluster: string;
-    topology: Topology;
-    settings: Settings;
-    image: KafkaImage;
-    /** Images of other versions, by version. */
-    images: ReadonlyMap<string, KafkaImage>;
     clientPorts: Promise<ConfigurationContext['clientPorts']>;
     protection: Promise<Protection | undefined>;
     hosts: ReadonlyMap<string, Host>;
     format(node: Node, clusterId: string, context: ConfigurationContext): Promise<readonly ContainerFile[]>;
-    metrics?: MetricsAgent | undefined;
-    slowDisks?: readonly string[] | undefined;
     /** The ids of the data directories of a dynamic quorum's first voters, by node name. */
     directoryIds?: ReadonlyMap<string, string>;
-    launch: typeof startNodeProcess;
   },
 ): NodeProcesses {
-  const { cluster, topology, settings, hosts, metrics, format, launch } = options;
+  const { cluster, topology, settings, hosts, monitoring, format, launch = startNodeProcess } = options;
   const containers = new Map<string, Docker.Container>();
   const changes = new Map<string, NodeChange>();
   const getCoordination = (node: Node) =>
     changes.get(node.name)?.coordinatedBy ?? getInitialCoordination(topology, node);
 
   const findImage = (version = options.image.kafkaVersion): KafkaImage => {
-    const image = version === options.image.kafkaVersion ? options.image : options.images.get(version);
+    const image = version === options.image.kafkaVersion ? options.image : options.images?.get(version);
     if (image === undefined) throw new EnvironmentError(`there is no image of Kafka ${version}`);
     return image;
   };
@@ -86,7 +77,7 @@ export function createProcesses(
     }
     const host = hosts.get(node.name)!;
     const hasSlowDisk = options.slowDisks?.includes(node.name) ?? false;
-    const parts = { cluster, node, host, image, context, metrics, data, hasSlowDisk };
+    const parts = { cluster, node, host, image, context, metrics: monitoring?.agent, data, hasSlowDisk };
     containers.set(node.name, await launch(docker, parts));
   };
 

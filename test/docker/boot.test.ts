@@ -2,7 +2,8 @@ import type Docker from 'dockerode';
 import { expect, test, vi } from 'vitest';
 import { causes } from '../../src/base/errors.ts';
 import { createTopology } from '../../src/cluster/topology.ts';
-import { type BootOptions, bootCluster } from '../../src/docker/boot.ts';
+import { bootCluster } from '../../src/docker/boot.ts';
+import type { BootOptions } from '../../src/docker/boot-options.ts';
 import { removeCluster } from '../../src/docker/engine/leftovers.ts';
 
 vi.mock('../../src/docker/proxies.ts', () => ({
