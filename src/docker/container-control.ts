@@ -15,6 +15,7 @@ import {
 } from '../cluster/abilities.ts';
 import { waitForExitBy } from '../cluster/process-life.ts';
 import type { Node } from '../cluster/topology.ts';
+import { type DockerError, ignoreStatus } from './engine/docker-error.ts';
 
 /** @throws EnvironmentError if the node has no container now */
 export type FindContainer = (node: Node) => Docker.Container;
@@ -147,14 +148,5 @@ export function controlCpus(containerOf: FindContainer): Cpus {
     },
     countThrottledPeriods: async (node) => (await readCpus(node)).throttling_data.throttled_periods,
     getUsedMs: async (node) => Math.round((await readCpus(node)).cpu_usage.total_usage / 1e6),
-  };
-}
-
-export type DockerError = Error & { statusCode?: number };
-
-/** Returns a handler for `catch` that ignores Docker's errors with this status and message. */
-export function ignoreStatus(status: number, message = /^/): (error: DockerError) => void {
-  return (error) => {
-    if (error.statusCode !== status || !message.test(error.message)) throw error;
   };
 }

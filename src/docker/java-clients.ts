@@ -5,7 +5,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import type { JavaClients, JavaProgram } from '../cluster/abilities.ts';
 import { configurationDirectory } from './configuration.ts';
 import { startContainer } from './container.ts';
-import { ignoreStatus } from './container-control.ts';
+import { ignoreStatus } from './engine/docker-error.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import { followLog, loggingFor } from './logs.ts';
 

@@ -9,8 +9,9 @@ import { type Coordination, getInitialCoordination } from '../cluster/migration.
 import { findNode, type Node } from '../cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { ConfigurationContext } from './configuration.ts';
-import { type FindContainer, ignoreStatus } from './container-control.ts';
+import type { FindContainer } from './container-control.ts';
 import { controlDisk } from './disk.ts';
+import { ignoreStatus } from './engine/docker-error.ts';
 import type { Host } from './hosts.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import { startNodeProcess } from './node-process.ts';
