@@ -9,7 +9,7 @@ import type { DiskSpace, Disks, FileEntry, Files } from '../cluster/abilities.ts
 import type { Node } from '../cluster/topology.ts';
 import { dataDirectory } from './configuration.ts';
 import type { FindContainer } from './container-control.ts';
-import type { DockerError } from './engine/docker-error.ts';
+import { ignoreStatus } from './engine/docker-error.ts';
 import { runHostProgram } from './host-program.ts';
 import type { Host } from './hosts.ts';
 import { readArchive, tarOf } from './tar.ts';
@@ -40,7 +40,7 @@ const markFile = 'kafka-chaos-mark';
 export function accessFiles(containerOf: FindContainer): Files {
   const readFolder = async (node: Node, path: string): Promise<FileEntry[]> => {
     const inside = { path: posix.join(dataDirectory, path) };
-    const archive = await undefinedIfMissing(containerOf(node).getArchive(inside));
+    const archive = await containerOf(node).getArchive(inside).catch(ignoreStatus(404));
     return archive === undefined ? [] : await readArchive(archive);
   };
   const writeEntries = async (node: Node, path: string, archive: Pack, entries: readonly FileEntry[]) => {
@@ -66,7 +66,7 @@ export function accessFiles(containerOf: FindContainer): Files {
     },
     async has(node, path) {
       const inside = { path: posix.join(dataDirectory, path) };
-      return (await undefinedIfMissing(containerOf(node).infoArchive(inside))) !== undefined;
+      return (await containerOf(node).infoArchive(inside).catch(ignoreStatus(404))) !== undefined;
     },
     async mark(node) {
       const archive = tarOf([{ name: markFile, content: 'kafka-chaos identifies this disk by this file\n' }]);
@@ -74,13 +74,4 @@ export function accessFiles(containerOf: FindContainer): Files {
       return markFile;
     },
   };
-}
-
-async function undefinedIfMissing<T>(request: Promise<T>): Promise<T | undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    if ((error as DockerError).statusCode === 404) return undefined;
-    throw error;
-  }
 }

@@ -3,6 +3,7 @@ import type Docker from 'dockerode';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
+import { type DockerError, ignoreStatus } from './docker-error.ts';
 import { clusterLabel, isOwnerDead, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
 
 export interface ClusterResources {
@@ -111,21 +112,15 @@ async function removeEach(
 const removeTimeoutMs = 10_000;
 
 async function removeWithRetries(remove: () => Promise<unknown>): Promise<void> {
-  try {
-    await pRetry(remove, {
-      retries: Number.POSITIVE_INFINITY,
-      minTimeout: 100,
-      maxTimeout: 500,
-      maxRetryTime: removeTimeoutMs,
-      shouldRetry: ({ error }) => isInUse(error),
-    });
-  } catch (error) {
-    const isAlreadyRemoved = (error as DockerError).statusCode === 404;
-    if (!isAlreadyRemoved) throw error;
-  }
+  // Another process may have removed it already.
+  await pRetry(remove, {
+    retries: Number.POSITIVE_INFINITY,
+    minTimeout: 100,
+    maxTimeout: 500,
+    maxRetryTime: removeTimeoutMs,
+    shouldRetry: ({ error }) => isInUse(error),
+  }).catch(ignoreStatus(404));
 }
-
-type DockerError = Error & { statusCode?: number };
 
 /** Whether another process is removing the container, or a container still uses the network or volume. */
 function isInUse({ statusCode, message }: DockerError): boolean {
