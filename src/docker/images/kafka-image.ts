@@ -52,10 +52,7 @@ export async function findKafkaImage(docker: Docker, request: KafkaImageRequest)
     const { reference } = await buildKafkaImage(docker, version, say);
     return describeImage(await docker.getImage(reference).inspect(), reference, version, 'built');
   };
-  return await tryInTurn(`Kafka ${version}`, [
-    ...(sources.includes('pull') ? [pull] : []),
-    ...(sources.includes('build') ? [build] : []),
-  ]);
+  return await tryInTurn(`Kafka ${version}`, { pull, build });
 }
 
 /** Finds an image that was built from the present definition, or pulled before. Changes nothing. */

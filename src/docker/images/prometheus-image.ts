@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import { buildOnce } from './build.ts';
 import { findBuiltImage, findImage, type ImageDefinition } from './definition.ts';
 import { importPackages } from './import-packages.ts';
-import { pullImage, readImageSources, tryInTurn } from './source.ts';
+import { pullImage, tryInTurn } from './source.ts';
 
 const official = 'prom/prometheus:v3.5.0';
 const fromDebian: ImageDefinition = { reference: 'kafka-chaos/prometheus:debian', hash: 'trixie-2' };
@@ -13,7 +13,6 @@ const fromDebian: ImageDefinition = { reference: 'kafka-chaos/prometheus:debian'
  * @throws EnvironmentError with the reasons, if none can be pulled or built
  */
 export async function findPrometheusImage(docker: Docker, say: (line: string) => void): Promise<string> {
-  const sources = readImageSources();
   if ((await findBuiltImage(docker, fromDebian)) !== undefined) return fromDebian.reference;
   if ((await findImage(docker, official)) !== undefined) return official;
   const pull = async () => {
@@ -32,8 +31,5 @@ export async function findPrometheusImage(docker: Docker, say: (line: string) =>
     });
     return fromDebian.reference;
   };
-  return await tryInTurn('Prometheus', [
-    ...(sources.includes('pull') ? [pull] : []),
-    ...(sources.includes('build') ? [build] : []),
-  ]);
+  return await tryInTurn('Prometheus', { pull, build });
 }

@@ -24,12 +24,17 @@ export function readImageSources(): readonly ImageSource[] {
 }
 
 /**
- * Makes attempts to get an image, and returns the result of the first that succeeds.
+ * Makes the attempts to get an image that the environment allows, in the given order, until one succeeds.
  * @throws EnvironmentError with the reasons of all attempts
  */
-export async function tryInTurn<T>(image: string, attempts: readonly (() => Promise<T>)[]): Promise<T> {
+export async function tryInTurn<T>(
+  image: string,
+  bySource: Record<'pull' | 'build', () => Promise<T>>,
+): Promise<T> {
+  const sources = readImageSources();
+  const attempts = Object.entries(bySource).filter(([source]) => sources.includes(source as ImageSource));
   const reasons = new Set<string>();
-  for (const attempt of attempts) {
+  for (const [, attempt] of attempts) {
     try {
       return await attempt();
     } catch (error) {
@@ -38,8 +43,7 @@ export async function tryInTurn<T>(image: string, attempts: readonly (() => Prom
     }
   }
   if (attempts.length === 0) reasons.add('not found on this machine');
-  const [source, ...others] = readImageSources();
-  if (others.length === 0) reasons.add(`${imageSourceVariable}=${source} forbids other sources`);
+  if (sources.length === 1) reasons.add(`${imageSourceVariable}=${sources[0]} forbids other sources`);
   throw new EnvironmentError(`no image of ${image}: ${[...reasons].join('; ')}`);
 }
 

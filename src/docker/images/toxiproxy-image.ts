@@ -18,7 +18,7 @@ import {
   hashDefinition,
   type ImageDefinition,
 } from './definition.ts';
-import { pullImage, readImageSources, tryInTurn } from './source.ts';
+import { pullImage, tryInTurn } from './source.ts';
 
 /** As in compose/toxiproxy/server/go.mod. Not the newest: 2.11.0 has the same toxics, but needs a newer Go than Debian 12 has. */
 const version = '2.5.0';
@@ -44,14 +44,12 @@ export async function hasToxiproxyImage(docker: Docker): Promise<boolean> {
  */
 export async function findToxiproxyImage(docker: Docker, { say }: { say: Say }): Promise<string> {
   if (await hasToxiproxyImage(docker)) return toxiproxyReference;
-  const sources = readImageSources();
   await buildOnce(docker, defineToxiproxyImage(), async (folder) => {
-    const withLocalGo = sources.includes('build') ? [() => buildWithLocalGo(docker, folder, say)] : [];
-    const withGoImage = sources.includes('pull') ? [() => buildWithGoImage(docker, say)] : [];
+    const build = () => buildWithLocalGo(docker, folder, say);
+    const pull = () => buildWithGoImage(docker, say);
     // Without Go on this machine, the image of Go is tried first, because buildWithLocalGo installs packages.
     const hasGo = findProgram('go') !== undefined;
-    const attempts = hasGo ? [...withLocalGo, ...withGoImage] : [...withGoImage, ...withLocalGo];
-    await tryInTurn('Toxiproxy', attempts);
+    await tryInTurn('Toxiproxy', hasGo ? { build, pull } : { pull, build });
   });
   return toxiproxyReference;
 }
