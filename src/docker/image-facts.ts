@@ -3,15 +3,16 @@
  * run once for each image, and their results are cached.
  */
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Login } from '../cluster/access.ts';
 import { compareVersions } from '../cluster/mode.ts';
 import { type DocumentedSettings, parseDocumentedSettings } from '../cluster/settings.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
-import { cached } from './engine/cache.ts';
+import { cachedForImage } from './engine/cache.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
-import { runOnce } from './run-once.ts';
+import { type Ended, runOnce } from './run-once.ts';
 import { type ContainerFile, readArchive } from './tar.ts';
 
 /**
@@ -35,7 +36,7 @@ export async function formatDataDirectory(
 ): Promise<ContainerFile[]> {
   const archive =
     node === anyNode && users.length === 0 && options.length === 0
-      ? await cached(`${cacheFolder(image)}/formatted.tar`, () => runFormattingTool(docker, image, node, []))
+      ? await cachedForImage(image.id, 'formatted.tar', () => runFormattingTool(docker, image, node, []))
       : await runFormattingTool(docker, image, node, [
           ...users.flatMap(({ mechanism, username, password }) => [
             '--add-scram',
@@ -59,14 +60,10 @@ function runFormattingTool(
   options: readonly string[],
 ): Promise<Buffer> {
   const path = `${configurationDirectory}/format.properties`;
-  return runJava(docker, image, {
-    command: ['kafka.tools.StorageTool', 'format', '-t', clusterId, '-c', path, ...options],
-    files: { [path]: properties },
-    result: async (container) => {
-      const archive = await container.getArchive({ path: dataDirectory });
-      return Buffer.concat(await Array.fromAsync(archive as AsyncIterable<Buffer>));
-    },
-  });
+  const command = ['kafka.tools.StorageTool', 'format', '-t', clusterId, '-c', path, ...options];
+  return runJava(docker, image, command, [{ name: path, content: properties }], async ({ container }) =>
+    buffer(await container.getArchive({ path: dataDirectory })),
+  );
 }
 
 /** Classes of Kafka that print the documentation of all settings. */
@@ -86,12 +83,8 @@ export async function readDocumentedSettings(
   const { file, ...documented } = documentation[of];
   const isOld = of === 'topics' && compareVersions(image.kafkaVersion, '3.5') < 0;
   const command = isOld ? 'kafka.log.LogConfig' : documented.command;
-  const html = await cached(`${cacheFolder(image)}/${file}`, () =>
-    runJava(docker, image, {
-      command: [command],
-      files: {},
-      result: async (_, output) => Buffer.from(output),
-    }),
+  const html = await cachedForImage(image.id, file, () =>
+    runJava(docker, image, [command], [], async ({ lines }) => Buffer.from(lines.join('\n'))),
   );
   const settings = parseDocumentedSettings(html.toString());
   if (settings.size === 0) {
@@ -114,26 +107,19 @@ log.dirs=${dataDirectory}
 `,
 };
 
-function cacheFolder(image: KafkaImage): string {
-  return `images/${image.id.replace('sha256:', '').slice(0, 24)}`;
-}
-
-/** @param job.result reads the result before the container is removed */
+/** @param read reads the result before the container is removed */
 function runJava(
   docker: Docker,
   image: KafkaImage,
-  job: {
-    command: string[];
-    files: Record<string, string>;
-    result(container: Docker.Container, output: string): Promise<Buffer>;
-  },
+  args: readonly string[],
+  files: readonly ContainerFile[],
+  read: (ended: Ended) => Promise<Buffer>,
 ): Promise<Buffer> {
-  const command = ['java', ...image.javaArguments, ...job.command];
-  const files = Object.entries(job.files).map(([name, content]) => ({ name, content }));
-  return runOnce(docker, { image: image.reference, command, files }, ({ status, lines, container }) => {
-    if (status === 0) return job.result(container, lines.join('\n'));
+  const command = ['java', ...image.javaArguments, ...args];
+  return runOnce(docker, { image: image.reference, command, files }, (ended) => {
+    if (ended.status === 0) return read(ended);
     throw new EnvironmentError(
-      `${job.command[0]} in the image ${image.reference} failed with status ${status}: ${lines.slice(-3).join(' ')}`,
+      `${args[0]} in the image ${image.reference} failed with status ${ended.status}: ${ended.lines.slice(-3).join(' ')}`,
     );
   });
 }

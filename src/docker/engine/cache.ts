@@ -28,3 +28,7 @@ export async function cached(name: string, make: () => Promise<Buffer>): Promise
     return made;
   }
 }
+
+/** Like `cached`, for a fact about the image with this id. */
+export const cachedForImage = (id: string, name: string, make: () => Promise<Buffer>): Promise<Buffer> =>
+  cached(`images/${id.replace('sha256:', '').slice(0, 24)}/${name}`, make);

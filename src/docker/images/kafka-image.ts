@@ -3,11 +3,12 @@
  * built now.
  */
 
+import type { Readable } from 'node:stream';
 import type Docker from 'dockerode';
 import { extract } from 'tar-stream';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { cached } from '../engine/cache.ts';
+import { cachedForImage } from '../engine/cache.ts';
 import { ownerLabels } from '../engine/ownership.ts';
 import { buildKafkaImage, defineKafkaImage, kafkaVersionLabel } from './build-kafka.ts';
 import { findBuiltImage, findImage } from './definition.ts';
@@ -119,8 +120,7 @@ function describeImage(
 async function readKafkaVersion(docker: Docker, image: Docker.ImageInspectInfo): Promise<string> {
   const label = image.Config?.Labels?.[kafkaVersionLabel];
   if (label !== undefined) return label;
-  const id = image.Id.replace('sha256:', '').slice(0, 24);
-  return String(await cached(`images/${id}/kafka-version`, () => findVersionInJars(docker, image)));
+  return String(await cachedForImage(image.Id, 'kafka-version', () => findVersionInJars(docker, image)));
 }
 
 /** Lists the jars in a container that is never started. */
@@ -133,11 +133,7 @@ async function findVersionInJars(docker: Docker, image: Docker.ImageInspectInfo)
     HostConfig: { NetworkMode: 'none' },
   });
   try {
-    const archive = (await container.getArchive({
-      path: libraryFolder,
-    })) as unknown as NodeJS.ReadableStream & {
-      destroy(): void;
-    };
+    const archive = (await container.getArchive({ path: libraryFolder })) as Readable;
     const entries = extract();
     archive.pipe(entries);
     for await (const entry of entries) {
