@@ -4,7 +4,6 @@ import type { AbilityName } from '../cluster/abilities.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
-import { dataDirectory } from './configuration.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
 import { accessFiles, controlDisks } from './disk.ts';
@@ -13,11 +12,10 @@ import { helpersOf } from './helpers.ts';
 import { pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
 import { javaClients } from './java-clients.ts';
-import { runJava } from './java-tools.ts';
+import { javaTools } from './java-tools.ts';
 import { controlLinks, controlRequests } from './link-control.ts';
 import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
-import { propertiesPath } from './node-command.ts';
 import { controlPackets, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
 import { startPrometheus } from './prometheus.ts';
@@ -48,7 +46,7 @@ const missing: Partial<Record<AbilityName, string>> = {
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const { id, topology, image, images = [], toxiproxyImage, proxies, hosts, processes } = parts;
   const { slowDisks = [], monitoring, protection, bootMs } = parts;
-  const { containerOf, imageOf, isMember, coordinatedBy, replacement } = processes;
+  const { containerOf, isMember, coordinatedBy, replacement } = processes;
   const hostNamed = (name: string) => hosts.get(findNode(topology, name).name)!;
   const hostOf = ({ name }: Node) => hostNamed(name);
   const names = new Map(topology.nodes.map((node) => [containerName(id, node.name), node]));
@@ -114,17 +112,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     disks: controlDisks(hostOf),
     ...(slowDisks.length > 0 && { slowDisks: controlSlowDisks(containerOf) }),
     replacement,
-    java: {
-      dataDirectory,
-      propertiesOf: propertiesPath,
-      run: (node, mainClass, args, files) =>
-        runJava(
-          containerOf(node),
-          imageOf(node),
-          [...(protection?.jvmOptions(node, coordinatedBy(node)) ?? []), mainClass, ...args],
-          files,
-        ),
-    },
+    java: javaTools(processes, protection),
     javaClients: javaClients(docker, { id, images: allImages }),
     ...(protection !== undefined && {
       acls: {
