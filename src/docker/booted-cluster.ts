@@ -20,8 +20,7 @@ import { controlPackets, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
 import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
-import { controlCertificates } from './security/control-certificates.ts';
-import { controlLogins } from './security/control-logins.ts';
+import { controlCertificates, controlLogins } from './security/control-secrets.ts';
 import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
 import { controlSlowDisks } from './slow-disks.ts';
 
@@ -122,7 +121,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     }),
     ...(protection !== undefined &&
       access.tls !== undefined && {
-        certificates: controlCertificates(topology, protection, { access, containerOf, hostOf }),
+        certificates: controlCertificates(topology, protection, access, { containerOf, hostOf }),
       }),
     ...(clientAccess.login?.mechanism.startsWith('SCRAM') && { logins: controlLogins(access) }),
     ...(monitoring !== undefined && {

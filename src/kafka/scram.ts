@@ -9,25 +9,22 @@ import { sendWithRetries } from './request.ts';
 /** The least that Kafka accepts. */
 const iterations = 4_096;
 
-/** Creates the user, or changes the password. Kafka gets the salted password only. */
-export async function setScramPassword(
-  admin: Admin,
-  { mechanism, username: name, password }: Login,
-): Promise<void> {
+/** `SaltedPassword` of RFC 5802, with a new salt. */
+export function saltPassword({ mechanism, password }: Login) {
   const salt = randomBytes(16);
   const [hash, bytes] = mechanism === 'SCRAM-SHA-256' ? (['sha256', 32] as const) : (['sha512', 64] as const);
-  const saltedPassword = pbkdf2Sync(password, salt, iterations, bytes, hash);
-  const user = {
-    name,
-    mechanism: mechanism === 'SCRAM-SHA-256' ? ScramMechanisms.SCRAM_SHA_256 : ScramMechanisms.SCRAM_SHA_512,
-    iterations,
-    salt,
-    saltedPassword,
-  };
+  return { hash, salt, iterations, saltedPassword: pbkdf2Sync(password, salt, iterations, bytes, hash) };
+}
+
+/** Creates the user, or changes the password. Kafka gets the salted password only. */
+export async function setScramPassword(admin: Admin, login: Login): Promise<void> {
+  const { hash, ...salted } = saltPassword(login);
+  const mechanism = hash === 'sha256' ? ScramMechanisms.SCRAM_SHA_256 : ScramMechanisms.SCRAM_SHA_512;
+  const user = { name: login.username, mechanism, ...salted };
   await sendWithRetries(
     admin.connections,
     'controller',
-    `the login of ${name} cannot be changed`,
+    `the login of ${user.name} cannot be changed`,
     (connection) => alterUserScramCredentialsV0.api.async(connection, [], [user]),
   );
 }

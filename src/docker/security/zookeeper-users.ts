@@ -2,14 +2,14 @@
  * Creates SCRAM users in ZooKeeper before the first broker starts, because brokers log in to each other with one of them. Kafka's own tool
  * would need a JVM for each user. This sends the few requests of ZooKeeper's protocol that it sends.
  */
-import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
+import { createHash, createHmac } from 'node:crypto';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Login } from '../../cluster/access.ts';
+import { saltPassword } from '../../kafka/scram.ts';
 import { pingFrom } from '../host-program.ts';
 
-const iterations = 4096;
 const createRequest = 1;
 const allPermissions = 31;
 const replyHeaderBytes = 16;
@@ -55,11 +55,9 @@ export async function createZooKeeperUsers(
 }
 
 /** RFC 5802, in the format of Kafka's ScramCredentialUtils. */
-function formatCredential({ mechanism, password }: Login): string {
-  const hash = mechanism === 'SCRAM-SHA-256' ? 'sha256' : 'sha512';
-  const salt = randomBytes(16);
-  const salted = pbkdf2Sync(password, salt, iterations, hash === 'sha256' ? 32 : 64, hash);
-  const keyFor = (text: string) => createHmac(hash, salted).update(text).digest();
+function formatCredential(login: Login): string {
+  const { hash, salt, iterations, saltedPassword } = saltPassword(login);
+  const keyFor = (text: string) => createHmac(hash, saltedPassword).update(text).digest();
   const storedKey = createHash(hash).update(keyFor('Client Key')).digest('base64');
   const serverKey = keyFor('Server Key').toString('base64');
   return `salt=${salt.toString('base64')},stored_key=${storedKey},server_key=${serverKey},iterations=${iterations}`;
@@ -68,9 +66,7 @@ function formatCredential({ mechanism, password }: Login): string {
 /** Everything in the protocol begins with its length. */
 function frame(content: Buffer | string): Buffer {
   const bytes = Buffer.from(content);
-  const length = Buffer.alloc(4);
-  length.writeInt32BE(bytes.length);
-  return Buffer.concat([length, bytes]);
+  return Buffer.concat([int(bytes.length), bytes]);
 }
 
 function int(value: number): Buffer {

@@ -1,10 +1,11 @@
-/** Gives running brokers other certificates. Kafka reads a key store again when the configuration of its listener changes. */
+/** Changes the certificates and passwords of a running cluster. */
 import { X509Certificate } from 'node:crypto';
-import type { Certificates } from '../../cluster/abilities.ts';
+import type { Certificates, Logins } from '../../cluster/abilities.ts';
 import type { Access } from '../../cluster/access.ts';
 import { getPort, type Node, type Topology } from '../../cluster/topology.ts';
 import { openAdmin } from '../../kafka/admin.ts';
 import { alterConfig } from '../../kafka/configuration.ts';
+import { setScramPassword } from '../../kafka/scram.ts';
 import type { FindContainer } from '../container-control.ts';
 import { runHostProgram } from '../host-program.ts';
 import type { Host } from '../hosts.ts';
@@ -13,18 +14,12 @@ import type { Protection } from './protection.ts';
 
 const services = { clients: 'client', brokers: 'replication' } as const;
 
+/** Kafka reads a key store again when the configuration of its listener changes. */
 export function controlCertificates(
   { nodes }: Topology,
   protection: Protection,
-  {
-    access,
-    containerOf,
-    hostOf,
-  }: {
-    access: Access;
-    containerOf: FindContainer;
-    hostOf(node: Node): Host;
-  },
+  access: Access,
+  { containerOf, hostOf }: { containerOf: FindContainer; hostOf(node: Node): Host },
 ): Certificates {
   return {
     async replace(node, listener, options) {
@@ -46,6 +41,15 @@ export function controlCertificates(
         expiresAt: shown.validToDate,
         isTrusted: shown.verify(new X509Certificate(access.tls!.ca!).publicKey),
       };
+    },
+  };
+}
+
+export function controlLogins(access: Access): Logins {
+  return {
+    async setPassword(login) {
+      await using admin = openAdmin(access, 'kafka-chaos');
+      await setScramPassword(admin, login);
     },
   };
 }
