@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import { UsageError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
-import { readIfExists } from '../docker/engine/command.ts';
+import { readIfExists } from '../base/read-files.ts';
 
 export interface RunningCommand {
   pid: number | undefined;

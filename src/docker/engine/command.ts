@@ -1,6 +1,6 @@
-/** Finds and runs programs of this machine, such as apt-get, mvn and go, and reads its files. */
+/** Finds and runs programs of this machine, such as apt-get, mvn and go. */
 import { type SpawnOptions, spawn } from 'node:child_process';
-import { accessSync, constants, readFileSync } from 'node:fs';
+import { accessSync, constants } from 'node:fs';
 import { setPriority, constants as system } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
@@ -71,14 +71,6 @@ export function lastLines(output: string): string {
     .filter((line) => line !== '')
     .slice(-shownLines)
     .join(' | ');
-}
-
-export function readIfExists(path: string): string | undefined {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return undefined;
-  }
 }
 
 function isExecutable(path: string): boolean {

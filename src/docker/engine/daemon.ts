@@ -3,7 +3,8 @@ import { spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
 import pRetry, { AbortError } from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
-import { findProgram, lastLines, readIfExists, runCommand } from './command.ts';
+import { readIfExists } from '../../base/read-files.ts';
+import { findProgram, lastLines, runCommand } from './command.ts';
 
 const logFile = '/var/log/kafka-chaos-dockerd.log';
 /** The engine restores its containers first, which can take a while. */

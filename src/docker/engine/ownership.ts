@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { readIfExists } from './command.ts';
+import { readIfExists } from '../../base/read-files.ts';
 
 export const ownerLabel = 'kafka-chaos.owner';
 export const clusterLabel = 'kafka-chaos.cluster';

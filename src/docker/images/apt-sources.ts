@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { readIfExists } from '../engine/command.ts';
+import { readIfExists } from '../../base/read-files.ts';
 
 /** One stanza of a `.sources` file, or one line of a `.list` file. */
 interface AptSource {
