@@ -1,11 +1,12 @@
 /**
  * What is broken in an attached cluster now, in a file. If this process is killed, the next command puts it right: nobody else would.
  */
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { readJsonIfValid } from '../base/read-files.ts';
 import { listStateFiles, nameStateFile, writeStateFile } from '../base/state-files.ts';
 import type { Journal, Repair } from '../cluster/repairs.ts';
-import { isOwnerDead, ownerLabel, ownerLabels } from '../docker/engine/ownership.ts';
+import { getOwnLabel, isOwnerDead } from '../docker/engine/ownership.ts';
 import type { ClusterFile } from './cluster-file.ts';
 
 interface Entries {
@@ -25,7 +26,7 @@ export const noJournal: ClusterJournal = { add() {}, remove() {}, close() {} };
 
 export function openRepairJournal(id: string, cluster: ClusterFile): ClusterJournal {
   const path = nameStateFile('attached', id);
-  const entries: Entries = { owner: ownerLabels(id)[ownerLabel]!, cluster, repairs: [] };
+  const entries: Entries = { owner: getOwnLabel(), cluster, repairs: [] };
   const write = () => writeStateFile(path, entries);
   write();
   return {
@@ -70,11 +71,7 @@ export function findInterrupted(): Interrupted[] {
 
 /** @returns undefined for a damaged file, such as one that was written to a full disk */
 function readEntries(path: string): Entries | undefined {
-  try {
-    const entries = JSON.parse(readFileSync(path, 'utf8')) as Partial<Entries>;
-    const isWhole = entries.owner && entries.cluster?.nodes && Array.isArray(entries.repairs);
-    return isWhole ? (entries as Entries) : undefined;
-  } catch {
-    return undefined;
-  }
+  const entries: Partial<Entries> | undefined = readJsonIfValid(path);
+  const isWhole = entries?.owner && entries.cluster?.nodes && Array.isArray(entries.repairs);
+  return isWhole ? (entries as Entries) : undefined;
 }

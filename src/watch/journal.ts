@@ -1,9 +1,10 @@
 /** The watches of this user, a file each: `mark` finds those that run, and the next command cleans up after those that were killed. */
 import { randomUUID } from 'node:crypto';
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
+import { readJsonIfValid } from '../base/read-files.ts';
 import type { Say } from '../base/say.ts';
 import { listStateFiles, nameStateFile, writeStateFile } from '../base/state-files.ts';
-import { isOwnerDead, ownerLabel, ownerLabels } from '../docker/engine/ownership.ts';
+import { getOwnLabel, isOwnerDead } from '../docker/engine/ownership.ts';
 
 /** What a watch has created in a cluster. */
 export interface Traces {
@@ -24,7 +25,7 @@ export interface WatchEntry extends Traces {
 export function openWatchJournal(entry: WatchEntry, say: Say): { close(): void } {
   const path = nameStateFile('watched', randomUUID());
   try {
-    writeStateFile(path, { owner: ownerLabels('')[ownerLabel], ...entry });
+    writeStateFile(path, { owner: getOwnLabel(), ...entry });
     return { close: () => rmSync(path, { force: true }) };
   } catch (error) {
     say(`if this program is killed, its topic stays: ${(error as Error).message}`);
@@ -34,12 +35,8 @@ export function openWatchJournal(entry: WatchEntry, say: Say): { close(): void }
 
 export function listWatches(): { path: string; entry: WatchEntry; isRunning: boolean }[] {
   return listStateFiles('watched').flatMap((path) => {
-    try {
-      const { owner, ...entry } = JSON.parse(readFileSync(path, 'utf8')) as WatchEntry & { owner: string };
-      return { path, entry, isRunning: !isOwnerDead(owner) };
-    } catch {
-      // Its watch has just ended.
-      return [];
-    }
+    const entry: (WatchEntry & { owner: string }) | undefined = readJsonIfValid(path);
+    // Without a file, its watch has just ended.
+    return entry ? { path, entry, isRunning: !isOwnerDead(entry.owner) } : [];
   });
 }

@@ -1,8 +1,8 @@
 /** Finds the addresses at which a Docker engine may answer. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { readJsonIfValid } from '../../base/read-files.ts';
 
 export interface EngineAddress {
   uri: string;
@@ -48,18 +48,9 @@ export function findEngineAddresses(): EngineAddress[] {
 /** The context "default" means the system's socket. */
 function findCurrentContext(): EngineAddress | undefined {
   const folder = process.env.DOCKER_CONFIG || join(homedir(), '.docker');
-  const name = process.env.DOCKER_CONTEXT || readJson(join(folder, 'config.json'))?.currentContext;
+  const name = process.env.DOCKER_CONTEXT || readJsonIfValid(join(folder, 'config.json'))?.currentContext;
   if (typeof name !== 'string' || name === '' || name === 'default') return undefined;
   const id = createHash('sha256').update(name).digest('hex');
-  const uri = readJson(join(folder, 'contexts/meta', id, 'meta.json'))?.Endpoints?.docker?.Host;
+  const uri = readJsonIfValid(join(folder, 'contexts/meta', id, 'meta.json'))?.Endpoints?.docker?.Host;
   return typeof uri === 'string' ? { uri, how: `the Docker context "${name}"`, chosen: true } : undefined;
-}
-
-/** Returns undefined for a missing or invalid file. */
-function readJson(path: string) {
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch {
-    return undefined;
-  }
 }

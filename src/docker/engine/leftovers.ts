@@ -4,7 +4,7 @@ import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { type DockerError, ignoreStatus } from './docker-error.ts';
-import { clusterLabel, isOwnerDead, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
+import { clusterLabel, getOwnLabel, isOwnerDead, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
 
 export interface ClusterResources {
   cluster: string;
@@ -59,7 +59,7 @@ export async function findOtherClusters(
     docker.listVolumes({ filters: { label: [keptLabel] } }),
   ]);
   const kept = new Set((marks ?? []).map(({ Labels }) => Labels?.[clusterLabel]));
-  const own = ownerLabels('')[ownerLabel];
+  const own = getOwnLabel();
   const others = running.filter(({ Labels }) => Labels[ownerLabel] !== own || kept.has(Labels[clusterLabel]));
   return [...new Set(others.map(({ Labels }) => Labels[clusterLabel] ?? 'without a name'))].sort();
 }

@@ -23,7 +23,7 @@ interface Owner {
 }
 
 export function ownerLabels(cluster: string): Record<string, string> {
-  return { [ownerLabel]: JSON.stringify(thisProcess()), [clusterLabel]: cluster };
+  return { [ownerLabel]: getOwnLabel(), [clusterLabel]: cluster };
 }
 
 /** Whether the process in an owner label has ended. A process of another host or container counts as alive. */
@@ -42,7 +42,8 @@ export function isOwnerVisible(label: string): boolean {
 
 let self: Owner | undefined;
 
-function thisProcess(): Owner {
+/** The owner label of this process. */
+export function getOwnLabel(): string {
   self ??= {
     host: hostname(),
     boot: bootId(),
@@ -50,7 +51,7 @@ function thisProcess(): Owner {
     pid: process.pid,
     startedAt: getStartTime(process.pid) ?? '',
   };
-  return self;
+  return JSON.stringify(self);
 }
 
 function parseOwner(label: string): Owner | undefined {
