@@ -2,6 +2,7 @@
  * A lock between the processes of one machine: a listening socket. The system closes it when the process
  * ends, even after a kill -9, and the closed connection wakes up the waiting processes.
  */
+import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { connect, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -74,11 +75,7 @@ function isHeld(path: string): Promise<boolean> {
   });
 }
 
-function waitForRelease(path: string): Promise<void> {
-  return new Promise((resolve) => {
-    connect(path)
-      .on('error', () => resolve())
-      .on('close', () => resolve())
-      .resume();
-  });
+async function waitForRelease(path: string): Promise<void> {
+  // A connection that fails means that nobody holds the lock any more.
+  await once(connect(path).resume(), 'close').catch(() => {});
 }

@@ -1,6 +1,6 @@
 /** Processes of a group of their own end together with everything that they have started. */
 import type { ChildProcess } from 'node:child_process';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { waitUntil } from './promises.ts';
 
 const shutdownMs = 5_000;
 
@@ -10,12 +10,8 @@ export async function endGroup(
   signal: NodeJS.Signals = 'SIGTERM',
   graceMs = shutdownMs,
 ): Promise<void> {
-  const deadline = performance.now() + graceMs;
-  let runs = signalGroup(child, signal) && signal !== 'SIGKILL';
-  while (runs && performance.now() < deadline) {
-    await sleep(50);
-    runs = signalGroup(child, 0);
-  }
+  const runs = signalGroup(child, signal) && signal !== 'SIGKILL';
+  if (runs) await waitUntil(async () => !signalGroup(child, 0), { atMostMs: graceMs });
   signalGroup(child, 'SIGKILL');
 }
 

@@ -1,5 +1,6 @@
 /** Finds and runs programs of this machine, such as apt-get, mvn and go. */
-import { type SpawnOptions, spawn } from 'node:child_process';
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { accessSync, constants } from 'node:fs';
 import { setPriority, constants as system } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -48,21 +49,13 @@ export async function runCommand(
  * Waits until a child process exits.
  * @throws EnvironmentError with the result of `complaint` if the process failed
  */
-export function ended(
-  child: ReturnType<typeof spawn>,
-  program: string,
-  complaint: () => string,
-): Promise<void> {
-  return new Promise((resolve, reject) => {
-    child.once('error', (error) =>
-      reject(new EnvironmentError(`${program} cannot be started: ${error.message}`)),
-    );
-    child.once('close', (status, signal) => {
-      if (status === 0) return resolve();
-      const how = signal === null ? `failed with status ${status}` : `was ended by ${signal}`;
-      reject(new EnvironmentError(`${program} ${how}: ${complaint()}`));
-    });
+export async function ended(child: ChildProcess, program: string, complaint: () => string): Promise<void> {
+  const [status, signal] = await once(child, 'close').catch(({ message }: Error) => {
+    throw new EnvironmentError(`${program} cannot be started: ${message}`);
   });
+  if (status === 0) return;
+  const how = signal === null ? `failed with status ${status}` : `was ended by ${signal}`;
+  throw new EnvironmentError(`${program} ${how}: ${complaint()}`);
 }
 
 export function lastLines(output: string): string {
