@@ -32,17 +32,12 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
 
 /** @returns the name of a node whose container Docker deletes when its process ends */
 export async function findTemporary(docker: Docker, { nodes }: ClusterFile): Promise<string | undefined> {
-  const areTemporary = await Promise.all(
-    nodes.map(async ({ container }) => {
-      if (container === undefined) return false;
-      const found = await docker
-        .getContainer(container)
-        .inspect()
-        .catch(() => undefined);
-      return found?.HostConfig.AutoRemove === true;
-    }),
-  );
-  return nodes.find((_, index) => areTemporary[index])?.name;
+  for (const { name, container } of nodes) {
+    if (container === undefined) continue;
+    const inspection = docker.getContainer(container).inspect();
+    if ((await inspection.catch(() => undefined))?.HostConfig.AutoRemove) return name;
+  }
+  return undefined;
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import type { Access } from '../cluster/access.ts';
-import type { StandingMode } from '../cluster/mode.ts';
 import type { Role, Service } from '../cluster/topology.ts';
 import { type Admin, openAdmin } from '../kafka/admin.ts';
 import { type Config, describeConfig } from '../kafka/configuration.ts';
@@ -10,6 +9,7 @@ import { fetchKnownRequests, findRelease, hasQuorum } from '../kafka/kafka-versi
 import { fetchQuorum, type Quorum } from '../kafka/quorum.ts';
 import { errorNamesOf, fetchMetadata } from '../kafka/request.ts';
 import { ask } from './ask.ts';
+import type { ClusterFile } from './cluster-file.ts';
 import { readListeners } from './listeners.ts';
 import { NotReadyError, pingOf, requireReachable } from './reach.ts';
 
@@ -25,14 +25,7 @@ export interface FoundNode {
   ports: Partial<Record<Service, number>>;
 }
 
-interface FoundCluster {
-  id: string;
-  kafka: string;
-  mode: StandingMode;
-  /** The services that expect TLS. */
-  tls: Service[];
-  nodes: FoundNode[];
-}
+type FoundCluster = Required<Pick<ClusterFile, 'id' | 'kafka' | 'mode' | 'tls'>> & { nodes: FoundNode[] };
 
 /**
  * @param address `host:port` of any broker

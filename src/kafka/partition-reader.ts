@@ -2,8 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrokerConnections } from './broker-connections.ts';
 import { fetchPage, type Isolation, type Source } from './log-requests.ts';
-import type { Delivery } from './payload.ts';
-import { decodePayload, type Payload, payloadBytes } from './payload.ts';
+import { type Delivery, decodePayload, type Payload, payloadBytes } from './payload.ts';
 import { type RawRecord, type RecordBatch, readBatches, visibleBatches } from './record-batches.ts';
 import { errorNamesOf } from './request.ts';
 

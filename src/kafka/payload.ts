@@ -18,11 +18,9 @@ export interface Payload {
 }
 
 /** A record as a consumer got it. */
-export interface Delivery {
+export interface Delivery extends Payload {
   partition: number;
   offset: number;
-  value: string;
-  corrupted: boolean;
 }
 
 export function encodePayload(value: string): Buffer {
