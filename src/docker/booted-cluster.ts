@@ -2,16 +2,8 @@
 import type Docker from 'dockerode';
 import type { AbilityName } from '../cluster/abilities.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import {
-  clients,
-  clientsIn,
-  findNode,
-  isClients,
-  listZones,
-  type Node,
-  type Topology,
-} from '../cluster/topology.ts';
-import { dataDirectory } from './configuration.ts';
+import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
+import type { BootOptions } from './boot-options.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
 import { accessFiles, controlDisks } from './disk.ts';
@@ -19,33 +11,24 @@ import { keepCluster, removeCluster } from './engine/leftovers.ts';
 import { helpersOf } from './helpers.ts';
 import { pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
-import type { KafkaImage } from './images/kafka-image.ts';
 import { javaClients } from './java-clients.ts';
-import { runJava } from './java-tools.ts';
+import { javaTools } from './java-tools.ts';
 import { controlLinks, controlRequests } from './link-control.ts';
 import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
-import { propertiesPath } from './node-command.ts';
 import { controlPackets, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
-import { type Monitoring, startPrometheus } from './prometheus.ts';
+import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
-import { controlCertificates } from './security/control-certificates.ts';
-import { controlLogins } from './security/control-logins.ts';
+import { controlCertificates, controlLogins } from './security/control-secrets.ts';
 import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
 import { controlSlowDisks } from './slow-disks.ts';
 
-interface BootedParts {
+interface BootedParts extends BootOptions {
   id: string;
-  topology: Topology;
-  image: KafkaImage;
-  images: ReadonlyMap<string, KafkaImage>;
-  toxiproxyImage: string;
   proxies: Proxies;
   hosts: ReadonlyMap<string, Host>;
   processes: NodeProcesses;
-  slowDisks: readonly string[];
-  monitoring: Monitoring | undefined;
   /** undefined if every listener is open. */
   protection: Protection | undefined;
   bootMs: number;
@@ -60,9 +43,9 @@ const missing: Partial<Record<AbilityName, string>> = {
 };
 
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {
-  const { id, topology, image, images, toxiproxyImage, proxies, hosts, processes } = parts;
-  const { slowDisks, monitoring, protection, bootMs } = parts;
-  const { containerOf, imageOf, isMember, coordinatedBy, replacement } = processes;
+  const { id, topology, image, images = [], toxiproxyImage, proxies, hosts, processes } = parts;
+  const { slowDisks = [], monitoring, protection, bootMs } = parts;
+  const { containerOf, isMember, coordinatedBy, replacement } = processes;
   const hostNamed = (name: string) => hosts.get(findNode(topology, name).name)!;
   const hostOf = ({ name }: Node) => hostNamed(name);
   const names = new Map(topology.nodes.map((node) => [containerName(id, node.name), node]));
@@ -128,17 +111,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     disks: controlDisks(hostOf),
     ...(slowDisks.length > 0 && { slowDisks: controlSlowDisks(containerOf) }),
     replacement,
-    java: {
-      dataDirectory,
-      propertiesOf: propertiesPath,
-      run: (node, mainClass, args, files) =>
-        runJava(
-          containerOf(node),
-          imageOf(node),
-          [...(protection?.jvmOptions(node, coordinatedBy(node)) ?? []), mainClass, ...args],
-          files,
-        ),
-    },
+    java: javaTools(processes, protection),
     javaClients: javaClients(docker, { id, images: allImages }),
     ...(protection !== undefined && {
       acls: {
@@ -148,7 +121,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     }),
     ...(protection !== undefined &&
       access.tls !== undefined && {
-        certificates: controlCertificates(topology, protection, { access, containerOf, hostOf }),
+        certificates: controlCertificates(topology, protection, access, { containerOf, hostOf }),
       }),
     ...(clientAccess.login?.mechanism.startsWith('SCRAM') && { logins: controlLogins(access) }),
     ...(monitoring !== undefined && {

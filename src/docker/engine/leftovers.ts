@@ -3,7 +3,8 @@ import type Docker from 'dockerode';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { clusterLabel, isOwnerDead, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
+import { type DockerError, ignoreStatus } from './docker-error.ts';
+import { clusterLabel, getOwnLabel, isOwnerDead, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
 
 export interface ClusterResources {
   cluster: string;
@@ -58,7 +59,7 @@ export async function findOtherClusters(
     docker.listVolumes({ filters: { label: [keptLabel] } }),
   ]);
   const kept = new Set((marks ?? []).map(({ Labels }) => Labels?.[clusterLabel]));
-  const own = ownerLabels('')[ownerLabel];
+  const own = getOwnLabel();
   const others = running.filter(({ Labels }) => Labels[ownerLabel] !== own || kept.has(Labels[clusterLabel]));
   return [...new Set(others.map(({ Labels }) => Labels[clusterLabel] ?? 'without a name'))].sort();
 }
@@ -111,21 +112,15 @@ async function removeEach(
 const removeTimeoutMs = 10_000;
 
 async function removeWithRetries(remove: () => Promise<unknown>): Promise<void> {
-  try {
-    await pRetry(remove, {
-      retries: Number.POSITIVE_INFINITY,
-      minTimeout: 100,
-      maxTimeout: 500,
-      maxRetryTime: removeTimeoutMs,
-      shouldRetry: ({ error }) => isInUse(error),
-    });
-  } catch (error) {
-    const isAlreadyRemoved = (error as DockerError).statusCode === 404;
-    if (!isAlreadyRemoved) throw error;
-  }
+  // Another process may have removed it already.
+  await pRetry(remove, {
+    retries: Number.POSITIVE_INFINITY,
+    minTimeout: 100,
+    maxTimeout: 500,
+    maxRetryTime: removeTimeoutMs,
+    shouldRetry: ({ error }) => isInUse(error),
+  }).catch(ignoreStatus(404));
 }
-
-type DockerError = Error & { statusCode?: number };
 
 /** Whether another process is removing the container, or a container still uses the network or volume. */
 function isInUse({ statusCode, message }: DockerError): boolean {

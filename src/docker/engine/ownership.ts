@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { readIfExists } from './command.ts';
+import { readIfExists } from '../../base/read-files.ts';
 
 export const ownerLabel = 'kafka-chaos.owner';
 export const clusterLabel = 'kafka-chaos.cluster';
@@ -23,7 +23,7 @@ interface Owner {
 }
 
 export function ownerLabels(cluster: string): Record<string, string> {
-  return { [ownerLabel]: JSON.stringify(thisProcess()), [clusterLabel]: cluster };
+  return { [ownerLabel]: getOwnLabel(), [clusterLabel]: cluster };
 }
 
 /** Whether the process in an owner label has ended. A process of another host or container counts as alive. */
@@ -42,7 +42,8 @@ export function isOwnerVisible(label: string): boolean {
 
 let self: Owner | undefined;
 
-function thisProcess(): Owner {
+/** The owner label of this process. */
+export function getOwnLabel(): string {
   self ??= {
     host: hostname(),
     boot: bootId(),
@@ -50,7 +51,7 @@ function thisProcess(): Owner {
     pid: process.pid,
     startedAt: getStartTime(process.pid) ?? '',
   };
-  return self;
+  return JSON.stringify(self);
 }
 
 function parseOwner(label: string): Owner | undefined {

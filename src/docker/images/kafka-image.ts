@@ -3,11 +3,12 @@
  * built now.
  */
 
+import type { Readable } from 'node:stream';
 import type Docker from 'dockerode';
 import { extract } from 'tar-stream';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { cached } from '../engine/cache.ts';
+import { cachedForImage } from '../engine/cache.ts';
 import { ownerLabels } from '../engine/ownership.ts';
 import { buildKafkaImage, defineKafkaImage, kafkaVersionLabel } from './build-kafka.ts';
 import { findBuiltImage, findImage } from './definition.ts';
@@ -52,10 +53,7 @@ export async function findKafkaImage(docker: Docker, request: KafkaImageRequest)
     const { reference } = await buildKafkaImage(docker, version, say);
     return describeImage(await docker.getImage(reference).inspect(), reference, version, 'built');
   };
-  return await tryInTurn(`Kafka ${version}`, [
-    ...(sources.includes('pull') ? [pull] : []),
-    ...(sources.includes('build') ? [build] : []),
-  ]);
+  return await tryInTurn(`Kafka ${version}`, { pull, build });
 }
 
 /** Finds an image that was built from the present definition, or pulled before. Changes nothing. */
@@ -122,8 +120,7 @@ function describeImage(
 async function readKafkaVersion(docker: Docker, image: Docker.ImageInspectInfo): Promise<string> {
   const label = image.Config?.Labels?.[kafkaVersionLabel];
   if (label !== undefined) return label;
-  const id = image.Id.replace('sha256:', '').slice(0, 24);
-  return String(await cached(`images/${id}/kafka-version`, () => findVersionInJars(docker, image)));
+  return String(await cachedForImage(image.Id, 'kafka-version', () => findVersionInJars(docker, image)));
 }
 
 /** Lists the jars in a container that is never started. */
@@ -136,11 +133,7 @@ async function findVersionInJars(docker: Docker, image: Docker.ImageInspectInfo)
     HostConfig: { NetworkMode: 'none' },
   });
   try {
-    const archive = (await container.getArchive({
-      path: libraryFolder,
-    })) as unknown as NodeJS.ReadableStream & {
-      destroy(): void;
-    };
+    const archive = (await container.getArchive({ path: libraryFolder })) as Readable;
     const entries = extract();
     archive.pipe(entries);
     for await (const entry of entries) {
