@@ -4,35 +4,19 @@ import { EnvironmentError } from '../../src/base/errors.ts';
 import type { Access } from '../../src/cluster/access.ts';
 import type { FaultContext } from '../../src/faults/fault.ts';
 import type * as acls from '../../src/kafka/acls.ts';
-import type { Admin } from '../../src/kafka/admin.ts';
 import type * as administration from '../../src/kafka/administration.ts';
 import type * as configuration from '../../src/kafka/configuration.ts';
 import { type SimulatedCluster, topic } from './simulated-cluster.ts';
-import { clusterOf, getSimulation } from './simulated-driver.ts';
+import { adminOf, clusterOf, getSimulation } from './simulated-driver.ts';
 
 export function createContext(simulation: SimulatedCluster, signal: AbortSignal): FaultContext {
-  const admin = {
-    simulation,
-    async topicState(name: string) {
-      const alive = simulation.registered(simulation.observed);
-      if (alive.length === 0) throw new EnvironmentError('no broker answers');
-      const brokers = alive.map((id) => ({ id, server: `127.0.0.1:${id}` }));
-      const partitions = simulation.observed.partitions.map(({ leader, leaderEpoch, ...life }, partition) => {
-        const isMoving = performance.now() < life.moving.until;
-        const replicas = [...life.replicas, ...(isMoving ? life.moving.others : [])];
-        const inSync = (id: number) => alive.includes(id) && (!isMoving || id === leader);
-        return { partition, leader, leaderEpoch, replicas, isr: replicas.filter(inSync) };
-      });
-      return { topicId: name, brokers, partitions: name === topic ? partitions : [] };
-    },
-  };
   const consumerGate: FaultContext['consumerGate'] = {
     close: () => simulation.act('close', 'the gate', () => simulation.closeGate()),
     open: () => simulation.act('open', 'the gate', () => simulation.openGate()),
     connections: () => simulation.observed.consumer.connections,
     refused: () => simulation.observed.consumer.refused,
   };
-  return { cluster: clusterOf(simulation), admin: admin as unknown as Admin, topic, consumerGate, signal };
+  return { cluster: clusterOf(simulation), admin: adminOf(simulation), topic, consumerGate, signal };
 }
 
 /** Kafka's defaults. */

@@ -1,12 +1,13 @@
 /**
- * A simulated cluster in memory. Faults change its state, and their proofs read it. Tests can make operations
- * fail, and hide changes from the proofs. Time is that of vitest's fake timers.
+ * A simulated cluster in memory. Faults and upgrades change its state, and their proofs read it. Tests can make
+ * operations fail, and hide changes from the proofs. Time is that of vitest's fake timers.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
+import { type Coordination, getInitialCoordination, isInitialNode } from '../../src/cluster/migration.ts';
 import { defaultSizes, type Mode } from '../../src/cluster/mode.ts';
 import type { Repair } from '../../src/cluster/repairs.ts';
-import { createTopology, findNodes, type Node, type Topology } from '../../src/cluster/topology.ts';
+import { createTopology, findNode, findNodes, type Node, type Topology } from '../../src/cluster/topology.ts';
 import { filesOf } from './simulated-files.ts';
 
 export const topic = 'effects';
@@ -97,12 +98,28 @@ export class SimulatedCluster {
   ignoresSigterm = false;
   /** Kafka ignores ACLs for super users, and there are none without an authorizer. */
   acls: 'applied' | 'ignored' | 'missing' = 'applied';
+  /** The nodes that are part of the cluster now. */
+  readonly coordination = new Map<string, Coordination>();
+  /** The log lines of each node, since its container was created. */
+  readonly logs = new Map<string, string[]>();
+  /** The node whose log says that it is the controller. */
+  elected: string | undefined;
+  /** Metrics of all controllers. */
+  readonly metrics: Record<string, number> = { ZkWriteBehindLag: 0 };
+  readonly znodes = new Map<string, string>();
+  /** The partitions that brokers report as out of sync. */
+  outOfSync: string[] = [];
+  /** What a command line tool of Kafka prints. */
+  toolOutput: (args: readonly string[]) => string = () => '';
+  onOperation: (operation: string) => void = () => {};
+  /** Called when a process has booted. */
+  onServing: (name: string) => void = () => {};
   #hidden: State | undefined;
   #pids = 100;
   readonly #wholeFiles: Record<string, Record<string, string>>;
 
-  constructor(mode: Mode) {
-    this.topology = createTopology(mode, defaultSizes);
+  constructor(mode: Mode, sizes = defaultSizes) {
+    this.topology = createTopology(mode, sizes);
     const { nodes, links } = this.topology;
     this.state = {
       nodes: Object.fromEntries(nodes.map((node) => [node.name, this.#newNode(node)])),
@@ -126,6 +143,7 @@ export class SimulatedCluster {
     this.#wholeFiles = Object.fromEntries(
       nodes.map(({ name }) => [name, { ...this.state.nodes[name]!.files }]),
     );
+    for (const node of nodes) if (isInitialNode(this.topology, node)) this.admit(node.name);
   }
 
   /** The state that proofs read. */
@@ -150,9 +168,23 @@ export class SimulatedCluster {
     return this.state.links[name]!;
   }
 
+  /** Makes a node a part of the cluster. */
+  admit(name: string, by = getInitialCoordination(this.topology, findNode(this.topology, name))): void {
+    this.coordination.set(name, by);
+  }
+
+  log(name: string, line: string): void {
+    this.logs.set(name, [...(this.logs.get(name) ?? []), line]);
+  }
+
+  record(operation: string): void {
+    this.operations.push(operation);
+    this.onOperation(operation);
+  }
+
   /** Executes an operation, unless `failure` returns an error for it. */
   async act<T>(operation: string, subject: string, effect: () => T): Promise<T> {
-    this.operations.push(`${operation} ${subject}`);
+    this.record(`${operation} ${subject}`);
     await sleep(operationMs + this.delay(operation, subject));
     const refusal = this.failure(operation, subject);
     if (refusal !== undefined) throw refusal;
@@ -191,6 +223,14 @@ export class SimulatedCluster {
       this.end(name, 1);
       node.sessionUntil = sessionUntil;
     }
+    setTimeout(() => node.pid === started.pid && this.#logStart(name), bootMs);
+  }
+
+  /** Starts a node in a new container, on its old disk. */
+  restart(name: string, by = this.coordination.get(name)): void {
+    this.admit(name, by);
+    this.logs.delete(name);
+    this.start(name);
   }
 
   terminate(name: string): void {
@@ -261,6 +301,16 @@ export class SimulatedCluster {
   setLeader(partition: number, leader: number | null): void {
     const life = this.state.partitions[partition]!;
     Object.assign(life, { leader, leaderEpoch: life.leaderEpoch + 1 });
+  }
+
+  #logStart(name: string): void {
+    const { roles } = findNode(this.topology, name);
+    const usesZooKeeper = roles.includes('broker') && this.coordination.get(name) !== 'quorum';
+    const line = roles.includes('zookeeper')
+      ? 'FOLLOWING - LEADER ELECTION TOOK - 9 MS'
+      : `Kafka Server started (kafka.server.${usesZooKeeper ? 'KafkaServer' : 'KafkaRaftServer'})`;
+    this.log(name, line);
+    this.onServing(name);
   }
 
   #elect(): void {

@@ -1,15 +1,32 @@
-/** A driver in memory: a simulated cluster with all abilities that faults use. */
+/** A driver in memory: a simulated cluster with all abilities that faults and upgrades use. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../src/base/errors.ts';
 import { allSettledOrThrow } from '../../src/base/promises.ts';
-import { type FileEntry, NotRunningError, RefusedError } from '../../src/cluster/abilities.ts';
+import {
+  type FileEntry,
+  type NodeChange,
+  NotRunningError,
+  RefusedError,
+} from '../../src/cluster/abilities.ts';
 import type { Access, Login } from '../../src/cluster/access.ts';
 import type { Cluster } from '../../src/cluster/cluster.ts';
 import { getInitialCoordination } from '../../src/cluster/migration.ts';
 import { getMainService, pingRequest } from '../../src/cluster/ping.ts';
 import { controlLinks } from '../../src/docker/link-control.ts';
-import { type LinkState, type NodeState, type SimulatedCluster, usedBytes } from './simulated-cluster.ts';
+import type { Admin } from '../../src/kafka/admin.ts';
+import {
+  type LinkState,
+  type NodeState,
+  type SimulatedCluster,
+  topic,
+  usedBytes,
+} from './simulated-cluster.ts';
 import { simulateLinkPing, simulatePing } from './simulated-pings.ts';
+import { javaOf } from './simulated-tools.ts';
+
+const logPollMs = 500;
+const electionLine =
+  '[2026-11-25T10:00:00,000] INFO 1 successfully elected as the controller. Epoch incremented to 2';
 
 export function clusterOf(simulation: SimulatedCluster): Cluster {
   const nodeOf = ({ name }: { name: string }) => simulation.node(name);
@@ -24,12 +41,13 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
     images: {},
     bootMs: 0,
     release: async () => {},
-    isMember: () => true,
+    isMember: ({ name }) => simulation.coordination.has(name),
     journal: {
       add: (repair) => simulation.repairs.add(repair),
       remove: (repair) => simulation.repairs.delete(repair),
     },
-    coordinatedBy: (node) => getInitialCoordination(simulation.topology, node),
+    coordinatedBy: (node) =>
+      simulation.coordination.get(node.name) ?? getInitialCoordination(simulation.topology, node),
     processes: {
       async state(node) {
         const { running, paused, pid, exitCode, oomKilled, startedAt, finishedAt } = seen(node);
@@ -39,6 +57,7 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
         simulation.act(`kill ${signal}`, node.name, () => {
           if (!nodeOf(node).running) throw new NotRunningError(`${node.name} is not running`);
           if (signal === 'SIGKILL') simulation.end(node.name, 137);
+          else if (signal === 'SIGQUIT') simulation.log(node.name, `Total 912345 ${usedBytes}`);
           else simulation.terminate(node.name);
         }),
       async waitForExit(node, startedAt, { atMostMs, signal }) {
@@ -107,8 +126,23 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
           nodeOf(node).connected = true;
         }),
     },
-    logs: { read: async () => '', async *follow() {} },
-    java: { dataDirectory: '/data', propertiesOf: () => '', run: async () => ({ exitCode: 0, printed: '' }) },
+    logs: {
+      async read({ name }) {
+        if (!simulation.coordination.has(name)) throw new EnvironmentError(`${name} is not in the cluster`);
+        const lines = simulation.logs.get(name) ?? [];
+        return [...lines, ...(name === simulation.elected ? [electionLine] : [])].join('\n');
+      },
+      async *follow(node, signal) {
+        for (let read = 0; !signal?.aborted; ) {
+          const lines = (simulation.logs.get(node.name) ?? []).slice(read);
+          read += lines.length;
+          yield* lines;
+          if (!nodeOf(node).running) return;
+          await sleep(logPollMs, undefined, signal && { signal }).catch(() => {});
+        }
+      },
+    },
+    java: javaOf(simulation),
     cpus: {
       getLimit: async (node) => (nodeOf(node).cpuQuota > 0 ? nodeOf(node).cpuQuota / 100_000 : -1),
       limit: (node, cpus) =>
@@ -116,7 +150,7 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
           nodeOf(node).cpuQuota = cpus < 0 ? -1 : cpus * 100_000;
         }),
       countThrottledPeriods: async (node) => seen(node).throttledPeriods,
-      getUsedMs: async () => 0,
+      getUsedMs: async () => 500,
     },
     memory: {
       getUse: async (node) => ({ usedBytes, limitBytes: seen(node).memoryBytes }),
@@ -223,13 +257,50 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
           simulation.onReplace(name, clusterId);
           simulation.replace(name);
         }),
-      start: async () => {},
-      exchange: async () => {},
-      join: async () => {},
-      end: async () => {},
+      async start({ name }, clusterId) {
+        simulation.restart(name);
+        simulation.record(`start ${name} for ${clusterId}`);
+      },
+      async exchange({ name }, change) {
+        simulation.restart(name, change.coordinatedBy);
+        simulation.record(`${name} → ${describeChange(change)}`);
+      },
+      async join({ name }, change = {}) {
+        simulation.restart(name);
+        simulation.record(`${name} joins ${describeChange(change)}`);
+      },
+      async end({ name }) {
+        simulation.end(name, 143);
+        simulation.coordination.delete(name);
+        simulation.record(`end ${name}`);
+      },
     },
   };
   return cluster;
+}
+
+const describeChange = ({ coordinatedBy, kafkaVersion, voters }: NodeChange) =>
+  coordinatedBy ?? kafkaVersion ?? voters?.map(({ id }) => id).join();
+
+export function adminOf(simulation: SimulatedCluster): Admin {
+  const admin = {
+    simulation,
+    clusterId: async () => 'ABC',
+    outOfSync: async () => simulation.outOfSync,
+    async topicState(name: string) {
+      const alive = simulation.registered(simulation.observed);
+      if (alive.length === 0) throw new EnvironmentError('no broker answers');
+      const brokers = alive.map((id) => ({ id, server: `127.0.0.1:${id}` }));
+      const partitions = simulation.observed.partitions.map(({ leader, leaderEpoch, ...life }, partition) => {
+        const isMoving = performance.now() < life.moving.until;
+        const replicas = [...life.replicas, ...(isMoving ? life.moving.others : [])];
+        const inSync = (id: number) => alive.includes(id) && (!isMoving || id === leader);
+        return { partition, leader, leaderEpoch, replicas, isr: replicas.filter(inSync) };
+      });
+      return { topicId: name, brokers, partitions: name === topic ? partitions : [] };
+    },
+  };
+  return admin as unknown as Admin;
 }
 
 /** Carries the simulation to the mocked client modules. */

@@ -25,7 +25,7 @@ function answer(isLeader: boolean, service: Service, question: Buffer): PingResu
   switch (service) {
     case 'zookeeper': {
       const reading = bytesOf(question.equals(Buffer.from('srvr')) ? 200 : 10_000, { closedMs: 3 });
-      return { ...reading, text: `Mode: ${isLeader ? 'leader' : 'follower'}\n` };
+      return { ...reading, text: `Zxid: 0x100000082\nMode: ${isLeader ? 'leader' : 'follower'}\n` };
     }
     case 'zookeeper-peer':
       return isLeader ? closed : silent;

@@ -1,10 +1,9 @@
-import './fake-cluster.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../src/base/errors.ts';
 import type { Attempt } from '../../src/kafka/attempt.ts';
 import { topicRequests } from '../../src/kafka/topics.ts';
 import { verifyDualWrite } from '../../src/upgrade/migration-progress.ts';
-import { FakeCluster, useFakeTime } from './fake-cluster.ts';
+import { migratingCluster, useFakeTime } from './scene.ts';
 
 vi.mock('../../src/kafka/topics.ts', () => ({ topicRequests: vi.fn() }));
 
@@ -23,7 +22,7 @@ const noController: Attempt = { outcome: 'fail', error: { name: 'CONTROLLER_UNKN
  * @param refusals how many requests fail before one succeeds
  */
 function writeAfter(delaysMs: { created?: number; deleted?: number }, refusals = { create: 0, delete: 0 }) {
-  const cluster = new FakeCluster();
+  const cluster = migratingCluster();
   const left = { ...refusals };
   const attempt = (what: 'create' | 'delete', delayMs: number | undefined, write: () => void) => async () => {
     cluster.record(what);
@@ -100,7 +99,7 @@ describe('verifyDualWrite', () => {
     ['Kafka', [{}, { create: 1_000, delete: 0 }]],
   ])('stops waiting for %s when the run is interrupted', async (_, given) => {
     const { cluster, verify } = writeAfter(...given);
-    setTimeout(() => cluster.end.abort(new Error('interrupted by SIGINT')), 1_000);
+    setTimeout(() => cluster.interruption.abort(new Error('interrupted by SIGINT')), 1_000);
     const began = performance.now();
     await expect(verify(60_000)).rejects.toThrow();
     expect(performance.now() - began).toBeLessThan(2_000);

@@ -1,10 +1,9 @@
-import './fake-cluster.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../src/base/errors.ts';
 import type { Coordination, MigrationPhase } from '../../src/cluster/migration.ts';
 import { type MigrationPhaseOptions, runMigrationPhase } from '../../src/upgrade/migration.ts';
 import { verifyDualWrite } from '../../src/upgrade/migration-progress.ts';
-import { FakeCluster, useFakeTime } from './fake-cluster.ts';
+import { migratingCluster, useFakeTime } from './scene.ts';
 
 vi.mock('../../src/upgrade/migration-progress.ts', async (importOriginal) => ({
   ...(await importOriginal<typeof import('../../src/upgrade/migration-progress.ts')>()),
@@ -66,7 +65,7 @@ const lastOperations: Record<MigrationPhase, string | undefined> = {
 
 /** A cluster at the start of a phase. The phase completes, except for the missing evidence. */
 function startPhase(phase: MigrationPhase, missing: { line?: boolean; metric?: boolean } = {}) {
-  const cluster = new FakeCluster(nodesBefore[phase]);
+  const cluster = migratingCluster(nodesBefore[phase]);
   const complete = () => {
     const line = lines[phase];
     if (line !== undefined && !missing.line) cluster.log('controller-2', line);
@@ -83,7 +82,7 @@ describe('runMigrationPhase', () => {
     const { cluster, run } = startPhase('controllers');
     await run();
     expect(cluster.operations).toEqual([
-      ...three('controller').map((name) => `start ${name} for id-of-the-brokers`),
+      ...three('controller').map((name) => `start ${name} for ABC`),
       ...three('controller').map((name) => `${name} serves`),
       'recorded controllers',
     ]);
@@ -198,9 +197,9 @@ describe('a phase completes', () => {
 
   test('even if a controller restarts meanwhile', async () => {
     const { cluster, run } = startPhase('copied', { line: true, metric: true });
-    for (const name of three('controller')) cluster.downNodes.add(name);
+    for (const name of three('controller')) cluster.end(name, 137);
     setTimeout(() => {
-      cluster.downNodes.delete('controller-3');
+      cluster.start('controller-3');
       cluster.log('controller-3', lines.copied!);
     }, 20_000);
     setTimeout(() => Object.assign(cluster.metrics, { ZkMigrationState: 1 }), 40_000);
@@ -218,7 +217,7 @@ describe('a phase completes', () => {
 
   test('or fails when the run is interrupted', async () => {
     const { cluster, run } = startPhase('copied', { line: true });
-    setTimeout(() => cluster.end.abort(new Error('interrupted by SIGINT')), 5_000);
+    setTimeout(() => cluster.interruption.abort(new Error('interrupted by SIGINT')), 5_000);
     await expect(run()).rejects.toThrow('interrupted by SIGINT');
   });
 });

@@ -1,20 +1,15 @@
-import { expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defaultSizes, type Mode, type SpareRole } from '../../src/cluster/mode.ts';
-import { createTopology, findNode, findSpare, type Node } from '../../src/cluster/topology.ts';
+import { findNode, findNodes, findSpare } from '../../src/cluster/topology.ts';
 import { replaceNode } from '../../src/upgrade/replace-node.ts';
-import type { UpgradeAction, UpgradeContext } from '../../src/upgrade/upgrade-context.ts';
+import { useSimulatedTime } from '../faults/simulated-cluster.ts';
+import { UpgradeScene } from './scene.ts';
 
-let kraftVersion = 0;
-vi.mock('../../src/kafka/features.ts', () => ({
-  fetchFeatures: async () => new Map([['kraft.version', kraftVersion]]),
-}));
+beforeEach(useSimulatedTime);
+afterEach(() => {
+  vi.useRealTimers();
+});
 
-vi.mock('../../src/cluster/zookeeper.ts', () => ({ findZooKeeperLeader: async () => undefined }));
-
-const started = [
-  '[2026-01-31T12:00:00,000] INFO Kafka Server started (kafka.server.KafkaRaftServer)',
-  '[2026-01-31T12:00:00,000] INFO FOLLOWING - LEADER ELECTION TOOK - 9 MS',
-];
 const topics = [
   { name: 'orders', partitions: [{ partitionIndex: 0, replicaNodes: [1, 2, 3] }] },
   { name: 'small', partitions: [{ partitionIndex: 0, replicaNodes: [1] }] },
@@ -27,75 +22,28 @@ const lags = `NodeId  DirectoryId  LogEndOffset  Lag  LastFetchTimestamp  LastCa
 103     dir-4        4016          1    1768                1768                   Observer
 `;
 
-/** Replaces the third node of a role in a fake cluster. */
-async function replaceThird(mode: Mode, role: SpareRole, { electingFor = 0 } = {}) {
-  let looks = 0;
-  const topology = createTopology(mode, { ...defaultSizes, spares: [role] });
-  const dead = findNode(topology, `${role}-3`);
-  const members = new Set(topology.nodes.filter(({ isSpare }) => !isSpare).map(({ name }) => name));
-  const commands: string[] = [];
-  const actions: UpgradeAction[] = [];
-  const cluster = {
-    topology,
-    isMember: ({ name }: Node) => members.has(name),
-    coordinatedBy: () => (mode === 'zk' ? 'zookeeper' : 'quorum'),
-    processes: {
-      // While they elect, no ZooKeeper server serves.
-      state: async ({ roles }: Node) => ({
-        running: !roles.includes('zookeeper') || ++looks > electingFor,
-        paused: false,
-      }),
-    },
-    logs: {
-      async *follow() {
-        yield* started;
-      },
-    },
-    java: {
-      propertiesOf: ({ name }: Node) => `/${name}.properties`,
-      run: async (node: Node, _: string, args: readonly string[], files = {}) => {
-        commands.push(`${node.name}: ${args.join(' ')}${Object.values(files).join('')}`);
-        return {
-          exitCode: 0,
-          printed: args.includes('--status') ? '"id": 103, "directoryId": "dir-3"' : lags,
-        };
-      },
-    },
-    replacement: {
-      end: async ({ name }: Node) => members.delete(name),
-      join: async ({ name }: Node, { voters }: { voters: Node[] }) => {
-        members.add(name);
-        commands.push(`${name} joins ${voters.map(({ id }) => id)}`);
-      },
-      exchange: async (node: Node, { voters }: { voters: Node[] }) =>
-        commands.push(`${node.name} restarts with ${voters.map(({ id }) => id)}`),
-    },
-  };
-  const admin = {
-    clusterId: async () => 'ABC',
-    outOfSync: async () => [],
-    connections: { sendToAny: async () => ({ topics }) },
-  };
-  const context = {
-    cluster,
-    admin,
-    signal: new AbortController().signal,
-    activeController: async () => findNode(topology, mode === 'zk' ? 'broker-1' : 'controller-1'),
-  };
-  await replaceNode(
-    {
-      ...context,
-      recordAction: (action: UpgradeAction) => actions.push(action),
-    } as unknown as UpgradeContext,
-    role,
-    { dead, spare: findSpare(topology, role)! },
-  );
-  return { commands, actions };
+/** Replaces the third node of a role. */
+async function replaceThird(mode: Mode, role: SpareRole, { kraftVersion = 0, electionMs = 0 } = {}) {
+  const scene = new UpgradeScene(mode, { ...defaultSizes, spares: [role] });
+  const { topology, context } = scene;
+  if (mode === 'zk') scene.active = 'broker-1';
+  scene.toolOutput = (args) => (args.includes('--status') ? '"id": 103, "directoryId": "dir-3"' : lags);
+  // While they elect, no ZooKeeper server serves.
+  for (const { name } of findNodes(topology, 'zookeeper'))
+    scene.node(name).servesAt = performance.now() + electionMs;
+  const finalizedFeatures = [{ name: 'kraft.version', maxVersionLevel: kraftVersion }];
+  Object.assign(context.admin, { connections: { sendToAny: async () => ({ topics, finalizedFeatures }) } });
+  await replaceNode(context, role, {
+    dead: findNode(topology, `${role}-3`),
+    spare: findSpare(topology, role)!,
+  });
+  const [first, ...commands] = scene.changes;
+  expect(first).toBe(`end ${role}-3`);
+  return { commands, actions: scene.actions };
 }
 
 test('a dynamic quorum replaces a voter without a restart, and the new one gets its id', async () => {
-  kraftVersion = 1;
-  const { commands, actions } = await replaceThird('kraft', 'controller');
+  const { commands, actions } = await replaceThird('kraft', 'controller', { kraftVersion: 1 });
   const quorum = '--bootstrap-server broker-1:9204';
   expect(commands).toEqual([
     `broker-1: ${quorum} describe --status`,
@@ -116,12 +64,11 @@ test('a dynamic quorum replaces a voter without a restart, and the new one gets 
 });
 
 test('in a static quorum, the new controller gets the id, and the leader restarts after all others', async () => {
-  kraftVersion = 0;
   const { commands, actions } = await replaceThird('kraft', 'controller');
-  const restarts = commands.filter((each) => each.includes('restarts'));
+  const restarts = commands.filter((each) => each.includes('→'));
   expect(restarts).toEqual(
     ['controller-2', 'broker-1', 'broker-2', 'broker-3', 'controller-1'].map(
-      (name) => `${name} restarts with 101,102,103`,
+      (name) => `${name} → 101,102,103`,
     ),
   );
   expect(actions.map(({ command }) => command)).toMatchInlineSnapshot(`
@@ -141,12 +88,11 @@ test('in a static quorum, the new controller gets the id, and the leader restart
 });
 
 test('a new ZooKeeper server joins the others, also if they elect a leader at this moment', async () => {
-  const { commands } = await replaceThird('zk', 'zookeeper', { electingFor: 4 });
+  const { commands } = await replaceThird('zk', 'zookeeper', { electionMs: 2_000 });
   expect(commands).toEqual([
     'zookeeper-4 joins 1,2,4',
-    ...['zookeeper-1', 'zookeeper-2', 'broker-2', 'broker-3', 'broker-1'].map(
-      (name) => `${name} restarts with 1,2,4`,
-    ),
+    // The leader and the active controller restart after the others of their role.
+    ...['zookeeper-2', 'zookeeper-1', 'broker-2', 'broker-3', 'broker-1'].map((name) => `${name} → 1,2,4`),
   ]);
 });
 

@@ -1,8 +1,7 @@
-import './fake-cluster.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Coordination, ReversiblePhase } from '../../src/cluster/migration.ts';
 import { rollBackToZooKeeper } from '../../src/upgrade/rollback.ts';
-import { FakeCluster, useFakeTime } from './fake-cluster.ts';
+import { migratingCluster, useFakeTime } from './scene.ts';
 
 beforeEach(useFakeTime);
 afterEach(() => {
@@ -21,7 +20,7 @@ const into = (names: readonly string[], by: Coordination) => names.map((name) =>
 
 describe('rollBackToZooKeeper', () => {
   test('after phase controllers: only shuts the controllers down', async () => {
-    const cluster = new FakeCluster(controllers);
+    const cluster = migratingCluster(controllers);
     await rollBackToZooKeeper(cluster.context, 'controllers');
     expect(cluster.changes).toEqual(ended);
   });
@@ -29,14 +28,14 @@ describe('rollBackToZooKeeper', () => {
   test.each<ReversiblePhase>(['migration-mode', 'copied', 'dual-write'])(
     'after phase %s: shuts the controllers down, cleans ZooKeeper up, restarts the brokers, in this order',
     async (phase) => {
-      const cluster = new FakeCluster({ ...controllers, ...all('broker', 'both') });
+      const cluster = migratingCluster({ ...controllers, ...all('broker', 'both') });
       await rollBackToZooKeeper(cluster.context, phase);
       expect(cluster.changes).toEqual([...ended, ...deleted, ...into(three('broker'), 'zookeeper')]);
     },
   );
 
   test('after phase kraft-brokers: first restarts every broker in migration mode', async () => {
-    const cluster = new FakeCluster({ ...controllers, ...all('broker', 'quorum') });
+    const cluster = migratingCluster({ ...controllers, ...all('broker', 'quorum') });
     await rollBackToZooKeeper(cluster.context, 'kraft-brokers');
     expect(cluster.changes).toEqual([
       ...into(three('broker'), 'both'),
@@ -55,7 +54,7 @@ describe('rollBackToZooKeeper', () => {
   ])(
     "raises ZooKeeper's controller epoch from $zookeeper to $raised if the quorum has $quorum",
     async ({ zookeeper, quorum, raised }) => {
-      const cluster = new FakeCluster({ ...controllers, ...all('broker', 'both') });
+      const cluster = migratingCluster({ ...controllers, ...all('broker', 'both') });
       cluster.znodes.set('/controller_epoch', `${zookeeper}`);
       const controller = {
         version: 2,
@@ -77,7 +76,7 @@ describe('rollBackToZooKeeper', () => {
   );
 
   test('waits until the controllers have written all metadata to ZooKeeper', async () => {
-    const cluster = new FakeCluster({ ...controllers, ...all('broker', 'both') });
+    const cluster = migratingCluster({ ...controllers, ...all('broker', 'both') });
     cluster.metrics.ZkWriteBehindLag = 12;
     const endedAtMs: number[] = [];
     cluster.onOperation = (operation) => operation.startsWith('end ') && endedAtMs.push(performance.now());
@@ -95,7 +94,7 @@ describe('rollBackToZooKeeper', () => {
     { lag: 12, remark: 'ZooKeeper was 12 records behind when the controllers were shut down' },
     { lag: undefined, remark: 'no controller reported whether ZooKeeper was up to date' },
   ])('continues after 30 s with a lag of $lag, and records it', async ({ lag, remark }) => {
-    const cluster = new FakeCluster({ ...controllers, ...all('broker', 'both') });
+    const cluster = migratingCluster({ ...controllers, ...all('broker', 'both') });
     if (lag === undefined) delete cluster.metrics.ZkWriteBehindLag;
     else cluster.metrics.ZkWriteBehindLag = lag;
     await rollBackToZooKeeper(cluster.context, 'dual-write');
@@ -103,7 +102,7 @@ describe('rollBackToZooKeeper', () => {
   });
 
   test('restarts the next broker even if replicas are out of sync, but not after the last one', async () => {
-    const cluster = new FakeCluster({ ...controllers, ...all('broker', 'both') });
+    const cluster = migratingCluster({ ...controllers, ...all('broker', 'both') });
     cluster.onOperation = (operation) => {
       if (operation === 'broker-1 → zookeeper') cluster.outOfSync = ['orders-0'];
       if (operation === 'broker-3 → zookeeper') cluster.outOfSync = [];
@@ -116,7 +115,7 @@ describe('rollBackToZooKeeper', () => {
       `${result(3)} all replicas are in sync`,
     ]);
 
-    const stuck = new FakeCluster({ ...controllers, ...all('broker', 'both') });
+    const stuck = migratingCluster({ ...controllers, ...all('broker', 'both') });
     stuck.outOfSync = ['orders-0'];
     await expect(rollBackToZooKeeper(stuck.context, 'dual-write')).rejects.toThrow(
       'replicas still out of sync 120 s after broker-3 restarted: orders-0',
@@ -125,7 +124,7 @@ describe('rollBackToZooKeeper', () => {
 
   test('handles brokers in different modes after a failed phase', async () => {
     const mixed = { 'broker-1': 'quorum', 'broker-2': 'both', 'broker-3': 'zookeeper' } as const;
-    const cluster = new FakeCluster({ ...controllers, ...mixed });
+    const cluster = migratingCluster({ ...controllers, ...mixed });
     await rollBackToZooKeeper(cluster.context, 'kraft-brokers');
     expect(cluster.changes).toEqual([
       'broker-1 → both',
@@ -138,13 +137,13 @@ describe('rollBackToZooKeeper', () => {
   });
 
   test('cleans ZooKeeper up even if only one broker was in migration mode', async () => {
-    const cluster = new FakeCluster({ ...controllers, 'broker-1': 'both' });
+    const cluster = migratingCluster({ ...controllers, 'broker-1': 'both' });
     await rollBackToZooKeeper(cluster.context, 'migration-mode');
     expect(cluster.changes).toEqual([...ended, ...deleted, 'broker-1 → zookeeper']);
   });
 
   test('records each restart, and the new controller at the end', async () => {
-    const cluster = new FakeCluster({ ...controllers, 'broker-1': 'quorum' });
+    const cluster = migratingCluster({ ...controllers, 'broker-1': 'quorum' });
     cluster.elected = 'broker-2';
     await rollBackToZooKeeper(cluster.context, 'kraft-brokers');
     const restarted = (by: Coordination) => [`broker-1 → ${by}`, 'broker-1 serves', 'recorded broker-1'];
@@ -169,9 +168,9 @@ describe('rollBackToZooKeeper', () => {
   });
 
   test('stops before it touches the controllers if a broker does not restart', async () => {
-    const cluster = new FakeCluster({ ...controllers, ...all('broker', 'quorum') });
+    const cluster = migratingCluster({ ...controllers, ...all('broker', 'quorum') });
     cluster.onOperation = (operation) => {
-      if (operation === 'broker-1 → both') cluster.downNodes.add('broker-1');
+      if (operation === 'recorded broker-1') cluster.end('broker-1', 137);
     };
     await expect(rollBackToZooKeeper(cluster.context, 'kraft-brokers')).rejects.toThrow(
       'cannot restart broker-2 while broker-1 is down',
@@ -180,7 +179,7 @@ describe('rollBackToZooKeeper', () => {
   });
 
   test('waits until a broker is the controller', async () => {
-    const cluster = new FakeCluster({ ...controllers, ...all('broker', 'both') });
+    const cluster = migratingCluster({ ...controllers, ...all('broker', 'both') });
     cluster.elected = undefined;
     setTimeout(() => {
       cluster.elected = 'broker-3';
@@ -188,7 +187,7 @@ describe('rollBackToZooKeeper', () => {
     await rollBackToZooKeeper(cluster.context, 'dual-write');
     expect(cluster.actions.at(-1)?.detail).toContain('broker-3 is the controller');
 
-    const headless = new FakeCluster(controllers);
+    const headless = migratingCluster(controllers);
     headless.elected = undefined;
     await expect(rollBackToZooKeeper(headless.context, 'controllers')).rejects.toThrow(
       'no broker became the controller within 60 s',
@@ -197,7 +196,7 @@ describe('rollBackToZooKeeper', () => {
   });
 
   test('waits until all replicas are in sync', async () => {
-    const cluster = new FakeCluster(controllers);
+    const cluster = migratingCluster(controllers);
     cluster.outOfSync = ['orders-0'];
     await expect(rollBackToZooKeeper(cluster.context, 'controllers')).rejects.toThrow(
       'replicas still out of sync 120 s after the rollback: orders-0',
@@ -206,9 +205,9 @@ describe('rollBackToZooKeeper', () => {
   });
 
   test('stops when the run is interrupted', async () => {
-    const cluster = new FakeCluster({ ...controllers, ...all('broker', 'quorum') });
+    const cluster = migratingCluster({ ...controllers, ...all('broker', 'quorum') });
     cluster.onOperation = (operation) =>
-      operation === 'recorded broker-1' && cluster.end.abort(new Error('interrupted by SIGINT'));
+      operation === 'recorded broker-1' && cluster.interruption.abort(new Error('interrupted by SIGINT'));
     await expect(rollBackToZooKeeper(cluster.context, 'kraft-brokers')).rejects.toThrow(
       'interrupted by SIGINT',
     );

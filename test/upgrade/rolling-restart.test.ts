@@ -1,16 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { EnvironmentError } from '../../src/base/errors.ts';
-import type { NodeChange } from '../../src/cluster/abilities.ts';
-import { defaultSizes, type Mode } from '../../src/cluster/mode.ts';
-import { createTopology, type Node } from '../../src/cluster/topology.ts';
+import type { Mode } from '../../src/cluster/mode.ts';
+import { findNodes, type Role } from '../../src/cluster/topology.ts';
 import { restartOneByOne } from '../../src/upgrade/rolling-restart.ts';
-import type { UpgradeContext } from '../../src/upgrade/upgrade-context.ts';
 import { useSimulatedTime } from '../faults/simulated-cluster.ts';
-
-const waitUntilServing = vi.hoisted(() => vi.fn());
-vi.mock('../../src/cluster/node-start.ts', () => ({ waitUntilServing }));
-const isServing = vi.hoisted(() => vi.fn());
-vi.mock('../../src/cluster/process-life.ts', () => ({ isServing }));
+import { UpgradeScene } from './scene.ts';
 
 beforeEach(useSimulatedTime);
 afterEach(() => {
@@ -19,43 +12,24 @@ afterEach(() => {
 
 /** @param findOutOfSync returns the out-of-sync partitions at the nth request */
 function createContext(mode: Mode, active: string, findOutOfSync: (request: number) => string[] = () => []) {
-  const topology = createTopology(mode, defaultSizes);
-  const operations: string[] = [];
-  const end = new AbortController();
+  const scene = Object.assign(new UpgradeScene(mode), { active });
+  const { context, operations } = scene;
   let requests = 0;
-  isServing.mockReset().mockResolvedValue(true);
-  waitUntilServing.mockReset().mockImplementation(async ({ name }) => void operations.push(`${name} serves`));
-  const context: UpgradeContext = {
-    cluster: {
-      topology,
-      isMember: () => true,
-      processes: { start: async () => {} },
-      coordinatedBy: () => 'quorum',
-      replacement: {
-        exchange: async ({ name }: Node, change: NodeChange) =>
-          void operations.push(`${name} → ${change.kafkaVersion}`),
-      },
-    } as unknown as UpgradeContext['cluster'],
-    admin: {
-      async outOfSync() {
-        const found = findOutOfSync(requests++);
-        const state = found.length === 0 ? 'in sync' : `out of sync: ${found}`;
-        if (state !== operations.at(-1)) operations.push(state);
-        return found;
-      },
-    } as Partial<UpgradeContext['admin']> as UpgradeContext['admin'],
-    signal: end.signal,
-    activeController: async () => topology.nodes.find(({ name }) => name === active),
-    recordAction: ({ detail }) => void operations.push(detail),
+  context.admin.outOfSync = async () => {
+    const found = findOutOfSync(requests++);
+    const state = found.length === 0 ? 'in sync' : `out of sync: ${found}`;
+    if (state !== operations.at(-1)) scene.record(state);
+    return found;
   };
-  const restart = (role: 'broker' | 'controller' | 'zookeeper') =>
+  context.recordAction = ({ detail }) => scene.record(detail);
+  const restart = (role: Role) =>
     restartOneByOne(
       context,
-      topology.nodes.filter(({ roles }) => roles.includes(role)),
+      findNodes(scene.topology, role),
       { kafkaVersion: '4.3.1' },
       { what: 'roll', kafka: '4.3.1', result: 'runs Kafka 4.3.1' },
     );
-  return { restart, operations, end };
+  return { restart, operations, scene };
 }
 
 const findRestarts = (operations: readonly string[]) => operations.filter((each) => each.includes('→'));
@@ -111,8 +85,8 @@ describe('restartOneByOne', () => {
   });
 
   test('stops if a node does not serve', async () => {
-    const { restart, operations } = createContext('kraft', 'controller-1');
-    waitUntilServing.mockRejectedValueOnce(new EnvironmentError('broker-1 stopped before it served'));
+    const { restart, operations, scene } = createContext('kraft', 'controller-1');
+    scene.node('broker-1').diskFilled = true;
     await expect(restart('broker')).rejects.toThrow('broker-1 stopped');
     expect(operations).toEqual(['broker-1 → 4.3.1']);
   });
@@ -126,39 +100,46 @@ describe('restartOneByOne', () => {
   });
 
   test('restarts a ZooKeeper server that is out of the ensemble, but not while another one is', async () => {
-    const { restart, operations } = createContext('zk', 'broker-1');
-    const restarted = () => findRestarts(operations).map((each) => each.split(' ')[0]);
-    isServing.mockImplementation(
-      async (_, { name }: Node) => name !== 'zookeeper-2' || restarted().includes(name),
-    );
+    const { restart, operations, scene } = createContext('zk', 'broker-1');
+    scene.end('zookeeper-2', 143);
     await expect(restart('zookeeper')).rejects.toThrow(
       'cannot restart zookeeper-1 while zookeeper-2 is down',
     );
-    isServing.mockImplementation(
-      async (_, { name }: Node) => name !== 'zookeeper-1' || restarted().includes(name),
-    );
+    scene.start('zookeeper-2');
+    scene.end('zookeeper-1', 143);
     await restart('zookeeper');
-    expect(restarted()).toEqual(['zookeeper-1', 'zookeeper-2', 'zookeeper-3']);
+    expect(findRestarts(operations)).toEqual([1, 2, 3].map((n) => `zookeeper-${n} → 4.3.1`));
   });
 
   test('restarts no node while a node with the same role is down, or the node itself', async () => {
-    const { restart, operations } = createContext('kraft', 'controller-1');
-    isServing.mockImplementation(async (_, { name }: Node) => name !== 'broker-1');
-    await expect(restart('broker')).rejects.toThrow('cannot restart broker-1 while broker-1 is down');
-    isServing.mockImplementation(async (_, { name }: Node) => name !== 'broker-3');
-    await expect(restart('broker')).rejects.toThrow('cannot restart broker-1 while broker-3 is down');
+    const { restart, operations, scene } = createContext('kraft', 'controller-1');
+    for (const name of ['broker-1', 'broker-3']) {
+      scene.end(name, 137);
+      await expect(restart('broker')).rejects.toThrow(`cannot restart broker-1 while ${name} is down`);
+      scene.start(name);
+    }
     expect(findRestarts(operations)).toEqual([]);
 
-    let requests = 0;
-    isServing.mockImplementation(async (_, { name }: Node) => name !== 'broker-3' || requests++ > 2);
     await restart('broker');
-    expect(requests).toBeGreaterThan(3);
+    expect(operations.slice(0, 3)).toEqual(['broker-1 serves', 'broker-3 serves', 'broker-1 → 4.3.1']);
     expect(findRestarts(operations)).toEqual(['broker-1 → 4.3.1', 'broker-2 → 4.3.1', 'broker-3 → 4.3.1']);
   });
 
+  test('starts a broker again while ZooKeeper has the session of its predecessor', async () => {
+    const { restart, operations, scene } = createContext('zk', 'broker-3');
+    scene.node('broker-1').sessionUntil = performance.now() + 1_500;
+    await restart('broker');
+    expect(operations.slice(0, 4)).toEqual([
+      'broker-1 → 4.3.1',
+      'start broker-1',
+      'start broker-1',
+      'broker-1 serves',
+    ]);
+  });
+
   test('restarts no node when the run is interrupted', async () => {
-    const { restart, operations, end } = createContext('kraft', 'controller-1');
-    end.abort();
+    const { restart, operations, scene } = createContext('kraft', 'controller-1');
+    scene.interruption.abort();
     await expect(restart('broker')).rejects.toThrow();
     expect(operations).toEqual([]);
   });

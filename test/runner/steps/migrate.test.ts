@@ -1,47 +1,30 @@
 import '../stage.ts';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
 import type { Event } from '../../../src/history/entry.ts';
 import type { StepInput } from '../../../src/runner/method.ts';
-import { runMigrationPhase } from '../../../src/upgrade/migration.ts';
-import { rollBackToZooKeeper } from '../../../src/upgrade/rollback.ts';
-import { restartOneByOne } from '../../../src/upgrade/rolling-restart.ts';
-import type { UpgradeContext } from '../../../src/upgrade/upgrade-context.ts';
-import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
+import { useFakeTime } from '../../upgrade/scene.ts';
 import { stageOf } from '../stage.ts';
 
-vi.mock('../../../src/upgrade/migration.ts', () => ({ runMigrationPhase: vi.fn() }));
-vi.mock('../../../src/upgrade/rollback.ts', () => ({ rollBackToZooKeeper: vi.fn() }));
-vi.mock('../../../src/upgrade/rolling-restart.ts', () => ({ restartOneByOne: vi.fn() }));
-
-beforeEach(() => {
-  useSimulatedTime();
-  vi.mocked(runMigrationPhase).mockReset().mockImplementation(phaseOf(1_000));
-  vi.mocked(rollBackToZooKeeper)
-    .mockReset()
-    .mockImplementation(async ({ recordAction }, phase) =>
-      recordAction({ what: 'revert', phase, detail: 'rolled back' }),
-    );
-});
+beforeEach(useFakeTime);
 afterEach(() => {
+  vi.restoreAllMocks();
   vi.useRealTimers();
 });
 
-/** A phase that completes or fails after some time. */
-function phaseOf(tookMs: number, error?: Error): typeof runMigrationPhase {
-  return async ({ recordAction, signal }: UpgradeContext, phase, { onStart = async () => {} } = {}) => {
-    await onStart();
-    await sleep(tookMs, undefined, { signal });
-    if (error !== undefined) throw error;
-    recordAction({ what: 'migrate', phase, detail: 'completed' });
-  };
-}
+const copied = 'Completed migration of metadata from ZooKeeper to KRaft';
+const stuck = `no controller logged "${copied}" within 60 s`;
+const lastStuck = 'no controller logged "Completing the ZK migration" within 60 s';
+const noController = 'no broker became the controller within 60 s';
 
-const stuck = new EnvironmentError('after 60 s ZkMigrationState is 2, not 1');
-
-function migrationStage() {
+/** A cluster whose controllers run. They have copied the metadata after `copiedAfterMs`, or never. */
+function migrationStage(copiedAfterMs: number | 'never' = 1_000) {
   const stage = stageOf('zk-to-kraft', { controller: 'controller-1' });
+  const { world } = stage;
+  for (const n of [1, 2, 3]) world.admit(`controller-${n}`);
+  world.elected = 'broker-1';
+  world.metrics.ZkMigrationState = 1;
+  if (copiedAfterMs !== 'never') setTimeout(() => world.log('controller-1', copied), copiedAfterMs);
   const go = (changes: Partial<Extract<StepInput, { do: 'migrate' }>> = {}) =>
     stage.step({ do: 'migrate', phase: 'copied', ...changes });
   /** The events in short, without the phases of the run. */
@@ -55,7 +38,7 @@ function summarize(event: Event): string {
     case 'fault-healed':
       return `${event.kind} ${event.fault}`;
     case 'action':
-      return `${event.what} ${event.phase}`;
+      return `${event.what} ${event.node ?? event.phase}`;
     case 'note':
     case 'trouble':
       return `${event.kind} ${event.what}`;
@@ -70,114 +53,101 @@ const heal: StepInput = { do: 'heal' };
 
 describe('migrate', () => {
   test('enters phase `fault` and reports the action with its time', async () => {
-    const { go, events } = migrationStage();
+    const { go, events, world } = migrationStage();
     expect(await go()).toBe(true);
     expect(events).toMatchObject([
       { kind: 'phase', name: 'fault' },
-      { kind: 'action', what: 'migrate', phase: 'copied', tookMs: 1_000, detail: 'completed' },
+      {
+        kind: 'action',
+        what: 'migrate',
+        phase: 'copied',
+        tookMs: 1_000,
+        detail: expect.stringContaining(copied),
+      },
     ]);
-    expect(rollBackToZooKeeper).not.toHaveBeenCalled();
+    expect(world.operations).toEqual([]);
   });
 
   test('passes the skipped nodes and the time limit on', async () => {
-    const { go } = migrationStage();
-    await go({ skippedNodes: ['broker-3'], withinMs: 20_000 });
-    const [site, phase, options] = vi.mocked(runMigrationPhase).mock.lastCall!;
-    expect(phase).toBe('copied');
-    expect(options).toMatchObject({ skippedNodes: ['broker-3'], withinMs: 20_000 });
-    expect((await site.activeController())?.name).toBe('controller-1');
-  });
-
-  test('rolls a stuck phase back and ends the method', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(1_000, stuck));
     const { go, history } = migrationStage();
-    expect(await go()).toBe(false);
-    expect(history()).toEqual([`trouble migrate copied: ${stuck.message}`, 'revert copied']);
-    expect(vi.mocked(rollBackToZooKeeper).mock.lastCall![1]).toBe('copied');
-  });
-
-  test('does not roll back the last phase', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(1_000, stuck));
-    const { go, history } = migrationStage();
-    expect(await go({ phase: 'finalized' })).toBe(false);
-    expect(history()).toEqual([`trouble migrate finalized: ${stuck.message}`]);
-    expect(rollBackToZooKeeper).not.toHaveBeenCalled();
-  });
-
-  test('reports both errors if the rollback fails as well', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(1_000, stuck));
-    vi.mocked(rollBackToZooKeeper).mockRejectedValue(
-      new EnvironmentError('broker-1 stopped before it served'),
-    );
-    const { go, history } = migrationStage();
-    expect(await go()).toBe(false);
-    expect(history()).toEqual([
-      `trouble migrate copied: ${stuck.message}`,
-      'trouble revert: broker-1 stopped before it served',
+    await go({ phase: 'migration-mode', skippedNodes: ['broker-3'], withinMs: 20_000 });
+    expect(history().slice(0, 3)).toEqual([
+      'migrate broker-1',
+      'migrate broker-2',
+      expect.stringMatching(/^trouble migrate migration-mode: .* within 20 s$/),
     ]);
   });
 
+  test('rolls a stuck phase back and ends the method', async () => {
+    const { go, history } = migrationStage('never');
+    expect(await go()).toBe(false);
+    expect(history()).toEqual([`trouble migrate copied: ${stuck}`, 'revert copied']);
+  });
+
+  test('does not roll back the last phase', async () => {
+    const { go, history } = migrationStage('never');
+    expect(await go({ phase: 'finalized' })).toBe(false);
+    // The active controller restarts last.
+    const restarts = [2, 3, 1].map((n) => `migrate controller-${n}`);
+    expect(history()).toEqual([...restarts, `trouble migrate finalized: ${lastStuck}`]);
+  });
+
+  test('reports both errors if the rollback fails as well', async () => {
+    const { go, history, world } = migrationStage('never');
+    world.elected = undefined;
+    expect(await go()).toBe(false);
+    expect(history()).toEqual([`trouble migrate copied: ${stuck}`, `trouble revert: ${noController}`]);
+  });
+
   test('neither reports nor rolls back when the run is aborted', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(60_000));
-    const { go, history, end } = migrationStage();
+    const { go, history, end, world } = migrationStage(50_000);
     setTimeout(() => end.abort(new Error('interrupted by SIGINT')), 5_000);
     await expect(go({ meanwhile: [kill, wait(30_000), heal] })).rejects.toThrow('interrupted by SIGINT');
     expect(history()).toEqual(['fault-injected kill']);
-    expect(rollBackToZooKeeper).not.toHaveBeenCalled();
+    expect(world.operations).toEqual(['kill SIGKILL broker-2']);
   });
 });
 
 describe('`meanwhile` of a migration phase', () => {
   test('executes its first step before the phase goes on, and the others during the phase', async () => {
-    const { go, history, world } = migrationStage();
-    vi.mocked(runMigrationPhase).mockImplementation(async ({ recordAction }, phase, { onStart } = {}) => {
-      expect(world.node('broker-2').running).toBe(true);
-      await onStart!();
-      expect(world.node('broker-2').running).toBe(false);
-      await sleep(2_000);
-      recordAction({ what: 'migrate', phase, detail: 'completed' });
-    });
+    const { go, history, world } = migrationStage(0);
+    world.delay = () => 2_000;
     expect(await go({ meanwhile: [kill, wait(5_000), heal] })).toBe(true);
     expect(history()).toEqual(['fault-injected kill', 'migrate copied', 'fault-healed kill']);
     expect(world.node('broker-2').running).toBe(true);
   });
 
   test('may end before the phase', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(60_000));
-    const { go, history } = migrationStage();
+    const { go, history } = migrationStage(50_000);
     expect(await go({ meanwhile: [kill, wait(5_000), heal] })).toBe(true);
     expect(history()).toEqual(['fault-injected kill', 'fault-healed kill', 'migrate copied']);
   });
 
   test('runs at the same time as the phase', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(20_000));
-    const { go } = migrationStage();
+    const { go } = migrationStage(20_000);
     const began = performance.now();
     expect(await go({ meanwhile: [wait(1_000), wait(15_000)] })).toBe(true);
     expect(performance.now() - began).toBeLessThan(22_000);
   });
 
   test('is healed before a stuck phase is rolled back', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(1_000, stuck));
-    const { go, history, world } = migrationStage();
-    vi.mocked(rollBackToZooKeeper).mockImplementation(async ({ recordAction }, phase) => {
-      expect(world.serves('broker-2')).toBe(true);
-      recordAction({ what: 'revert', phase, detail: 'rolled back' });
-    });
+    const { go, history, world } = migrationStage('never');
+    world.onOperation = (operation) => {
+      if (operation.startsWith('end ')) expect(world.serves('broker-2')).toBe(true);
+    };
     expect(await go({ meanwhile: [kill] })).toBe(false);
     expect(history()).toEqual([
       'fault-injected kill',
-      `trouble migrate copied: ${stuck.message}`,
+      `trouble migrate copied: ${stuck}`,
       'fault-healed kill',
       'revert copied',
     ]);
   });
 
   test('is healed if the last phase gets stuck', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(1_000, stuck));
-    const { go, history } = migrationStage();
+    const { go, history } = migrationStage('never');
     expect(await go({ phase: 'finalized', meanwhile: [kill] })).toBe(false);
-    expect(history().slice(1)).toEqual([`trouble migrate finalized: ${stuck.message}`, 'fault-healed kill']);
+    expect(history().slice(-2)).toEqual([`trouble migrate finalized: ${lastStuck}`, 'fault-healed kill']);
   });
 
   test('prevents the phase if its first step fails', async () => {
@@ -201,7 +171,6 @@ describe('`meanwhile` of a migration phase', () => {
       expect.stringMatching(/^trouble kill: broker-2: .*cannot be killed/),
       'migrate copied',
     ]);
-    expect(rollBackToZooKeeper).not.toHaveBeenCalled();
   });
 });
 
@@ -209,10 +178,9 @@ describe('a phase that has to get stuck', () => {
   const expectStuck = { expectStuck: true, skippedNodes: ['broker-3'] };
 
   test('is rolled back with a note, and the method goes on', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(1_000, stuck));
-    const { go, history } = migrationStage();
+    const { go, history } = migrationStage('never');
     expect(await go(expectStuck)).toBe(true);
-    expect(history()).toEqual([`note migrate copied: ${stuck.message}`, 'revert copied']);
+    expect(history()).toEqual([`note migrate copied: ${stuck}`, 'revert copied']);
   });
 
   test('ends the method if it completes', async () => {
@@ -226,16 +194,10 @@ describe('a phase that has to get stuck', () => {
   });
 
   test('ends the method if the rollback fails', async () => {
-    vi.mocked(runMigrationPhase).mockImplementation(phaseOf(1_000, stuck));
-    vi.mocked(rollBackToZooKeeper).mockRejectedValue(
-      new EnvironmentError('broker-1 stopped before it served'),
-    );
-    const { go, history } = migrationStage();
+    const { go, history, world } = migrationStage('never');
+    world.elected = undefined;
     expect(await go(expectStuck)).toBe(false);
-    expect(history()).toEqual([
-      `note migrate copied: ${stuck.message}`,
-      'trouble revert: broker-1 stopped before it served',
-    ]);
+    expect(history()).toEqual([`note migrate copied: ${stuck}`, `trouble revert: ${noController}`]);
   });
 });
 
@@ -245,18 +207,21 @@ describe('revert', () => {
     expect(await step({ do: 'revert', from: 'dual-write' })).toBe(true);
     expect(events).toMatchObject([
       { kind: 'phase', name: 'fault' },
-      { kind: 'action', what: 'revert', phase: 'dual-write', tookMs: 0, detail: 'rolled back' },
+      {
+        kind: 'action',
+        what: 'revert',
+        phase: 'dual-write',
+        tookMs: 1_000,
+        detail: expect.stringContaining('broker-1 is the controller'),
+      },
     ]);
-    expect(vi.mocked(rollBackToZooKeeper).mock.lastCall![1]).toBe('dual-write');
   });
 
   test('ends the method if no broker becomes controller', async () => {
-    vi.mocked(rollBackToZooKeeper).mockRejectedValue(
-      new EnvironmentError('no broker has become the controller'),
-    );
-    const { step, history } = migrationStage();
+    const { step, history, world } = migrationStage();
+    world.elected = undefined;
     expect(await step({ do: 'revert', from: 'copied' })).toBe(false);
-    expect(history()).toEqual(['trouble revert: no broker has become the controller']);
+    expect(history()).toEqual([`trouble revert: ${noController}`]);
   });
 });
 
@@ -270,21 +235,22 @@ describe('`meanwhile` of a roll', () => {
   };
 
   test('executes its first step before the roll, and the others during the roll', async () => {
-    vi.mocked(restartOneByOne).mockImplementation(async ({ recordAction, signal }) => {
-      await sleep(500, undefined, { signal });
-      recordAction({ what: 'roll', detail: 'restarted' });
-    });
-    const { go, history } = rolling([kill, { do: 'wait', durationMs: 5_000 }, { do: 'heal' }]);
+    const { go, history } = rolling([kill, wait(4_500), heal]);
     expect(await go()).toBe(true);
-    expect(history()).toEqual(['fault-injected kill', 'roll undefined', 'fault-healed kill']);
+    expect(history()).toEqual([
+      'fault-injected kill',
+      'roll broker-1',
+      'roll broker-2',
+      'fault-healed kill',
+      'roll broker-3',
+    ]);
   });
 
   test('prevents the roll if its first step fails', async () => {
-    vi.mocked(restartOneByOne).mockReset();
     const { go, history, world } = rolling([kill]);
     world.failure = () => new EnvironmentError('cannot be killed');
     expect(await go()).toBe(false);
-    expect(restartOneByOne).not.toHaveBeenCalled();
+    expect(world.operations.filter((operation) => operation.includes('→'))).toEqual([]);
     expect(history().at(-1)).toBe('trouble roll: its first step in "meanwhile" failed');
   });
 });

@@ -1,11 +1,8 @@
 import '../../faults/mocks.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
-import { measureLiveHeap } from '../../../src/cluster/live-heap.ts';
-import { measureEnsembleWork } from '../../../src/cluster/zookeeper.ts';
 import { churnTopics, createTopics } from '../../../src/kafka/topics.ts';
-import { restartOneByOne } from '../../../src/upgrade/rolling-restart.ts';
-import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
+import { usedBytes, useSimulatedTime } from '../../faults/simulated-cluster.ts';
 import { stageOf } from '../stage.ts';
 
 vi.mock('../../../src/kafka/topics.ts', () => ({
@@ -13,11 +10,6 @@ vi.mock('../../../src/kafka/topics.ts', () => ({
   createTopics: vi.fn(),
   openBulkConnections: () => ({ close: async () => {} }),
 }));
-
-vi.mock('../../../src/cluster/zookeeper.ts', () => ({ measureEnsembleWork: vi.fn() }));
-vi.mock('../../../src/cluster/live-heap.ts', () => ({ measureLiveHeap: vi.fn() }));
-
-vi.mock('../../../src/upgrade/rolling-restart.ts', () => ({ restartOneByOne: vi.fn() }));
 
 beforeEach(useSimulatedTime);
 afterEach(() => {
@@ -146,28 +138,28 @@ describe('roll', () => {
   const step = { do: 'roll', role: 'broker', kafka: '4.3.1' } as const;
 
   test('reports each node with the time since the one before', async () => {
-    vi.mocked(restartOneByOne).mockImplementation(async ({ recordAction }, nodes, _, { what, kafka }) => {
-      for (const { name } of nodes.slice(0, 2)) {
-        vi.advanceTimersByTime(9_000);
-        recordAction({ what, kafka: kafka!, node: name, detail: 'restarted' });
-      }
-    });
     const stage = stageOf('kraft');
     expect(await stage.step(step)).toBe(true);
     expect(stage.events).toMatchObject([
       { kind: 'phase', name: 'fault' },
-      { kind: 'action', what: 'roll', tookMs: 9_000, node: 'broker-1', kafka: '4.3.1' },
-      { kind: 'action', what: 'roll', tookMs: 9_000, node: 'broker-2', kafka: '4.3.1' },
+      // A node boots in 2 s, and its replicas must stay in sync for 1 s.
+      ...[1, 2, 3].map((n) => ({
+        kind: 'action',
+        what: 'roll',
+        tookMs: 3_000,
+        node: `broker-${n}`,
+        kafka: '4.3.1',
+      })),
     ]);
   });
 
   test('ends the method if a node does not start', async () => {
-    vi.mocked(restartOneByOne).mockRejectedValue(new EnvironmentError('broker-2 did not serve within 120 s'));
     const stage = stageOf('kraft');
+    stage.world.node('broker-2').diskFilled = true;
     expect(await stage.step(step)).toBe(false);
     expect(stage.events.at(-1)).toMatchObject({
       kind: 'trouble',
-      what: 'roll: broker-2 did not serve within 120 s',
+      what: 'roll: broker-2 stopped before it was ready',
     });
   });
 });
@@ -176,14 +168,13 @@ describe('measure-heap', () => {
   const step = { do: 'measure-heap' } as const;
 
   test('measures the active controller', async () => {
-    vi.mocked(measureLiveHeap).mockResolvedValue(52_349_240);
     const stage = stageOf('kraft', { controller: 'controller-2' });
     expect(await stage.step(step)).toBe(true);
     expect(stage.events).toMatchObject([
       { kind: 'phase', name: 'fault' },
-      { kind: 'heap', node: 'controller-2', liveBytes: 52_349_240 },
+      { kind: 'heap', node: 'controller-2', liveBytes: usedBytes },
     ]);
-    expect(vi.mocked(measureLiveHeap).mock.lastCall![1].name).toBe('controller-2');
+    expect(stage.world.operations).toEqual(['kill SIGQUIT controller-2']);
   });
 
   test('ends the method if the heap cannot be measured', async () => {
@@ -193,10 +184,10 @@ describe('measure-heap', () => {
       kind: 'trouble',
       what: 'measure-heap: there is no active controller',
     });
-    vi.mocked(measureLiveHeap).mockRejectedValue(new EnvironmentError('controller-2 did not say'));
-    const silent = stageOf('kraft', { controller: 'controller-2' });
-    expect(await silent.step(step)).toBe(false);
-    expect(silent.events.at(-1)).toMatchObject({ what: 'measure-heap: controller-2 did not say' });
+    const dead = stageOf('kraft', { controller: 'controller-2' });
+    dead.world.end('controller-2', 137);
+    expect(await dead.step(step)).toBe(false);
+    expect(dead.events.at(-1)).toMatchObject({ what: 'measure-heap: controller-2 is not running' });
   });
 });
 
@@ -204,25 +195,21 @@ describe('measure-ensemble', () => {
   const step = { do: 'measure-ensemble' } as const;
 
   test('records the work of the ZooKeeper ensemble', async () => {
-    const work = { epoch: 1, writes: 130, processorMs: 2_500 };
-    vi.mocked(measureEnsembleWork).mockResolvedValue(work);
     const stage = stageOf('zk');
     expect(await stage.step(step)).toBe(true);
     expect(stage.events).toMatchObject([
       { kind: 'phase', name: 'fault' },
-      { kind: 'ensemble', ...work },
+      { kind: 'ensemble', epoch: 1, writes: 130, processorMs: 1_500 },
     ]);
   });
 
   test('ends the method if no server reports its work', async () => {
-    vi.mocked(measureEnsembleWork).mockRejectedValue(
-      new EnvironmentError('no ZooKeeper server says that it leads'),
-    );
     const stage = stageOf('zk');
+    stage.world.end('zookeeper-1', 137);
     expect(await stage.step(step)).toBe(false);
     expect(stage.events.at(-1)).toMatchObject({
       kind: 'trouble',
-      what: 'measure-ensemble: no ZooKeeper server says that it leads',
+      what: 'measure-ensemble: the ZooKeeper ensemble has no leader',
     });
   });
 });
