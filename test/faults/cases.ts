@@ -3,8 +3,8 @@
 import type { Node } from '../../src/cluster/topology.ts';
 import type { ActiveFault } from '../../src/faults/fault.ts';
 import { type FaultKind, findFault } from '../../src/faults/index.ts';
-import { createContext } from './mocks.ts';
 import { type NodeState, type SimulatedCluster, usedBytes } from './simulated-cluster.ts';
+import { createContext } from './simulated-driver.ts';
 
 type Condition = ReturnType<typeof condition>;
 type NodeCondition = Condition['nodes'][string];

@@ -2,22 +2,10 @@
 import { vi } from 'vitest';
 import { EnvironmentError } from '../../src/base/errors.ts';
 import type { Access } from '../../src/cluster/access.ts';
-import type { FaultContext } from '../../src/faults/fault.ts';
 import type * as acls from '../../src/kafka/acls.ts';
 import type * as administration from '../../src/kafka/administration.ts';
 import type * as configuration from '../../src/kafka/configuration.ts';
-import { type SimulatedCluster, topic } from './simulated-cluster.ts';
-import { adminOf, clusterOf, getSimulation } from './simulated-driver.ts';
-
-export function createContext(simulation: SimulatedCluster, signal: AbortSignal): FaultContext {
-  const consumerGate: FaultContext['consumerGate'] = {
-    close: () => simulation.act('close', 'the gate', () => simulation.closeGate()),
-    open: () => simulation.act('open', 'the gate', () => simulation.openGate()),
-    connections: () => simulation.observed.consumer.connections,
-    refused: () => simulation.observed.consumer.refused,
-  };
-  return { cluster: clusterOf(simulation), admin: adminOf(simulation), topic, consumerGate, signal };
-}
+import { getSimulation } from './simulated-driver.ts';
 
 /** Kafka's defaults. */
 const defaults: Record<string, string> = {

@@ -13,6 +13,7 @@ import type { Cluster } from '../../src/cluster/cluster.ts';
 import { getInitialCoordination } from '../../src/cluster/migration.ts';
 import { getMainService, pingRequest } from '../../src/cluster/ping.ts';
 import { controlLinks } from '../../src/docker/link-control.ts';
+import type { FaultContext } from '../../src/faults/fault.ts';
 import type { Admin } from '../../src/kafka/admin.ts';
 import {
   type LinkState,
@@ -27,6 +28,16 @@ import { javaOf } from './simulated-tools.ts';
 const logPollMs = 500;
 const electionLine =
   '[2026-11-25T10:00:00,000] INFO 1 successfully elected as the controller. Epoch incremented to 2';
+
+export function createContext(simulation: SimulatedCluster, signal: AbortSignal): FaultContext {
+  const consumerGate: FaultContext['consumerGate'] = {
+    close: () => simulation.act('close', 'the gate', () => simulation.closeGate()),
+    open: () => simulation.act('open', 'the gate', () => simulation.openGate()),
+    connections: () => simulation.observed.consumer.connections,
+    refused: () => simulation.observed.consumer.refused,
+  };
+  return { cluster: clusterOf(simulation), admin: adminOf(simulation), topic, consumerGate, signal };
+}
 
 export function clusterOf(simulation: SimulatedCluster): Cluster {
   const nodeOf = ({ name }: { name: string }) => simulation.node(name);

@@ -5,8 +5,8 @@ import { rotateReplicas } from '../../src/faults/reassign.ts';
 import { unregister } from '../../src/faults/unregister.ts';
 import { repairKafka } from '../../src/kafka/repair.ts';
 import { cases, inject, targetLinks } from './cases.ts';
-import { createContext } from './mocks.ts';
 import { SimulatedCluster, useSimulatedTime } from './simulated-cluster.ts';
+import { createContext } from './simulated-driver.ts';
 
 beforeEach(useSimulatedTime);
 afterEach(() => {

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { FaultKind } from '../../src/faults/index.ts';
 import { type FaultScene, healAll, injectFault } from '../../src/library/inject.ts';
 import { createRandom } from '../../src/runner/random.ts';
-import { createContext } from '../faults/mocks.ts';
 import { SimulatedCluster, topic, useSimulatedTime } from '../faults/simulated-cluster.ts';
+import { createContext } from '../faults/simulated-driver.ts';
 
 beforeEach(useSimulatedTime);
 afterEach(() => {

@@ -1,15 +1,12 @@
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { defaultSizes } from '../../src/cluster/mode.ts';
 import { createTopology } from '../../src/cluster/topology.ts';
-import type { ActiveFault, FaultContext } from '../../src/faults/fault.ts';
+import type { FaultContext } from '../../src/faults/fault.ts';
 import { findFault } from '../../src/faults/index.ts';
 import type { EventBody } from '../../src/history/entry.ts';
 import { activeFaults } from '../../src/runner/active-faults.ts';
 import type { CheckedUse } from '../../src/runner/fault-use.ts';
 import type { Resolved } from '../../src/runner/resolve.ts';
-
-/** Faults that only record the calls. */
-vi.mock('../../src/faults/index.ts', () => ({ findFault: vi.fn() }));
 
 const scene = {} as FaultContext;
 const topology = createTopology('kraft', defaultSizes);
@@ -25,13 +22,9 @@ let faults: ReturnType<typeof activeFaults>;
 beforeEach(() => {
   [done, events, fails] = [[], [], new Set()];
   faults = activeFaults((event) => events.push(event), new AbortController().signal);
-  vi.mocked(findFault).mockImplementation((kind) => ({
-    kind,
-    summary: '',
-    target: 'nodes',
-    needs: [],
-    parameters: {} as never,
-    async inject(_, target, parameters): Promise<ActiveFault> {
+  // These faults only record the calls.
+  for (const kind of ['kill', 'pause', 'cut'] as const) {
+    vi.spyOn(findFault(kind), 'inject').mockImplementation(async (_, target, parameters) => {
       const act = async (what: string) => {
         done.push(`${what} ${kind}`);
         await Promise.resolve();
@@ -43,8 +36,11 @@ beforeEach(() => {
         undo: () => act('undo'),
         awaitHealed: () => act('await').then(() => ({ kind, healed: true })),
       };
-    },
-  }));
+    });
+  }
+});
+afterEach(() => {
+  vi.restoreAllMocks();
 });
 
 /** Injects a fault into nodes. */

@@ -1,5 +1,4 @@
-/** A simulated cluster for the steps of a method. Import this file first, because it mocks modules. */
-import '../faults/mocks.ts';
+/** A simulated cluster for the steps of a method. For faults that administer Kafka, import faults/mocks.ts first. */
 import type { Mode } from '../../src/cluster/mode.ts';
 import type { Node } from '../../src/cluster/topology.ts';
 import type { Event, EventBody } from '../../src/history/entry.ts';
@@ -8,8 +7,8 @@ import type { ClusterView } from '../../src/runner/cluster-view.ts';
 import { executeSteps, type StepInput, stepSchema } from '../../src/runner/method.ts';
 import { createRandom } from '../../src/runner/random.ts';
 import type { StepContext } from '../../src/runner/steps/step.ts';
-import { createContext } from '../faults/mocks.ts';
 import { SimulatedCluster } from '../faults/simulated-cluster.ts';
+import { createContext } from '../faults/simulated-driver.ts';
 
 /** @param roles names of the active controller and of the group coordinator */
 export function stageOf(mode: Mode, roles: { controller?: string; coordinator?: string } = {}) {

@@ -1,4 +1,3 @@
-import '../stage.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
 import type { Event } from '../../../src/history/entry.ts';
