@@ -20,6 +20,7 @@ const pages = [
 const withCommands = [...pages, 'docs/examples/gitlab-ci.yml'];
 
 const program = createProgram(async () => {});
+const experiments = (await loadAllExperiments()).map(({ name }) => name);
 
 /** The anchors that GitHub gives to the headings of a page. */
 const anchorsOf = (page: string) =>
@@ -58,8 +59,7 @@ const commandsIn = (page: string) =>
     ([, command]) => command!.replace(/\s+#.*/, '').trim(),
   ).filter((command) => !/^(COMMAND|…)/.test(command));
 
-test.each(withCommands)('the commands of %s exist, with their options and experiments', async (page) => {
-  const experiments = (await loadAllExperiments()).map(({ name }) => name);
+test.each(withCommands)('the commands of %s exist, with their options and experiments', (page) => {
   for (const line of commandsIn(page)) {
     // What follows `--` is a command of the user.
     const [name, ...words] = line.split(' -- ')[0]!.split(/\s+/);
@@ -74,8 +74,7 @@ test.each(withCommands)('the commands of %s exist, with their options and experi
   }
 });
 
-test('the experiments of docs/coverage.md exist', async () => {
-  const experiments = (await loadAllExperiments()).map(({ name }) => name);
+test('the experiments of docs/coverage.md exist', () => {
   const cells = Array.from(read('docs/coverage.md').matchAll(/^\|[^|]+\|([^|]+)\|/gm), ([, cell]) => cell!);
   const named = cells.flatMap((cell) => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name]) => name!));
   expect(named).toContain('kill-leader');

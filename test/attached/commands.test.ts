@@ -24,7 +24,7 @@ async function freePort(): Promise<number> {
 }
 
 /** A program that answers every request, and the commands that act on it. */
-async function service() {
+async function service({ listensAfterMs = 0 } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-commands-'));
   const [program, pid] = [join(folder, 'service.mjs'), join(folder, 'pid')];
   const port = await freePort();
@@ -32,7 +32,7 @@ async function service() {
     program,
     `import { createServer } from 'node:net';
      const server = createServer((socket) => socket.on('data', () => socket.write('answer')));
-     setTimeout(() => server.listen(${port}, '127.0.0.1'), 500);`,
+     setTimeout(() => server.listen(${port}, '127.0.0.1'), ${listensAfterMs});`,
   );
   const attached: AttachedNode = {
     name: 'broker-1',
@@ -66,7 +66,7 @@ async function service() {
 }
 
 test('a process that does not listen yet is not started again', async () => {
-  const { processes, becomes } = await service();
+  const { processes, becomes } = await service({ listensAfterMs: 500 });
   await processes.start(node);
   const { startedAt } = await processes.state(node);
   await processes.start(node);

@@ -5,7 +5,7 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { runProgram } from '../../src/commands/program.ts';
@@ -31,16 +31,24 @@ const folders = readdirSync(import.meta.dirname, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
-let copy: string | undefined;
+const copies = mkdtempSync(join(tmpdir(), 'kafka-chaos-decisions-'));
+afterAll(() => rmSync(copies, { recursive: true }));
 afterEach(() => {
   vi.restoreAllMocks();
-  if (copy !== undefined) rmSync(copy, { recursive: true });
-  copy = undefined;
 });
 
-async function print(command: string, results: string): Promise<string> {
-  copy = mkdtempSync(join(tmpdir(), 'kafka-chaos-decision-'));
-  cpSync(results, join(copy, 'results'), { recursive: true });
+/** Several decisions read the output of the same command. */
+const outputs = new Map<string, ReturnType<typeof execute>>();
+
+function executeOnce(command: string, results: string) {
+  const key = command.includes('RESULTS') ? `${command} ${results}` : command;
+  if (!outputs.has(key)) outputs.set(key, execute(command, results));
+  return outputs.get(key)!;
+}
+
+async function execute(command: string, results: string) {
+  const copy = join(mkdtempSync(join(copies, 'copy-')), 'results');
+  cpSync(results, copy, { recursive: true });
   let printed = '';
   const collect = (text: string | Uint8Array) => {
     printed += text;
@@ -48,12 +56,12 @@ async function print(command: string, results: string): Promise<string> {
   };
   vi.spyOn(process.stdout, 'write').mockImplementation(collect);
   vi.spyOn(process.stderr, 'write').mockImplementation(collect);
-  const args = command.split(' ').map((word) => word.replace('RESULTS', join(copy!, 'results')));
+  const args = command.split(' ').map((word) => word.replace('RESULTS', copy));
   const status = await runProgram(args, {
     say: (text) => collect(`${text}\n`),
     handleSignals: () => new AbortController().signal,
   });
-  return `${printed}\nexit status ${status}`;
+  return { printed: `${printed}\nexit status ${status}`, copy };
 }
 
 /** Lines are wrapped for the terminal. */
@@ -66,8 +74,9 @@ test.each(folders)('%s', async (name) => {
   );
   const stored = results ?? folder;
   expect(existsSync(stored)).toBe(true);
-  const printed = command === undefined ? readFileSync(page!, 'utf8') : await print(command, stored);
-  const text = unwrap(file === undefined ? printed : readFileSync(join(copy!, 'results', file), 'utf8'));
+  const output = command === undefined ? undefined : await executeOnce(command, stored);
+  const path = file === undefined ? page : join(output!.copy, file);
+  const text = unwrap(path === undefined ? output!.printed : readFileSync(path, 'utf8'));
   for (const part of answer) expect(text).toContain(unwrap(part));
   for (const part of never) expect(text).not.toContain(unwrap(part));
 });

@@ -2,14 +2,13 @@ import { fetchV13, Reader } from '@platformatic/kafka';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Isolation } from '../../src/kafka/log-requests.ts';
 import { type LogRecord, readLog } from '../../src/kafka/partition-reader.ts';
+import { useSimulatedTime } from '../faults/simulated-cluster.ts';
 import { type Answer, batch, brokers, response } from './fake-batches.ts';
 
 /** The reader gives up after 10 s, so after four responses without progress. */
 const responseMs = 3_000;
 
-beforeEach(() => {
-  vi.useFakeTimers({ toFake: ['performance'] });
-});
+beforeEach(useSimulatedTime);
 afterEach(() => {
   vi.useRealTimers();
 });

@@ -1,10 +1,21 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { startWatch } from '../../src/library/watch.ts';
 
 const options = { intervalMs: 20, timeoutMs: 300 };
+
+beforeEach(() => {
+  vi.useFakeTimers({
+    toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance', 'hrtime'],
+    fakeNodeBuiltins: true,
+  });
+  vi.setTimerTickMode('nextTimerAsync');
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
 
 describe('watch', () => {
   test('measures an outage with a lower and an upper bound, and counts the errors', async () => {
@@ -17,7 +28,6 @@ describe('watch', () => {
       options,
     );
     await sleep(300);
-    // Without a fault, a busy test machine would explain the outage.
     watch.faultBegins();
     isBroken = true;
     await sleep(1_500);
@@ -26,8 +36,13 @@ describe('watch', () => {
     const result = await watch.stop();
     expect(result.windows).toHaveLength(1);
     expect(result.windows[0]).toMatchObject({ ongoing: false });
-    expect(result.longestMs).toBeGreaterThanOrEqual(1_490);
-    expect(result.windows[0]!.atLeastMs).toBeLessThanOrEqual(result.windows[0]!.atMostMs);
+    const { atLeastMs, atMostMs } = result.windows[0]!;
+    // Each bound misses the true length by at most one interval at each end.
+    expect(atLeastMs).toBeGreaterThanOrEqual(1_460);
+    expect(atLeastMs).toBeLessThanOrEqual(1_500);
+    expect(atMostMs).toBeGreaterThanOrEqual(1_500);
+    expect(atMostMs).toBeLessThanOrEqual(1_540);
+    expect(result.longestMs).toBe(atMostMs);
     expect(result.errors).toEqual({ 'no leader': result.failed });
     expect(result.ok).toBeGreaterThan(10);
   });
@@ -40,16 +55,16 @@ describe('watch', () => {
       options,
     );
     watch.faultBegins();
-    // While the test machine stalls, no outage is proved.
-    const hasOutage = async () => expect((await watch.result()).windows).toMatchObject([{ ongoing: true }]);
-    await vi.waitFor(hasOutage, 20_000);
-    const { ok, errors } = await watch.result();
+    await sleep(1_000);
+    const { ok, errors, windows } = await watch.result();
+    expect(windows).toMatchObject([{ ongoing: true }]);
     expect(ok).toBe(0);
     expect(Object.keys(errors)).toEqual(['no answer within 300 ms']);
     expect(aborted.length).toBeGreaterThan(0);
   });
 
   test('an HTTP response with an error status is a failed call', async () => {
+    vi.useRealTimers();
     const server = createServer((_, response) => response.writeHead(503).end('starting')).listen(
       0,
       '127.0.0.1',

@@ -22,7 +22,7 @@ process.on('SIGTERM', () => command.forward('SIGTERM'));
 console.log('handled');
 process.exit(await command.ended);`;
 
-test.each([
+test.concurrent.each([
   ['the watch alone', 1],
   ['its process group', -1],
 ])('a signal to %s reaches the command once', async (_, sign) => {

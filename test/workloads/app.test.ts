@@ -4,16 +4,13 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { startClock } from '../../src/history/clock.ts';
 import type { Entry } from '../../src/history/entry.ts';
 import { startApp } from '../../src/workloads/app.ts';
 
-let folder: string;
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-app-'));
-});
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-app-'));
+afterAll(() => rmSync(folder, { recursive: true }));
 
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
@@ -34,14 +31,15 @@ function start(command: string, port: number) {
     health: `http://127.0.0.1:${port}/`,
     intervalMs: 50,
     access: { bootstrapServers: ['a:1', 'b:2'] },
-    logFile: join(folder, 'app.log'),
+    logFile: join(folder, `${port}.log`),
     record: (entry) => entries.push(entry),
     signal: new AbortController().signal,
   });
   return { app, entries };
 }
 
-test('starts the application with the addresses of the brokers, calls it, and starts it again when it ends', async () => {
+// The tests run at the same time, because each mostly waits for restarts.
+test.concurrent('starts the application with the addresses of the brokers, calls it, and starts it again when it ends', async () => {
   const port = await freePort();
   const { app, entries } = start(service(port), port);
   const running = await app;
@@ -68,24 +66,24 @@ test('starts the application with the addresses of the brokers, calls it, and st
   );
   const calls = entries.filter((entry) => entry.type === 'operation');
   expect(new Set(calls.map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'unknown']));
-  expect(readFileSync(join(folder, 'app.log'), 'utf8')).toMatch(/^\[[\dT:,-]+\] INFO a:1,b:2\n/);
+  expect(readFileSync(join(folder, `${port}.log`), 'utf8')).toMatch(/^\[[\dT:,-]+\] INFO a:1,b:2\n/);
 });
 
-test('an application that does not start says why', async () => {
+test.concurrent('an application that does not start says why', async () => {
   const port = await freePort();
   await expect(start('echo no such table; exit 3', port).app).rejects.toThrow(
     /"echo no such table; exit 3" ended 3 times, with exit code 3; its last output:\nno such table\n/,
   );
 });
 
-test('an application may fail at its first start, because its topics do not exist', async () => {
+test.concurrent('an application may fail at its first start, because its topics do not exist', async () => {
   const port = await freePort();
   const flag = join(folder, 'started');
   const { app } = start(`[ -e ${flag} ] && exec ${service(port)}; touch ${flag}; exit 1`, port);
   await (await app).stop();
 });
 
-test('an address that another program uses', async () => {
+test.concurrent('an address that another program uses', async () => {
   const server = createServer((_, response) => response.end('ok')).listen(0, '127.0.0.1');
   await new Promise((done) => server.once('listening', done));
   const { port } = server.address() as AddressInfo;

@@ -42,7 +42,9 @@ test('a program ends with the process that started it, even after a kill -9', as
 });
 
 test('two programs cannot have the same address', async () => {
-  const options = { ...(await createOptions()), signal: new AbortController().signal };
+  const { command, ...rest } = await createOptions();
+  // Without a shell that ends first, the end does not wait until the system has reaped an orphan.
+  const options = { ...rest, command: `exec ${command}`, signal: new AbortController().signal };
   const first = await startProgram(options);
   await expect(startProgram(options)).rejects.toThrow(/^another test runs its program at 127/);
   await first.stop();
