@@ -2,6 +2,7 @@ import { networkInterfaces } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { MultipleErrors, NetworkError, ResponseError, TimeoutError, UserError } from '@platformatic/kafka';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { waitUntil } from '../../src/base/promises.ts';
 import { kafkajsApplication } from '../../src/clients/kafkajs-producers.ts';
 import { platformaticApplication } from '../../src/clients/platformatic.ts';
 import type { Acks, Attempt, Producer } from '../../src/kafka/attempt.ts';
@@ -86,6 +87,17 @@ test.runIf(hasIpv6)('a raw producer reaches a broker with an IPv6 address', asyn
 describe('a raw producer', () => {
   beforeEach(() => open('raw'));
 
+  /** Lets simulated time pass as soon as the broker has the request. */
+  async function sendAndWait(value: string, waitMs: number): Promise<Attempt> {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const { length } = broker.requests;
+    const attempt = producer.send(0, value);
+    await waitUntil(async () => broker.requests.length > length, { atMostMs: 10_000, pollMs: 5 });
+    await vi.advanceTimersByTimeAsync(waitMs);
+    vi.useRealTimers();
+    return await attempt;
+  }
+
   test('does not retry', async () => {
     broker.produceReplies = [notEnoughReplicas];
     expect(await producer.send(0, 'a/0')).toMatchObject({
@@ -102,7 +114,7 @@ describe('a raw producer', () => {
 
   test('returns unknown after a timeout', async () => {
     broker.produceReplies = ['silence'];
-    expect(await producer.send(0, 'a/0')).toMatchObject({
+    expect(await sendAndWait('a/0', 1_000)).toMatchObject({
       outcome: 'unknown',
       error: { name: 'CLIENT_TIMEOUT' },
     });
@@ -112,9 +124,9 @@ describe('a raw producer', () => {
     await producer.send(0, 'a/0');
     const before = broker.connections();
     broker.produceReplies = ['late'];
-    const given = await producer.send(0, 'a/1');
+    const given = await sendAndWait('a/1', 1_200);
     expect(given).toEqual({ outcome: 'unknown', error: { name: 'CLIENT_TIMEOUT' }, server: broker.server });
-    await setTimeout(400);
+    await setTimeout(200);
     expect(broker.connections()).toBe(before);
     expect(await producer.send(0, 'a/2')).toMatchObject({ outcome: 'ok' });
     expect(broker.connections()).toBe(before);
