@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defaultSizes, type Mode, type SpareRole } from '../../src/cluster/mode.ts';
-import { findNode, findNodes, findSpare } from '../../src/cluster/topology.ts';
+import { findNode, findSpare } from '../../src/cluster/topology.ts';
 import { replaceNode } from '../../src/upgrade/replace-node.ts';
 import { useSimulatedTime } from '../faults/simulated-cluster.ts';
 import { UpgradeScene } from './scene.ts';
@@ -23,14 +23,13 @@ const lags = `NodeId  DirectoryId  LogEndOffset  Lag  LastFetchTimestamp  LastCa
 `;
 
 /** Replaces the third node of a role. */
-async function replaceThird(mode: Mode, role: SpareRole, { kraftVersion = 0, electionMs = 0 } = {}) {
+async function replaceThird(mode: Mode, role: SpareRole, { kraftVersion = 0, isElecting = false } = {}) {
   const scene = new UpgradeScene(mode, { ...defaultSizes, spares: [role] });
   const { topology, context } = scene;
   if (mode === 'zk') scene.active = 'broker-1';
   scene.toolOutput = (args) => (args.includes('--status') ? '"id": 103, "directoryId": "dir-3"' : lags);
   // While they elect, no ZooKeeper server serves.
-  for (const { name } of findNodes(topology, 'zookeeper'))
-    scene.node(name).servesAt = performance.now() + electionMs;
+  if (isElecting) for (const name of ['zookeeper-1', 'zookeeper-2']) scene.start(name);
   const finalizedFeatures = [{ name: 'kraft.version', maxVersionLevel: kraftVersion }];
   Object.assign(context.admin, { connections: { sendToAny: async () => ({ topics, finalizedFeatures }) } });
   await replaceNode(context, role, {
@@ -39,7 +38,7 @@ async function replaceThird(mode: Mode, role: SpareRole, { kraftVersion = 0, ele
   });
   const [first, ...commands] = scene.changes;
   expect(first).toBe(`end ${role}-3`);
-  return { commands, actions: scene.actions };
+  return { commands, actions: scene.actions, operations: scene.operations };
 }
 
 test('a dynamic quorum replaces a voter without a restart, and the new one gets its id', async () => {
@@ -88,7 +87,8 @@ test('in a static quorum, the new controller gets the id, and the leader restart
 });
 
 test('a new ZooKeeper server joins the others, also if they elect a leader at this moment', async () => {
-  const { commands } = await replaceThird('zk', 'zookeeper', { electionMs: 2_000 });
+  const { commands, operations } = await replaceThird('zk', 'zookeeper', { isElecting: true });
+  expect(operations.slice(1, 4)).toEqual(['zookeeper-1 serves', 'zookeeper-2 serves', commands[0]]);
   expect(commands).toEqual([
     'zookeeper-4 joins 1,2,4',
     // The leader and the active controller restart after the others of their role.

@@ -60,7 +60,7 @@ describe('restartOneByOne', () => {
 
   test('waits until all replicas are in sync', async () => {
     const { restart, operations } = createContext('kraft', 'controller-1', (request) =>
-      request < 2 ? ['topic-0'] : [],
+      request < 20 ? ['topic-0'] : [],
     );
     await restart('broker');
     expect(operations.slice(0, 5)).toEqual([
