@@ -17,7 +17,7 @@ const mayImport = {
   history: ['cluster', 'text'],
   results: [...history, 'compatibility'],
   analysis: results,
-  reports: [...results, 'analysis'],
+  reports: [...results, 'analysis', 'upgrade'],
   docker: ['access', 'cluster', 'kafka'],
   attached: ['access', 'cluster', 'docker', 'kafka', 'text'],
   kafka: ['cluster', 'history', 'text'],
@@ -25,7 +25,7 @@ const mayImport = {
   workloads: [...running, 'clients', 'access', 'text'],
   pipelines: [...running, 'access', 'docker'],
   faults: running,
-  upgrade: [...running, 'faults', 'results', 'text', 'analysis'],
+  upgrade: [...running, 'faults', 'results', 'text'],
   runner: [
     ...running,
     'clients',
@@ -113,6 +113,13 @@ module.exports = {
       severity: 'error',
       from: {},
       to: { dependencyTypes: ['npm-no-pkg', 'unknown'] },
+    },
+    {
+      name: 'reports-upgrade-nothing',
+      comment: 'src/reports may import of src/upgrade only the evaluation, and the texts of commands',
+      severity: 'error',
+      from: { path: '^src/reports/' },
+      to: { path: '^src/upgrade/', pathNot: '^src/upgrade/(report/|commands\\.ts)' },
     },
     ...Object.entries(mayImport).map(([folder, allowed]) => ({
       name: `${folder}-imports`,

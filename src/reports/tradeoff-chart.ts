@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { type CompletePoint, isComplete } from '../analysis/tradeoff/points.ts';
 import type { Tradeoff } from '../analysis/tradeoff/recommend.ts';
-import { type Shape, svgFile } from '../text/svg.ts';
 import { type ScatterPoint, scatter } from './charts/scatter.ts';
+import { type Shape, svgFile } from './charts/svg.ts';
 import { failoverNoun, formatOutageInterval, formatRateInterval } from './tradeoff-sentences.ts';
 import { settingNames, stateOf } from './tradeoff-tables.ts';
 

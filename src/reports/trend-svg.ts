@@ -6,8 +6,8 @@ import { scaleLinear, scaleUtc } from 'd3-scale';
 import type { Point, Series } from '../analysis/trend/series.ts';
 import type { Measure } from '../results/measures.ts';
 import { formatMeasure, isDuration } from '../text/quantity.ts';
-import { type Shape, shape, svgFile } from '../text/svg.ts';
 import { formatCount } from '../text/words.ts';
+import { type Shape, shape, svgFile } from './charts/svg.ts';
 import { formatNight, seriesName } from './trend-text.ts';
 
 const width = 960;

@@ -1,9 +1,9 @@
 /** The report of an upgrade in Chromium. */
 import { describe, expect, it } from 'vitest';
 import { evaluateAttempts, readUpgradeRequest } from '../../src/commands/upgrade-documents.ts';
+import { renderHtml } from '../../src/reports/upgrade/render.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import { evaluateRehearsal } from '../../src/upgrade/report/rehearsal.ts';
-import { renderHtml } from '../../src/upgrade/report/render.ts';
 import { hostileName } from '../reports/html/night.ts';
 import { availability, literalUpgrade, request, window } from '../upgrade/report/literal-upgrade.ts';
 import { desktop, expectReadable, pages, phone } from './browser.ts';

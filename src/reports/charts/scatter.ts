@@ -3,8 +3,8 @@
  * Pareto front: every point above or to the right of it is worse than some other point.
  */
 import { scaleLinear } from 'd3-scale';
-import { type Shape, shape } from '../../text/svg.ts';
 import { type Box, type Label, lineHeight, placeLabels } from './labels.ts';
+import { type Shape, shape } from './svg.ts';
 
 interface Interval {
   value: number;

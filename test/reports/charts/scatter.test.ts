@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Scatter, type ScatterPoint, scatter } from '../../../src/reports/charts/scatter.ts';
-import { type Shape, shape, svgFile, svgText } from '../../../src/text/svg.ts';
+import { type Shape, shape, svgFile, svgText } from '../../../src/reports/charts/svg.ts';
 import { parsedXml } from './xml.ts';
 
 const hostile = '</text><script>alert("1")</script>&amp;\u0000';

@@ -3,7 +3,7 @@
 /// <reference lib="dom.iterable" />
 
 import { keepUnitsTogether } from '../../../text/markup.ts';
-import type { Shape } from '../../../text/svg.ts';
+import type { Shape } from '../../charts/svg.ts';
 
 type Attributes = Record<string, string>;
 export type Child = Node | string | null | undefined | false;

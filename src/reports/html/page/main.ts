@@ -1,6 +1,6 @@
 /** Entry point: loads the data and shows the page for the part of the address after #. */
 import 'uplot/dist/uPlot.min.css';
-import '../../../text/colours.css';
+import '../../style/colours.css';
 import './style/base.css';
 import './style/overview.css';
 import './style/sweep.css';

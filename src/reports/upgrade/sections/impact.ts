@@ -6,9 +6,9 @@ import { formatOutage as formatLongestOutage } from '../../../results/outages.ts
 import type { listApplications } from '../../../results/services.ts';
 import type { Table } from '../../../text/table.ts';
 import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../text/words.ts';
-import type { UpgradeReport } from '../rehearsal.ts';
-import type { UpgradeRequest } from '../request.ts';
-import { findStep } from '../steps.ts';
+import type { UpgradeReport } from '../../../upgrade/report/rehearsal.ts';
+import type { UpgradeRequest } from '../../../upgrade/report/request.ts';
+import { findStep } from '../../../upgrade/report/steps.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
 import { evaluateRehearsal, refuseUpgrade } from '../../../src/upgrade/report/rehearsal.ts';
-import { renderHtml, renderMarkdown } from '../../../src/upgrade/report/render.ts';
 import type { ConfigurationSummary } from '../../../src/upgrade/report/request.ts';
 import {
   actionsOf,
@@ -12,7 +12,7 @@ import {
   literalUpgrade,
   request,
   window,
-} from './literal-upgrade.ts';
+} from '../../upgrade/report/literal-upgrade.ts';
 
 const isr = [1, 2, 3];
 

@@ -1,6 +1,7 @@
 /** SVG drawings as plain data. A report page turns them into elements; `svgFile` makes a file. */
-import { inlineColours } from './colours.ts';
-import { escapeXml } from './markup.ts';
+
+import { escapeXml } from '../../text/markup.ts';
+import { inlineColours } from '../style/colours.ts';
 
 /** An SVG element. */
 export interface Shape {

@@ -1,12 +1,12 @@
 /** Renders the document of a rehearsal as Markdown, and as an HTML page without scripts and network requests. */
 import { readFileSync } from 'node:fs';
 import { formatUnavailability, type Span } from '../../results/checks/unavailability.ts';
-import { colours } from '../../text/colours.ts';
 import { escapeMarkdown, escapeXml, formatHtml } from '../../text/markup.ts';
 import { htmlTable, markdownTable, type Table } from '../../text/table.ts';
 import { formatDuration } from '../../text/words.ts';
+import type { Rehearsal, UpgradeReport } from '../../upgrade/report/rehearsal.ts';
+import { colours } from '../style/colours.ts';
 import { nameRehearsal, writeDocument, writeVerdict } from './document.ts';
-import type { Rehearsal, UpgradeReport } from './rehearsal.ts';
 
 export function renderMarkdown(rehearsal: Rehearsal): string {
   const { headline, about, sections, details } = writeDocument(rehearsal);

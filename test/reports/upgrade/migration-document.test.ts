@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
 import { evaluateRehearsal } from '../../../src/upgrade/report/rehearsal.ts';
-import { renderHtml, renderMarkdown } from '../../../src/upgrade/report/render.ts';
 import {
   fullMigration,
   literalMigration,
@@ -8,8 +8,8 @@ import {
   request,
   rollBack,
   timed,
-} from './literal-migration.ts';
-import { availability, window, withTrouble } from './literal-upgrade.ts';
+} from '../../upgrade/report/literal-migration.ts';
+import { availability, window, withTrouble } from '../../upgrade/report/literal-upgrade.ts';
 
 /** A migration with a rollback after the dual write. The first outage is in the rollback, the second in the last phase. */
 const whole = evaluateRehearsal(

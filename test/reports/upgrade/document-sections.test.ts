@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { writeDocument } from '../../../src/upgrade/report/document.ts';
+import { writeDocument } from '../../../src/reports/upgrade/document.ts';
+import { writeFailureComparison, writeFaults } from '../../../src/reports/upgrade/sections/failures.ts';
+import { writeApplications } from '../../../src/reports/upgrade/sections/impact.ts';
 import { evaluateRehearsal } from '../../../src/upgrade/report/rehearsal.ts';
-import { writeFailureComparison, writeFaults } from '../../../src/upgrade/report/sections/failures.ts';
-import { writeApplications } from '../../../src/upgrade/report/sections/impact.ts';
 import type { Step } from '../../../src/upgrade/report/steps.ts';
-import { literalUpgrade, request } from './literal-upgrade.ts';
+import { literalUpgrade, request } from '../../upgrade/report/literal-upgrade.ts';
 
 type Measured = Parameters<typeof writeApplications>[0][number]['measured'];
 

@@ -5,7 +5,7 @@ import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import type { Table } from '../../text/table.ts';
 import { formatCount, formatLongDuration, formatTimestamp, pluralize } from '../../text/words.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import type { Rehearsal } from '../../upgrade/report/rehearsal.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
 import { writeApplications, writeImpact } from './sections/impact.ts';

@@ -1,7 +1,7 @@
 /** With which settings the brokers were rehearsed. */
 import type { Table } from '../../../text/table.ts';
 import { formatKnown, pluralize } from '../../../text/words.ts';
-import type { UpgradeRequest } from '../request.ts';
+import type { UpgradeRequest } from '../../../upgrade/report/request.ts';
 
 export function writeConfiguration({ from, to, configuration }: UpgradeRequest): Table[] {
   if (configuration === undefined) return [];
