@@ -4,7 +4,7 @@ import type { Result } from '../results/results.ts';
 /** Verdicts need this many conclusive runs on each side: with fewer, the intervals of medians and means are unreliable. */
 export const minRuns = 5;
 
-type RunCounts = ReturnType<typeof countRuns>;
+export type RunCounts = ReturnType<typeof countRuns>;
 
 /** Counts only the last attempt of each run. */
 export function countRuns(results: readonly Result[]) {
@@ -12,11 +12,4 @@ export function countRuns(results: readonly Result[]) {
   const conclusive = filterConclusive(final).length;
   const notRun = final.filter(({ outcome }) => outcome === 'not run').length;
   return { conclusive, inconclusive: final.length - conclusive - notRun, notRun };
-}
-
-/** "2 inconclusive, 1 not run"; empty if all runs are conclusive. */
-export function describeUnusedRuns({ inconclusive, notRun }: RunCounts): string {
-  return [inconclusive > 0 ? `${inconclusive} inconclusive` : [], notRun > 0 ? `${notRun} not run` : []]
-    .flat()
-    .join(', ');
 }

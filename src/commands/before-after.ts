@@ -1,10 +1,15 @@
 /** Compares results of the same experiments before and after an upgrade or a migration, for the report of `upgrade`. */
-import { cellName, explainDiffering } from '../analysis/compare/cells.ts';
+import { cellName } from '../analysis/compare/cells.ts';
 import { compareFolders } from '../analysis/compare/compare.ts';
 import { verdicts } from '../analysis/compare/judge.ts';
 import { UsageError } from '../base/errors.ts';
 import { countVerdicts } from '../reports/comparison.ts';
-import { formatDifference, formatMedian, formatNeededRuns } from '../reports/comparison-formats.ts';
+import {
+  explainDiffering,
+  formatDifference,
+  formatMedian,
+  formatNeededRuns,
+} from '../reports/comparison-formats.ts';
 import { readResults } from '../results/read-results.ts';
 import type { Results } from '../results/results.ts';
 import { pluralize } from '../text/words.ts';

@@ -3,7 +3,7 @@
  * fails over.
  */
 
-import { analyzeTradeoff, comparableSweep, explainIncomparable } from '../analysis/tradeoff/recommend.ts';
+import { analyzeTradeoff, comparableSweep } from '../analysis/tradeoff/recommend.ts';
 import { readMeasure } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
@@ -11,6 +11,7 @@ import type { Say } from '../base/say.ts';
 import { rejectUnsupportedCluster } from '../cluster/cluster-settings.ts';
 import type { Mode } from '../cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../cluster/settings.ts';
+import { explainIncomparable } from '../reports/tradeoff-sentences.ts';
 import { formatTradeoff } from '../reports/tradeoff-text.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';

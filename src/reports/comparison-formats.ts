@@ -1,8 +1,10 @@
 /** The numbers and verdicts of a comparison as text. */
 
+import { getPatienceMs } from '../analysis/compare/cells.ts';
 import type { ComparedFolders, Findings } from '../analysis/compare/compare.ts';
 import { type JudgedComparison, type Sample, significanceLevel } from '../analysis/compare/judge.ts';
 import type { ComparedMeasure } from '../analysis/compare/measures.ts';
+import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import type { MedianInterval } from '../results/median.ts';
 import { formatCount, formatDuration, formatInterval, pluralize } from '../text/words.ts';
 
@@ -88,4 +90,14 @@ export function formatFindings({ count, affectedRuns, runs }: Findings): string 
 
 function formatValue(value: number, { unit }: ComparedMeasure): string {
   return unit === 'ms' ? formatDuration(value) : String(Number(value.toFixed(1)));
+}
+
+/** Which cells are not compared because of their probes, and what to do; undefined if there are none. */
+export function explainDiffering(differing: ComparedFolders['differing']): string | undefined {
+  const [first] = differing;
+  if (first === undefined) return undefined;
+  const [was, is] = [getPatienceMs(first.base), getPatienceMs(first.head)];
+  const older = is === defaultProbeTimeoutMs ? 'BASE' : 'HEAD';
+  const cells = `${pluralize(differing.length, 'cell')} ${differing.length === 1 ? 'is' : 'are'}`;
+  return `${cells} not compared: the probe gave up an attempt after ${formatDuration(was)} in BASE and after ${formatDuration(is)} in HEAD, and a patient client sees longer outages. Run ${older} again to compare them.`;
 }

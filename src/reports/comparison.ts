@@ -3,14 +3,14 @@
  * with changes, the worst first.
  */
 import { styleText } from 'node:util';
-import { cellName, explainDiffering } from '../analysis/compare/cells.ts';
+import { cellName } from '../analysis/compare/cells.ts';
 import { type ComparedCell, type ComparedFolders, listCertainFailures } from '../analysis/compare/compare.ts';
 import { type JudgedComparison, verdicts } from '../analysis/compare/judge.ts';
-import { describeUnusedRuns } from '../analysis/run-counts.ts';
 import { escapeMarkdown } from '../text/markup.ts';
 import { markdownTable, type RowStyle, type Table, terminalTable } from '../text/table.ts';
 import { formatTimestamp, indent, pluralize, shortenList, wrapText } from '../text/words.ts';
 import {
+  explainDiffering,
   formatDifference,
   formatFindings,
   formatMedian,
@@ -20,6 +20,7 @@ import {
   formatSizes,
   formatVerdict,
 } from './comparison-formats.ts';
+import { describeUnusedRuns } from './describe.ts';
 
 /**
  * @param all whether to show cells without changes, and lists in full

@@ -1,4 +1,6 @@
 /** Parts of a run as phrases. The HTML page uses them too, so nothing here may import a module of Node's. */
+
+import type { RunCounts } from '../analysis/run-counts.ts';
 import type { Alert } from '../history/measures/alerts.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatLongDuration, pluralize } from '../text/words.ts';
@@ -96,4 +98,11 @@ export function describeAlerts({ alerts }: Pick<Run, 'alerts'>): string | undefi
     ...(texts.length === 0 ? [`none of ${pluralize(alerts.rules.length, 'alert')} fired`] : texts),
     ...(withoutData === 0 ? [] : [`${pluralize(withoutData, 'alert')} without data`]),
   ].join('; ');
+}
+
+/** "2 inconclusive, 1 not run"; empty if all runs are conclusive. */
+export function describeUnusedRuns({ inconclusive, notRun }: RunCounts): string {
+  return [inconclusive > 0 ? `${inconclusive} inconclusive` : [], notRun > 0 ? `${notRun} not run` : []]
+    .flat()
+    .join(', ');
 }

@@ -1,20 +1,23 @@
 /** The recommendation of a sweep in sentences, and the numbers of its points as text. */
 
-import { describeUnusedRuns, minRuns } from '../analysis/run-counts.ts';
+import { minRuns } from '../analysis/run-counts.ts';
 import type { Interval } from '../analysis/statistics/bootstrap.ts';
+import { findNeededHeartbeat } from '../analysis/tradeoff/pauses.ts';
 import { type CompletePoint, getLength, isComplete, isOverlapping } from '../analysis/tradeoff/points.ts';
 import {
   type Difference,
   getLongestOutageMs,
+  haveSamePatience,
   type LimitsNotMet,
   type Recommended,
   type Tradeoff,
 } from '../analysis/tradeoff/recommend.ts';
-import { formatValue, isSameSet, parseSetting } from '../analysis/tradeoff/settings.ts';
+import { formatValue, isSameSet, parseSetting, type SettingValue } from '../analysis/tradeoff/settings.ts';
 import { formatTime } from '../results/outages.ts';
 import type { Spread } from '../results/repeats.ts';
-import { type Sweep, usualMeasures } from '../results/results.ts';
+import { type Results, type Sweep, usualMeasures } from '../results/results.ts';
 import { formatCount, formatDuration, formatInterval, formatRange, pluralize } from '../text/words.ts';
+import { describeUnusedRuns } from './describe.ts';
 import { describeChoiceByPause } from './tradeoff-pauses.ts';
 
 /** The recommendation, what it costs compared with Kafka's default, and how certain it is. */
@@ -229,4 +232,42 @@ export function formatFailovers(value: number, noun: string): string {
 export function failoverNoun({ alarms }: Sweep): string {
   const failovers: readonly string[] = usualMeasures.alarms;
   return alarms.every((measure) => failovers.includes(measure)) ? 'false failover' : 'false alarm';
+}
+
+/** Why the results cannot be compared, and what to do. */
+export function explainIncomparable({ results }: Results): string {
+  if (haveSamePatience(results))
+    return 'these results cannot be compared; they need the same sweep, mode, version, load and nodes';
+  return 'these results cannot be compared, because the probe of some runs gave up an attempt after another time, which changes how long outages are; run the older sweep again';
+}
+
+const files: Record<string, string> = {
+  broker: 'server.properties of the brokers',
+  controller: 'server.properties of the controllers',
+  zookeeper: 'zoo.cfg of the ZooKeeper servers',
+  topic: 'configuration of the topics',
+  producer: 'configuration of the producers',
+  consumer: 'configuration of the consumers',
+};
+
+export interface ConfigLines {
+  file: string;
+  lines: string[];
+}
+
+/** The lines to add to each configuration file. */
+export function configLines(settings: readonly SettingValue[]): ConfigLines[] {
+  return [...Map.groupBy(settings, ({ role }) => role)].map(([role, same]) => ({
+    file: files[role] ?? `configuration of ${role}`,
+    lines: same.map(({ key, value }) => `${key}=${value}`),
+  }));
+}
+
+/** What to write into the configuration files. */
+export function listRecommendedLines({ recommendation }: Tradeoff): ConfigLines[] {
+  if (recommendation.kind !== 'recommended') return [];
+  const { point, reason } = recommendation;
+  const heartbeat = reason === 'pauses' ? findNeededHeartbeat(point) : undefined;
+  const others = point.settings.filter(({ key }) => key !== heartbeat?.key);
+  return configLines(heartbeat === undefined ? others : [...others, heartbeat]);
 }

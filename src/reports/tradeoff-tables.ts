@@ -1,6 +1,5 @@
 /** The points of a sweep as tables of text, for the terminal, Markdown and HTML. */
 
-import { describeUnusedRuns } from '../analysis/run-counts.ts';
 import { mean } from '../analysis/statistics/bootstrap.ts';
 import {
   type CompletePoint,
@@ -15,6 +14,7 @@ import { formatTime } from '../results/outages.ts';
 import { isDuration } from '../text/quantity.ts';
 import type { Table } from '../text/table.ts';
 import { formatDuration, formatKnown } from '../text/words.ts';
+import { describeUnusedRuns } from './describe.ts';
 import {
   failoverNoun,
   formatFailovers,

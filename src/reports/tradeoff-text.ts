@@ -1,17 +1,17 @@
 /** The trade-off of a sweep, outage against false failovers, for the terminal and as Markdown. */
 import { styleText } from 'node:util';
-import {
-  analyzeTradeoff,
-  comparableSweep,
-  listRecommendedLines,
-  type Tradeoff,
-} from '../analysis/tradeoff/recommend.ts';
+import { analyzeTradeoff, comparableSweep, type Tradeoff } from '../analysis/tradeoff/recommend.ts';
 import type { Results } from '../results/results.ts';
 import { escapeMarkdown } from '../text/markup.ts';
 import { dividedTable, markdownTable, terminalTable } from '../text/table.ts';
 import { wrapText } from '../text/words.ts';
 import { lossTable } from './tradeoff-pauses.ts';
-import { describeMissingPoints, describeRecommendation, describeSweep } from './tradeoff-sentences.ts';
+import {
+  describeMissingPoints,
+  describeRecommendation,
+  describeSweep,
+  listRecommendedLines,
+} from './tradeoff-sentences.ts';
 import { detailTables, tradeoffTable } from './tradeoff-tables.ts';
 
 /** The trade-off, and the recommendation with its configuration lines, for a terminal with 80 columns. */

@@ -1,15 +1,6 @@
-/**
- * A cell is what is compared: the runs of an experiment in one mode. If a folder has several Kafka versions or settings, each
- * version and setting is a cell. If each folder has only one, they are compared even if they differ.
- *
- * Runs whose probe gave up its attempts after different times are never compared: a patient client notices later that a partition is
- * available again.
- */
-import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
-import { formatDuration, pluralize } from '../../text/words.ts';
 import { parseSetting } from '../tradeoff/settings.ts';
 
 export type Cell = ReturnType<typeof groupIntoCells>[number];
@@ -45,17 +36,8 @@ export function matchCells(base: readonly Result[], head: readonly Result[]) {
   };
 }
 
-const getPatienceMs = ({ base, head }: Cell) => [...base, ...head][0]!.workload.probeTimeoutMs;
-
-/** Which cells are not compared because of their probes, and what to do; undefined if there are none. */
-export function explainDiffering(differing: ReturnType<typeof matchCells>['differing']): string | undefined {
-  const [first] = differing;
-  if (first === undefined) return undefined;
-  const [was, is] = [getPatienceMs(first.base), getPatienceMs(first.head)];
-  const older = is === defaultProbeTimeoutMs ? 'BASE' : 'HEAD';
-  const cells = `${pluralize(differing.length, 'cell')} ${differing.length === 1 ? 'is' : 'are'}`;
-  return `${cells} not compared: the probe gave up an attempt after ${formatDuration(was)} in BASE and after ${formatDuration(is)} in HEAD, and a patient client sees longer outages. Run ${older} again to compare them.`;
-}
+/** After which time the probe gave up an attempt. */
+export const getPatienceMs = ({ base, head }: Cell) => [...base, ...head][0]!.workload.probeTimeoutMs;
 
 /** "kill-leader kraft", "kill-leader kraft 3.9.2 broker:broker.session.timeout.ms=4000". */
 export function cellName({ experiment, mode, variant }: Cell): string {

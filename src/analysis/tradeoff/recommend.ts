@@ -12,14 +12,7 @@ import {
   type Samples,
   sumOfMeans,
 } from '../statistics/bootstrap.ts';
-import {
-  chooseByPause,
-  findNeededHeartbeat,
-  findPause,
-  listPauseRanges,
-  listPauses,
-  type PauseRange,
-} from './pauses.ts';
+import { chooseByPause, findPause, listPauseRanges, listPauses, type PauseRange } from './pauses.ts';
 import {
   type CompletePoint,
   getLength,
@@ -28,7 +21,6 @@ import {
   type Point,
   readPoints,
 } from './points.ts';
-import { configLines } from './settings.ts';
 
 export interface Limits {
   /** Of every run. */
@@ -95,19 +87,13 @@ export type Tradeoff = ReturnType<typeof analyzeTradeoff>;
  */
 export function comparableSweep({ sweep, results }: Results): Sweep | undefined {
   const versions = new Set(results.map(({ mode, kafkaVersion }) => `${mode} ${kafkaVersion}`));
-  const areComparable =
-    versions.size <= 1 &&
-    haveAllSame(results, describeLoad) &&
-    haveAllSame(results, ({ workload }) => workload.probeTimeoutMs);
+  const areComparable = versions.size <= 1 && haveAllSame(results, describeLoad) && haveSamePatience(results);
   return areComparable ? sweep : undefined;
 }
 
-/** Why the results cannot be compared, and what to do. */
-export function explainIncomparable({ results }: Results): string {
-  if (haveAllSame(results, ({ workload }) => workload.probeTimeoutMs))
-    return 'these results cannot be compared; they need the same sweep, mode, version, load and nodes';
-  return 'these results cannot be compared, because the probe of some runs gave up an attempt after another time, which changes how long outages are; run the older sweep again';
-}
+/** Whether the probe of all runs of each experiment gave up an attempt after the same time. */
+export const haveSamePatience = (results: Results['results']): boolean =>
+  haveAllSame(results, ({ workload }) => workload.probeTimeoutMs);
 
 /** Whether all runs of each experiment have the same value. */
 function haveAllSame(results: Results['results'], read: (run: Run) => string | number): boolean {
@@ -127,15 +113,6 @@ export function analyzeTradeoff(results: Results, sweep: Sweep, limits: Limits =
   const complete = points.filter(isComplete);
   const front = paretoFront(complete);
   return { sweep, limits, points, front, recommendation: recommend(complete, sweep, limits, results.seed) };
-}
-
-/** What to write into the configuration files. */
-export function listRecommendedLines({ recommendation }: Tradeoff): ReturnType<typeof configLines> {
-  if (recommendation.kind !== 'recommended') return [];
-  const { point, reason } = recommendation;
-  const heartbeat = reason === 'pauses' ? findNeededHeartbeat(point) : undefined;
-  const others = point.settings.filter(({ key }) => key !== heartbeat?.key);
-  return configLines(heartbeat === undefined ? others : [...others, heartbeat]);
 }
 
 /** Whether the points say what each pause has cost. */

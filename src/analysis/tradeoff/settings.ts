@@ -47,20 +47,3 @@ export function formatValue({ value, effective }: SettingValue): string {
 export function isSameSet(one: readonly string[], other: readonly string[]): boolean {
   return one.length === other.length && one.every((each) => other.includes(each));
 }
-
-const files: Record<string, string> = {
-  broker: 'server.properties of the brokers',
-  controller: 'server.properties of the controllers',
-  zookeeper: 'zoo.cfg of the ZooKeeper servers',
-  topic: 'configuration of the topics',
-  producer: 'configuration of the producers',
-  consumer: 'configuration of the consumers',
-};
-
-/** The lines to add to each configuration file. */
-export function configLines(settings: readonly SettingValue[]): { file: string; lines: string[] }[] {
-  return [...Map.groupBy(settings, ({ role }) => role)].map(([role, same]) => ({
-    file: files[role] ?? `configuration of ${role}`,
-    lines: same.map(({ key, value }) => `${key}=${value}`),
-  }));
-}

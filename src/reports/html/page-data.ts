@@ -1,9 +1,8 @@
 /** The data of report.html: everything that the page shows and nothing else, so that a whole night stays one small file. */
 
-import { explainDiffering } from '../../analysis/compare/cells.ts';
 import { compareFolders, listWorse } from '../../analysis/compare/compare.ts';
 import type { JudgedOverall } from '../../analysis/compare/overall.ts';
-import { analyzeTradeoff, comparableSweep, listRecommendedLines } from '../../analysis/tradeoff/recommend.ts';
+import { analyzeTradeoff, comparableSweep } from '../../analysis/tradeoff/recommend.ts';
 import { programName } from '../../base/program-name.ts';
 import { getFinalResults } from '../../results/outcomes.ts';
 import type { AboutExperiment, Result, Results } from '../../results/results.ts';
@@ -11,7 +10,7 @@ import type { Run } from '../../results/run-json.ts';
 import type { Table } from '../../text/table.ts';
 import { alertTables } from '../alerts.ts';
 import type { Shape } from '../charts/svg.ts';
-import { formatMedianDifference } from '../comparison-formats.ts';
+import { explainDiffering, formatMedianDifference } from '../comparison-formats.ts';
 import { describeFirstLoss, describeServerLoad, describeTrial } from '../describe.ts';
 import { listMeasures } from '../measures.ts';
 import type { Row } from '../rows.ts';
@@ -19,7 +18,13 @@ import { explainReasons, listExpectedFindings, summarizeRun } from '../run-summa
 import { addUpTime } from '../time-spent.ts';
 import { tradeoffChart } from '../tradeoff-chart.ts';
 import { lossTable } from '../tradeoff-pauses.ts';
-import { describeMissingPoints, describeRecommendation, describeSweep } from '../tradeoff-sentences.ts';
+import {
+  type ConfigLines,
+  describeMissingPoints,
+  describeRecommendation,
+  describeSweep,
+  listRecommendedLines,
+} from '../tradeoff-sentences.ts';
 import { detailTables, type HeatMap, heatMapsOf, tradeoffTable } from '../tradeoff-tables.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
 
@@ -71,7 +76,7 @@ interface PagePrevious {
 export interface PageTradeoff {
   extent: string[];
   recommendation: string[];
-  lines: { file: string; lines: string[] }[];
+  lines: ConfigLines[];
   /** What clients lose with each value, if the sweep paused brokers. */
   losses?: Table | undefined;
   trade: Table;
