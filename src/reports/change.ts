@@ -4,7 +4,7 @@ import type { Happening, MeasuredChange } from '../history/measures/change.ts';
 import { findLongestOutage, measureUnavailability } from '../results/checks/unavailability.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../text/words.ts';
-import type { Row } from './rows.ts';
+import { labelRows, type Row } from './rows.ts';
 
 /** The answer for a change that passed, and what the change was. */
 export function introduceChange(run: Run, change: MeasuredChange): Row[] {
@@ -51,10 +51,8 @@ export function describeDifferences({ inventory }: Run, { changed, notCompared }
   const shown = more > 1 ? [...changed.slice(0, mostDifferences), `and ${more} more`] : changed;
   return [
     ['Compared', inventory.compared],
-    ...(notCompared.length === 0
-      ? []
-      : [['Not compared', `${notCompared.join(', ')}: no permission`] as const]),
-    ...shown.map((text, i): Row => [i === 0 ? 'Different' : '', text]),
+    ...labelRows('Not compared', notCompared.length === 0 ? [] : `${notCompared.join(', ')}: no permission`),
+    ...labelRows('Different', shown),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { ComparedFolders } from '../analysis/compare/compare.ts';
 import { explainOutcome, getFinalResults, nameVariant } from '../results/outcomes.ts';
 import type { Result, Results } from '../results/results.ts';
 import { escapeXml } from '../text/markup.ts';
-import { formatRows, type Row } from './rows.ts';
+import { formatRows, labelRows } from './rows.ts';
 import { detailRun } from './run-details.ts';
 import { summarizeRun } from './run-summary.ts';
 import { listWorsenedOf } from './worsened.ts';
@@ -57,7 +57,7 @@ function nameCases(results: readonly Result[]): string[] {
 
 function testCase(result: Result, name: string, isFinal: boolean, worse: readonly string[] = []): string {
   const { experiment, tookMs, outcome, reason, run } = result;
-  const change = worse.map((each, i): Row => [i === 0 ? 'Worse than before' : '', each]);
+  const change = labelRows('Worse than before', worse);
   const text =
     run === undefined ? (reason ?? '') : formatRows([...change, ...summarizeRun(run), ...detailRun(run)]);
   const message = explainOutcome(result) || 'inconclusive';

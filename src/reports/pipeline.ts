@@ -2,7 +2,7 @@
 import { describePipeline } from '../results/checks/pipeline.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatDuration, pluralize } from '../text/words.ts';
-import type { Row } from './rows.ts';
+import { labelRows, type Row } from './rows.ts';
 
 export function summarizePipeline({ pipeline, faults, actions, change }: Run): Row[] {
   if (pipeline === null) return [];
@@ -14,12 +14,11 @@ export function summarizePipeline({ pipeline, faults, actions, change }: Run): R
     ...(after.maxMs === null ? [] : [`up to ${formatDuration(after.maxMs)} after it`]),
   ];
   const ofAll = state === 'caught-up' ? '' : '; without those that have not come out';
+  const restarted = `ended ${pluralize(restarts, 'time')} by itself, and was started again`;
   return [
     ['Pipeline', describePipeline(pipeline, faults[0]?.injectedAtMs)],
     ['No output', `for up to ${formatDuration(silenceMs)} from one input partition`],
-    ...(times.length === 0 ? [] : [['Input to output', `${times.join(', ')}${ofAll}`] as const]),
-    ...(restarts === 0
-      ? []
-      : [['Application', `ended ${pluralize(restarts, 'time')} by itself, and was started again`] as const]),
+    ...labelRows('Input to output', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
+    ...labelRows('Application', restarts === 0 ? [] : restarted),
   ];
 }

@@ -1,10 +1,11 @@
 /** The details of a run, as labelled lines of plain text. */
+
+import { findLongestOutage } from '../results/checks/unavailability.ts';
 import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, listServices, type Service } from '../results/services.ts';
 import { formatCount, formatCounts, formatDuration, pluralize } from '../text/words.ts';
 import { describeFirstLoss, describeServerLoad, describeTrial } from './describe.ts';
-import type { Row } from './rows.ts';
-import { recoverySteps } from './run-names.ts';
+import { labelRows, type Row } from './rows.ts';
 import { describeRecords, describeRecovery } from './run-summary.ts';
 
 /** Everything about a run that its summary leaves out. */
@@ -17,17 +18,7 @@ export function detailRun(run: Run): Row[] {
     ['Trial', (trials?.tried ?? []).map(describeTrial)],
     ['Servers', describeServerLoad(run)],
     ['Outage bounds', listServices([run]).flatMap((service) => describeBounds(run, service))],
-    [
-      'Recovery',
-      faults.length === 0
-        ? []
-        : [
-            describeRecovery(
-              run,
-              recoverySteps.map(([step]) => step),
-            ),
-          ],
-    ],
+    ['Recovery', faults.length === 0 ? [] : [describeRecovery(run, true)]],
     ['Elections', describeChanges(run)],
     [
       'Write attempts',
@@ -45,7 +36,7 @@ export function detailRun(run: Run): Row[] {
     ['Test machine', describeStalls(run)],
     ['Note', run.harness.notes.map(({ what }) => what)],
   ];
-  return rows.flatMap(([label, texts]) => texts.map((text, i): Row => [i === 0 ? label : '', text]));
+  return rows.flatMap(([label, texts]) => labelRows(label, texts));
 }
 
 export function describeAction({
@@ -73,9 +64,8 @@ function formatEvidence(evidence: Run['faults'][number]['evidence']): string {
 
 /** "writes 8.5 s to 8.7 s": the longest outage was at least and at most this long. */
 function describeBounds(run: Run, service: Service): string[] {
-  const windows = getServiceAvailability(run, service)!.partitions.flatMap((each) => each.windows);
-  if (windows.length === 0) return [];
-  const longest = windows.reduce((a, b) => (b.atMostMs > a.atMostMs ? b : a));
+  const longest = findLongestOutage(getServiceAvailability(run, service)!);
+  if (longest === null) return [];
   if (longest.ongoing)
     return [`${service}: at least ${formatDuration(longest.atMostMs)}, not over at the end`];
   return [

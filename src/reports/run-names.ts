@@ -34,7 +34,6 @@ export const recoverySteps = [
   ['lagDrainedMs', 'consumer caught up'],
   ['fullIsrMs', 'full ISR'],
 ] as const;
-export type RecoveryStep = (typeof recoverySteps)[number][0];
 
 export const findingNames = {
   lost: 'lost',

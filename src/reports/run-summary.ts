@@ -3,48 +3,43 @@
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../results/outages.ts';
 import { listReasons } from '../results/outcomes.ts';
+import type { RecoveryStep } from '../results/repeats.ts';
 import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, isPerPartition, listServices, type Service } from '../results/services.ts';
-import { formatCount, formatDuration, pluralize } from '../text/words.ts';
+import { formatCount, formatDuration, formatKnown, pluralize } from '../text/words.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
 import { summarizePipeline } from './pipeline.ts';
-import type { Row } from './rows.ts';
-import { findingNames, nameTargets, outageLabels, type RecoveryStep, recoverySteps } from './run-names.ts';
+import { labelRows, type Row } from './rows.ts';
+import { findingNames, nameTargets, outageLabels, recoverySteps } from './run-names.ts';
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
 export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
-  const { faults, predicted, change } = run;
+  const { faults, predicted, change, otherTopics } = run;
   const actions = describeActions(run);
-  const alerts = describeAlerts(run);
+  const hasFaultRow = change === null && (faults.length > 0 || actions === undefined);
   return [
     ...explainReasons(run),
     ...(change === null ? [] : introduceChange(run, change)),
-    ...(change === null && (faults.length > 0 || actions === undefined)
-      ? [['Fault', describeFaults(faults)] as const]
-      : []),
-    ...(actions === undefined ? [] : [['Actions', actions] as const]),
-    ...[...new Set(run.actions.flatMap(({ command }) => command ?? []))].map(
-      (command, i): Row => [i === 0 ? 'Commands' : '', command],
-    ),
+    ...labelRows('Fault', hasFaultRow ? describeFaults(faults) : []),
+    ...labelRows('Actions', actions),
+    ...labelRows('Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
     ...summarizePipeline(run),
     ...listServices([run])
       .filter((service) => service !== 'kafkajs group' || !isGroupSaid(run))
       .map((service): Row => [outageLabels[service], describeOutage(run, service)]),
-    ...describePatience(run).map((text): Row => ['Patience', text]),
-    ...describeGroups(run).map((text, i): Row => [i === 0 ? 'Groups waited' : '', text]),
-    ...describeZones(run).map((text, i): Row => [i === 0 ? 'Clients in zones' : '', text]),
-    ...(faults.every(isOfPipeline) ? [] : [['Recovery', describeRecovery(run)] as const]),
-    ...listDelays(run).map((text, i): Row => [i === 0 ? 'Slower clients' : '', text]),
+    ...labelRows('Patience', describePatience(run)),
+    ...labelRows('Groups waited', describeGroups(run)),
+    ...labelRows('Clients in zones', describeZones(run)),
+    ...labelRows('Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run)),
+    ...labelRows('Slower clients', listDelays(run)),
     ['Records', `${describeRecords(run)}${run.pipeline === null ? '' : ' (of the probe)'}`],
-    ...(run.otherTopics === null
-      ? []
-      : [['Other topics', describeOtherTopics(run.otherTopics, change)] as const]),
+    ...labelRows('Other topics', otherTopics === null ? [] : describeOtherTopics(otherTopics, change)),
     ...(change === null ? [] : describeDifferences(run, change)),
-    ...(alerts === undefined ? [] : [['Alerts', alerts] as const]),
-    ...(predicted === null ? [] : [['Expected', describePrediction(run, predicted)] as const]),
-    ...describeStolenTime(run).map((text): Row => ['Test machine', text]),
+    ...labelRows('Alerts', describeAlerts(run)),
+    ...labelRows('Expected', predicted === null ? [] : describePrediction(run, predicted)),
+    ...labelRows('Test machine', describeStolenTime(run)),
   ];
 }
 
@@ -73,9 +68,9 @@ export function summarizeBesideTable(run: Run): Row[] {
   ]);
   const partitions = describeOutage(run, 'writes').replace(`${formatOutage(produce)} on `, 'on ');
   const timeout = run.recovery.detectedMs === null ? undefined : findTimeout(predicted);
-  const reasons: Row[] = [
-    ...(timeout?.includes('session') ? [['Declared dead', `after ${timeout}`] as const] : []),
-    ...(produce.longestMs ? [['No writes', partitions] as const] : []),
+  const reasons = [
+    ...labelRows('Declared dead', timeout?.includes('session') ? `after ${timeout}` : []),
+    ...labelRows('No writes', produce.longestMs ? partitions : []),
   ];
   return summarizeRun(run, summarizeDelays).flatMap((row) => {
     if (row[0] === outageLabels.writes) return reasons;
@@ -270,23 +265,18 @@ const replicaOf = ({ faults }: Run) =>
 const mainSteps: readonly RecoveryStep[] = ['detectedMs', 'electedMs', 'firstAckMs', 'fullIsrMs'];
 
 /** "detected 8.4 s → new leader 8.5 s → …": in the order of time, what was not reached last. */
-export function describeRecovery(
-  { recovery, produce }: Run,
-  steps: readonly RecoveryStep[] = mainSteps,
-): string {
+export function describeRecovery({ recovery, produce }: Run, hasDetails = false): string {
   // If no leader was broken, nobody is elected, and no client has to find a new one.
   const isIrrelevant = (step: RecoveryStep) => step === 'firstAckMs' && produce.longestMs === 0;
   const canBeMissing = (step: RecoveryStep) =>
     step === 'clientMs' || (recovery.firstAckMs !== null && (step === 'detectedMs' || step === 'electedMs'));
   return recoverySteps
-    .filter(([step]) => steps.includes(step) && !isIrrelevant(step))
+    .filter(([step]) => (hasDetails || mainSteps.includes(step)) && !isIrrelevant(step))
     .filter(([step]) => recovery[step] !== null || !canBeMissing(step))
     .toSorted(([a], [b]) => (recovery[a] ?? Infinity) - (recovery[b] ?? Infinity) || 0)
-    .map(([step, name]) => `${name} ${formatStep(recovery[step])}`)
+    .map(([step, name]) => `${name} ${formatKnown(recovery[step], formatDuration, 'not seen')}`)
     .join(' → ');
 }
-
-const formatStep = (ms: number | null) => (ms === null ? 'not seen' : formatDuration(ms));
 
 /** "3,922 acknowledged, 0 lost, 0 duplicated", and whatever else was found. Redelivery is normal, so only the details have it. */
 export function describeRecords(run: Run, hasDetails = false): string {

@@ -6,7 +6,7 @@ import type { Run } from '../results/run-json.ts';
 import { listServices } from '../results/services.ts';
 import { dividedTable } from '../text/table.ts';
 import { isOfKafkajsGroup } from './delays.ts';
-import type { Row } from './rows.ts';
+import { labelRows, type Row } from './rows.ts';
 import { nameCluster, outageLabels } from './run-names.ts';
 import { summarizeBesideTable } from './run-summary.ts';
 import { formatOutages, formatOutcomes, formatSpread, formatTotal, selectMeasured } from './tables.ts';
@@ -107,7 +107,7 @@ export function explainRuns(runs: readonly Run[]): Row[] {
     const own = summaries.flatMap(({ name }, i) =>
       lists[i]!.filter((text) => !shared.includes(text)).map((text) => `${name}: ${text}`),
     );
-    return [...shared, ...own].map((text, i): Row => [i === 0 ? label : '', text]);
+    return labelRows(label, [...shared, ...own]);
   });
 }
 
