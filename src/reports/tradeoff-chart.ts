@@ -1,9 +1,8 @@
-/** A sweep as a scatter chart: the outage after a fault against false failovers without one. */
-import { readFileSync } from 'node:fs';
 import { type CompletePoint, isComplete } from '../analysis/tradeoff/points.ts';
 import type { Tradeoff } from '../analysis/tradeoff/recommend.ts';
 import { type ScatterPoint, scatter } from './charts/scatter.ts';
 import { type Shape, svgFile } from './charts/svg.ts';
+import { readStyle } from './style/read-style.ts';
 import { failoverNoun, formatOutageInterval, formatRateInterval } from './tradeoff-sentences.ts';
 import { settingNames, stateOf } from './tradeoff-tables.ts';
 
@@ -32,7 +31,7 @@ export function tradeoffChart(
 /** The same as an SVG file. */
 export function tradeoffSvg(tradeoff: Tradeoff, title: string): string | undefined {
   const chart = tradeoffChart(tradeoff, title, fileSize);
-  const style = readFileSync(new URL('./html/page/style/scatter.css', import.meta.url), 'utf8');
+  const style = readStyle('html/page/style/scatter.css');
   return chart && svgFile(chart, fileSize, style.replaceAll(/\/\*[\s\S]*?\*\//g, ''));
 }
 

@@ -1,7 +1,7 @@
 /** SVG drawings as plain data. A report page turns them into elements; `svgFile` makes a file. */
 
 import { escapeXml } from '../../text/markup.ts';
-import { inlineColours } from '../style/colours.ts';
+import { readStyle } from '../style/read-style.ts';
 
 /** An SVG element. */
 export interface Shape {
@@ -40,4 +40,15 @@ export function svgFile(drawing: Shape, [width, height]: [number, number], style
   const rules = inlineColours(`.paper { fill: var(--paper) }\n${style}`);
   const children = [title!, shape('style', {}, rules), background, ...content];
   return `${svgText({ ...drawing, attributes, children })}\n`;
+}
+
+/** Replaces each `var(--name)` by its colours for light and dark themes, because many image viewers support neither var() nor light-dark(). */
+function inlineColours(rules: string): string {
+  const colours = readStyle('style/colours.css');
+  const [light, dark] = [2, 3].map((group) => {
+    const definitions = colours.matchAll(/--([\w-]+): light-dark\((.+), (#.+|rgb.+)\);/g);
+    const colourOf = new Map([...definitions].map((found) => [found[1]!, found[group]!]));
+    return rules.replaceAll(/var\(--([\w-]+)\)/g, (_, name: string) => colourOf.get(name)!);
+  });
+  return `${light}\n@media (prefers-color-scheme: dark) {\n${dark}\n}`;
 }

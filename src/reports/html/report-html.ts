@@ -1,15 +1,10 @@
-/**
- * `report.html`: the results of a suite as one file that needs no network. A compressed block holds the data, so that text
- * from brokers and experiments can never become markup. The scripts in page/ render it.
- */
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { constants, deflateRawSync } from 'node:zlib';
 import { isInstalled } from '../../base/installation.ts';
 import type { Results } from '../../results/results.ts';
-import { escapeXml } from '../../text/markup.ts';
 import { shortenList } from '../../text/words.ts';
+import { htmlFile } from './html-file.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
 import { type PageData, type PageOptions, type PageResult, pageData } from './page-data.ts';
 
@@ -32,25 +27,10 @@ export function reportHtml(
 ): string {
   const data = compressToFit(pageData(results, options), { addTimeline, readNodeLogs });
   const { script, style } = readPage();
-  const hash = createHash('sha256').update(script).digest('base64');
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'">
-<title>${escapeXml(shortenList(results.what))} – kafka-chaos</title>
-<style>${style}</style>
-</head>
-<body>
-<noscript><p>This report needs JavaScript. The same results are in run.json in the folder of each run.</p></noscript>
+  const body = `<noscript><p>This report needs JavaScript. The same results are in run.json in the folder of each run.</p></noscript>
 <main id="page" tabindex="-1"></main>
-<script type="application/octet-stream" id="data">${data}</script>
-<script type="module">${script}</script>
-</body>
-</html>
-`;
+<script type="application/octet-stream" id="data">${data}</script>`;
+  return htmlFile(`${shortenList(results.what)} – kafka-chaos`, style, body, script);
 }
 
 /** Reads what the folders of the runs have, only when it is written: thousands of runs do not fit into memory with it. */

@@ -1,11 +1,10 @@
-/** Renders the document of a rehearsal as Markdown, and as an HTML page without scripts and network requests. */
-import { readFileSync } from 'node:fs';
 import { formatUnavailability, type Span } from '../../results/checks/unavailability.ts';
 import { escapeMarkdown, escapeXml, formatHtml } from '../../text/markup.ts';
 import { htmlTable, markdownTable, type Table } from '../../text/table.ts';
 import { formatDuration } from '../../text/words.ts';
 import type { Rehearsal, UpgradeReport } from '../../upgrade/report/rehearsal.ts';
-import { colours } from '../style/colours.ts';
+import { htmlFile } from '../html/html-file.ts';
+import { readStyle } from '../style/read-style.ts';
 import { nameRehearsal, writeDocument, writeVerdict } from './document.ts';
 
 export function renderMarkdown(rehearsal: Rehearsal): string {
@@ -26,29 +25,16 @@ export function renderMarkdown(rehearsal: Rehearsal): string {
 export function renderHtml(rehearsal: Rehearsal): string {
   const { about, sections, details } = writeDocument(rehearsal);
   const { verdict, reasons, report } = rehearsal;
-  const style = `${colours()}${readFileSync(new URL('./upgrade.css', import.meta.url), 'utf8')}`;
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>${escapeXml(`${nameRehearsal(rehearsal)}: ${verdict}`)}</title>
-<style>${style}</style>
-</head>
-<body>
-<main>
+  const style = ['style/colours.css', 'style/common.css', 'upgrade/upgrade.css'].map(readStyle).join('');
+  const body = `<main>
 <h1 class="${verdict}">${formatHtml(writeVerdict(rehearsal))} ${reasons.map((reason) => `<span>${formatHtml(reason)}</span>`).join(' ')}</h1>
 ${about.map(renderParagraph).join('\n')}
 ${report === null ? '' : renderSteps(report)}
 ${sections.map((section) => `<section>\n<h2>${section.title}</h2>\n${renderSection(section)}\n</section>`).join('\n')}
 ${report === null ? '' : signature}
 ${details.map((section) => `<details>\n<summary>${section.title}</summary>\n${renderSection(section)}\n</details>`).join('\n')}
-</main>
-</body>
-</html>
-`;
+</main>`;
+  return htmlFile(`${nameRehearsal(rehearsal)}: ${verdict}`, style, body);
 }
 
 /** Only on paper. */

@@ -1,6 +1,7 @@
 /** Entry point: loads the data and shows the page for the part of the address after #. */
 import 'uplot/dist/uPlot.min.css';
 import '../../style/colours.css';
+import '../../style/common.css';
 import './style/base.css';
 import './style/overview.css';
 import './style/sweep.css';
