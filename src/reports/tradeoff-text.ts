@@ -3,7 +3,7 @@ import { styleText } from 'node:util';
 import { analyzeTradeoff, comparableSweep, type Tradeoff } from '../analysis/tradeoff/recommend.ts';
 import type { Results } from '../results/results.ts';
 import { escapeMarkdown } from '../text/markup.ts';
-import { dividedTable, markdownTable, terminalTable } from '../text/table.ts';
+import { dividedTable, markdownSection, markdownTable, terminalTable } from '../text/table.ts';
 import { wrapText } from '../text/words.ts';
 import { lossTable } from './tradeoff-pauses.ts';
 import {
@@ -38,9 +38,7 @@ export function formatTradeoff(title: string, tradeoff: Tradeoff): string {
 export function tradeoffMarkdown(tradeoff: Tradeoff): string[] {
   const losses = lossTable(tradeoff);
   return [
-    ...(losses === undefined
-      ? []
-      : [`## ${escapeMarkdown(losses.title)}`, markdownTable(losses), ...losses.notes.map(escapeMarkdown)]),
+    ...(losses === undefined ? [] : markdownSection(losses)),
     '## Outage against false failovers',
     ...describeSweep(tradeoff).map(escapeMarkdown),
     markdownTable(tradeoffTable(tradeoff, 'markdown')),

@@ -6,13 +6,14 @@ import { styleText } from 'node:util';
 import { escapeMarkdown, formatHtml } from './markup.ts';
 import { indent, wrapText } from './words.ts';
 
-export interface Table {
+/** In report.html, a cell can also be an element. */
+export interface Table<Cell = string> {
   title?: string;
   /** Sentences about it. */
   notes?: readonly string[];
-  heads: readonly string[];
+  heads: readonly Cell[];
   /** Each has as many cells as `heads`. */
-  rows: readonly (readonly string[])[];
+  rows: readonly (readonly Cell[])[];
   /** One for each row, if some of them stand out in a terminal and in report.html. */
   styles?: readonly RowStyle[];
 }
@@ -47,6 +48,16 @@ export function markdownTable({ heads, rows }: Table): string {
   return [heads.map(escapeMarkdown), heads.map(() => '---'), ...rows.map((row) => row.map(escapeMarkdown))]
     .map(line)
     .join('\n');
+}
+
+/** The title, the table unless it is empty, and the notes, as blocks of a document. */
+export function markdownSection(table: Table): string[] {
+  const { title = '', rows, notes = [] } = table;
+  return [
+    `## ${escapeMarkdown(title)}`,
+    ...(rows.length === 0 ? [] : [markdownTable(table)]),
+    ...notes.map(escapeMarkdown),
+  ];
 }
 
 /** More columns than this do not fit a phone. */

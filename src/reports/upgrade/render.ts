@@ -1,6 +1,6 @@
 import { formatUnavailability, type Span } from '../../results/checks/unavailability.ts';
 import { escapeMarkdown, escapeXml, formatHtml } from '../../text/markup.ts';
-import { htmlTable, markdownTable, type Table } from '../../text/table.ts';
+import { htmlTable, markdownSection, type Table } from '../../text/table.ts';
 import { formatDuration } from '../../text/words.ts';
 import type { Rehearsal, UpgradeReport } from '../../upgrade/report/rehearsal.ts';
 import { htmlFile } from '../html/html-file.ts';
@@ -12,11 +12,7 @@ export function renderMarkdown(rehearsal: Rehearsal): string {
   const blocks = [
     `# ${escapeMarkdown(headline)}`,
     ...about.map(escapeMarkdown),
-    ...[...sections, ...details].flatMap((table) => [
-      `## ${table.title}`,
-      ...(table.rows.length === 0 ? [] : [markdownTable(table)]),
-      ...(table.notes ?? []).map(escapeMarkdown),
-    ]),
+    ...[...sections, ...details].flatMap(markdownSection),
   ];
   return `${blocks.join('\n\n')}\n`;
 }

@@ -82,19 +82,16 @@ export function comparePage(data: PageData, experiment: string, signal: AbortSig
 const runLink = (result: PageResult) => h('a', { href: runAddress(result) }, nameVariant(result));
 
 /** A column for each group of results: a single run, or repeats with their medians and sums. */
-function comparisonTable(caption: string, groups: readonly FinishedResult[][]): HTMLElement {
+function comparisonTable(title: string, groups: readonly FinishedResult[][]): HTMLElement {
   const names = [
     ...['outcome', 'fault', 'boot', outageLabel('writes'), 'at least', outageLabel('reads')],
     ...['predicted at most', ...recoverySteps.map(([, name]) => name)],
     ...['acknowledged', 'refused', 'outcome unknown', 'lost', 'duplicates'],
   ];
   const columns = groups.map(comparisonColumn);
-  return table(
-    caption,
-    ['', ...groups.map(([first, second]) => (second ? nameVariant(first!) : runLink(first!)))],
-    names.map((name, i) => [name, ...columns.map((cells) => cells[i])]),
-    'numbers',
-  );
+  const heads = ['', ...groups.map(([first, second]) => (second ? nameVariant(first!) : runLink(first!)))];
+  const rows = names.map((name, i) => [name, ...columns.map((cells) => cells[i])]);
+  return table({ title, heads, rows }, 'numbers');
 }
 
 function comparisonColumn(results: readonly FinishedResult[]): Child[] {

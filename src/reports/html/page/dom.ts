@@ -3,6 +3,7 @@
 /// <reference lib="dom.iterable" />
 
 import { keepUnitsTogether } from '../../../text/markup.ts';
+import type { Table } from '../../../text/table.ts';
 import type { Shape } from '../../charts/svg.ts';
 
 type Attributes = Record<string, string>;
@@ -44,18 +45,11 @@ export function list(items: readonly Child[], attributes: Attributes = {}): HTML
 
 /**
  * A table that scrolls sideways on narrow screens. The first cell of each row is its heading.
- * @param caption for screen readers
+ * Only screen readers get the title. The style of a row is its CSS class.
  * @param kind a CSS class
- * @param styles a CSS class for each row
  */
-export function table(
-  caption: string,
-  head: readonly Child[],
-  rows: readonly (readonly Child[])[],
-  kind = '',
-  styles: readonly string[] = [],
-): HTMLElement {
-  const headings = head.map((cell) => h('th', { scope: 'col' }, cell));
+export function table({ title = '', heads, rows, styles = [] }: Table<Child>, kind = ''): HTMLElement {
+  const headings = heads.map((cell) => h('th', { scope: 'col' }, cell));
   const lines = rows.map(([heading, ...cells], index) =>
     h(
       'tr',
@@ -66,10 +60,10 @@ export function table(
   );
   return h(
     'div',
-    { class: `scroll ${kind}`, tabindex: '0', role: 'region', 'aria-label': caption },
+    { class: `scroll ${kind}`, tabindex: '0', role: 'region', 'aria-label': title },
     h(
       'table',
-      h('caption', { class: 'unseen' }, caption),
+      h('caption', { class: 'unseen' }, title),
       h('thead', h('tr', ...headings)),
       h('tbody', ...lines),
     ),

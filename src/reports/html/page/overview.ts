@@ -3,6 +3,7 @@
 import { modes } from '../../../cluster/mode.ts';
 import { getFinalResults, isFinalAttempt, outcomeOrder } from '../../../results/outcomes.ts';
 import { getRepeatKey, groupRepeats } from '../../../results/repeats.ts';
+import type { Table } from '../../../text/table.ts';
 import { formatLongDuration, pluralize, shortenList } from '../../../text/words.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
@@ -34,15 +35,14 @@ export function overview(data: PageData): HTMLElement {
     hits,
     container,
     removed.length > 0 && aside(`Only in the earlier results: ${removed.join('; ')}.`),
-    ...data.alerts.map(({ title = '', notes = [], heads, rows }) =>
-      section(
-        title,
-        ...notes.map((note) => aside(note)),
-        table(title, heads, rows, heads.length > 3 ? 'matrix' : ''),
-      ),
-    ),
+    ...data.alerts.map(alertSection),
     timeTotals(data),
   );
+}
+
+function alertSection(alerts: Table): HTMLElement {
+  const { title = '', notes = [], heads } = alerts;
+  return section(title, ...notes.map((note) => aside(note)), table(alerts, heads.length > 3 ? 'matrix' : ''));
 }
 
 function heading({ what, startedAt, seed, parallel, results, previous, leftOut }: PageData): HTMLElement {

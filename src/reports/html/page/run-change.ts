@@ -14,7 +14,9 @@ export function changeSections(run: PageRun, change: MeasuredChange): HTMLElemen
     { class: 'pair' },
     section(
       'What happened',
-      rows.length === 0 ? aside('Kafka showed nothing.') : table('what happened', ['time', 'event'], rows),
+      rows.length === 0
+        ? aside('Kafka showed nothing.')
+        : table({ title: 'what happened', heads: ['time', 'event'], rows }),
     ),
     section(
       'Before and after',
@@ -31,5 +33,5 @@ export function checkTable({ checklist }: NonNullable<PageRun['decision']>): HTM
     finding,
     passed === null ? 'open' : outcomeMark(passed ? 'passed' : 'failed'),
   ]);
-  return table('checks', ['check', 'found', ''], rows);
+  return table({ title: 'checks', heads: ['check', 'found', ''], rows });
 }

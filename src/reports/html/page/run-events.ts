@@ -24,7 +24,8 @@ export function outageTable(run: PageRun): Child {
   );
   const heads = ['unavailable', 'partition', 'from', 'to', 'at most', 'at least'];
   return (
-    rows.length > 0 && collapsible(pluralize(rows.length, 'outage'), table('outages', heads, rows, 'numbers'))
+    rows.length > 0 &&
+    collapsible(pluralize(rows.length, 'outage'), table({ title: 'outages', heads, rows }, 'numbers'))
   );
 }
 
@@ -66,7 +67,7 @@ export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
     .toSorted(([a], [b]) => a - b)
     .map(([atMs, source, text]) => [timeText(run, atMs), source, h('span', { class: 'line' }, text)]);
   return collapsedTable(pluralize(rows.length, 'event'), () =>
-    table('events', [`since ${nameOrigin(run)}`, 'source', 'event'], rows, 'events'),
+    table({ title: 'events', heads: [`since ${nameOrigin(run)}`, 'source', 'event'], rows }, 'events'),
   );
 }
 
@@ -108,7 +109,7 @@ export function nodeConfigs({ configs }: PageData, { config, set = [] }: PageRes
         .filter(([, value]) => value !== null)
         .toSorted(([a], [b]) => Number(isChanged(b)) - Number(isChanged(a)) || (a < b ? -1 : 1))
         .map(([name, value]) => [isChanged(name) ? h('b', name) : name, value]);
-      return table(`configuration of ${node}`, ['setting', 'value'], rows, 'settings');
+      return table({ title: `configuration of ${node}`, heads: ['setting', 'value'], rows }, 'settings');
     });
   });
 }

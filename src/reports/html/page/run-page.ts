@@ -66,7 +66,7 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
     section(
       'All measures',
       collapsedTable('with their names for expectations', () =>
-        table('measures', ['part', 'measures that are not 0'], measures),
+        table({ title: 'measures', heads: ['part', 'measures that are not 0'], rows: measures }),
       ),
     ),
     section('Test machine', ...testMachineNotes(run)),

@@ -35,7 +35,7 @@ export function faultDetails(run: PageRun, observations: readonly string[]): Chi
   return [
     rows.length === 0
       ? aside('No fault was injected.')
-      : table('faults and their evidence', heads, rows, 'evidence'),
+      : table({ title: 'faults and their evidence', heads, rows }, 'evidence'),
     list([...actions.map((each) => `${timeText(run, each.atMs)} ${describeAction(each)}`), ...observations]),
     aside(
       healed !== null && `Cluster healthy at ${timeText(run, healed.atMs)}: ${facts.join(', ')}. `,
@@ -63,7 +63,7 @@ export function expectationTable({ expectations, predicted }: PageRun): Child[] 
   return [
     rows.length === 0
       ? aside('The experiment has no expectations.')
-      : table('expectations', ['expectation', 'expected', 'measured', ''], rows),
+      : table({ title: 'expectations', heads: ['expectation', 'expected', 'measured', ''], rows }),
     predicted !== null &&
       aside(`Predicted outage: at most ${formatDuration(predicted.atMostMs)}. ${predicted.because}.`),
   ];
@@ -80,7 +80,7 @@ export function guaranteeTable(run: PageRun, { expectedFindings, firstLoss = [] 
     h('span', outcomeMark(outcome), expectedText(expectedFindings.includes(guarantees[name]?.finding ?? ''))),
   ]);
   return [
-    table('guarantees', ['guarantee', 'violations', ''], rows),
+    table({ title: 'guarantees', heads: ['guarantee', 'violations', ''], rows }),
     ...firstLoss.map((text) => h('p', `${text}.`)),
     ...sorted
       .filter(({ witnesses }) => witnesses.length > 0)
@@ -104,15 +104,12 @@ function witnessOf(run: PageRun, witness: PageRun['verdicts'][number]['witnesses
     ...[kind, process, timeText(run, invokedNs / 1e6), timeText(run, completedNs / 1e6), outcome],
     ...[offset === null ? '–' : formatCount(offset), String(broker ?? '–')],
   ]);
+  const heads = ['operation', 'process', 'invoked', 'completed', 'outcome', 'offset', 'broker'];
   return h(
     'div',
     { class: 'witness' },
     h('p', value !== null && h('code', value), ` ${finding} (${place.join(', ')})`),
-    table(
-      'operations',
-      ['operation', 'process', 'invoked', 'completed', 'outcome', 'offset', 'broker'],
-      rows,
-    ),
+    table({ title: 'operations', heads, rows }),
   );
 }
 
@@ -138,7 +135,8 @@ export function alertTable({ rules }: NonNullable<PageRun['alerts']>): Child {
       number(after(forMs)),
       missing.join('; ') || '–',
     ]);
-  return table('alerts', ['alert', 'severity', 'state', 'after the fault', 'for', 'missing'], rows);
+  const heads = ['alert', 'severity', 'state', 'after the fault', 'for', 'missing'];
+  return table({ title: 'alerts', heads, rows });
 }
 
 interface Client extends Pick<PageRun['clients'][string], 'produce' | 'errors' | 'latencyMs' | 'recovery'> {
@@ -197,9 +195,11 @@ export function clientTable(run: PageRun, expected: readonly string[]): Child {
     ['errors', ({ errors }) => formatCounts(errors)],
   ];
   return table(
-    'clients side by side',
-    ['', ...clients.map(({ name }) => name)],
-    rows.map(([name, text]) => [name, ...clients.map(text)]),
+    {
+      title: 'clients side by side',
+      heads: ['', ...clients.map(({ name }) => name)],
+      rows: rows.map(([name, text]) => [name, ...clients.map(text)]),
+    },
     'numbers',
   );
 }

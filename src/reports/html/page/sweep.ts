@@ -1,6 +1,5 @@
 /** The recommendation of a sweep, at the top of the overview. */
 
-import type { Table } from '../../../text/table.ts';
 import type { HeatMap } from '../../tradeoff-tables.ts';
 import type { PageTradeoff } from '../page-data.ts';
 import { aside, collapsible, h, list, section, svgElement, table } from './dom.ts';
@@ -18,7 +17,11 @@ export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
       ),
     ),
     losses !== undefined &&
-      section(losses.title ?? '', settingsTable(losses), ...(losses.notes ?? []).map((note) => aside(note))),
+      section(
+        losses.title ?? '',
+        table(losses, 'points'),
+        ...(losses.notes ?? []).map((note) => aside(note)),
+      ),
     section(
       'Outage against false failovers',
       charts !== null &&
@@ -33,20 +36,16 @@ export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
             'Less is better on both axes. The thin bars are confidence intervals. The line connects the best settings: for every ring above or to the right of it, a setting on the line is better.',
           ),
         ),
-      settingsTable({ title: 'the settings, the best first', ...trade }),
+      table({ title: 'the settings, the best first', ...trade }, 'points'),
       ...extent.map((text) => aside(text)),
       undecided.length > 0 && list(undecided),
       heatMaps.length > 0 && h('div', { class: 'heat-maps' }, ...heatMaps.map(heatTable)),
-      ...details.map((detail) => collapsible(detail.title ?? '', settingsTable(detail))),
+      ...details.map((detail) => collapsible(detail.title ?? '', table(detail, 'points'))),
     ),
   );
 }
 
 const stateClass = (state: string) => `is-${state.replace(' ', '-')}`;
-
-function settingsTable({ title = '', heads, rows, styles }: Table): HTMLElement {
-  return table(title, heads, rows, 'points', styles);
-}
 
 /** The darker a cell, the greater its number. */
 function heatTable({ title, down, across, columns, rows }: HeatMap): HTMLElement {
