@@ -4,7 +4,7 @@ import { getFinalResults } from '../results/outcomes.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import type { Table } from '../text/table.ts';
-import { formatLongDuration, formatRange, pluralize, wrapText } from '../text/words.ts';
+import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../text/words.ts';
 import { formatRows } from './rows.ts';
 import { formatOutages } from './tables.ts';
 
@@ -182,7 +182,7 @@ export function formatAlerts(results: readonly Result[]): string {
   return [...(failures.length < 2 ? [] : [matrix]), ...listProblems(results)]
     .flatMap(({ title, notes = [], rows }) => [
       title,
-      ...notes.map((note) => wrapText(note, 80).join('\n')),
+      ...notes.map(wrapParagraph),
       formatRows(rows.map(([name = '', text = '']) => [name, text])),
     ])
     .map((part) => `${part}\n\n`)

@@ -6,7 +6,7 @@ import { computeSpread, formatSpreadParts } from '../results/repeats.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { dividedTable, type Table } from '../text/table.ts';
-import { formatCount, formatDuration, wrapText } from '../text/words.ts';
+import { formatCount, formatDuration, wrapParagraph } from '../text/words.ts';
 import { describeDelays } from './delays.ts';
 import { nameCluster } from './run-names.ts';
 
@@ -91,7 +91,7 @@ export function clientTables(results: readonly Result[]): Table[] {
 
 export function formatClients(results: readonly Result[]): string {
   const tables = clientTables(results).map(({ title, notes = [], heads, rows }) =>
-    [title, ...notes.flatMap((note) => wrapText(note, 80)), '', dividedTable({ heads, rows })].join('\n'),
+    [title, ...notes.map(wrapParagraph), '', dividedTable({ heads, rows })].join('\n'),
   );
   const [run] = results.flatMap((each) => each.run ?? []);
   const reasons = results.length === 1 && run !== undefined ? describeDelays(run) : [];

@@ -22,15 +22,13 @@ export function formatDifference(
   isWithInterval = true,
 ): string {
   if (measure.measure === 'outcome') return '';
-  const { value, from, to } = difference;
-  const format = (change: number) => formatChange(change, measure);
   const hasInterval = isWithInterval && Math.min(base.values.length, head.values.length) > 1;
-  return hasInterval ? formatInterval(value, from, to, format) : format(value);
+  return formatMedianDifference({ ...difference, median: difference.value }, measure, hasInterval);
 }
 
 /** "+25 ms (−8 to +210 ms)", or without the interval "+25 ms". */
 export function formatMedianDifference(
-  { median, from, to }: MedianInterval,
+  { median, from, to }: Pick<MedianInterval, 'median' | 'from' | 'to'>,
   measure: ComparedMeasure,
   isWithInterval: boolean,
 ): string {

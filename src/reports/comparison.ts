@@ -8,7 +8,7 @@ import { type ComparedCell, type ComparedFolders, listCertainFailures } from '..
 import { type JudgedComparison, verdicts } from '../analysis/compare/judge.ts';
 import { escapeMarkdown } from '../text/markup.ts';
 import { markdownTable, type RowStyle, type Table, terminalTable } from '../text/table.ts';
-import { formatTimestamp, indent, pluralize, shortenList, wrapText } from '../text/words.ts';
+import { formatTimestamp, indent, pluralize, shortenList, wrapParagraph } from '../text/words.ts';
 import {
   explainDiffering,
   formatDifference,
@@ -214,7 +214,7 @@ export function reportInTerminal(tables: readonly Table[]): string {
     const table = { heads, rows, styles: rows.map((row) => styles[row.at(-1)!] ?? 'plain') };
     return [
       ...(title === undefined ? [] : [styleText('bold', title)]),
-      ...notes.flatMap((line) => wrapText(line, 80)),
+      ...notes.map(wrapParagraph),
       ...(rows.length === 0 ? [] : [indent(terminalTable(table, 78))]),
     ].join('\n');
   });

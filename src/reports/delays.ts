@@ -1,7 +1,7 @@
 /** Whose seconds were these? The outages that lasted longer for a client than for the cluster, in words. */
 import type { Delay, DelayCause, DelayPart } from '../history/measures/delays.ts';
 import type { Run } from '../results/run-json.ts';
-import { formatDuration, wrapText } from '../text/words.ts';
+import { formatDuration, wrapParagraph } from '../text/words.ts';
 import { formatRows, type Row } from './rows.ts';
 
 const phrases: Record<DelayCause, string> = {
@@ -107,15 +107,17 @@ const describeUnknown = ({ workload, change }: Explainable): string =>
 /** The answer to "Whose seconds were these?": a line for each part of an outage. */
 export function formatDivision(delay: Delay | undefined): string {
   if (delay === undefined) {
-    return wrap('No client was noticeably slower than the cluster, so no setting of a client is to blame.');
+    return wrapParagraph(
+      'No client was noticeably slower than the cluster, so no setting of a client is to blame.',
+    );
   }
   const { parts } = delay;
   const total = formatDuration(getTotalMs(parts));
   const longest = findLongest(delay);
   return [
-    wrap(`Whose seconds were these? The outage of ${nameClient(delay)} lasted ${total}:`),
+    wrapParagraph(`Whose seconds were these? The outage of ${nameClient(delay)} lasted ${total}:`),
     formatRows(parts.map((part): Row => [formatDuration(part.ms), describeCause(part, delay)])),
-    wrap(blame(longest)),
+    wrapParagraph(blame(longest)),
   ].join('\n\n');
 }
 
@@ -148,10 +150,8 @@ export function describeProof({ delay, culprit, otherValue, measuredMs }: Proof)
       [`${setting}=${value}`, formatDuration(beforeMs)],
       [`${setting}=${otherValue}`, `${measured} (predicted: ${formatDuration(predictedMs)})`],
     ]),
-    wrap(
+    wrapParagraph(
       isProven ? `${setting} was to blame.` : `${setting} alone does not explain it: another cause remains.`,
     ),
   ].join('\n\n');
 }
-
-const wrap = (text: string) => wrapText(text, 80).join('\n');

@@ -15,7 +15,7 @@ import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, isPerPartition, listServices, type Service } from '../results/services.ts';
 import { escapeMarkdown } from '../text/markup.ts';
 import { markdownTable } from '../text/table.ts';
-import { formatTimestamp, pluralize, shortenList } from '../text/words.ts';
+import { formatUtc, pluralize, shortenList } from '../text/words.ts';
 import { alertTables } from './alerts.ts';
 import { clientTables } from './clients.ts';
 import { nameCluster, outageLabels } from './run-names.ts';
@@ -31,14 +31,13 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const { what, startedAt, seed, parallel, results } = suite;
   const last = getFinalResults(results);
   const retries = results.length - last.length;
-  const start = `${formatTimestamp(startedAt)} UTC`;
   const repeats = groupRepeats(sortWorstFirst(last));
   const time = describeTime(results);
   const reasons = explainProblems(sortWorstFirst(results));
   const sweep = sweepMarkdown(suite);
   const parts = [
     `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${formatOutcomeCounts(results)}`,
-    `${start}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
+    `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
     ...(retries === 0
       ? []
       : [`${pluralize(retries, 'inconclusive run')} ${retries === 1 ? 'was' : 'were'} retried.`]),

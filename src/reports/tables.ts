@@ -13,7 +13,7 @@ import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, listApplications, type Service } from '../results/services.ts';
 import { dividedTable } from '../text/table.ts';
-import { formatCount, formatDuration } from '../text/words.ts';
+import { formatCount, formatDuration, formatKnown } from '../text/words.ts';
 import { isLossExpected } from './run-summary.ts';
 
 /** "passed", or "1 failed, 4 passed" for repeated runs. */
@@ -53,7 +53,7 @@ export function formatSpread(spread: Spread | undefined, nothing = '0 ms'): stri
 }
 
 const formatFound = (number: number | null | undefined) =>
-  number === undefined ? '–' : number === null ? 'unknown' : formatCount(number);
+  number === undefined ? '–' : formatKnown(number, formatCount);
 
 /** A client: the probe sends single attempts and so shows the cluster, applications rely on the retries of their library. */
 interface Client {
@@ -77,7 +77,7 @@ export function compareClients(run: Run): string {
     { name: `probe (${client})`, produce, longestSendMs, recovery },
     ...applications,
   ];
-  const formatMs = (ms: number | null) => (ms === null ? '–' : formatDuration(ms));
+  const formatMs = (ms: number | null) => formatKnown(ms, formatDuration, '–');
   const rows: [string, (client: Client) => string][] = [
     ['Writes unavailable', (each) => formatOutage(each.produce)],
     ['Longest send', (each) => formatMs(each.longestSendMs)],

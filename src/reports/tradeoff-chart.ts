@@ -1,5 +1,6 @@
 import { type CompletePoint, isComplete } from '../analysis/tradeoff/points.ts';
 import type { Tradeoff } from '../analysis/tradeoff/recommend.ts';
+import { shortenText } from '../text/words.ts';
 import { type ScatterPoint, scatter } from './charts/scatter.ts';
 import { type Shape, svgFile } from './charts/svg.ts';
 import { readStyle } from './style/read-style.ts';
@@ -19,7 +20,8 @@ export function tradeoffChart(
   const failover = failoverNoun(tradeoff.sweep);
   return scatter({
     title: `${title}: outage against ${failover}s`,
-    pointsTitle: shortenTitle(settingNames(tradeoff).join(' / '), width),
+    // It has to fit beside the title of the axis.
+    pointsTitle: shortenText(settingNames(tradeoff).join(' / '), Math.floor((width - 90) / 7)),
     x: { title: 'outage, s', format: (ms) => String(ms / 1_000) },
     y: { title: `${failover}s per round`, format: String },
     points: complete.map((point) => asPoint(point, tradeoff)),
@@ -33,12 +35,6 @@ export function tradeoffSvg(tradeoff: Tradeoff, title: string): string | undefin
   const chart = tradeoffChart(tradeoff, title, fileSize);
   const style = readStyle('html/page/style/scatter.css');
   return chart && svgFile(chart, fileSize, style.replaceAll(/\/\*[\s\S]*?\*\//g, ''));
-}
-
-/** Cuts a text that does not fit beside the title of the axis. */
-function shortenTitle(text: string, width: number): string {
-  const maxLength = Math.floor((width - 90) / 7);
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
 }
 
 function asPoint(point: CompletePoint, tradeoff: Tradeoff): ScatterPoint {

@@ -4,7 +4,7 @@ import { analyzeTradeoff, comparableSweep, type Tradeoff } from '../analysis/tra
 import type { Results } from '../results/results.ts';
 import { escapeMarkdown } from '../text/markup.ts';
 import { dividedTable, markdownSection, markdownTable, terminalTable } from '../text/table.ts';
-import { wrapText } from '../text/words.ts';
+import { wrapParagraph } from '../text/words.ts';
 import { lossTable } from './tradeoff-pauses.ts';
 import {
   describeMissingPoints,
@@ -16,17 +16,16 @@ import { detailTables, tradeoffTable } from './tradeoff-tables.ts';
 
 /** The trade-off, and the recommendation with its configuration lines, for a terminal with 80 columns. */
 export function formatTradeoff(title: string, tradeoff: Tradeoff): string {
-  const sentences = (lines: readonly string[]) => lines.flatMap((line) => wrapText(line, 80)).join('\n');
+  const wrapLines = (lines: readonly string[]) => lines.map(wrapParagraph).join('\n');
   const losses = lossTable(tradeoff);
+  const recommendation = describeRecommendation(tradeoff);
   const parts = [
-    sentences([styleText('bold', title), ...describeSweep(tradeoff)]),
+    wrapLines([styleText('bold', title), ...describeSweep(tradeoff)]),
     ...(losses === undefined
       ? [terminalTable(tradeoffTable(tradeoff, 'terminal'))]
-      : [sentences([losses.title]), dividedTable(losses), sentences(losses.notes)]),
-    sentences(describeMissingPoints(tradeoff)),
-    ...(losses === undefined
-      ? [sentences(describeRecommendation(tradeoff))]
-      : describeRecommendation(tradeoff).map((paragraph) => sentences([paragraph]))),
+      : [wrapParagraph(losses.title), dividedTable(losses), wrapLines(losses.notes)]),
+    wrapLines(describeMissingPoints(tradeoff)),
+    ...(losses === undefined ? [wrapLines(recommendation)] : recommendation.map(wrapParagraph)),
     ...listRecommendedLines(tradeoff).map(({ file, lines }) =>
       [`${file}:`, ...lines.map((line) => `    ${styleText('bold', line)}`)].join('\n'),
     ),

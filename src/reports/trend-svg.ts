@@ -5,10 +5,10 @@
 import { scaleLinear, scaleUtc } from 'd3-scale';
 import type { Point, Series } from '../analysis/trend/series.ts';
 import type { Measure } from '../results/measures.ts';
-import { formatMeasure, isDuration } from '../text/quantity.ts';
+import { isDuration } from '../text/quantity.ts';
 import { formatCount } from '../text/words.ts';
 import { type Shape, shape, svgFile } from './charts/svg.ts';
-import { formatNight, seriesName } from './trend-text.ts';
+import { formatNight, formatOpen, seriesName } from './trend-text.ts';
 
 const width = 960;
 const legendLine = 20;
@@ -110,7 +110,7 @@ function drawRun(
   measure: Measure,
   { x, y }: { x: number; y: number },
 ): Shape {
-  const number = `${ongoing ? '≥ ' : ''}${formatMeasure(measure, value!)}`;
+  const number = formatOpen(value!, ongoing, measure);
   const about = shape('title', {}, `${formatNight({ startedAt })}: ${number}, ${outcome}`);
   return outcome === 'failed'
     ? shape('path', { class: 'failed', d: `M${x - 4} ${y - 4}l8 8m0-8l-8 8` }, about)

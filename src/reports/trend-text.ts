@@ -6,7 +6,7 @@ import { type Night, previousNights, type Series } from '../analysis/trend/serie
 import type { Measure } from '../results/measures.ts';
 import { formatMeasure } from '../text/quantity.ts';
 import { layOutRows, terminalTable } from '../text/table.ts';
-import { formatDuration, formatInterval, formatTimestamp, pluralize, wrapText } from '../text/words.ts';
+import { formatDuration, formatInterval, formatTimestamp, pluralize, wrapParagraph } from '../text/words.ts';
 import { formatWorsened } from './worsened.ts';
 
 const barWidth = 24;
@@ -40,7 +40,7 @@ function explainApart(all: readonly Series[]): string[] {
   if (!all.some(({ isApart }) => isApart)) return [];
   const text =
     'The probe of some runs gave up an attempt after another time, which changes how long outages are. These runs have lines of their own: compare only nights of the same line.';
-  return [wrapText(text, 80).join('\n')];
+  return [wrapParagraph(text)];
 }
 
 /** One line for each series: its last night, the median of the nights before, and a sparkline. */
@@ -106,7 +106,7 @@ function formatMedian({ numbers }: Night, measure: Measure): string {
 }
 
 /** "≥ 30.0 s" if outages were ongoing at the end of their runs. */
-function formatOpen(value: number, ongoing: boolean, measure: Measure): string {
+export function formatOpen(value: number, ongoing: boolean, measure: Measure): string {
   return `${ongoing ? '≥ ' : ''}${formatMeasure(measure, value)}`;
 }
 

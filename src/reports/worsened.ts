@@ -1,7 +1,7 @@
 /** What got worse since earlier results, in the first lines of a report: the worst first, and which settings are different. */
 import { cellName } from '../analysis/compare/cells.ts';
 import { type ComparedCell, type ComparedFolders, listCertainFailures } from '../analysis/compare/compare.ts';
-import { pluralize, shortenList, wrapText } from '../text/words.ts';
+import { pluralize, shortenList, wrapParagraph } from '../text/words.ts';
 import { formatMedian } from './comparison-formats.ts';
 
 /** More differences, such as all defaults of another version of Kafka, are only counted. */
@@ -11,7 +11,7 @@ const mostDifferences = 3;
 export function formatWorsened(compared: ComparedFolders): string {
   const [answer, ...others] = listWorsened(compared);
   if (answer === undefined) return '';
-  return `${[...wrapText(answer, 80), ...others.flatMap((line) => wrapText(`  ${line}`, 80))].join('\n')}\n`;
+  return `${[answer, ...others.map((line) => `  ${line}`)].map(wrapParagraph).join('\n')}\n`;
 }
 
 /** "kill-leader kraft: writes unavailable 28.7 s instead of 11.6 s". The first line is the answer. */

@@ -74,5 +74,16 @@ export function wrapText(text: string, width: number): string[] {
   });
 }
 
+/** Wraps a text for a terminal with 80 columns. */
+export const wrapParagraph = (text: string): string => wrapText(text, 80).join('\n');
+
+/** Cuts a text that is longer, and ends it with "…". */
+export function shortenText(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
+}
+
 /** "2026-11-24 18:54", in UTC. */
 export const formatTimestamp = (iso: string) => iso.slice(0, 16).replace('T', ' ');
+
+/** "2026-11-24 18:54 UTC". */
+export const formatUtc = (iso: string): string => `${formatTimestamp(iso)} UTC`;

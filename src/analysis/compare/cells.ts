@@ -1,6 +1,7 @@
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
+import { shortenText } from '../../text/words.ts';
 import { parseSetting } from '../tradeoff/settings.ts';
 
 export type Cell = ReturnType<typeof groupIntoCells>[number];
@@ -71,6 +72,8 @@ function groupIntoCells(sides: readonly (readonly Result[])[]) {
   });
 }
 
+const maxValueLength = 40;
+
 /**
  * How the clusters and workloads of the two sides differ, the settings of the runs first: "Kafka 3.9.2 -> 4.3.1",
  * "controller:broker.session.timeout.ms (default) -> 4000".
@@ -84,7 +87,7 @@ export function findDifferences({ base, head, set }: Cell): string[] {
     const [was, is] = [before.get(name) ?? missing, after.get(name) ?? missing];
     return was === undefined || is === undefined || was === is
       ? []
-      : `${name} ${shorten(was)} -> ${shorten(is)}`;
+      : `${name} ${shortenText(was, maxValueLength)} -> ${shortenText(is, maxValueLength)}`;
   });
 }
 
@@ -130,10 +133,4 @@ function listFacts({ kafkaVersion, harness, client, workload, cluster }: Run): [
 function nameAndValue(text: string): [string, string] {
   const { role, key, value } = parseSetting(text);
   return [role === 'broker' ? key : `${role}:${key}`, value];
-}
-
-const maxLength = 40;
-
-function shorten(value: string): string {
-  return value.length <= maxLength ? value : `${value.slice(0, maxLength - 1)}…`;
 }

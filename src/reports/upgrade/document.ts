@@ -4,7 +4,7 @@ import type { Check } from '../../results/checks/check.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import type { Table } from '../../text/table.ts';
-import { formatCount, formatLongDuration, formatTimestamp, pluralize } from '../../text/words.ts';
+import { formatCount, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
 import type { Rehearsal } from '../../upgrade/report/rehearsal.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
@@ -102,11 +102,10 @@ const failedFirst = (checks: readonly Check[]) =>
   checks.toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false));
 
 function describeRun({ startedAt, durationMs, cluster, workload, harness, seed }: Run): string {
-  const time = `${formatTimestamp(startedAt)} UTC`;
   const byRoles = Map.groupBy(cluster.nodes, ({ roles }) => roles.join(' and '));
   const nodes = [...byRoles].map(([roles, { length }]) =>
     pluralize(length, roles === 'zookeeper' ? 'ZooKeeper node' : roles),
   );
   const perSecond = Math.round((1_000 / workload.intervalMs) * workload.partitions);
-  return `Rehearsed on ${time} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The load was ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer (kafka-chaos ${harness.version}, seed ${seed}).`;
+  return `Rehearsed on ${formatUtc(startedAt)} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The load was ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer (kafka-chaos ${harness.version}, seed ${seed}).`;
 }

@@ -4,13 +4,13 @@ import { modes } from '../../../cluster/mode.ts';
 import { getFinalResults, isFinalAttempt, outcomeOrder } from '../../../results/outcomes.ts';
 import { getRepeatKey, groupRepeats } from '../../../results/repeats.ts';
 import type { Table } from '../../../text/table.ts';
-import { formatLongDuration, pluralize, shortenList } from '../../../text/words.ts';
+import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../text/words.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
 import { aside, type Child, h, list, section, table } from './dom.ts';
 import { entriesOf } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
-import { dateText, experimentAddress, outcomeClass, outcomeMark } from './run-text.ts';
+import { experimentAddress, outcomeClass, outcomeMark } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
 export function overview(data: PageData): HTMLElement {
@@ -49,12 +49,12 @@ function heading({ what, startedAt, seed, parallel, results, previous, leftOut }
   const tookMs = results.reduce((sum, result) => sum + result.tookMs, 0);
   const versions = [...new Set(results.map(({ kafkaVersion }) => kafkaVersion))].toSorted();
   const facts = [
-    `started ${dateText(startedAt)}`,
+    `started ${formatUtc(startedAt)}`,
     `${pluralize(getFinalResults(results).length, 'run')}${parallel > 1 ? `, ${parallel} in parallel` : ''}`,
     `${formatLongDuration(tookMs)} of run time`,
     `Kafka ${versions.join(', ')}`,
     `seed ${seed}`,
-    ...(previous === null ? [] : [`compared with ${dateText(previous.startedAt)}`]),
+    ...(previous === null ? [] : [`compared with ${formatUtc(previous.startedAt)}`]),
   ];
   return h(
     'header',

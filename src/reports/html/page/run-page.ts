@@ -1,6 +1,6 @@
 /** The page of one run. */
 import { nameVariant } from '../../../results/outcomes.ts';
-import { formatLongDuration } from '../../../text/words.ts';
+import { formatLongDuration, formatUtc } from '../../../text/words.ts';
 import { describeChanges } from '../../run-details.ts';
 import { nameCluster } from '../../run-names.ts';
 import type { PageData, PageResult } from '../page-data.ts';
@@ -12,7 +12,6 @@ import { changeSections, checkTable } from './run-change.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
 import { alertTable, clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
 import {
-  dateText,
   descriptionOf,
   experimentAddress,
   outcomeClass,
@@ -84,7 +83,7 @@ function heading(data: PageData, result: PageResult): HTMLElement {
     attempt > 1 && `attempt ${attempt}`,
     ...(run === undefined
       ? []
-      : [`started ${dateText(run.startedAt)}`, `client ${run.client}`, `seed ${run.seed}`]),
+      : [`started ${formatUtc(run.startedAt)}`, `client ${run.client}`, `seed ${run.seed}`]),
     tookMs > 0 && `took ${formatLongDuration(tookMs)}`,
     changeOf(data, result)?.text,
   ];

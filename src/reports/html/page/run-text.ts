@@ -5,7 +5,7 @@ import type { Window } from '../../../history/measures/windows.ts';
 import { formatTime, isOngoing } from '../../../results/outages.ts';
 import { type AnyOutcome, countOutcomes } from '../../../results/outcomes.ts';
 import type { Service } from '../../../results/services.ts';
-import { formatCount, formatDuration, formatTimestamp } from '../../../text/words.ts';
+import { formatCount, formatDuration } from '../../../text/words.ts';
 import { findingNames, nameTargets, outageLabels } from '../../run-names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { type Child, collapsible, h, list } from './dom.ts';
@@ -107,9 +107,6 @@ export function shortList(items: readonly Child[]): HTMLElement {
     collapsible(`and ${rest.length} more`, list(rest, facts)),
   );
 }
-
-/** "2026-11-24 18:54 UTC". */
-export const dateText = (iso: string) => `${formatTimestamp(iso)} UTC`;
 
 /** The description of an experiment, for the head of its pages. */
 export function descriptionOf({ experiments }: PageData, experiment: string): Child {
