@@ -4,6 +4,7 @@ import type { RunCounts } from '../analysis/run-counts.ts';
 import type { Alert } from '../history/measures/alerts.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatLongDuration, pluralize } from '../text/words.ts';
+import { brokerName, type WithNodes } from './run-names.ts';
 
 const actionPhrases: Record<Run['actions'][number]['what'], string> = {
   command: 'a command was run',
@@ -55,14 +56,13 @@ function describeEnsemble({ first, last }: NonNullable<Run['ensemble']>): string
 export const formatMegabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
 
 /** The first lost record: where it was acknowledged, who led next, and what its offset holds now. Empty if nothing is lost. */
-export function describeFirstLoss({ verdicts, cluster }: Run): string[] {
-  const witness = verdicts.find(({ name }) => name === 'no-lost-writes')?.witnesses[0];
+export function describeFirstLoss(run: Pick<Run, 'verdicts'> & WithNodes): string[] {
+  const witness = run.verdicts.find(({ name }) => name === 'no-lost-writes')?.witnesses[0];
   if (witness === undefined) return [];
   const { value, partition, forensics } = witness;
   if (forensics === undefined) return [`first lost record: ${value} of partition ${partition}`];
   const { offset, acknowledgedInEpoch, nextEpoch, nextLeader, nowThere, logEndsAt, heldBy } = forensics;
-  const nameBroker = (id: number) =>
-    cluster.nodes.find((node) => node.id === id && node.roles.includes('broker'))?.name ?? `broker ${id}`;
+  const nameBroker = (id: number) => brokerName(run, id);
   const epoch = (number: number | null) => `epoch ${number ?? 'unknown'}`;
   const place = offset === null ? 'an unknown offset' : `offset ${offset}`;
   const now = nowThere === null ? `the log ends at ${logEndsAt}` : `the offset now holds ${nowThere.value}`;

@@ -25,6 +25,14 @@ export function nameTargets({ nodes, links }: Pick<Run['faults'][number], 'nodes
   return `${links.length} links${shared === undefined ? '' : ` of ${shared}`}`;
 }
 
+export type WithNodes = { cluster: Pick<Run['cluster'], 'nodes'> };
+
+export function brokerName({ cluster }: WithNodes, id: number | null): string {
+  if (id === null) return 'no leader';
+  const node = cluster.nodes.find((each) => each.id === id && each.roles.includes('broker'));
+  return node?.name ?? `broker ${id}`;
+}
+
 export const recoverySteps = [
   ['detectedMs', 'detected'],
   ['electedMs', 'new leader'],

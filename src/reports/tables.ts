@@ -11,9 +11,10 @@ import {
 } from '../results/repeats.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
-import { getServiceAvailability, listApplications, type Service } from '../results/services.ts';
+import { getServiceAvailability, type Service } from '../results/services.ts';
 import { dividedTable } from '../text/table.ts';
 import { formatCount, formatDuration, formatKnown } from '../text/words.ts';
+import { type ClientRow, listClients, tabulateClients } from './run-clients.ts';
 import { isLossExpected } from './run-summary.ts';
 
 /** "passed", or "1 failed, 4 passed" for repeated runs. */
@@ -55,30 +56,12 @@ export function formatSpread(spread: Spread | undefined, nothing = '0 ms'): stri
 const formatFound = (number: number | null | undefined) =>
   number === undefined ? '–' : formatKnown(number, formatCount);
 
-/** A client: the probe sends single attempts and so shows the cluster, applications rely on the retries of their library. */
-interface Client {
-  name: string;
-  produce: Run['produce'];
-  longestSendMs: number | null;
-  recovery: Pick<Run['recovery'], 'clientMs' | 'firstAckMs' | 'steadyMs'>;
-  /** Missing for the probe, whose records are the run's. */
-  safety?: Run['clients'][string]['safety'];
-}
-
 /** What each client felt of the same faults. Empty if only the probe ran. */
 export function compareClients(run: Run): string {
-  const applications = listApplications(run).map(
-    ({ client, measured: felt }): Client => ({ name: client, ...felt }),
-  );
-  if (applications.length === 0) return '';
-  const { client, produce, recovery, latencyMs } = run;
-  const longestSendMs = Math.max(...Object.values(latencyMs).map(({ max }) => max ?? 0));
-  const clients: Client[] = [
-    { name: `probe (${client})`, produce, longestSendMs, recovery },
-    ...applications,
-  ];
+  const clients = listClients(run);
+  if (clients.length === 1) return '';
   const formatMs = (ms: number | null) => formatKnown(ms, formatDuration, '–');
-  const rows: [string, (client: Client) => string][] = [
+  const rows: ClientRow[] = [
     ['Writes unavailable', (each) => formatOutage(each.produce)],
     ['Longest send', (each) => formatMs(each.longestSendMs)],
     ['Found new leader', (each) => formatMs(each.recovery.clientMs)],
@@ -94,8 +77,5 @@ export function compareClients(run: Run): string {
     ],
     ['Duplicated', ({ safety }) => formatFound(safety?.duplicates)],
   ];
-  return dividedTable({
-    heads: ['', ...clients.map(({ name }) => name)],
-    rows: rows.map(([name, format]) => [name, ...clients.map(format)]),
-  });
+  return dividedTable(tabulateClients(clients, rows));
 }

@@ -1,6 +1,6 @@
 /** The data of report.html: everything that the page shows and nothing else, so that a whole night stays one small file. */
 
-import { compareFolders, listWorse } from '../../analysis/compare/compare.ts';
+import { type ComparedFolders, compareFolders, listWorse } from '../../analysis/compare/compare.ts';
 import type { JudgedOverall } from '../../analysis/compare/overall.ts';
 import { analyzeTradeoff, comparableSweep } from '../../analysis/tradeoff/recommend.ts';
 import { programName } from '../../base/program-name.ts';
@@ -11,10 +11,9 @@ import type { Table } from '../../text/table.ts';
 import { alertTables } from '../alerts.ts';
 import type { Shape } from '../charts/svg.ts';
 import { explainDiffering, formatMedianDifference } from '../comparison-formats.ts';
-import { describeFirstLoss, describeServerLoad, describeTrial } from '../describe.ts';
 import { listMeasures } from '../measures.ts';
 import type { Row } from '../rows.ts';
-import { explainReasons, listExpectedFindings, summarizeRun } from '../run-summary.ts';
+import { explainReasons, summarizeRun } from '../run-summary.ts';
 import { addUpTime } from '../time-spent.ts';
 import { tradeoffChart } from '../tradeoff-chart.ts';
 import { lossTable } from '../tradeoff-pauses.ts';
@@ -47,14 +46,8 @@ export interface PageResult extends Omit<Result, 'run'> {
   reasons: string[];
   /** The summary of a finished run, as the terminal shows it. */
   summary?: Row[] | undefined;
-  /** Sentences about what the method tried and observed. */
-  observations?: string[] | undefined;
   /** All measures, by part of run.json. */
   measures?: Row[] | undefined;
-  /** The keys of `safety` whose findings the experiment demands: some experiments must lose records. */
-  expectedFindings: string[];
-  /** A sentence about the first lost record. */
-  firstLoss?: string[] | undefined;
   nodeLogs?: NodeLogExcerpt[] | undefined;
   /** What got worse since the earlier results, as `compare` judges. */
   worse?: string[] | undefined;
@@ -63,14 +56,7 @@ export interface PageResult extends Omit<Result, 'run'> {
 }
 
 /** A result of an earlier suite. */
-interface PagePrevious {
-  experiment: string;
-  mode: string;
-  kafkaVersion: string;
-  n: number;
-  set?: readonly string[] | undefined;
-  outcome: Result['outcome'];
-}
+type PagePrevious = Pick<Result, 'experiment' | 'mode' | 'kafkaVersion' | 'n' | 'set' | 'outcome'>;
 
 /** The recommendation of a sweep. */
 export interface PageTradeoff {
@@ -88,11 +74,17 @@ export interface PageTradeoff {
   heatMaps: HeatMap[];
 }
 
+/** What is different since an earlier suite. */
+export interface Change {
+  text: string;
+  isWorse: boolean;
+}
+
 interface PreviousSuite {
   startedAt: string;
   results: PagePrevious[];
   /** Which outages became longer or shorter in most experiments. */
-  overall: { text: string; isWorse: boolean }[];
+  overall: Change[];
 }
 
 export interface PageData extends Omit<Results, 'results'> {
@@ -131,32 +123,16 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   );
   return {
     ...results,
-    results: results.results.map((result) => {
-      const about = experiments.get(result.experiment);
-      return {
-        ...result,
-        reasons: result.reason === undefined ? [] : [result.reason],
-        expectedFindings: [],
-        ...(result.run !== undefined && runParts(result.run, configs)),
-        subject: about?.subject,
-        worse: result.run && worse.get(result.run),
-      };
-    }),
+    results: results.results.map((result) => ({
+      ...result,
+      reasons: result.reason === undefined ? [] : [result.reason],
+      ...(result.run !== undefined && runParts(result.run, configs)),
+      subject: experiments.get(result.experiment)?.subject,
+      worse: result.run && worse.get(result.run),
+    })),
     configs,
     experiments: Object.fromEntries(known.map(([name, { shows }]) => [name, { shows }])),
-    previous:
-      previous === undefined
-        ? null
-        : {
-            startedAt: previous.startedAt,
-            results: getFinalResults(previous.results).map(previousResult),
-            overall: [
-              ...compared!.overall.flatMap(describeOverall),
-              ...[explainDiffering(compared!.differing) ?? []]
-                .flat()
-                .map((text) => ({ text, isWorse: false })),
-            ],
-          },
+    previous: previous === undefined ? null : describePrevious(previous, compared!),
     timeSpent: addUpTime(results.results),
     tradeoff: pageTradeoff(results),
     alerts: alertTables(results.results),
@@ -174,13 +150,17 @@ function runParts(run: Run, configs: Settings[]): Partial<PageResult> {
     reasons: reasons.map(([, text]) => text),
     summary: summarizeRun(run).slice(reasons.length),
     measures: listMeasures(run),
-    observations: [...(run.trials?.tried ?? []).map(describeTrial), ...describeServerLoad(run)],
-    expectedFindings: listExpectedFindings(run),
-    firstLoss: describeFirstLoss(run),
   };
 }
 
-function describeOverall({ measure, cells, difference, verdict }: JudgedOverall): PreviousSuite['overall'] {
+function describePrevious({ startedAt, results }: Results, compared: ComparedFolders): PreviousSuite {
+  const overall = compared.overall.flatMap(describeOverall);
+  const notCompared = explainDiffering(compared.differing);
+  if (notCompared !== undefined) overall.push({ text: notCompared, isWorse: false });
+  return { startedAt, results: getFinalResults(results).map(previousResult), overall };
+}
+
+function describeOverall({ measure, cells, difference, verdict }: JudgedOverall): Change[] {
   if (verdict !== 'worse' && verdict !== 'better') return [];
   const change = formatMedianDifference(difference, measure, true);
   const text = `${measure.label}: ${change}, over ${cells} experiments`;

@@ -1,12 +1,7 @@
 /** What changed since an earlier suite. */
 import { countOutcomes, getFinalResults, isFinalAttempt } from '../../../results/outcomes.ts';
 import { getRepeatKey, groupRepeats } from '../../../results/repeats.ts';
-import type { PageData, PageResult } from '../page-data.ts';
-
-interface Change {
-  text: string;
-  isWorse: boolean;
-}
+import type { Change, PageData, PageResult } from '../page-data.ts';
 
 /**
  * How the outcome changed, and what `compare` calls worse; undefined if nothing changed, or if a later attempt replaced this result.

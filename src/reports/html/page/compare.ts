@@ -12,6 +12,7 @@ import {
 } from '../../../results/repeats.ts';
 import { formatDuration, pluralize } from '../../../text/words.ts';
 import { nameCluster, recoverySteps } from '../../run-names.ts';
+import { isLossExpected, listExpectedFindings } from '../../run-summary.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { type Child, h, list, section, table } from './dom.ts';
 import { breadcrumb } from './filter.ts';
@@ -41,8 +42,11 @@ export function comparePage(data: PageData, experiment: string, signal: AbortSig
   );
   const notRun = all.filter(({ run }) => run === undefined);
   const repeats = groupRepeats(finished);
+  const singles = finished.map((result) => [result]);
+  const hasRepeats = repeats.length < finished.length;
   // Of several repeats only one is drawn: the first that did not pass, if there is one.
   const drawn = repeats.map((same) => same.find(({ outcome }) => outcome !== 'passed') ?? same[0]!);
+  const selection = `${pluralize(finished.length, 'run')}, of which the charts show ${drawn.length}`;
   return h(
     'article',
     h(
@@ -50,25 +54,12 @@ export function comparePage(data: PageData, experiment: string, signal: AbortSig
       breadcrumb(),
       h('h1', experiment),
       descriptionOf(data, experiment),
-      repeats.length < finished.length &&
-        h(
-          'p',
-          { class: 'under' },
-          `${pluralize(finished.length, 'run')}, of which the charts show ${drawn.length}`,
-        ),
+      hasRepeats && h('p', { class: 'under' }, selection),
     ),
     ...timelines(drawn, signal),
     drawn.some(({ timeline }) => timeline !== undefined) && chartHelp(drawn[0]!.run),
-    repeats.length < finished.length &&
-      section('Repeats together', comparisonTable('repeats together', repeats)),
-    finished.length > 0 &&
-      section(
-        'Single runs',
-        comparisonTable(
-          'runs side by side',
-          finished.map((result) => [result]),
-        ),
-      ),
+    hasRepeats && section('Repeats together', comparisonTable('repeats together', repeats)),
+    finished.length > 0 && section('Single runs', comparisonTable('runs side by side', singles)),
     notRun.length > 0 &&
       list(
         notRun.map((result) =>
@@ -113,7 +104,6 @@ function comparisonColumn(results: readonly FinishedResult[]): Child[] {
       unknown: produce.unknown,
     })),
   );
-  const isLossExpected = results.some(({ expectedFindings }) => expectedFindings.includes('lost'));
   return [
     isSingle ? outcomeMark(outcome) : h('span', { class: 'outcomes' }, outcomeTotals(results)),
     first.faults.map(faultText).join(' + ') || '–',
@@ -126,7 +116,7 @@ function comparisonColumn(results: readonly FinishedResult[]): Child[] {
       isSingle ? recoveryText(first, step) : formatRecoveryStep(broken, step),
     ),
     ...[counts.acknowledged, counts.refused, counts.unknown].map(findingText),
-    `${findingText(counts.lost)}${expectedText(isLossExpected)}`,
+    `${findingText(counts.lost)}${expectedText(results.some(({ run }) => isLossExpected(run)))}`,
     findingText(counts.duplicates),
   ];
 }
@@ -141,7 +131,7 @@ const clusterLink = (result: PageResult) =>
 function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTMLElement[] {
   const frame = frameOf(results.flatMap(drawnOf));
   return results.map((result) => {
-    const { run, outcome, reasons, expectedFindings } = result;
+    const { run, outcome, reasons } = result;
     const outage = outageOf(run.produce);
     const answer = outage?.atMostMs === 0 ? 'no outage' : `${outageLabel('writes')} ${outageText(outage)}`;
     return h(
@@ -152,7 +142,7 @@ function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTM
         clusterLink(result),
         outcomeMark(outcome),
         h('span', answer),
-        h('span', safetyText(run.safety, expectedFindings)),
+        h('span', safetyText(run.safety, listExpectedFindings(run))),
       ),
       reasons.length > 0 && h('div', { class: `reasons ${outcomeClass(outcome)}` }, list(reasons)),
       drawnOf(result).map((drawn) => timelineCharts(drawn, signal, frame, ['events'])),

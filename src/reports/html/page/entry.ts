@@ -16,7 +16,8 @@ import {
   sumFindings,
 } from '../../../results/repeats.ts';
 import { getServiceAvailability, listServices } from '../../../results/services.ts';
-import type { PageData, PageResult, PageRun } from '../page-data.ts';
+import { listExpectedFindings } from '../../run-summary.ts';
+import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
 import { changeOf } from './changes.ts';
 import { type Child, h } from './dom.ts';
 import {
@@ -61,14 +62,14 @@ export function entriesOf(
 }
 
 function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat = false): HTMLElement {
-  const { run, outcome, n, attempt, reasons, expectedFindings } = result;
+  const { run, outcome, n, attempt, reasons } = result;
   const outage = outageOf(run?.produce ?? null);
   const isRetried = !isFinalAttempt(result, data.results);
   const details = [
     ...(n > 1 || isRepeat ? [`repeat ${n}`] : []),
     ...(attempt > 1 ? [`attempt ${attempt}`] : []),
     ...(isRetried ? ['retried'] : []),
-    ...(run === undefined ? [] : [safetyText(run.safety, expectedFindings), ...runDetails([run])]),
+    ...(run === undefined ? [] : [safetyText(run.safety, listExpectedFindings(run)), ...runDetails([run])]),
   ];
   return h(
     'a',
@@ -86,7 +87,7 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
   const runs = filterConclusive(results).flatMap(({ run }) => run ?? []);
   const spread = computeSpread(runs.map(({ produce }) => getLongestOutage(produce)));
   const parts = spread && formatSpreadParts(spread, 'no outage');
-  const expected = results.flatMap(({ expectedFindings }) => expectedFindings);
+  const expected = finished.flatMap(listExpectedFindings);
   const safety = sumFindings(finished.map((run) => run.safety));
   const worst = results.toSorted(
     (a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome),
@@ -120,7 +121,7 @@ const maxReasons = 2;
 function entryText(
   reasons: readonly string[],
   details: readonly string[],
-  change: ReturnType<typeof changeOf>,
+  change: Change | undefined,
 ): Child[] {
   const more = reasons.length > maxReasons ? [`${reasons.length - maxReasons} more`] : [];
   return [

@@ -1,8 +1,8 @@
 /** The rows of events in the timeline of a run. */
 import type { Timeline } from '../../../results/timeline.ts';
+import { brokerName } from '../../run-names.ts';
 import type { PageRun } from '../page-data.ts';
 import { colour, drawDot, drawState, type Pen, textWriter } from './canvas.ts';
-import { brokerName } from './run-text.ts';
 
 export const steadyMs = ({ phases }: Timeline) => phases.find(({ name }) => name === 'steady')?.fromMs ?? 0;
 

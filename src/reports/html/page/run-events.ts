@@ -4,9 +4,10 @@ import { getServiceAvailability, isPerPartition, listServices } from '../../../r
 import type { Timeline } from '../../../results/timeline.ts';
 import { formatDuration, pluralize } from '../../../text/words.ts';
 import { describeStalls } from '../../run-details.ts';
+import { brokerName } from '../../run-names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { aside, type Child, collapsedTable, collapsible, h, list, table, verbatim } from './dom.ts';
-import { brokerName, faultText, nameOrigin, outageText, timeText } from './run-text.ts';
+import { faultText, nameOrigin, outageText, timeText } from './run-text.ts';
 
 /** The outages of each partition with both bounds. */
 export function outageTable(run: PageRun): Child {

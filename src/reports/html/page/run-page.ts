@@ -29,7 +29,7 @@ export function runPage(data: PageData, result: PageResult, signal: AbortSignal)
 const sectionLabels = ['Recovery', 'Expected'];
 
 function runSections(data: PageData, result: PageResult, signal: AbortSignal): Child[] {
-  const { run, timeline, summary = [], observations = [], measures = [], expectedFindings } = result;
+  const { run, timeline, summary = [], measures = [] } = result;
   if (run === undefined) return [];
   const [logs, configs] = [nodeLogs(result), nodeConfigs(data, result)];
   return [
@@ -47,9 +47,7 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
       outageTable(run),
       timeline !== undefined && eventTable(run, timeline),
     ),
-    run.change === null
-      ? section('Faults', ...faultDetails(run, observations))
-      : changeSections(run, run.change),
+    run.change === null ? section('Faults', ...faultDetails(run)) : changeSections(run, run.change),
     h(
       'div',
       { class: 'pair' },
@@ -58,10 +56,10 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
       run.decision === undefined
         ? section('Expectations', ...expectationTable(run))
         : section('Checks', checkTable(run.decision)),
-      section('Guarantees', ...guaranteeTable(run, result)),
+      section('Guarantees', ...guaranteeTable(run)),
     ),
     run.alerts !== null && section('Alerts', alertTable(run.alerts)),
-    section('Clients', clientTable(run, expectedFindings)),
+    section('Clients', clientTable(run)),
     section(
       'All measures',
       collapsedTable('with their names for expectations', () =>

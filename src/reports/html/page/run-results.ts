@@ -3,11 +3,13 @@
 import { guarantees } from '../../../results/guarantees.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
 import { outcomeOrder } from '../../../results/outcomes.ts';
-import { listApplications } from '../../../results/services.ts';
 import { formatBound, formatMeasure } from '../../../text/quantity.ts';
 import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../text/words.ts';
+import { describeFirstLoss, describeServerLoad, describeTrial } from '../../describe.ts';
+import { type ClientRow, listClients, tabulateClients } from '../../run-clients.ts';
 import { describeAction } from '../../run-details.ts';
-import type { PageResult, PageRun } from '../page-data.ts';
+import { isLossExpected, listExpectedFindings } from '../../run-summary.ts';
+import type { PageRun } from '../page-data.ts';
 import { aside, type Child, collapsible, h, list, table } from './dom.ts';
 import {
   expectedText,
@@ -19,7 +21,7 @@ import {
   timeText,
 } from './run-text.ts';
 
-export function faultDetails(run: PageRun, observations: readonly string[]): Child[] {
+export function faultDetails(run: PageRun): Child[] {
   const { faults, actions, healed } = run;
   const heads = ['fault', 'target', 'injected', 'took effect', 'evidence', 'healed', 'evidence of healing'];
   const rows = faults.map((fault) => [
@@ -31,6 +33,7 @@ export function faultDetails(run: PageRun, observations: readonly string[]): Chi
     fault.healedAtMs === null ? 'never' : timeText(run, fault.healedAtMs),
     factList(fault.healingEvidence),
   ]);
+  const observations = [...(run.trials?.tried ?? []).map(describeTrial), ...describeServerLoad(run)];
   const facts = Object.entries(healed?.evidence ?? {}).map(([name, value]) => `${name} ${value}`);
   return [
     rows.length === 0
@@ -70,7 +73,8 @@ export function expectationTable({ expectations, predicted }: PageRun): Child[] 
 }
 
 /** The worst first, with their witnesses below the table. */
-export function guaranteeTable(run: PageRun, { expectedFindings, firstLoss = [] }: PageResult): Child[] {
+export function guaranteeTable(run: PageRun): Child[] {
+  const expectedFindings = listExpectedFindings(run);
   const sorted = run.verdicts.toSorted(
     (a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome),
   );
@@ -81,7 +85,7 @@ export function guaranteeTable(run: PageRun, { expectedFindings, firstLoss = [] 
   ]);
   return [
     table({ title: 'guarantees', heads: ['guarantee', 'violations', ''], rows }),
-    ...firstLoss.map((text) => h('p', `${text}.`)),
+    ...describeFirstLoss(run).map((text) => h('p', `${text}.`)),
     ...sorted
       .filter(({ witnesses }) => witnesses.length > 0)
       .map(({ name, count, witnesses }) =>
@@ -139,32 +143,9 @@ export function alertTable({ rules }: NonNullable<PageRun['alerts']>): Child {
   return table({ title: 'alerts', heads, rows });
 }
 
-interface Client extends Pick<PageRun['clients'][string], 'produce' | 'errors' | 'latencyMs' | 'recovery'> {
-  name: string;
-  sends: string;
-  safety?: PageRun['clients'][string]['safety'] | undefined;
-}
-
-type ClientRow = [name: string, text: (client: Client) => string];
-
 /** The probe and the applications side by side. */
-export function clientTable(run: PageRun, expected: readonly string[]): Child {
-  const { client, workload } = run;
-  const applications = listApplications(run).map(
-    ({ client: name, intervalMs, acks, measured }): Client => ({
-      name,
-      sends: `acks=${acks}, every ${intervalMs} ms`,
-      ...measured,
-    }),
-  );
-  const probe: Client = {
-    ...run,
-    name: `probe (${client})`,
-    sends: `single attempts, every ${workload.intervalMs} ms`,
-    // The findings of a run are those of all clients together.
-    safety: undefined,
-  };
-  const clients = [probe, ...applications];
+export function clientTable(run: PageRun): Child {
+  const clients = listClients(run);
   const after = (ms: number | null) => (ms === null ? '–' : `after ${formatDuration(ms)}`);
   const latency = (ms: number | null) => (ms === null ? '–' : formatDuration(ms));
   // Of the probe alone, the summary of the run has these.
@@ -177,13 +158,13 @@ export function clientTable(run: PageRun, expected: readonly string[]): Child {
       ({ safety }) =>
         safety === undefined
           ? '–'
-          : `${findingText(safety.lost)}${expectedText(expected.includes('lost') && safety.lost !== 0)}`,
+          : `${findingText(safety.lost)}${expectedText(isLossExpected(run) && safety.lost !== 0)}`,
     ],
     ['duplicates', (each) => (each.safety === undefined ? '–' : findingText(each.safety.duplicates))],
   ];
   const rows: ClientRow[] = [
     ['sends', ({ sends }) => sends],
-    ...(applications.length === 0 ? [] : compared),
+    ...(clients.length === 1 ? [] : compared),
     ['acknowledged after the warm-up', ({ produce }) => formatCount(produce.ok)],
     ['refused', ({ produce }) => formatCount(produce.fail)],
     ['outcome unknown', ({ produce }) => formatCount(produce.unknown)],
@@ -194,12 +175,5 @@ export function clientTable(run: PageRun, expected: readonly string[]): Child {
     ['p99 after the fault', ({ latencyMs }) => latency(latencyMs.after.p99)],
     ['errors', ({ errors }) => formatCounts(errors)],
   ];
-  return table(
-    {
-      title: 'clients side by side',
-      heads: ['', ...clients.map(({ name }) => name)],
-      rows: rows.map(([name, text]) => [name, ...clients.map(text)]),
-    },
-    'numbers',
-  );
+  return table({ title: 'clients side by side', ...tabulateClients(clients, rows) }, 'numbers');
 }

@@ -2,6 +2,7 @@
 
 import { defaultSizes } from '../../../cluster/mode.ts';
 import type { Window } from '../../../history/measures/windows.ts';
+import { findLongestOutage } from '../../../results/checks/unavailability.ts';
 import { formatTime, isOngoing } from '../../../results/outages.ts';
 import { type AnyOutcome, countOutcomes } from '../../../results/outcomes.ts';
 import type { Service } from '../../../results/services.ts';
@@ -33,10 +34,7 @@ export const outageLabel = (service: Service) => outageLabels[service].toLowerCa
 /** The longest outage of any partition; null if it is unknown, 0 ms if there was none. */
 export function outageOf(availability: PageRun['produce'] | null): Outage | null {
   if (availability === null || availability.longestMs === null) return null;
-  const none = { atMostMs: 0, atLeastMs: 0 };
-  const { atMostMs, atLeastMs } = availability.partitions
-    .flatMap(({ windows }) => windows)
-    .reduce((a, b) => (b.atMostMs > a.atMostMs ? b : a), none);
+  const { atMostMs = 0, atLeastMs = 0 } = findLongestOutage(availability) ?? {};
   return { atMostMs, atLeastMs, ongoing: isOngoing(availability) };
 }
 
@@ -87,12 +85,6 @@ export const timeText = (run: PageRun, ms: number): string => `${((ms - originMs
 
 /** "kill broker-3". */
 export const faultText = (fault: PageRun['faults'][number]) => `${fault.kind} ${nameTargets(fault)}`.trim();
-
-export function brokerName({ cluster }: PageRun, id: number | null): string {
-  if (id === null) return 'no leader';
-  const node = cluster.nodes.find((each) => each.id === id && each.roles.includes('broker'));
-  return node?.name ?? `broker ${id}`;
-}
 
 const maxItems = 7;
 

@@ -2,6 +2,7 @@
 import { findInjectionMs } from '../../../results/injection.ts';
 import type { Timeline } from '../../../results/timeline.ts';
 import { listAbsences } from '../../change.ts';
+import { brokerName } from '../../run-names.ts';
 import type { PageRun } from '../page-data.ts';
 import { colour, type Pen } from './canvas.ts';
 import { type Backdrop, type Chart, chartGroup, type TimeSpan } from './chart.ts';
@@ -29,7 +30,7 @@ import {
   type Scales,
   scalesOf,
 } from './metric-charts.ts';
-import { brokerName, faultText, nameOrigin, originMs } from './run-text.ts';
+import { faultText, nameOrigin, originMs } from './run-text.ts';
 
 /** A run with a timeline. */
 interface DrawnRun {
