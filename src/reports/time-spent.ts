@@ -22,14 +22,8 @@ interface TimeSpent {
   rest: number;
 }
 
-/** The part of a result that is needed here; the HTML page has no more. */
-interface TimedResult {
-  tookMs: number;
-  run?: (Pick<Run, 'phases' | 'durationMs'> & { cluster: Pick<Run['cluster'], 'bootMs'> }) | undefined;
-}
-
 /** Undefined if the result has no run, or one of an older version without phases. */
-export function splitTime({ run, tookMs }: TimedResult): TimeSpent | undefined {
+export function splitTime({ run, tookMs }: Result): TimeSpent | undefined {
   if (run === undefined || run.phases.length === 0) return undefined;
   const at = (name: Run['phases'][number]['name']) => run.phases.find((phase) => phase.name === name)?.atMs;
   const end = at('end') ?? run.durationMs;
@@ -65,7 +59,7 @@ const timeLabels: Record<keyof TimeSpent, string> = {
 };
 
 /** Adds up the parts of all runs that have phases. */
-export function addUpTime(results: readonly TimedResult[]) {
+export function addUpTime(results: readonly Result[]) {
   const spent = results.flatMap((result) => splitTime(result) ?? []);
   const parts = Object.entries(timeLabels).map(([part, name]) => ({
     name,

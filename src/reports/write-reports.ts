@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { basename, join } from 'node:path';
 import { compareFolders } from '../analysis/compare/compare.ts';
 import { addTimeline } from '../results/read-results.ts';
-import type { AboutExperiment, Results } from '../results/results.ts';
+import type { Results } from '../results/results.ts';
 import { junitXml } from './ci.ts';
 import { logExcerpt, type NodeLogExcerpt } from './html/log-excerpts.ts';
-import type { PageResult } from './html/page-data.ts';
+import type { PageOptions, PageResult } from './html/page-data.ts';
 import { reportHtml } from './html/report-html.ts';
 import { summaryMd } from './summary.ts';
 
@@ -22,21 +22,8 @@ export function releaseSpace(folder: string): void {
   rmSync(join(folder, reserveFile), { force: true });
 }
 
-export const reportFiles = ['report.html', 'summary.md', 'junit.xml'] as const;
-
-interface ReportOptions {
-  /** Earlier results: the report marks what has changed since. */
-  previous?: Results | undefined;
-  /** Descriptions of the experiments, by name. */
-  experiments: ReadonlyMap<string, AboutExperiment>;
-}
-
 /** @param folder the folder of the results, which has the folders of the runs */
-export function writeReports(
-  folder: string,
-  results: Results,
-  { previous, experiments }: ReportOptions,
-): void {
+export function writeReports(folder: string, results: Results, { previous, experiments }: PageOptions): void {
   releaseSpace(folder);
   const compared = previous && compareFolders(previous, results);
   // The small files first: they may still fit on a nearly full disk.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { PageData } from '../../src/reports/html/page-data.ts';
-import { reportFiles, reserveSpace, writeReports } from '../../src/reports/write-reports.ts';
+import { reserveSpace, writeReports } from '../../src/reports/write-reports.ts';
 import type { Results } from '../../src/results/results.ts';
 import { literalRun } from '../results/literal-results.ts';
 
@@ -40,7 +40,8 @@ function pageIn(): PageData {
 test('writes all reports, and frees the reserved space', () => {
   reserveSpace(folder);
   writeReports(folder, justMade(), { experiments: new Map() });
-  for (const name of reportFiles) expect(readFileSync(join(folder, name), 'utf8')).toContain('kill-leader');
+  for (const name of ['report.html', 'summary.md', 'junit.xml'])
+    expect(readFileSync(join(folder, name), 'utf8')).toContain('kill-leader');
   expect(() => readFileSync(join(folder, 'space-for-reports'))).toThrow();
 });
 

@@ -63,7 +63,6 @@ export interface RecommendedByPause {
 
 export interface LimitsNotMet {
   kind: 'limits not met';
-  maxFalseFailovers: number;
   /** The best points that meet one of the limits; if there are none, the fastest and the steadiest point. */
   closest: CompletePoint[];
 }
@@ -162,7 +161,7 @@ function recommend(
         ? [fastestFirst[0]!]
         : [fastestFirst.find(isSteady), steadiestFirst.find(isFast)].filter((point) => point !== undefined);
     const closest = meetOne.length > 0 ? meetOne : [fastestFirst[0]!, steadiestFirst[0]!];
-    return { kind: 'limits not met', maxFalseFailovers, closest: [...new Set(closest)] };
+    return { kind: 'limits not met', closest: [...new Set(closest)] };
   }
   if (isByPause) {
     const point = chooseByPause(candidates, longestPauseMs ?? Infinity);

@@ -3,14 +3,9 @@
  * Pareto front: every point above or to the right of it is worse than some other point.
  */
 import { scaleLinear } from 'd3-scale';
+import type { Interval } from '../../analysis/statistics/bootstrap.ts';
 import { type Box, type Label, lineHeight, placeLabels } from './labels.ts';
 import { type Shape, shape } from './svg.ts';
-
-interface Interval {
-  value: number;
-  from: number;
-  to: number;
-}
 
 export interface ScatterPoint {
   x: Interval;

@@ -104,8 +104,9 @@ export interface PageData extends Omit<Results, 'results'> {
 }
 
 export interface PageOptions {
-  /** An earlier suite to compare with. */
+  /** Earlier results: the report marks what has changed since. */
   previous?: Results | undefined;
+  /** Descriptions of the experiments, by name. */
   experiments?: ReadonlyMap<string, AboutExperiment> | undefined;
 }
 

@@ -1,5 +1,6 @@
 /** Charts below each other that share their time axis, cursor and zoom. uPlot draws the axes; each chart draws its data. */
 import uPlot from 'uplot';
+import type { Span } from '../../../results/checks/unavailability.ts';
 import { colour, type Pen } from './canvas.ts';
 import { type Child, h } from './dom.ts';
 import { followKeys, type Zoom } from './keyboard.ts';
@@ -28,10 +29,8 @@ export interface Backdrop {
 }
 
 /** A span on the time axis, in ms since the run began. The axis shows 0 at `originMs`. */
-export interface TimeSpan {
+export interface TimeSpan extends Span {
   originMs: number;
-  fromMs: number;
-  toMs: number;
 }
 
 /** What the charts of a group have in common. */

@@ -1,4 +1,6 @@
 /** The rows of events in the timeline of a run. */
+
+import type { Span } from '../../../results/checks/unavailability.ts';
 import type { Timeline } from '../../../results/timeline.ts';
 import { brokerName } from '../../run-names.ts';
 import type { PageRun } from '../page-data.ts';
@@ -6,15 +8,10 @@ import { colour, drawDot, drawState, type Pen, textWriter } from './canvas.ts';
 
 export const steadyMs = ({ phases }: Timeline) => phases.find(({ name }) => name === 'steady')?.fromMs ?? 0;
 
-export interface Band {
-  fromMs: number;
-  toMs: number;
-}
-
 /** When faults were active, and the time from the last healing to a healthy cluster. */
 export interface Bands {
-  faults: (Band & { text: string })[];
-  healing: Band[];
+  faults: (Span & { text: string })[];
+  healing: Span[];
 }
 
 /** A row of the event chart; `y` is its middle. */

@@ -30,9 +30,11 @@ export function outageTable(run: PageRun): Child {
   );
 }
 
+type RunEvent = readonly [atMs: number, source: string, text: string];
+
 /** Everything that happened, in order of time. */
 export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
-  const events: [atMs: number, source: string, text: string][] = [
+  const events: RunEvent[] = [
     ...timeline.phases.map(({ fromMs, name }) => [fromMs, 'run', `phase ${name}`] as const),
     ...run.actions.map(
       ({ atMs, what, detail, command }) =>
@@ -63,7 +65,7 @@ export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
     ...timeline.signs.map(({ atMs, node, line, times }) => {
       return [atMs, node, times === 1 ? line : `${line} (and ${times - 1} more)`] as const;
     }),
-  ].map((event) => [...event]);
+  ];
   const rows = events
     .toSorted(([a], [b]) => a - b)
     .map(([atMs, source, text]) => [timeText(run, atMs), source, h('span', { class: 'line' }, text)]);
@@ -85,7 +87,7 @@ export function testMachineNotes(run: PageRun): Child[] {
 export function nodeLogs({ nodeLogs = [] }: PageResult): HTMLElement[] {
   return nodeLogs.map(({ node, lines }) =>
     collapsible(
-      `${node}: ${lines.length === 0 ? 'no lines' : pluralize(lines.length, 'line')}`,
+      `${node}: ${pluralize(lines.length, 'line')}`,
       h(
         'pre',
         { class: 'log', tabindex: '0' },

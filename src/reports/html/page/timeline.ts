@@ -1,15 +1,16 @@
 /** The timeline of a run: events in rows, the metrics below them, and the faults as bands behind everything. */
+
+import type { Span } from '../../../results/checks/unavailability.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
 import type { Timeline } from '../../../results/timeline.ts';
 import { listAbsences } from '../../change.ts';
 import { brokerName } from '../../run-names.ts';
 import type { PageRun } from '../page-data.ts';
 import { colour, type Pen } from './canvas.ts';
-import { type Backdrop, type Chart, chartGroup, type TimeSpan } from './chart.ts';
+import { type Backdrop, type Chart, chartGroup } from './chart.ts';
 import { aside, h } from './dom.ts';
 import {
   alertRows,
-  type Band,
   type Bands,
   consumerRow,
   controllerRow,
@@ -40,7 +41,7 @@ interface DrawnRun {
 
 /** The common time span and scales of runs that are compared. Time 0 is when the first fault took effect. */
 interface Frame {
-  span: Omit<TimeSpan, 'originMs'>;
+  span: Span;
   scales: Scales;
 }
 
@@ -117,7 +118,7 @@ function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
 }
 
 function backdropOf({ faults, healing }: Bands): Backdrop {
-  const fillBand = ({ context, x, box }: Pen, { fromMs, toMs }: Band, name: string) => {
+  const fillBand = ({ context, x, box }: Pen, { fromMs, toMs }: Span, name: string) => {
     context.fillStyle = colour(`${name}-band`);
     context.fillRect(x(fromMs), box.top, x(toMs) - x(fromMs), box.height);
   };
