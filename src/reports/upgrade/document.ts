@@ -4,7 +4,7 @@ import type { Check } from '../../results/checks/check.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import type { Table } from '../../text/table.ts';
-import { formatCount, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
+import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
 import type { Rehearsal } from '../../upgrade/report/rehearsal.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
@@ -48,15 +48,13 @@ export function writeHeadline(rehearsal: Rehearsal): string {
   return `${writeVerdict(rehearsal)}: ${rehearsal.reasons.join('; ')}`;
 }
 
+const aboutDefaults =
+  "The brokers had Kafka's default configuration, not yours: add --broker-config to rehearse with yours.";
+
 export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   const { request, report, otherAttempts = [] } = rehearsal;
   const headline = writeHeadline(rehearsal);
   if (report === null) return { headline, about: [], sections: [], details: [] };
-  const marks = new Map([
-    [true, '✓'],
-    [false, '✗'],
-    [null, '–'],
-  ]);
   return {
     headline,
     about: [
@@ -65,25 +63,12 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
         ({ verdict, reasons }) => `Another attempt was "${verdict}": ${reasons.join('; ')}.`,
       ),
       'This was one rehearsal on one machine. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.',
-      ...(request.configuration?.file === null
-        ? [
-            "The brokers had Kafka's default configuration, not yours: add --broker-config to rehearse with yours.",
-          ]
-        : []),
+      ...(request.configuration?.file === null ? [aboutDefaults] : []),
     ],
     sections: [
       writeImpact(report, request),
       writeRollbacks(report, request),
-      {
-        title: 'Checklist',
-        heads: ['', 'check', 'result'],
-        rows: failedFirst(report.checklist).map(({ title, passed, finding }) => [
-          marks.get(passed)!,
-          title,
-          finding,
-        ]),
-        notes: ['✓ passed, ✗ failed, – not checked, inconclusive, or for you to decide.'],
-      },
+      writeChecklist(report.checklist),
     ],
     details: [
       writeProductionChecks(request, report.steps),
@@ -98,8 +83,15 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   };
 }
 
-const failedFirst = (checks: readonly Check[]) =>
-  checks.toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false));
+/** The failed checks first. */
+function writeChecklist(checks: readonly Check[]): Table {
+  const markOf = (passed: boolean) => (passed ? '✓' : '✗');
+  const rows = checks
+    .toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false))
+    .map(({ title, passed, finding }) => [formatKnown(passed, markOf, '–'), title, finding]);
+  const notes = ['✓ passed, ✗ failed, – not checked, inconclusive, or for you to decide.'];
+  return { title: 'Checklist', heads: ['', 'check', 'result'], rows, notes };
+}
 
 function describeRun({ startedAt, durationMs, cluster, workload, harness, seed }: Run): string {
   const byRoles = Map.groupBy(cluster.nodes, ({ roles }) => roles.join(' and '));

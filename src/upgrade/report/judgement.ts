@@ -1,5 +1,6 @@
 /** Judges a rehearsal: all checks, and the verdict that follows from them. */
 
+import type { Window } from '../../history/measures/windows.ts';
 import {
   checkGroups,
   checkReads,
@@ -34,41 +35,30 @@ import {
 } from './step-checks.ts';
 import { findStep } from './steps.ts';
 
-export type Verdict = 'go' | 'no-go' | 'inconclusive';
-
 export interface Decision {
-  verdict: Verdict;
+  verdict: 'go' | 'no-go' | 'inconclusive';
   /** Phrases, the most important first. */
   reasons: string[];
 }
 
-export interface Judgement extends Decision {
-  checklist: Check[];
-}
-
-export function judge(execution: Execution, rollbacks: readonly RollbackOption[]): Judgement {
+export function judge(execution: Execution, checklist: readonly Check[]): Decision {
   const { run } = execution;
-  const checklist = listChecks(execution, rollbacks);
   const failures = checklist.flatMap((check) => check.failures ?? []);
   const doubts = checklist.flatMap((check) => check.doubts ?? []);
   // What the experiment expects is mostly what the checks have found already, in other words.
   const failed = failures.length + doubts.length > 0 ? [] : listExpectations('failed', run);
-  if (failures.length > 0) return { verdict: 'no-go', reasons: failures, checklist };
-  if (failed.length > 0 && !isDisturbed(run)) return { verdict: 'no-go', reasons: failed, checklist };
+  if (failures.length > 0) return { verdict: 'no-go', reasons: failures };
+  if (failed.length > 0 && !isDisturbed(run)) return { verdict: 'no-go', reasons: failed };
   const unknown = run.outcome === 'inconclusive' ? listExpectations('inconclusive', run) : [];
   const reasons = doubts.length > 0 ? doubts : [...failed, ...unknown];
-  if (reasons.length > 0 || run.outcome === 'inconclusive') {
-    return {
-      verdict: 'inconclusive',
-      reasons: reasons.length > 0 ? reasons : ['the run was inconclusive'],
-      checklist,
-    };
-  }
-  return { verdict: 'go', reasons: describeSuccess(execution), checklist };
+  if (reasons.length > 0) return { verdict: 'inconclusive', reasons };
+  if (run.outcome === 'inconclusive')
+    return { verdict: 'inconclusive', reasons: ['the run was inconclusive'] };
+  return { verdict: 'go', reasons: describeSuccess(execution) };
 }
 
 /** In the order in which their reasons are given: the worst first. */
-function listChecks(execution: Execution, rollbacks: readonly RollbackOption[]): Check[] {
+export function listChecks(execution: Execution, rollbacks: readonly RollbackOption[]): Check[] {
   const { request, run, steps } = execution;
   const judged: Judged = {
     run,
@@ -106,20 +96,24 @@ function listExpectations(outcome: 'failed' | 'inconclusive', { expectations }: 
     .map((each) => `${outcome}: ${describeExpectation(each)}`);
 }
 
+/** The longest outage of each consumer group that had one. */
+export function listGroupWaits({ groups }: Run): { client: string; longest: Window }[] {
+  return Object.entries(groups).flatMap(([client, group]) => {
+    const longest = findLongestOutage(group);
+    return longest === null ? [] : [{ client, longest }];
+  });
+}
+
 /** What people notice although it is a go, and what they have to do first. */
 function describeSuccess({ run, request }: Execution): string[] {
   const writes = findLongestOutage(run.produce);
-  const waits = Object.entries(run.groups).flatMap(([client, group]) => {
-    const longest = findLongestOutage(group);
-    return longest === null ? [] : [{ client, ms: longest.atMostMs }];
-  });
-  const [worst] = waits.toSorted((a, b) => b.ms - a.ms);
+  const [worst] = listGroupWaits(run).toSorted((a, b) => b.longest.atMostMs - a.longest.atMostMs);
   return [
     'no acknowledged record lost',
     ...listPipelineChecks(run).map(({ finding }) => `pipeline: ${finding}`),
     writes === null ? 'writes always available' : `writes unavailable for ${formatOutage(writes)}`,
-    ...(worst !== undefined && worst.ms > (writes?.atMostMs ?? 0)
-      ? [`a ${worst.client} group received nothing for up to ${formatDuration(worst.ms)}`]
+    ...(worst !== undefined && worst.longest.atMostMs > (writes?.atMostMs ?? 0)
+      ? [`a ${worst.client} group received nothing for up to ${formatDuration(worst.longest.atMostMs)}`]
       : []),
     ...(request.configuration?.preparations ?? []).map((phrase) => `first ${phrase}`),
   ];

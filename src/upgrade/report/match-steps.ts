@@ -3,7 +3,7 @@ import type { Run } from '../../results/run-json.ts';
 import { listSteps, type PlannedStep, planMigration, planRollingUpgrade, type UpgradePlan } from '../plan.ts';
 import type { UpgradeRequest } from './request.ts';
 
-export function planRequest(request: UpgradeRequest): UpgradePlan {
+function planRequest(request: UpgradeRequest): UpgradePlan {
   if (request.mode !== 'zk-to-kraft') return planRollingUpgrade(request);
   const { from, to, rollbackAfter } = request;
   return planMigration({ rollbackAfter, thenUpgradeTo: to === from ? undefined : to });

@@ -5,7 +5,7 @@ import type { Outages } from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
 import type { Timeline } from '../../results/timeline/timeline-json.ts';
 import type { Execution } from './final-state.ts';
-import { type Decision, judge } from './judgement.ts';
+import { type Decision, judge, listChecks } from './judgement.ts';
 import { matchSteps, planSteps } from './match-steps.ts';
 import type { UpgradeRequest } from './request.ts';
 import { listRollbacks, type RollbackOption } from './rollback-cost.ts';
@@ -51,20 +51,10 @@ export function evaluateRehearsal(
   const groups = matchSteps(planSteps(request, run.cluster.nodes, endsOnOldVersion), steps);
   const execution: Execution = { request, run, steps, groups, endsOnOldVersion };
   const rollbacks = listRollbacks(execution);
-  const { checklist, ...decision } = judge(execution, rollbacks);
-  return {
-    request,
-    ...decision,
-    endsOnOldVersion,
-    report: {
-      run,
-      steps,
-      missing: nameMissingSteps(groups, request),
-      outside: measureOutagesOutside(steps, run),
-      rollbacks,
-      checklist,
-    },
-  };
+  const checklist = listChecks(execution, rollbacks);
+  const missing = nameMissingSteps(groups, request);
+  const report = { run, steps, missing, outside: measureOutagesOutside(steps, run), rollbacks, checklist };
+  return { request, ...judge(execution, checklist), endsOnOldVersion, report };
 }
 
 /** The verdict without a rehearsal: no broker of the new version starts with these settings. */

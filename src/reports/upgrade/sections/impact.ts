@@ -1,63 +1,59 @@
 /** What the upgrade does to producers, consumers and data. */
 import { newestKafkaVersion } from '../../../cluster/mode.ts';
+import type { Window } from '../../../history/measures/windows.ts';
 import { findLongestOutage, formatOutage, getReads } from '../../../results/checks/unavailability.ts';
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
 import { formatOutage as formatLongestOutage } from '../../../results/outages.ts';
 import type { listApplications } from '../../../results/services.ts';
 import type { Table } from '../../../text/table.ts';
 import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../text/words.ts';
+import { listGroupWaits } from '../../../upgrade/report/judgement.ts';
 import type { UpgradeReport } from '../../../upgrade/report/rehearsal.ts';
 import type { UpgradeRequest } from '../../../upgrade/report/request.ts';
 import { findStep } from '../../../upgrade/report/steps.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {
-  const { safety, groups } = run;
-  const where = (step: string | undefined) => step ?? 'between or after steps';
-  const writes = findLongestOutage(run.produce);
+  const { maxOutageMs, maxReadOutageMs = maxOutageMs, beforeAfter } = request;
+  const { produce, safety } = run;
+  const where = (outage: Window) => findStep(outage, steps, run)?.name ?? 'between or after steps';
+  const describe = (outage: Window, limitMs: number) =>
+    `unavailable for ${formatOutage(outage)} (${where(outage)}; limit ${formatDuration(limitMs)})`;
+  const writes = findLongestOutage(produce);
   const consume = getReads(run);
   const reads = consume && findLongestOutage(consume);
-  const waits = Object.entries(groups).flatMap(([client, group]) => {
-    const longest = findLongestOutage(group);
-    return longest === null ? [] : [{ client, longest, step: findStep(longest, steps, run)?.name }];
-  });
+  const ofProducers =
+    writes === null
+      ? 'Writes were always available.'
+      : `Writes to the test topic were ${describe(writes, maxOutageMs)}. A client that retries for longer sees a delay instead of an error.`;
+  const ofConsumers =
+    reads === null
+      ? 'Reads were always available.'
+      : `Reads from the test topic were ${describe(reads, maxReadOutageMs)}.`;
+  const ofData = `${formatKnown(safety.lost, formatCount)} of ${pluralize(safety.acknowledged, 'acknowledged record')} lost, ${formatKnown(safety.duplicates, formatCount)} duplicated.`;
   const rows = [
-    [
-      'Producers',
-      writes === null
-        ? 'Writes were always available.'
-        : `Writes to the test topic were unavailable for ${formatOutage(writes)} (${where(findStep(writes, steps, run)?.name)}; limit ${formatDuration(request.maxOutageMs)}). A client that retries for longer sees a delay instead of an error.`,
-    ],
-    ...(consume === null
-      ? []
-      : [
-          [
-            'Consumers',
-            reads === null
-              ? 'Reads were always available.'
-              : `Reads from the test topic were unavailable for ${formatOutage(reads)} (${where(findStep(reads, steps, run)?.name)}; limit ${formatDuration(request.maxReadOutageMs ?? request.maxOutageMs)}).`,
-          ],
-        ]),
+    ['Producers', ofProducers],
+    ...(consume === null ? [] : [['Consumers', ofConsumers]]),
     ...(isMeasuredTopicFragile(run)
-      ? [
-          [
-            'New topics',
-            `With the defaults of your brokers, nobody can write to a topic while one of its brokers restarts. ${run.workload.replicationFactor! > 2 ? `Set min.insync.replicas=${run.workload.replicationFactor! - 1}.` : 'Set default.replication.factor=3, and give existing topics three replicas, too.'} If your topics have their own values, rehearse with --topics.`,
-          ],
-        ]
+      ? [['New topics', describeNewTopics(run.workload.replicationFactor!)]]
       : []),
     ...listFragileTopics(run).map((topic) => ['Your topics', describeTopic(topic)]),
-    ...waits.map(({ client, longest, step }) => [
+    ...listGroupWaits(run).map(({ client, longest }) => [
       'Consumer groups',
-      `A group of ${client} got no records for ${formatOutage(longest)} (${where(step)}). How long a group waits depends on its client library and its settings.`,
+      `A group of ${client} got no records for ${formatOutage(longest)} (${where(longest)}). How long a group waits depends on its client library and its settings.`,
     ]),
-    [
-      'Data',
-      `${formatKnown(safety.lost, formatCount)} of ${pluralize(safety.acknowledged, 'acknowledged record')} lost, ${formatKnown(safety.duplicates, formatCount)} duplicated.`,
-    ],
-    ...(request.beforeAfter?.alarms ?? []).map((alarm) => ['Later failures', alarm]),
+    ['Data', ofData],
+    ...(beforeAfter?.alarms ?? []).map((alarm) => ['Later failures', alarm]),
   ];
   return { title: 'What users will notice', heads: ['', 'in the rehearsal'], rows };
+}
+
+function describeNewTopics(replicationFactor: number): string {
+  const advice =
+    replicationFactor > 2
+      ? `Set min.insync.replicas=${replicationFactor - 1}.`
+      : 'Set default.replication.factor=3, and give existing topics three replicas, too.';
+  return `With the defaults of your brokers, nobody can write to a topic while one of its brokers restarts. ${advice} If your topics have their own values, rehearse with --topics.`;
 }
 
 function describeTopic({ topic, replicationFactor, minIsr, offlineMs, refusedMs }: Topic): string {

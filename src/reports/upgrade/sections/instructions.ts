@@ -18,32 +18,28 @@ export function writeProductionChecks({ from, to, configuration }: UpgradeReques
       'Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts.',
       `${commands.listAtMinIsr.text} prints nothing, and ${commands.listUnderMinIsr.text} neither.`,
     ],
-    ...(reaches('4.1') && configuration?.topics === undefined
-      ? [
-          [
-            'No topic has segment.bytes below 1048576. Otherwise no broker starts with the new version.',
-            `${commands.describeTopicSettings.text} | grep segment.bytes. Or rehearse with --topics, which checks all settings of your topics.`,
-          ],
-        ]
-      : []),
-    ...(reaches('4.0')
-      ? [
-          ['Every node has Java 17 or newer.', commands.showJava.text],
-          [
-            'No client is too old. Kafka 4 refuses Java clients before 2.1.',
-            'After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,* (since Kafka 3.7). Its tags name the client. Clients before 2.4 are "unknown" there: with kafka.request.logger at DEBUG, the request log has their addresses.',
-          ],
-        ]
-      : []),
-    ...(hasEligibleReplicas
-      ? [
-          [
-            'min.insync.replicas is set for all brokers, before the feature upgrade. Otherwise Kafka sets it to the value of the controllers, whose default is 1.',
-            `${commands.setMinIsr.text}, where N is the value in the configuration of your brokers, and lower than the number of replicas`,
-          ],
-        ]
-      : []),
   ];
+  if (reaches('4.1') && configuration?.topics === undefined) {
+    rows.push([
+      'No topic has segment.bytes below 1048576. Otherwise no broker starts with the new version.',
+      `${commands.describeTopicSettings.text} | grep segment.bytes. Or rehearse with --topics, which checks all settings of your topics.`,
+    ]);
+  }
+  if (reaches('4.0')) {
+    rows.push(
+      ['Every node has Java 17 or newer.', commands.showJava.text],
+      [
+        'No client is too old. Kafka 4 refuses Java clients before 2.1.',
+        'After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,* (since Kafka 3.7). Its tags name the client. Clients before 2.4 are "unknown" there: with kafka.request.logger at DEBUG, the request log has their addresses.',
+      ],
+    );
+  }
+  if (hasEligibleReplicas) {
+    rows.push([
+      'min.insync.replicas is set for all brokers, before the feature upgrade. Otherwise Kafka sets it to the value of the controllers, whose default is 1.',
+      `${commands.setMinIsr.text}, where N is the value in the configuration of your brokers, and lower than the number of replicas`,
+    ]);
+  }
   return { title: 'Check in production', heads: ['check', 'how'], rows };
 }
 
@@ -76,12 +72,6 @@ export function writeInstructions({ mode }: UpgradeRequest) {
     `If it is not higher, "${setControllerEpoch.text}" with a higher N.`,
     `Then "${deleteController.text}" and "${deleteMigration.text}".`,
   ];
-  return [
-    {
-      title: 'How to roll back',
-      heads: ['after phase', 'instructions'],
-      rows,
-      notes: [steps.join(' ')],
-    },
-  ];
+  const heads = ['after phase', 'instructions'];
+  return [{ title: 'How to roll back', heads, rows, notes: [steps.join(' ')] }];
 }
