@@ -41,25 +41,14 @@ export function decideClaim(claim: Claim, results: readonly Result[]): DecidedCl
   const decidedModes = new Set(versions.filter(isConclusive).map(({ mode }) => mode));
   const counted = versions.filter((each) => isConclusive(each) || !decidedModes.has(each.mode));
   if (missing.length > 0 || !counted.every(isConclusive)) {
-    const decided = counted.filter(isConclusive);
-    return {
-      claim,
-      verdict: 'inconclusive',
-      reason: explainInconclusive(missing, findings, decided),
-      findings,
-    };
+    const reason = explainInconclusive(missing, findings, counted.filter(isConclusive));
+    return { claim, verdict: 'inconclusive', reason, findings };
   }
-  const [verdict, ...others] = new Set(counted.map((each) => each.verdict));
-  if (others.length > 0) {
-    const reason = listVerdicts(counted);
-    return { claim, verdict: 'mixed', reason, findings };
+  const { verdict } = counted[0]!;
+  if (counted.some((each) => each.verdict !== verdict)) {
+    return { claim, verdict: 'mixed', reason: listVerdicts(counted), findings };
   }
-  return {
-    claim,
-    verdict: verdict!,
-    ...(verdict === 'mixed' && { reason: 'differs from run to run' }),
-    findings,
-  };
+  return { claim, verdict, ...(verdict === 'mixed' && { reason: 'differs from run to run' }), findings };
 }
 
 const versionOf = ({ mode, kafkaVersion }: { mode: Mode; kafkaVersion: string }) => `${mode} ${kafkaVersion}`;
