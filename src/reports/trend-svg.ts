@@ -7,7 +7,7 @@ import type { Point, Series } from '../analysis/trend/series.ts';
 import type { Measure } from '../results/measures.ts';
 import { isDuration } from '../text/quantity.ts';
 import { formatCount } from '../text/words.ts';
-import { type Shape, shape, svgFile } from './charts/svg.ts';
+import { gridLine, type Shape, shape, svgFile } from './charts/svg.ts';
 import { formatNight, formatOpen, seriesName } from './trend-text.ts';
 
 const width = 960;
@@ -49,13 +49,7 @@ export function trendSvg(all: readonly Series[], measure: Measure): string {
 
   const text = (x: number, y: number, content: string, attributes = {}) =>
     shape('text', { x, y, ...attributes }, content);
-  const grid = amount.ticks.flatMap(({ where, text: value }) => {
-    const y = round(where);
-    return [
-      shape('line', { class: 'grid', x1: from, x2: to, y1: y, y2: y }),
-      text(from - 8, y + 4, value, { 'text-anchor': 'end' }),
-    ];
-  });
+  const grid = amount.ticks.flatMap((tick) => gridLine(from, to, round(tick.where), tick.text));
   const dates = time.ticks.flatMap(({ where, text: date }) => {
     const x = round(where);
     return [

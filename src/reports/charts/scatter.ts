@@ -5,7 +5,7 @@
 import { scaleLinear } from 'd3-scale';
 import type { Interval } from '../../analysis/statistics/bootstrap.ts';
 import { type Box, type Label, lineHeight, placeLabels } from './labels.ts';
-import { type Shape, shape } from './svg.ts';
+import { gridLine, type Shape, shape } from './svg.ts';
 
 export interface ScatterPoint {
   x: Interval;
@@ -118,13 +118,7 @@ function axisLeft({ left, right, top, bottom }: Box, { title, format }: Axis, sc
   return shape(
     'g',
     { class: 'axis' },
-    ...scale.ticks.flatMap((tick) => {
-      const y = scale.position(tick);
-      return [
-        shape('line', { class: 'grid', x1: left, x2: right, y1: y, y2: y }),
-        shape('text', { x: left - 8, y: y + 4, 'text-anchor': 'end' }, format(tick)),
-      ];
-    }),
+    ...scale.ticks.flatMap((tick) => gridLine(left, right, scale.position(tick), format(tick))),
     shape('line', { class: 'base', x1: left, x2: left, y1: top, y2: bottom }),
     shape('text', { class: 'title', x: 10, y: top - 16 }, title),
   );

@@ -18,6 +18,14 @@ export function shape(
   return { name, attributes, children };
 }
 
+/** A line across a chart, and its value to the left of it. */
+export function gridLine(left: number, right: number, y: number, value: string): Shape[] {
+  return [
+    shape('line', { class: 'grid', x1: left, x2: right, y1: y, y2: y }),
+    shape('text', { x: left - 8, y: y + 4, 'text-anchor': 'end' }, value),
+  ];
+}
+
 /** The drawing as XML, with text and attribute values escaped. */
 export function svgText({ name, attributes, children }: Shape): string {
   const tag = [
