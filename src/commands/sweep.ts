@@ -3,13 +3,14 @@
  * fails over.
  */
 
-import { analyzeTradeoff, comparableSweep, explainIncomparable } from '../analysis/tradeoff/recommend.ts';
+import { analyzeTradeoff, comparableSweep } from '../analysis/tradeoff/recommend.ts';
 import { readMeasure } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import { rejectUnsupportedCluster } from '../cluster/cluster-settings.ts';
 import type { Mode } from '../cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../cluster/settings.ts';
+import { explainIncomparable } from '../reports/tradeoff-sentences.ts';
 import { formatTradeoff } from '../reports/tradeoff-text.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';

@@ -1,8 +1,10 @@
 /** The numbers and verdicts of a comparison as text. */
 
+import { getPatienceMs } from '../analysis/compare/cells.ts';
 import type { ComparedFolders, Findings } from '../analysis/compare/compare.ts';
 import { type JudgedComparison, type Sample, significanceLevel } from '../analysis/compare/judge.ts';
 import type { ComparedMeasure } from '../analysis/compare/measures.ts';
+import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import type { MedianInterval } from '../results/median.ts';
 import { formatCount, formatDuration, formatInterval, pluralize } from '../text/words.ts';
 
@@ -20,15 +22,13 @@ export function formatDifference(
   isWithInterval = true,
 ): string {
   if (measure.measure === 'outcome') return '';
-  const { value, from, to } = difference;
-  const format = (change: number) => formatChange(change, measure);
   const hasInterval = isWithInterval && Math.min(base.values.length, head.values.length) > 1;
-  return hasInterval ? formatInterval(value, from, to, format) : format(value);
+  return formatMedianDifference({ ...difference, median: difference.value }, measure, hasInterval);
 }
 
 /** "+25 ms (−8 to +210 ms)", or without the interval "+25 ms". */
 export function formatMedianDifference(
-  { median, from, to }: MedianInterval,
+  { median, from, to }: Pick<MedianInterval, 'median' | 'from' | 'to'>,
   measure: ComparedMeasure,
   isWithInterval: boolean,
 ): string {
@@ -88,4 +88,14 @@ export function formatFindings({ count, affectedRuns, runs }: Findings): string 
 
 function formatValue(value: number, { unit }: ComparedMeasure): string {
   return unit === 'ms' ? formatDuration(value) : String(Number(value.toFixed(1)));
+}
+
+/** Which cells are not compared because of their probes, and what to do; undefined if there are none. */
+export function explainDiffering(differing: ComparedFolders['differing']): string | undefined {
+  const [first] = differing;
+  if (first === undefined) return undefined;
+  const [was, is] = [getPatienceMs(first.base), getPatienceMs(first.head)];
+  const older = is === defaultProbeTimeoutMs ? 'BASE' : 'HEAD';
+  const cells = `${pluralize(differing.length, 'cell')} ${differing.length === 1 ? 'is' : 'are'}`;
+  return `${cells} not compared: the probe gave up an attempt after ${formatDuration(was)} in BASE and after ${formatDuration(is)} in HEAD, and a patient client sees longer outages. Run ${older} again to compare them.`;
 }

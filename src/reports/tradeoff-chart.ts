@@ -1,9 +1,9 @@
-/** A sweep as a scatter chart: the outage after a fault against false failovers without one. */
-import { readFileSync } from 'node:fs';
 import { type CompletePoint, isComplete } from '../analysis/tradeoff/points.ts';
 import type { Tradeoff } from '../analysis/tradeoff/recommend.ts';
-import { type Shape, svgFile } from '../text/svg.ts';
+import { shortenText } from '../text/words.ts';
 import { type ScatterPoint, scatter } from './charts/scatter.ts';
+import { type Shape, svgFile } from './charts/svg.ts';
+import { readStyle } from './style/read-style.ts';
 import { failoverNoun, formatOutageInterval, formatRateInterval } from './tradeoff-sentences.ts';
 import { settingNames, stateOf } from './tradeoff-tables.ts';
 
@@ -20,7 +20,8 @@ export function tradeoffChart(
   const failover = failoverNoun(tradeoff.sweep);
   return scatter({
     title: `${title}: outage against ${failover}s`,
-    pointsTitle: shortenTitle(settingNames(tradeoff).join(' / '), width),
+    // It has to fit beside the title of the axis.
+    pointsTitle: shortenText(settingNames(tradeoff).join(' / '), Math.floor((width - 90) / 7)),
     x: { title: 'outage, s', format: (ms) => String(ms / 1_000) },
     y: { title: `${failover}s per round`, format: String },
     points: complete.map((point) => asPoint(point, tradeoff)),
@@ -32,14 +33,8 @@ export function tradeoffChart(
 /** The same as an SVG file. */
 export function tradeoffSvg(tradeoff: Tradeoff, title: string): string | undefined {
   const chart = tradeoffChart(tradeoff, title, fileSize);
-  const style = readFileSync(new URL('./html/page/style/scatter.css', import.meta.url), 'utf8');
+  const style = readStyle('html/page/style/scatter.css');
   return chart && svgFile(chart, fileSize, style.replaceAll(/\/\*[\s\S]*?\*\//g, ''));
-}
-
-/** Cuts a text that does not fit beside the title of the axis. */
-function shortenTitle(text: string, width: number): string {
-  const maxLength = Math.floor((width - 90) / 7);
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
 }
 
 function asPoint(point: CompletePoint, tradeoff: Tradeoff): ScatterPoint {

@@ -1,32 +1,31 @@
 /** The trade-off of a sweep, outage against false failovers, for the terminal and as Markdown. */
 import { styleText } from 'node:util';
-import {
-  analyzeTradeoff,
-  comparableSweep,
-  listRecommendedLines,
-  type Tradeoff,
-} from '../analysis/tradeoff/recommend.ts';
+import { analyzeTradeoff, comparableSweep, type Tradeoff } from '../analysis/tradeoff/recommend.ts';
 import type { Results } from '../results/results.ts';
 import { escapeMarkdown } from '../text/markup.ts';
-import { dividedTable, markdownTable, terminalTable } from '../text/table.ts';
-import { wrapText } from '../text/words.ts';
+import { dividedTable, markdownSection, markdownTable, terminalTable } from '../text/table.ts';
+import { wrapParagraph } from '../text/words.ts';
 import { lossTable } from './tradeoff-pauses.ts';
-import { describeMissingPoints, describeRecommendation, describeSweep } from './tradeoff-sentences.ts';
+import {
+  describeMissingPoints,
+  describeRecommendation,
+  describeSweep,
+  listRecommendedLines,
+} from './tradeoff-sentences.ts';
 import { detailTables, tradeoffTable } from './tradeoff-tables.ts';
 
 /** The trade-off, and the recommendation with its configuration lines, for a terminal with 80 columns. */
 export function formatTradeoff(title: string, tradeoff: Tradeoff): string {
-  const sentences = (lines: readonly string[]) => lines.flatMap((line) => wrapText(line, 80)).join('\n');
+  const wrapLines = (lines: readonly string[]) => lines.map(wrapParagraph).join('\n');
   const losses = lossTable(tradeoff);
+  const recommendation = describeRecommendation(tradeoff);
   const parts = [
-    sentences([styleText('bold', title), ...describeSweep(tradeoff)]),
+    wrapLines([styleText('bold', title), ...describeSweep(tradeoff)]),
     ...(losses === undefined
       ? [terminalTable(tradeoffTable(tradeoff, 'terminal'))]
-      : [sentences([losses.title]), dividedTable(losses), sentences(losses.notes)]),
-    sentences(describeMissingPoints(tradeoff)),
-    ...(losses === undefined
-      ? [sentences(describeRecommendation(tradeoff))]
-      : describeRecommendation(tradeoff).map((paragraph) => sentences([paragraph]))),
+      : [wrapParagraph(losses.title), dividedTable(losses), wrapLines(losses.notes)]),
+    wrapLines(describeMissingPoints(tradeoff)),
+    ...(losses === undefined ? [wrapLines(recommendation)] : recommendation.map(wrapParagraph)),
     ...listRecommendedLines(tradeoff).map(({ file, lines }) =>
       [`${file}:`, ...lines.map((line) => `    ${styleText('bold', line)}`)].join('\n'),
     ),
@@ -38,9 +37,7 @@ export function formatTradeoff(title: string, tradeoff: Tradeoff): string {
 export function tradeoffMarkdown(tradeoff: Tradeoff): string[] {
   const losses = lossTable(tradeoff);
   return [
-    ...(losses === undefined
-      ? []
-      : [`## ${escapeMarkdown(losses.title)}`, markdownTable(losses), ...losses.notes.map(escapeMarkdown)]),
+    ...(losses === undefined ? [] : markdownSection(losses)),
     '## Outage against false failovers',
     ...describeSweep(tradeoff).map(escapeMarkdown),
     markdownTable(tradeoffTable(tradeoff, 'markdown')),

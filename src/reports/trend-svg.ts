@@ -5,10 +5,10 @@
 import { scaleLinear, scaleUtc } from 'd3-scale';
 import type { Point, Series } from '../analysis/trend/series.ts';
 import type { Measure } from '../results/measures.ts';
-import { formatMeasure, isDuration } from '../text/quantity.ts';
-import { type Shape, shape, svgFile } from '../text/svg.ts';
+import { isDuration } from '../text/quantity.ts';
 import { formatCount } from '../text/words.ts';
-import { formatNight, seriesName } from './trend-text.ts';
+import { gridLine, type Shape, shape, svgFile } from './charts/svg.ts';
+import { formatNight, formatOpen, seriesName } from './trend-text.ts';
 
 const width = 960;
 const legendLine = 20;
@@ -49,13 +49,7 @@ export function trendSvg(all: readonly Series[], measure: Measure): string {
 
   const text = (x: number, y: number, content: string, attributes = {}) =>
     shape('text', { x, y, ...attributes }, content);
-  const grid = amount.ticks.flatMap(({ where, text: value }) => {
-    const y = round(where);
-    return [
-      shape('line', { class: 'grid', x1: from, x2: to, y1: y, y2: y }),
-      text(from - 8, y + 4, value, { 'text-anchor': 'end' }),
-    ];
-  });
+  const grid = amount.ticks.flatMap((tick) => gridLine(from, to, round(tick.where), tick.text));
   const dates = time.ticks.flatMap(({ where, text: date }) => {
     const x = round(where);
     return [
@@ -110,7 +104,7 @@ function drawRun(
   measure: Measure,
   { x, y }: { x: number; y: number },
 ): Shape {
-  const number = `${ongoing ? '≥ ' : ''}${formatMeasure(measure, value!)}`;
+  const number = formatOpen(value!, ongoing, measure);
   const about = shape('title', {}, `${formatNight({ startedAt })}: ${number}, ${outcome}`);
   return outcome === 'failed'
     ? shape('path', { class: 'failed', d: `M${x - 4} ${y - 4}l8 8m0-8l-8 8` }, about)

@@ -1,25 +1,29 @@
 /** The data of report.html: everything that the page shows and nothing else, so that a whole night stays one small file. */
 
-import { explainDiffering } from '../../analysis/compare/cells.ts';
-import { compareFolders, listWorse } from '../../analysis/compare/compare.ts';
+import { type ComparedFolders, compareFolders, listWorse } from '../../analysis/compare/compare.ts';
 import type { JudgedOverall } from '../../analysis/compare/overall.ts';
-import { analyzeTradeoff, comparableSweep, listRecommendedLines } from '../../analysis/tradeoff/recommend.ts';
+import { analyzeTradeoff, comparableSweep } from '../../analysis/tradeoff/recommend.ts';
 import { programName } from '../../base/program-name.ts';
 import { getFinalResults } from '../../results/outcomes.ts';
 import type { AboutExperiment, Result, Results } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
-import type { Shape } from '../../text/svg.ts';
 import type { Table } from '../../text/table.ts';
 import { alertTables } from '../alerts.ts';
-import { formatMedianDifference } from '../comparison-formats.ts';
-import { describeFirstLoss, describeServerLoad, describeTrial } from '../describe.ts';
+import type { Shape } from '../charts/svg.ts';
+import { explainDiffering, formatMedianDifference } from '../comparison-formats.ts';
 import { listMeasures } from '../measures.ts';
 import type { Row } from '../rows.ts';
-import { explainReasons, listExpectedFindings, summarizeRun } from '../run-summary.ts';
+import { explainReasons, summarizeRun } from '../run-summary.ts';
 import { addUpTime } from '../time-spent.ts';
 import { tradeoffChart } from '../tradeoff-chart.ts';
 import { lossTable } from '../tradeoff-pauses.ts';
-import { describeMissingPoints, describeRecommendation, describeSweep } from '../tradeoff-sentences.ts';
+import {
+  type ConfigLines,
+  describeMissingPoints,
+  describeRecommendation,
+  describeSweep,
+  listRecommendedLines,
+} from '../tradeoff-sentences.ts';
 import { detailTables, type HeatMap, heatMapsOf, tradeoffTable } from '../tradeoff-tables.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
 
@@ -42,14 +46,8 @@ export interface PageResult extends Omit<Result, 'run'> {
   reasons: string[];
   /** The summary of a finished run, as the terminal shows it. */
   summary?: Row[] | undefined;
-  /** Sentences about what the method tried and observed. */
-  observations?: string[] | undefined;
   /** All measures, by part of run.json. */
   measures?: Row[] | undefined;
-  /** The keys of `safety` whose findings the experiment demands: some experiments must lose records. */
-  expectedFindings: string[];
-  /** A sentence about the first lost record. */
-  firstLoss?: string[] | undefined;
   nodeLogs?: NodeLogExcerpt[] | undefined;
   /** What got worse since the earlier results, as `compare` judges. */
   worse?: string[] | undefined;
@@ -58,20 +56,13 @@ export interface PageResult extends Omit<Result, 'run'> {
 }
 
 /** A result of an earlier suite. */
-interface PagePrevious {
-  experiment: string;
-  mode: string;
-  kafkaVersion: string;
-  n: number;
-  set?: readonly string[] | undefined;
-  outcome: Result['outcome'];
-}
+type PagePrevious = Pick<Result, 'experiment' | 'mode' | 'kafkaVersion' | 'n' | 'set' | 'outcome'>;
 
 /** The recommendation of a sweep. */
 export interface PageTradeoff {
   extent: string[];
   recommendation: string[];
-  lines: { file: string; lines: string[] }[];
+  lines: ConfigLines[];
   /** What clients lose with each value, if the sweep paused brokers. */
   losses?: Table | undefined;
   trade: Table;
@@ -83,11 +74,17 @@ export interface PageTradeoff {
   heatMaps: HeatMap[];
 }
 
+/** What is different since an earlier suite. */
+export interface Change {
+  text: string;
+  isWorse: boolean;
+}
+
 interface PreviousSuite {
   startedAt: string;
   results: PagePrevious[];
   /** Which outages became longer or shorter in most experiments. */
-  overall: { text: string; isWorse: boolean }[];
+  overall: Change[];
 }
 
 export interface PageData extends Omit<Results, 'results'> {
@@ -107,8 +104,9 @@ export interface PageData extends Omit<Results, 'results'> {
 }
 
 export interface PageOptions {
-  /** An earlier suite to compare with. */
+  /** Earlier results: the report marks what has changed since. */
   previous?: Results | undefined;
+  /** Descriptions of the experiments, by name. */
   experiments?: ReadonlyMap<string, AboutExperiment> | undefined;
 }
 
@@ -126,32 +124,16 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   );
   return {
     ...results,
-    results: results.results.map((result) => {
-      const about = experiments.get(result.experiment);
-      return {
-        ...result,
-        reasons: result.reason === undefined ? [] : [result.reason],
-        expectedFindings: [],
-        ...(result.run !== undefined && runParts(result.run, configs)),
-        subject: about?.subject,
-        worse: result.run && worse.get(result.run),
-      };
-    }),
+    results: results.results.map((result) => ({
+      ...result,
+      reasons: result.reason === undefined ? [] : [result.reason],
+      ...(result.run !== undefined && runParts(result.run, configs)),
+      subject: experiments.get(result.experiment)?.subject,
+      worse: result.run && worse.get(result.run),
+    })),
     configs,
     experiments: Object.fromEntries(known.map(([name, { shows }]) => [name, { shows }])),
-    previous:
-      previous === undefined
-        ? null
-        : {
-            startedAt: previous.startedAt,
-            results: getFinalResults(previous.results).map(previousResult),
-            overall: [
-              ...compared!.overall.flatMap(describeOverall),
-              ...[explainDiffering(compared!.differing) ?? []]
-                .flat()
-                .map((text) => ({ text, isWorse: false })),
-            ],
-          },
+    previous: previous === undefined ? null : describePrevious(previous, compared!),
     timeSpent: addUpTime(results.results),
     tradeoff: pageTradeoff(results),
     alerts: alertTables(results.results),
@@ -169,13 +151,17 @@ function runParts(run: Run, configs: Settings[]): Partial<PageResult> {
     reasons: reasons.map(([, text]) => text),
     summary: summarizeRun(run).slice(reasons.length),
     measures: listMeasures(run),
-    observations: [...(run.trials?.tried ?? []).map(describeTrial), ...describeServerLoad(run)],
-    expectedFindings: listExpectedFindings(run),
-    firstLoss: describeFirstLoss(run),
   };
 }
 
-function describeOverall({ measure, cells, difference, verdict }: JudgedOverall): PreviousSuite['overall'] {
+function describePrevious({ startedAt, results }: Results, compared: ComparedFolders): PreviousSuite {
+  const overall = compared.overall.flatMap(describeOverall);
+  const notCompared = explainDiffering(compared.differing);
+  if (notCompared !== undefined) overall.push({ text: notCompared, isWorse: false });
+  return { startedAt, results: getFinalResults(results).map(previousResult), overall };
+}
+
+function describeOverall({ measure, cells, difference, verdict }: JudgedOverall): Change[] {
   if (verdict !== 'worse' && verdict !== 'better') return [];
   const change = formatMedianDifference(difference, measure, true);
   const text = `${measure.label}: ${change}, over ${cells} experiments`;

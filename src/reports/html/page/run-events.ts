@@ -4,9 +4,10 @@ import { getServiceAvailability, isPerPartition, listServices } from '../../../r
 import type { Timeline } from '../../../results/timeline.ts';
 import { formatDuration, pluralize } from '../../../text/words.ts';
 import { describeStalls } from '../../run-details.ts';
+import { brokerName } from '../../run-names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { aside, type Child, collapsedTable, collapsible, h, list, table, verbatim } from './dom.ts';
-import { brokerName, faultText, nameOrigin, outageText, timeText } from './run-text.ts';
+import { faultText, nameOrigin, outageText, timeText } from './run-text.ts';
 
 /** The outages of each partition with both bounds. */
 export function outageTable(run: PageRun): Child {
@@ -24,13 +25,16 @@ export function outageTable(run: PageRun): Child {
   );
   const heads = ['unavailable', 'partition', 'from', 'to', 'at most', 'at least'];
   return (
-    rows.length > 0 && collapsible(pluralize(rows.length, 'outage'), table('outages', heads, rows, 'numbers'))
+    rows.length > 0 &&
+    collapsible(pluralize(rows.length, 'outage'), table({ title: 'outages', heads, rows }, 'numbers'))
   );
 }
 
+type RunEvent = readonly [atMs: number, source: string, text: string];
+
 /** Everything that happened, in order of time. */
 export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
-  const events: [atMs: number, source: string, text: string][] = [
+  const events: RunEvent[] = [
     ...timeline.phases.map(({ fromMs, name }) => [fromMs, 'run', `phase ${name}`] as const),
     ...run.actions.map(
       ({ atMs, what, detail, command }) =>
@@ -61,12 +65,12 @@ export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
     ...timeline.signs.map(({ atMs, node, line, times }) => {
       return [atMs, node, times === 1 ? line : `${line} (and ${times - 1} more)`] as const;
     }),
-  ].map((event) => [...event]);
+  ];
   const rows = events
     .toSorted(([a], [b]) => a - b)
     .map(([atMs, source, text]) => [timeText(run, atMs), source, h('span', { class: 'line' }, text)]);
   return collapsedTable(pluralize(rows.length, 'event'), () =>
-    table('events', [`since ${nameOrigin(run)}`, 'source', 'event'], rows, 'events'),
+    table({ title: 'events', heads: [`since ${nameOrigin(run)}`, 'source', 'event'], rows }, 'events'),
   );
 }
 
@@ -83,7 +87,7 @@ export function testMachineNotes(run: PageRun): Child[] {
 export function nodeLogs({ nodeLogs = [] }: PageResult): HTMLElement[] {
   return nodeLogs.map(({ node, lines }) =>
     collapsible(
-      `${node}: ${lines.length === 0 ? 'no lines' : pluralize(lines.length, 'line')}`,
+      `${node}: ${pluralize(lines.length, 'line')}`,
       h(
         'pre',
         { class: 'log', tabindex: '0' },
@@ -108,7 +112,7 @@ export function nodeConfigs({ configs }: PageData, { config, set = [] }: PageRes
         .filter(([, value]) => value !== null)
         .toSorted(([a], [b]) => Number(isChanged(b)) - Number(isChanged(a)) || (a < b ? -1 : 1))
         .map(([name, value]) => [isChanged(name) ? h('b', name) : name, value]);
-      return table(`configuration of ${node}`, ['setting', 'value'], rows, 'settings');
+      return table({ title: `configuration of ${node}`, heads: ['setting', 'value'], rows }, 'settings');
     });
   });
 }

@@ -1,6 +1,6 @@
 /** The page of one run. */
 import { nameVariant } from '../../../results/outcomes.ts';
-import { formatLongDuration } from '../../../text/words.ts';
+import { formatLongDuration, formatUtc } from '../../../text/words.ts';
 import { describeChanges } from '../../run-details.ts';
 import { nameCluster } from '../../run-names.ts';
 import type { PageData, PageResult } from '../page-data.ts';
@@ -12,7 +12,6 @@ import { changeSections, checkTable } from './run-change.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
 import { alertTable, clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
 import {
-  dateText,
   descriptionOf,
   experimentAddress,
   outcomeClass,
@@ -30,7 +29,7 @@ export function runPage(data: PageData, result: PageResult, signal: AbortSignal)
 const sectionLabels = ['Recovery', 'Expected'];
 
 function runSections(data: PageData, result: PageResult, signal: AbortSignal): Child[] {
-  const { run, timeline, summary = [], observations = [], measures = [], expectedFindings } = result;
+  const { run, timeline, summary = [], measures = [] } = result;
   if (run === undefined) return [];
   const [logs, configs] = [nodeLogs(result), nodeConfigs(data, result)];
   return [
@@ -48,9 +47,7 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
       outageTable(run),
       timeline !== undefined && eventTable(run, timeline),
     ),
-    run.change === null
-      ? section('Faults', ...faultDetails(run, observations))
-      : changeSections(run, run.change),
+    run.change === null ? section('Faults', ...faultDetails(run)) : changeSections(run, run.change),
     h(
       'div',
       { class: 'pair' },
@@ -59,14 +56,14 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
       run.decision === undefined
         ? section('Expectations', ...expectationTable(run))
         : section('Checks', checkTable(run.decision)),
-      section('Guarantees', ...guaranteeTable(run, result)),
+      section('Guarantees', ...guaranteeTable(run)),
     ),
     run.alerts !== null && section('Alerts', alertTable(run.alerts)),
-    section('Clients', clientTable(run, expectedFindings)),
+    section('Clients', clientTable(run)),
     section(
       'All measures',
       collapsedTable('with their names for expectations', () =>
-        table('measures', ['part', 'measures that are not 0'], measures),
+        table({ title: 'measures', heads: ['part', 'measures that are not 0'], rows: measures }),
       ),
     ),
     section('Test machine', ...testMachineNotes(run)),
@@ -84,7 +81,7 @@ function heading(data: PageData, result: PageResult): HTMLElement {
     attempt > 1 && `attempt ${attempt}`,
     ...(run === undefined
       ? []
-      : [`started ${dateText(run.startedAt)}`, `client ${run.client}`, `seed ${run.seed}`]),
+      : [`started ${formatUtc(run.startedAt)}`, `client ${run.client}`, `seed ${run.seed}`]),
     tookMs > 0 && `took ${formatLongDuration(tookMs)}`,
     changeOf(data, result)?.text,
   ];

@@ -3,11 +3,13 @@
 import { guarantees } from '../../../results/guarantees.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
 import { outcomeOrder } from '../../../results/outcomes.ts';
-import { listApplications } from '../../../results/services.ts';
 import { formatBound, formatMeasure } from '../../../text/quantity.ts';
 import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../text/words.ts';
+import { describeFirstLoss, describeServerLoad, describeTrial } from '../../describe.ts';
+import { type ClientRow, listClients, tabulateClients } from '../../run-clients.ts';
 import { describeAction } from '../../run-details.ts';
-import type { PageResult, PageRun } from '../page-data.ts';
+import { isLossExpected, listExpectedFindings } from '../../run-summary.ts';
+import type { PageRun } from '../page-data.ts';
 import { aside, type Child, collapsible, h, list, table } from './dom.ts';
 import {
   expectedText,
@@ -19,7 +21,7 @@ import {
   timeText,
 } from './run-text.ts';
 
-export function faultDetails(run: PageRun, observations: readonly string[]): Child[] {
+export function faultDetails(run: PageRun): Child[] {
   const { faults, actions, healed } = run;
   const heads = ['fault', 'target', 'injected', 'took effect', 'evidence', 'healed', 'evidence of healing'];
   const rows = faults.map((fault) => [
@@ -31,11 +33,12 @@ export function faultDetails(run: PageRun, observations: readonly string[]): Chi
     fault.healedAtMs === null ? 'never' : timeText(run, fault.healedAtMs),
     factList(fault.healingEvidence),
   ]);
+  const observations = [...(run.trials?.tried ?? []).map(describeTrial), ...describeServerLoad(run)];
   const facts = Object.entries(healed?.evidence ?? {}).map(([name, value]) => `${name} ${value}`);
   return [
     rows.length === 0
       ? aside('No fault was injected.')
-      : table('faults and their evidence', heads, rows, 'evidence'),
+      : table({ title: 'faults and their evidence', heads, rows }, 'evidence'),
     list([...actions.map((each) => `${timeText(run, each.atMs)} ${describeAction(each)}`), ...observations]),
     aside(
       healed !== null && `Cluster healthy at ${timeText(run, healed.atMs)}: ${facts.join(', ')}. `,
@@ -63,14 +66,15 @@ export function expectationTable({ expectations, predicted }: PageRun): Child[] 
   return [
     rows.length === 0
       ? aside('The experiment has no expectations.')
-      : table('expectations', ['expectation', 'expected', 'measured', ''], rows),
+      : table({ title: 'expectations', heads: ['expectation', 'expected', 'measured', ''], rows }),
     predicted !== null &&
       aside(`Predicted outage: at most ${formatDuration(predicted.atMostMs)}. ${predicted.because}.`),
   ];
 }
 
 /** The worst first, with their witnesses below the table. */
-export function guaranteeTable(run: PageRun, { expectedFindings, firstLoss = [] }: PageResult): Child[] {
+export function guaranteeTable(run: PageRun): Child[] {
+  const expectedFindings = listExpectedFindings(run);
   const sorted = run.verdicts.toSorted(
     (a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome),
   );
@@ -80,8 +84,8 @@ export function guaranteeTable(run: PageRun, { expectedFindings, firstLoss = [] 
     h('span', outcomeMark(outcome), expectedText(expectedFindings.includes(guarantees[name]?.finding ?? ''))),
   ]);
   return [
-    table('guarantees', ['guarantee', 'violations', ''], rows),
-    ...firstLoss.map((text) => h('p', `${text}.`)),
+    table({ title: 'guarantees', heads: ['guarantee', 'violations', ''], rows }),
+    ...describeFirstLoss(run).map((text) => h('p', `${text}.`)),
     ...sorted
       .filter(({ witnesses }) => witnesses.length > 0)
       .map(({ name, count, witnesses }) =>
@@ -104,15 +108,12 @@ function witnessOf(run: PageRun, witness: PageRun['verdicts'][number]['witnesses
     ...[kind, process, timeText(run, invokedNs / 1e6), timeText(run, completedNs / 1e6), outcome],
     ...[offset === null ? '–' : formatCount(offset), String(broker ?? '–')],
   ]);
+  const heads = ['operation', 'process', 'invoked', 'completed', 'outcome', 'offset', 'broker'];
   return h(
     'div',
     { class: 'witness' },
     h('p', value !== null && h('code', value), ` ${finding} (${place.join(', ')})`),
-    table(
-      'operations',
-      ['operation', 'process', 'invoked', 'completed', 'outcome', 'offset', 'broker'],
-      rows,
-    ),
+    table({ title: 'operations', heads, rows }),
   );
 }
 
@@ -138,35 +139,13 @@ export function alertTable({ rules }: NonNullable<PageRun['alerts']>): Child {
       number(after(forMs)),
       missing.join('; ') || '–',
     ]);
-  return table('alerts', ['alert', 'severity', 'state', 'after the fault', 'for', 'missing'], rows);
+  const heads = ['alert', 'severity', 'state', 'after the fault', 'for', 'missing'];
+  return table({ title: 'alerts', heads, rows });
 }
-
-interface Client extends Pick<PageRun['clients'][string], 'produce' | 'errors' | 'latencyMs' | 'recovery'> {
-  name: string;
-  sends: string;
-  safety?: PageRun['clients'][string]['safety'] | undefined;
-}
-
-type ClientRow = [name: string, text: (client: Client) => string];
 
 /** The probe and the applications side by side. */
-export function clientTable(run: PageRun, expected: readonly string[]): Child {
-  const { client, workload } = run;
-  const applications = listApplications(run).map(
-    ({ client: name, intervalMs, acks, measured }): Client => ({
-      name,
-      sends: `acks=${acks}, every ${intervalMs} ms`,
-      ...measured,
-    }),
-  );
-  const probe: Client = {
-    ...run,
-    name: `probe (${client})`,
-    sends: `single attempts, every ${workload.intervalMs} ms`,
-    // The findings of a run are those of all clients together.
-    safety: undefined,
-  };
-  const clients = [probe, ...applications];
+export function clientTable(run: PageRun): Child {
+  const clients = listClients(run);
   const after = (ms: number | null) => (ms === null ? '–' : `after ${formatDuration(ms)}`);
   const latency = (ms: number | null) => (ms === null ? '–' : formatDuration(ms));
   // Of the probe alone, the summary of the run has these.
@@ -179,13 +158,13 @@ export function clientTable(run: PageRun, expected: readonly string[]): Child {
       ({ safety }) =>
         safety === undefined
           ? '–'
-          : `${findingText(safety.lost)}${expectedText(expected.includes('lost') && safety.lost !== 0)}`,
+          : `${findingText(safety.lost)}${expectedText(isLossExpected(run) && safety.lost !== 0)}`,
     ],
     ['duplicates', (each) => (each.safety === undefined ? '–' : findingText(each.safety.duplicates))],
   ];
   const rows: ClientRow[] = [
     ['sends', ({ sends }) => sends],
-    ...(applications.length === 0 ? [] : compared),
+    ...(clients.length === 1 ? [] : compared),
     ['acknowledged after the warm-up', ({ produce }) => formatCount(produce.ok)],
     ['refused', ({ produce }) => formatCount(produce.fail)],
     ['outcome unknown', ({ produce }) => formatCount(produce.unknown)],
@@ -196,10 +175,5 @@ export function clientTable(run: PageRun, expected: readonly string[]): Child {
     ['p99 after the fault', ({ latencyMs }) => latency(latencyMs.after.p99)],
     ['errors', ({ errors }) => formatCounts(errors)],
   ];
-  return table(
-    'clients side by side',
-    ['', ...clients.map(({ name }) => name)],
-    rows.map(([name, text]) => [name, ...clients.map(text)]),
-    'numbers',
-  );
+  return table({ title: 'clients side by side', ...tabulateClients(clients, rows) }, 'numbers');
 }

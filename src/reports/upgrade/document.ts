@@ -4,8 +4,8 @@ import type { Check } from '../../results/checks/check.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import type { Table } from '../../text/table.ts';
-import { formatCount, formatLongDuration, formatTimestamp, pluralize } from '../../text/words.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
+import type { Rehearsal } from '../../upgrade/report/rehearsal.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
 import { writeApplications, writeImpact } from './sections/impact.ts';
@@ -48,15 +48,13 @@ export function writeHeadline(rehearsal: Rehearsal): string {
   return `${writeVerdict(rehearsal)}: ${rehearsal.reasons.join('; ')}`;
 }
 
+const aboutDefaults =
+  "The brokers had Kafka's default configuration, not yours: add --broker-config to rehearse with yours.";
+
 export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   const { request, report, otherAttempts = [] } = rehearsal;
   const headline = writeHeadline(rehearsal);
   if (report === null) return { headline, about: [], sections: [], details: [] };
-  const marks = new Map([
-    [true, '✓'],
-    [false, '✗'],
-    [null, '–'],
-  ]);
   return {
     headline,
     about: [
@@ -65,25 +63,12 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
         ({ verdict, reasons }) => `Another attempt was "${verdict}": ${reasons.join('; ')}.`,
       ),
       'This was one rehearsal on one machine. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.',
-      ...(request.configuration?.file === null
-        ? [
-            "The brokers had Kafka's default configuration, not yours: add --broker-config to rehearse with yours.",
-          ]
-        : []),
+      ...(request.configuration?.file === null ? [aboutDefaults] : []),
     ],
     sections: [
       writeImpact(report, request),
       writeRollbacks(report, request),
-      {
-        title: 'Checklist',
-        heads: ['', 'check', 'result'],
-        rows: failedFirst(report.checklist).map(({ title, passed, finding }) => [
-          marks.get(passed)!,
-          title,
-          finding,
-        ]),
-        notes: ['✓ passed, ✗ failed, – not checked, inconclusive, or for you to decide.'],
-      },
+      writeChecklist(report.checklist),
     ],
     details: [
       writeProductionChecks(request, report.steps),
@@ -98,15 +83,21 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   };
 }
 
-const failedFirst = (checks: readonly Check[]) =>
-  checks.toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false));
+/** The failed checks first. */
+function writeChecklist(checks: readonly Check[]): Table {
+  const markOf = (passed: boolean) => (passed ? '✓' : '✗');
+  const rows = checks
+    .toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false))
+    .map(({ title, passed, finding }) => [formatKnown(passed, markOf, '–'), title, finding]);
+  const notes = ['✓ passed, ✗ failed, – not checked, inconclusive, or for you to decide.'];
+  return { title: 'Checklist', heads: ['', 'check', 'result'], rows, notes };
+}
 
 function describeRun({ startedAt, durationMs, cluster, workload, harness, seed }: Run): string {
-  const time = `${formatTimestamp(startedAt)} UTC`;
   const byRoles = Map.groupBy(cluster.nodes, ({ roles }) => roles.join(' and '));
   const nodes = [...byRoles].map(([roles, { length }]) =>
     pluralize(length, roles === 'zookeeper' ? 'ZooKeeper node' : roles),
   );
   const perSecond = Math.round((1_000 / workload.intervalMs) * workload.partitions);
-  return `Rehearsed on ${time} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The load was ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer (kafka-chaos ${harness.version}, seed ${seed}).`;
+  return `Rehearsed on ${formatUtc(startedAt)} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The load was ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer (kafka-chaos ${harness.version}, seed ${seed}).`;
 }

@@ -1,6 +1,7 @@
 /** SVG drawings as plain data. A report page turns them into elements; `svgFile` makes a file. */
-import { inlineColours } from './colours.ts';
-import { escapeXml } from './markup.ts';
+
+import { escapeXml } from '../../text/markup.ts';
+import { readStyle } from '../style/read-style.ts';
 
 /** An SVG element. */
 export interface Shape {
@@ -15,6 +16,14 @@ export function shape(
   ...children: Shape['children']
 ): Shape {
   return { name, attributes, children };
+}
+
+/** A line across a chart, and its value to the left of it. */
+export function gridLine(left: number, right: number, y: number, value: string): Shape[] {
+  return [
+    shape('line', { class: 'grid', x1: left, x2: right, y1: y, y2: y }),
+    shape('text', { x: left - 8, y: y + 4, 'text-anchor': 'end' }, value),
+  ];
 }
 
 /** The drawing as XML, with text and attribute values escaped. */
@@ -39,4 +48,15 @@ export function svgFile(drawing: Shape, [width, height]: [number, number], style
   const rules = inlineColours(`.paper { fill: var(--paper) }\n${style}`);
   const children = [title!, shape('style', {}, rules), background, ...content];
   return `${svgText({ ...drawing, attributes, children })}\n`;
+}
+
+/** Replaces each `var(--name)` by its colours for light and dark themes, because many image viewers support neither var() nor light-dark(). */
+function inlineColours(rules: string): string {
+  const colours = readStyle('style/colours.css');
+  const [light, dark] = [2, 3].map((group) => {
+    const definitions = colours.matchAll(/--([\w-]+): light-dark\((.+), (#.+|rgb.+)\);/g);
+    const colourOf = new Map([...definitions].map((found) => [found[1]!, found[group]!]));
+    return rules.replaceAll(/var\(--([\w-]+)\)/g, (_, name: string) => colourOf.get(name)!);
+  });
+  return `${light}\n@media (prefers-color-scheme: dark) {\n${dark}\n}`;
 }
