@@ -18,7 +18,7 @@ import { readWorkloadFlags } from '../request/workload.ts';
 import { readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment.ts';
-import { removeDuplicates } from '../runner/load.ts';
+import { removeDuplicates } from '../runner/experiment-files.ts';
 import { type Axis, grid, gridSize, type Point, readAxes, sample } from '../runner/sweep/grid.ts';
 import { findCompletedRuns, findSkipReason, planSweep } from '../runner/sweep/plan-sweep.ts';
 import { loadStudy, type Study, studySchema } from '../runner/sweep/study.ts';

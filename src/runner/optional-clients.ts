@@ -17,7 +17,7 @@ import { startNewClients } from '../workloads/new-clients.ts';
 import { startTransactions, type TransactionsOptions } from '../workloads/transactions.ts';
 import type { Workload } from './workload.ts';
 
-export interface LoadContext extends FaultContext {
+export interface ClientsContext extends FaultContext {
   clock: RunClock;
   /** The consumer group of the run. */
   group: string;
@@ -30,7 +30,7 @@ export interface LoadContext extends FaultContext {
 export const transactionalId = 'kafka-chaos';
 
 export async function startOptionalClients(
-  { cluster, clock, topic, record, signal, logFolder }: LoadContext,
+  { cluster, clock, topic, record, signal, logFolder }: ClientsContext,
   workload: Workload,
   perPartition: Pick<TransactionsOptions, 'partitions' | 'brokerAt' | 'record'>,
   addWriter: (writer: { stop(): Promise<void> }) => void,

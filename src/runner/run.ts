@@ -36,7 +36,6 @@ import { readEffectiveConfig, runFacts } from './facts.ts';
 import { changeFaults } from './fault-parameters.ts';
 import { watchHelpers } from './helper-watch.ts';
 import { watchKills } from './kill-watch.ts';
-import { loadCluster } from './load-cluster.ts';
 import { executeSteps, expandMethod, letsOthersEndNodes, listFaults, listSeededTopics } from './method.ts';
 import { watchOtherClusters } from './neighbour-watch.ts';
 import { transactionalId } from './optional-clients.ts';
@@ -45,6 +44,7 @@ import { createRandom } from './random.ts';
 import { readBack } from './read-back.ts';
 import { refuseUnknownClientSettings } from './refuse-client-settings.ts';
 import { findTargetedLeaders, separateRoles } from './roles.ts';
+import { startClients } from './start-clients.ts';
 import { describeTopic } from './topic.ts';
 import { requireFastWrites, warmUp } from './warm-up.ts';
 import { countProbedPartitions, nameLibraries } from './workload.ts';
@@ -185,7 +185,7 @@ export async function runExperiment(
   const scene = { ...base, clock, record, logFileOf, shape: watched === undefined ? shape : undefined };
   const pipeline = wanted && cleanUp.use(await startPipeline(scene, wanted));
   const [load, prometheus] = await allSettledOrThrow([
-    loadCluster({ ...base, group, logFolder, clock, record }, experiment, plan.settings, cleanUp),
+    startClients({ ...base, group, logFolder, clock, record }, experiment, plan.settings, cleanUp),
     cluster.prometheus &&
       startMonitoring(cluster.prometheus, { admin, topic, group }).then((started) => cleanUp.use(started)),
     separate(),

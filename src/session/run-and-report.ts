@@ -6,7 +6,7 @@ import { progress } from '../reports/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../reports/write-reports.ts';
 import { getSuiteOutcome } from '../results/outcomes.ts';
 import { listOtherVersions } from '../runner/experiment.ts';
-import { loadAbout } from '../runner/load.ts';
+import { loadAbout } from '../runner/experiment-files.ts';
 import { watchOtherClusters } from '../runner/neighbour-watch.ts';
 import { runSuite, type Suite, type SuiteWatcher, storeResults } from '../runner/suite/run-suite.ts';
 import { display } from './display.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { testClients } from '../../src/commands/clients.ts';
 import { run } from '../../src/commands/run.ts';
-import { loadExperiment } from '../../src/runner/load.ts';
+import { loadExperiment } from '../../src/runner/experiment-files.ts';
 import { withApplications } from '../../src/runner/workload.ts';
 
 vi.mock('../../src/commands/run.ts', () => ({ run: vi.fn() }));

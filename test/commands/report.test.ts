@@ -7,7 +7,7 @@ import { report } from '../../src/commands/report.ts';
 import { writeResults } from '../analysis/tradeoff/literal-sweep.ts';
 import { literalResult, literalResults } from '../results/literal-results.ts';
 
-vi.mock('../../src/runner/load.ts', () => ({ loadAbout: async () => new Map() }));
+vi.mock('../../src/runner/experiment-files.ts', () => ({ loadAbout: async () => new Map() }));
 
 let place: string;
 beforeEach(() => {

@@ -16,7 +16,7 @@ import { type ApplicationOptions, startReader, startWriter } from '../workloads/
 import { type RunningGroup, startConsumer } from '../workloads/consumer.ts';
 import { probesAt, zoneIntervalMs } from '../workloads/probes.ts';
 import type { Experiment } from './experiment.ts';
-import { type LoadContext, startOptionalClients } from './optional-clients.ts';
+import { type ClientsContext, startOptionalClients } from './optional-clients.ts';
 import { firstIntervalMs } from './warm-up.ts';
 import {
   type Acks,
@@ -35,8 +35,8 @@ const gentleInFlight = 4;
 const onTheWire: Record<Acks, WireAcks> = { all: -1, 1: 1, 0: 0 };
 
 /** Adds each client to `cleanUp` as soon as it runs, so that it stops even if the next one cannot start. */
-export async function loadCluster(
-  context: LoadContext,
+export async function startClients(
+  context: ClientsContext,
   { workload, topic: shape }: Experiment,
   settings: Settings,
   cleanUp: AsyncDisposableStack,
