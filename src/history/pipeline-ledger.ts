@@ -12,10 +12,10 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key'>;
 }
 
-type Row = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>>;
+type TrackedInput = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>>;
 
 export function createPipelineLedger() {
-  const rows = new Map<number, Row>();
+  const rows = new Map<number, TrackedInput>();
   const rowOf = (number: number) => {
     const row = rows.get(number) ?? { source: '', key: 0, sentNs: 0, copies: 0 };
     rows.set(number, row);
@@ -40,10 +40,11 @@ export function createPipelineLedger() {
      * @param isLogRead whether all others without an acknowledgement were found there
      */
     listJudged(absent: ReadonlySet<number>, isLogRead: boolean): JudgedInput[] {
-      const exists = (number: number, { outcome, copies }: Row) =>
+      const exists = (number: number, { outcome, copies }: TrackedInput) =>
         copies > 0 || (!absent.has(number) && (outcome === 'ok' || (outcome === 'unknown' && isLogRead)));
       // The others need not come out, but none may come out twice.
-      const isJudged = ({ role, copies }: Row) => role === 'judged' || (role === 'trailing' && copies > 1);
+      const isJudged = ({ role, copies }: TrackedInput) =>
+        role === 'judged' || (role === 'trailing' && copies > 1);
       return [...rows]
         .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
         .sort((a, b) => a.sentNs - b.sentNs);

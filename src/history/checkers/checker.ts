@@ -53,9 +53,9 @@ export const verdict = z.object({
   count: countOrNull('Findings; null if the checker could neither find a violation nor rule it out'),
   witnesses: z.array(witness).describe(`The first ${witnessLimit} findings`),
 });
-export type Verdict = z.output<typeof verdict>;
+export type CheckerVerdict = z.output<typeof verdict>;
 
-export interface Checker extends Fold<Verdict> {
+export interface Checker extends Fold<CheckerVerdict> {
   name: string;
 }
 
@@ -130,7 +130,7 @@ export interface Findings {
   addPlace(finding: string, place: Pick<Witness, 'partition' | 'offsets'>): void;
   copy(): Findings;
   /** @param canPass whether no finding means that there is no violation */
-  getVerdict(canPass: boolean): Verdict;
+  getVerdict(canPass: boolean): CheckerVerdict;
 }
 
 function createFindings(

@@ -16,4 +16,4 @@ export const checkers = {
   offsetRewinds: committedOffsets,
 } as const satisfies Record<string, CheckerFactory>;
 
-export type { Verdict } from './checker.ts';
+export type { CheckerVerdict } from './checker.ts';

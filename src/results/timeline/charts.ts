@@ -24,7 +24,7 @@ export function chooseBinWidth(leastMs: number, isWideEnough: (binMs: number) =>
   return binWidths.find((binMs) => binMs >= leastMs && isWideEnough(binMs)) ?? binWidths.at(-1)!;
 }
 
-interface Point {
+interface LatencyPoint {
   atMs: number;
   tookMs: number;
   partition: number;
@@ -35,7 +35,7 @@ const maxPoints = 600;
 
 /** The latency of all attempts that were sent. Memory grows with their number. */
 export function buildScatter(): Fold<Scatter> {
-  const points: Point[] = [];
+  const points: LatencyPoint[] = [];
   const isWarmUp = detectWarmUp();
   return {
     add(entry) {
@@ -58,12 +58,12 @@ export function buildScatter(): Fold<Scatter> {
   };
 }
 
-function createPoint({ scheduledNs, completedNs, partition, outcome }: Operation): Point {
+function createPoint({ scheduledNs, completedNs, partition, outcome }: Operation): LatencyPoint {
   return { atMs: scheduledNs / nsPerMs, tookMs: (completedNs - scheduledNs) / nsPerMs, partition, outcome };
 }
 
 /** Keeps the fastest, the middle and the slowest attempt of each outcome in each bin. */
-function reducePoints(points: readonly Point[], binMs: number): Point[] {
+function reducePoints(points: readonly LatencyPoint[], binMs: number): LatencyPoint[] {
   const bins = Map.groupBy(points, ({ atMs, outcome }) => `${Math.floor(atMs / binMs)} ${outcome}`);
   return [...bins.values()]
     .flatMap((bin) => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Witness } from '../../../src/history/checkers/checker.ts';
-import { checkers, type Verdict } from '../../../src/history/checkers/index.ts';
+import { type CheckerVerdict, checkers } from '../../../src/history/checkers/index.ts';
 import type { Operation } from '../../../src/history/entry.ts';
 import { createWriteLedger } from '../../../src/history/write-ledger.ts';
 import { ns } from '../literals.ts';
@@ -11,7 +11,7 @@ import { at, brokers, historyOf, partitions, type Run, runs, withRecordAtEnd } f
 type Finding = keyof typeof checkers;
 
 /** All checkers, over one ledger of writes, as a run is judged. */
-function judge(run: Run): Record<Finding, Verdict> {
+function judge(run: Run): Record<Finding, CheckerVerdict> {
   const ledger = createWriteLedger();
   const all = Object.entries(checkers).map(([finding, create]) => [finding, create(ledger)] as const);
   for (const entry of historyOf(run)) {
@@ -20,7 +20,7 @@ function judge(run: Run): Record<Finding, Verdict> {
   }
   return Object.fromEntries(all.map(([finding, each]) => [finding, each.result()])) as Record<
     Finding,
-    Verdict
+    CheckerVerdict
   >;
 }
 
