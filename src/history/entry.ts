@@ -56,6 +56,8 @@ export interface Operation {
 }
 
 export type Event = { type: 'event'; timeNs: number } & EventBody;
+export type EventOf<Kind extends Event['kind']> = Extract<Event, { kind: Kind }>;
+export type BodyOf<Kind extends Event['kind']> = Extract<EventBody, { kind: Kind }>;
 
 export type EventBody =
   /**

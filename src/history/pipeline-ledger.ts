@@ -1,8 +1,8 @@
 /** Joins the inputs of a pipeline with their outputs, by number. An output can come before the acknowledgement of its input. */
-import type { Event } from './entry.ts';
+import type { EventOf } from './entry.ts';
 
-type Input = Extract<Event, { kind: 'input' }>;
-type Output = Extract<Event, { kind: 'output' }>;
+type Input = EventOf<'input'>;
+type Output = EventOf<'output'>;
 
 export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   /** Missing without an acknowledgement. */

@@ -1,5 +1,5 @@
 /** Builds `timeline.json` from a history, small enough that one page can hold the timelines of a suite. */
-import type { Event, NodeLogSign } from '../history/entry.ts';
+import type { EventOf, NodeLogSign } from '../history/entry.ts';
 import { sortByTime } from '../history/in-order.ts';
 import type { Fold } from '../history/measures/fold.ts';
 import { stalls } from '../history/measures/stalls.ts';
@@ -100,7 +100,7 @@ const ofGroups: readonly NodeLogSign[] = ['rebalance-began', 'member-expired', '
 export function collectMarks(): Fold<Marks> {
   const marks: Marks = { phases: [], leadership: [], controller: [], signs: [], group: [], metrics: [] };
 
-  function addSign({ node, what, line }: Extract<Event, { kind: 'node-log' }>, atMs: number): void {
+  function addSign({ node, what, line }: EventOf<'node-log'>, atMs: number): void {
     const last = marks.signs.findLast((sign) => sign.node === node && sign.what === what);
     if (last !== undefined && atMs - last.atMs <= sameSignMs) last.times++;
     else marks.signs.push({ atMs, node, what, times: 1, line: line.slice(0, maxLineLength) });

@@ -7,7 +7,7 @@ import { findBroker, findNodes, type Topology } from '../cluster/topology.ts';
 import type { Watched } from '../cluster/watched.ts';
 import type { FaultContext } from '../faults/fault.ts';
 import type { RunClock } from '../history/clock.ts';
-import type { EventBody, Evidence } from '../history/entry.ts';
+import type { BodyOf, Evidence } from '../history/entry.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import type { Admin, PartitionState, TopicState } from '../kafka/admin.ts';
 import { pluralize } from '../text/words.ts';
@@ -103,7 +103,7 @@ export async function waitForHealth(
   return { kind: 'healed', evidence: { 'nodes that serve': nodes.length, 'clean links': links, ...found } };
 }
 
-type Health = Extract<EventBody, { kind: 'healed' | 'trouble' }>;
+type Health = BodyOf<'healed' | 'trouble'>;
 
 function describeUnhealthy(wrong: readonly string[], afterMs: number): Health {
   const error = `after ${afterMs / 1000} s ${wrong.join(', ')}`;

@@ -1,6 +1,6 @@
 import type { ClusterWith } from '../cluster/cluster.ts';
 import type { Node } from '../cluster/topology.ts';
-import type { EventBody } from '../history/entry.ts';
+import type { BodyOf } from '../history/entry.ts';
 import type { Admin } from '../kafka/admin.ts';
 
 /** What every step of an upgrade or a migration needs. */
@@ -14,4 +14,4 @@ export interface UpgradeContext {
   recordAction(action: UpgradeAction): void;
 }
 
-export type UpgradeAction = Omit<Extract<EventBody, { kind: 'action' }>, 'kind' | 'tookMs'>;
+export type UpgradeAction = Omit<BodyOf<'action'>, 'kind' | 'tookMs'>;

@@ -1,6 +1,6 @@
 /** Judges a pipeline by its records alone: did each input come out once, more often, or never? */
 import { z } from 'zod';
-import { type Event, guarantees, pipelineStates } from '../entry.ts';
+import { type EventOf, guarantees, pipelineStates } from '../entry.ts';
 import { trackInjection } from '../measures/faults.ts';
 import type { Fold } from '../measures/fold.ts';
 import { count, countOrNull, ms, msOrNull } from '../measures/schema.ts';
@@ -53,8 +53,6 @@ export const pipeline = z
   .nullable()
   .describe('The application that reads one topic and writes another; null if there was none');
 export type MeasuredPipeline = NonNullable<z.output<typeof pipeline>>;
-
-type EventOf<Kind extends Event['kind']> = Extract<Event, { kind: Kind }>;
 
 export function checkPipeline(): Fold<MeasuredPipeline | null> {
   const ledger = createPipelineLedger();

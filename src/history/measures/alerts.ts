@@ -1,6 +1,6 @@
 /** Alerts: which ones fired after the first fault, and how long that took. */
 import { z } from 'zod';
-import type { Event } from '../entry.ts';
+import type { EventOf } from '../entry.ts';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
 import { count, ms, msOrNull } from './schema.ts';
@@ -36,7 +36,7 @@ export const alerts = z
   .describe('Alert rules that Prometheus evaluated during the run; null if there were none');
 
 export function measureAlerts(): Fold<z.output<typeof alerts>> {
-  const events: Extract<Event, { kind: 'alert' }>[] = [];
+  const events: EventOf<'alert'>[] = [];
   const injection = trackInjection();
   /** When the healing of faults began. */
   const healings: number[] = [];
@@ -90,7 +90,7 @@ interface Times {
 }
 
 function judge(
-  { alert: name, severity, forMs, active, missing, error }: Extract<Event, { kind: 'alert' }>,
+  { alert: name, severity, forMs, active, missing, error }: EventOf<'alert'>,
   { steadyNs, stepNs, faultNs, healings, startedNs, recoveredNs }: Times,
 ): Alert {
   const judged = active.filter(({ toNs }) => toNs >= steadyNs);

@@ -1,6 +1,6 @@
 /** A change that somebody else made while `watch` measured, and what Kafka showed of it. */
 import { z } from 'zod';
-import { brokerEvents, changeEndings, type Event } from '../entry.ts';
+import { brokerEvents, changeEndings, type EventOf } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { trackLeaders } from './leaders.ts';
 import { count, ms, msOrNull } from './schema.ts';
@@ -43,7 +43,7 @@ export function measureChange(): Fold<MeasuredChange | null> {
   const leaders = trackLeaders();
   const outOfSync = new Set<number>();
 
-  function addLeadership(event: Extract<Event, { kind: 'leadership' }>, atMs: number): void {
+  function addLeadership(event: EventOf<'leadership'>, atMs: number): void {
     const { partition, isr, replicas = isr } = event;
     const wasInSync = outOfSync.size === 0;
     if (isr.length < replicas.length) outOfSync.add(partition);

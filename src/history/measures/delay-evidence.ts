@@ -1,23 +1,21 @@
 /** What a history says about the reasons for which clients waited. delays.ts judges it. */
-import type { Event } from '../entry.ts';
+import type { Event, EventOf } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { nsPerMs, type Span } from './time.ts';
 
 /** The timeouts of a client in ms, by their names in the Java client. */
 export type Timeouts = Readonly<Record<string, number>>;
 
-type Task = 'writes' | 'reads' | 'serves';
-
 export interface DelayEvidence {
   /** Log lines of group coordinators. */
   groups: { timeNs: number; what: 'rebalance-began' | 'member-expired' | 'group-stable'; group: string }[];
   /** When a broker was declared dead. */
   declaredDeadNs: number[];
-  leaders: { timeNs: number; partition: number; leader: number | null }[];
+  leaders: EventOf<'leadership'>[];
   /** Requests for a partition that a broker answered, without pauses. */
-  contacts: (Span & { client: string; does: Task; broker: number; partition: number })[];
+  contacts: EventOf<'contact'>[];
   /** When a client logged that a broker did not answer in time. */
-  timeouts: { timeNs: number; client: string; does: Task }[];
+  timeouts: EventOf<'request-timeout'>[];
   /** When a fetch of the run's consumer ended that had waited for records as long as it may. */
   idleFetchesNs: number[];
   /** When a fault had cut off the consumer of the run. */
@@ -27,7 +25,7 @@ export interface DelayEvidence {
   /** When a paused node ran again. */
   resumedNs: number[];
   /** What the client library of the application logged about its own waiting. */
-  waits: (Span & Pick<Extract<Event, { kind: 'app-wait' }>, 'cause' | 'setting' | 'value'>)[];
+  waits: (Span & Pick<EventOf<'app-wait'>, 'cause' | 'setting' | 'value'>)[];
   /** When clients that kafka-chaos did not start sent requests, without pauses. */
   requests: Span[];
   /** The default timeouts of the library of each client that kafka-chaos did not start, by its client id. */
@@ -66,13 +64,11 @@ const closesConnections = new Set(['kill', 'stop', 'restart', 'out-of-memory', '
 function addEvent(evidence: DelayEvidence, event: Event): void {
   const { timeNs } = event;
   if (event.kind === 'leadership') {
-    const { partition, leader } = event;
-    evidence.leaders.push({ timeNs, partition, leader });
+    evidence.leaders.push(event);
   } else if (event.kind === 'contact') {
     evidence.contacts.push(event);
   } else if (event.kind === 'request-timeout') {
-    const { client, does } = event;
-    evidence.timeouts.push({ timeNs, client, does });
+    evidence.timeouts.push(event);
   } else if (event.kind === 'idle-fetch') {
     evidence.idleFetchesNs.push(timeNs);
   } else if (event.kind === 'fault-injected' || event.kind === 'fault-healed') {

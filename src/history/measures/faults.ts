@@ -1,7 +1,7 @@
 /** When faults began, took effect and were healed. Other measures split a run at these times. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { Entry, Event } from '../entry.ts';
+import type { Entry, EventOf } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { trackLeaders } from './leaders.ts';
 import { count, evidence, ms, msOrNull } from './schema.ts';
@@ -31,7 +31,7 @@ function trackEffects() {
     },
     /** The first effect in the current step that may belong to a fault that is not confirmed yet. */
     candidateNs: () => ended.values().next().value ?? damaged.values().next().value,
-    effectNs: ({ nodes, links, timeNs }: Extract<Event, { kind: 'fault-injected' }>) =>
+    effectNs: ({ nodes, links, timeNs }: EventOf<'fault-injected'>) =>
       Math.min(damaged.get(links.join()) ?? timeNs, ...nodes.flatMap((node) => ended.get(node) ?? [])),
   };
 }

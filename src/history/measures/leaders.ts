@@ -1,7 +1,7 @@
 /** Follows the leaders of partitions. Leadership is read every 100 ms: shorter changes are missed. */
-import type { Entry, EventBody } from '../entry.ts';
+import type { Entry, EventOf } from '../entry.ts';
 
-export type Leadership = Extract<EventBody, { kind: 'leadership' }>;
+export type Leadership = EventOf<'leadership'>;
 
 export function trackLeaders() {
   const latest = new Map<number, Leadership>();

@@ -1,6 +1,6 @@
 /** The state of nodes: crashes, ZooKeeper servers outside their ensemble, heap and processor use. */
 import { z } from 'zod';
-import type { Entry } from '../entry.ts';
+import type { EventOf } from '../entry.ts';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
 import { count, countOrNull, ms, sinceMethodBegan } from './schema.ts';
@@ -113,7 +113,7 @@ type Ensemble = z.output<typeof ensemble>;
 
 export function measureEnsemble(): Fold<Ensemble> {
   const spans: z.output<typeof ensembleSpan>[] = [];
-  let before: Extract<Entry, { kind: 'ensemble' }> | undefined;
+  let before: EventOf<'ensemble'> | undefined;
   return {
     add(entry) {
       if (entry.type !== 'event' || entry.kind !== 'ensemble') return;

@@ -1,6 +1,6 @@
 /** What the topics and consumer groups of others felt. */
 import { z } from 'zod';
-import type { Event } from '../entry.ts';
+import type { EventOf } from '../entry.ts';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
 import { count, ms } from './schema.ts';
@@ -111,7 +111,7 @@ export function measureOtherTopics(): Fold<OtherTopics> {
   };
 }
 
-type TopicState = Extract<Event, { kind: 'other-topic' }>;
+type TopicState = EventOf<'other-topic'>;
 
 /** The longest time in which a partition of each topic could not be written. */
 function trackTopics() {

@@ -19,10 +19,11 @@
  */
 import { z } from 'zod';
 import { isClients } from '../../cluster/topology.ts';
-import type { EventBody, Operation } from '../entry.ts';
+import type { Operation } from '../entry.ts';
 import { getMsSinceEffect, type Injection, trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
 import { findCaughtUpNs, type Lag } from './lag.ts';
+import type { Leadership } from './leaders.ts';
 import { recoveryStep } from './schema.ts';
 import type { SteadyService } from './steady.ts';
 import { nsPerMs } from './time.ts';
@@ -55,8 +56,6 @@ interface RecoveryOptions {
   steady?: () => SteadyService;
   lag?: () => Lag;
 }
-
-type Leadership = Extract<EventBody, { kind: 'leadership' }>;
 
 export function measureRecovery({ partitions, nodes = [], steady, lag }: RecoveryOptions): Fold<Recovery> {
   const marks = trackInjection();
@@ -92,7 +91,7 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
     fullIsrNs = undefined;
   }
 
-  function addLeadership(event: Leadership & { timeNs: number }): void {
+  function addLeadership(event: Leadership): void {
     const was = before.get(event.partition);
     now.set(event.partition, event);
     if (marks.result().stepNs === undefined || was === undefined) {

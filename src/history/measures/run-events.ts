@@ -1,12 +1,11 @@
 /** Events that the run itself recorded: phases, actions, comparisons, trials, troubles and notes. */
 import { z } from 'zod';
 import { migrationPhases } from '../../cluster/migration.ts';
-import { actionNames, type Event, phaseNames } from '../entry.ts';
+import { actionNames, type Event, type EventOf, phaseNames } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { count, evidence, ms } from './schema.ts';
 import { ceilMs } from './time.ts';
 
-type EventOf<Kind extends Event['kind']> = Extract<Event, { kind: Kind }>;
 /** An event with its time in milliseconds since the run began. */
 export type EventItem<Kind extends Event['kind']> = { atMs: number } & Omit<
   EventOf<Kind>,

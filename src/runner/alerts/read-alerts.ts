@@ -1,11 +1,11 @@
 /** Reads what happened to each alert during a run, as Prometheus evaluated it. */
 import type { Prometheus, Series } from '../../cluster/abilities.ts';
 import type { RunClock } from '../../history/clock.ts';
-import type { EventBody } from '../../history/entry.ts';
+import type { BodyOf } from '../../history/entry.ts';
 import { suggestNames } from '../../text/suggest.ts';
 import { getMetricName, listNeededSelectors } from './selectors.ts';
 
-type AlertEvent = Extract<EventBody, { kind: 'alert' }>;
+type AlertEvent = BodyOf<'alert'>;
 
 interface Rule {
   type: string;

@@ -1,9 +1,9 @@
 /** Reads the metrics that people watch during an incident, as Prometheus saw them during a run. */
 import type { Prometheus, Series } from '../../cluster/abilities.ts';
 import type { RunClock } from '../../history/clock.ts';
-import type { EventBody } from '../../history/entry.ts';
+import type { BodyOf } from '../../history/entry.ts';
 
-type MetricEvent = Extract<EventBody, { kind: 'metric' }>;
+type MetricEvent = BodyOf<'metric'>;
 
 const metrics = {
   'Under-replicated partitions': 'sum(kafka_server_replicamanager_underreplicatedpartitions)',

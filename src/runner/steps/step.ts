@@ -9,7 +9,7 @@ import type { Mode } from '../../cluster/mode.ts';
 import type { Node, Topology } from '../../cluster/topology.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { RunClock } from '../../history/clock.ts';
-import type { EventBody, PhaseName } from '../../history/entry.ts';
+import type { BodyOf, EventBody, PhaseName } from '../../history/entry.ts';
 import type { Inventory } from '../../kafka/inventory.ts';
 import type { Probe } from '../../workloads/probe.ts';
 import type { ActiveFaults } from '../active-faults.ts';
@@ -115,7 +115,7 @@ interface Task {
 }
 
 /** The trouble that a task of the method failed. */
-export function createTrouble({ task, phase }: Task, error: string): Extract<EventBody, { kind: 'trouble' }> {
+export function createTrouble({ task, phase }: Task, error: string): BodyOf<'trouble'> {
   const name = phase === undefined ? task : `${task} ${phase}`;
   const data = { task, error, ...(phase !== undefined && { phase }) };
   return { kind: 'trouble', what: `${name}: ${error}`, ofMethod: true, ...data };

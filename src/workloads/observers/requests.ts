@@ -8,7 +8,7 @@ import { mapToOwnNames, readTimeouts } from '../../clients/settings.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { findNodes, type Node } from '../../cluster/topology.ts';
 import type { RunClock } from '../../history/clock.ts';
-import type { Event } from '../../history/entry.ts';
+import type { Event, EventOf } from '../../history/entry.ts';
 import { type Admin, openAdmin } from '../../kafka/admin.ts';
 import { alterConfig } from '../../kafka/configuration.ts';
 
@@ -43,8 +43,8 @@ const pauseNs = 7e9;
 const shortPauseNs = 5e8;
 const checkEveryMs = 1_000;
 
-type Foreign = Extract<Event, { kind: 'foreign-client' }>;
-type Contact = Omit<Extract<Event, { kind: 'contact' }>, 'type' | 'kind' | 'timeNs'>;
+type Foreign = EventOf<'foreign-client'>;
+type Contact = Omit<EventOf<'contact'>, 'type' | 'kind' | 'timeNs'>;
 
 /** `watch` keeps the log on until its signal aborts; `readLogLine` needs every line of the nodes' logs. */
 export function requestObserver(cluster: Cluster, clock: RunClock, emit: (event: Event) => void) {

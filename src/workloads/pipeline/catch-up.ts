@@ -2,14 +2,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
-import type { EventBody } from '../../history/entry.ts';
+import type { BodyOf } from '../../history/entry.ts';
 import type { Inputs } from './inputs.ts';
 import type { Outputs } from './outputs.ts';
 import type { Progress } from './progress.ts';
 import type { PipelineRecord, RecordFormat } from './records.ts';
 import { type PipelineTopic, toPipelineRecord } from './topics.ts';
 
-type Ending = Omit<Extract<EventBody, { kind: 'pipeline-ended' }>, 'kind'>;
+type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
 
 interface Scene {
   inputs: Inputs;

@@ -2,12 +2,12 @@
 import { crc32 } from 'node:zlib';
 import type { Access } from '../../cluster/access.ts';
 import type { RunClock } from '../../history/clock.ts';
-import type { EventBody, InputRole } from '../../history/entry.ts';
+import type { BodyOf, InputRole } from '../../history/entry.ts';
 import { writeAborted } from '../../kafka/aborted-records.ts';
 import { openKeyedProducer } from '../../kafka/keyed-producer.ts';
 import type { RecordFormat } from './records.ts';
 
-export type Input = Extract<EventBody, { kind: 'input' }>;
+export type Input = BodyOf<'input'>;
 
 interface InputOptions {
   access: Access;

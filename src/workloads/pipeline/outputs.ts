@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../cluster/access.ts';
-import type { EventBody } from '../../history/entry.ts';
+import type { BodyOf } from '../../history/entry.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import { endOffsets } from '../../kafka/final-reader.ts';
 import { followTopic } from '../../kafka/follow-topic.ts';
@@ -15,7 +15,7 @@ interface OutputOptions {
   admin: Admin;
   topic: PipelineTopic;
   format: RecordFormat;
-  onOutput(output: Extract<EventBody, { kind: 'output' }>): void;
+  onOutput(output: BodyOf<'output'>): void;
 }
 
 export type Outputs = Awaited<ReturnType<typeof followOutputs>>;
