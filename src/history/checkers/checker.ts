@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { type Event, type Operation, outcomes } from '../entry.ts';
 import type { Fold } from '../measures/fold.ts';
 import { countOrNull } from '../measures/schema.ts';
-import { createWriteLedger, type WriteLedger } from '../write-ledger.ts';
+import type { WriteLedger } from '../write-ledger.ts';
 import { type Forensics, forensics, type LeaderEpochs, trackLeaderEpochs } from './forensics.ts';
 
 export const outcome = z.enum(['passed', 'failed', 'inconclusive']);
@@ -55,15 +55,8 @@ export const verdict = z.object({
 });
 export type CheckerVerdict = z.output<typeof verdict>;
 
-export interface Checker extends Fold<CheckerVerdict> {
-  name: string;
-}
-
-/**
- * Creates a checker. All checkers of a run share one ledger of its writes. The caller adds each write to the
- * ledger first. Without a ledger the checker keeps its own.
- */
-export type CheckerFactory = (ledger?: WriteLedger) => Checker;
+/** All checkers of a run share one ledger of its writes. The caller adds each write to the ledger first. */
+export type CheckerFactory = (writes: WriteLedger) => Fold<CheckerVerdict>;
 
 /** The final read is complete if the run ended after it without trouble, such as a hanging transaction. */
 interface FinalRead {
@@ -90,15 +83,13 @@ interface Check {
 }
 
 export function defineChecker(name: string, createCheck: (context: Context) => Check): CheckerFactory {
-  return (ledger) => {
+  return (writes) => {
     const epochs = trackLeaderEpochs();
     const finalRead: FinalRead = { hasBegun: false, isComplete: false, hasRecords: false };
     let hasFailed = false;
-    const writes = ledger ?? createWriteLedger();
     const findings = createFindings(name, epochs);
     const check = createCheck({ writes, finalRead, epochs, findings });
     return {
-      name,
       add(entry) {
         if (entry.type === 'event') {
           epochs.add(entry);
@@ -110,7 +101,6 @@ export function defineChecker(name: string, createCheck: (context: Context) => C
           return;
         }
         if (entry.kind === 'read') finalRead.hasRecords = true;
-        if (ledger === undefined && entry.kind === 'produce') writes.add(entry);
         check.addOperation?.(entry);
       },
       result() {

@@ -15,5 +15,3 @@ export const checkers = {
   divergent: replicasAgree,
   offsetRewinds: committedOffsets,
 } as const satisfies Record<string, CheckerFactory>;
-
-export type { CheckerVerdict } from './checker.ts';

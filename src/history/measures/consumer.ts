@@ -1,6 +1,6 @@
 /** What the running consumer received: read availability, and repeated deliveries. */
 import type { Operation } from '../entry.ts';
-import { type Column, createColumn, createValueIndex, type ValueIndex } from '../write-ledger.ts';
+import { type Column, createColumn, type ValueIndex } from '../write-ledger.ts';
 import type { Fold } from './fold.ts';
 import { countOperations } from './outcomes.ts';
 import { type Stalls, stalls } from './stalls.ts';
@@ -120,9 +120,8 @@ function createTrack(threshold: number, machine: Stalls): Track {
 /**
  * Counts repeated deliveries: the same value from the same partition and offset. At-least-once delivery
  * allows them, so no checker reports them.
- * @param values the ledger of writes, if there is one
  */
-export function countRedeliveries(values: ValueIndex = createValueIndex()): Fold<number> {
+export function countRedeliveries(values: ValueIndex): Fold<number> {
   /** By partition, the value that was delivered last at each offset: its row plus 1. */
   const delivered = new Map<number, Column>();
   let count = 0;

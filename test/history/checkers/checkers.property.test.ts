@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Witness } from '../../../src/history/checkers/checker.ts';
-import { type CheckerVerdict, checkers } from '../../../src/history/checkers/index.ts';
+import type { CheckerVerdict, Witness } from '../../../src/history/checkers/checker.ts';
+import { checkers } from '../../../src/history/checkers/index.ts';
 import type { Operation } from '../../../src/history/entry.ts';
 import { createWriteLedger } from '../../../src/history/write-ledger.ts';
 import { ns } from '../literals.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type Checker, worstOutcome } from '../../../src/history/checkers/checker.ts';
+import { type CheckerFactory, worstOutcome } from '../../../src/history/checkers/checker.ts';
 import { checkers } from '../../../src/history/checkers/index.ts';
 import type { Entry } from '../../../src/history/entry.ts';
 import { consume, event, failure, fold, leadership, phase, read, write } from '../literals.ts';
-import { administer, committed, replicaRead } from './literals.ts';
+import { administer, committed, replicaRead, withLedger } from './literals.ts';
 
-const check = (create: () => Checker, entries: Entry[]) => fold(entries, create());
+const check = (create: CheckerFactory, entries: Entry[]) => fold(entries, withLedger(create));
 
 /** Three records, written, delivered and read, also from each replica. */
 const written = [write(0, 'a', 0), write(20, 'b', 1), write(40, 'c', 2)];
@@ -38,7 +38,7 @@ describe.each(Object.entries(checkers))('any checker: %s', (_, create) => {
 
   it('returns the same result twice', () => {
     const damaged = { ...replicated[4]!, value: 'x', corrupted: true as const };
-    const checker = create();
+    const checker = withLedger(create);
     for (const each of [...without(clean, replicated[4]!, replicated[5]!, delivered[1]!), damaged, end]) {
       checker.add(each);
     }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkers } from '../../../src/history/checkers/index.ts';
 import type { Entry, Operation } from '../../../src/history/entry.ts';
 import { consume, failure, fold, phase, read, write } from '../literals.ts';
-import { committed } from './literals.ts';
+import { committed, withLedger } from './literals.ts';
 
 const values = ['a', 'b', 'c', 'd', 'e'];
 const readBack = values.map((value, offset) => read(101 + offset, value, offset));
@@ -10,7 +10,7 @@ const deliveries = (...offsets: number[]) =>
   offsets.map((offset, i) => consume(10 + i, values[offset] ?? 'beyond', offset));
 
 const checkSkips = (before: Entry[], reads: Operation[] = readBack) =>
-  fold([...before, phase(100, 'final-read'), ...reads, phase(200, 'end')], checkers.skipped());
+  fold([...before, phase(100, 'final-read'), ...reads, phase(200, 'end')], withLedger(checkers.skipped));
 
 describe('no-skips', () => {
   it('passes if all records are delivered in order', () => {
@@ -76,7 +76,7 @@ describe('no-skips', () => {
 });
 
 const checkCommits = (entries: Entry[]) =>
-  fold([...entries, phase(100, 'final-read'), phase(200, 'end')], checkers.offsetRewinds());
+  fold([...entries, phase(100, 'final-read'), phase(200, 'end')], withLedger(checkers.offsetRewinds));
 
 describe('committed-offsets', () => {
   it('passes if offsets only increase', () => {

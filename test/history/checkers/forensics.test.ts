@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkers } from '../../../src/history/checkers/index.ts';
 import type { Entry } from '../../../src/history/entry.ts';
 import { fold, leadership, operation, phase, read, write } from '../literals.ts';
-import { replicaRead } from './literals.ts';
+import { replicaRead, withLedger } from './literals.ts';
 
 /** Broker 1 acknowledges a, b and c in epoch 7; broker 2 follows uncleanly, without b and c, and writes d. */
 const epochs = [
@@ -22,7 +22,7 @@ const begin = phase(100, 'final-read');
 const end = phase(200, 'end');
 
 const explainLosses = (history: Entry[]) =>
-  fold(history, checkers.lost()).witnesses.map(({ value, forensics }) => ({ value, ...forensics }));
+  fold(history, withLedger(checkers.lost)).witnesses.map(({ value, forensics }) => ({ value, ...forensics }));
 
 describe('the forensics of a lost record', () => {
   it('name the record at the offset now, the next leader and the end of the log', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkers } from '../../../src/history/checkers/index.ts';
 import type { Entry, Operation } from '../../../src/history/entry.ts';
 import { event, fold, leadership, phase, read } from '../literals.ts';
-import { replicaRead } from './literals.ts';
+import { replicaRead, withLedger } from './literals.ts';
 
 const values = ['a', 'b', 'c', 'd'];
 const readBack = values.map((value, offset) => read(101 + offset, value, offset));
@@ -16,7 +16,10 @@ const replica = (broker: number, held: readonly (string | undefined)[], fields =
   );
 
 const check = (replicas: Operation[], before: Entry[] = [], reads = readBack) =>
-  fold([...before, phase(100, 'final-read'), ...reads, ...replicas, phase(200, 'end')], checkers.divergent());
+  fold(
+    [...before, phase(100, 'final-read'), ...reads, ...replicas, phase(200, 'end')],
+    withLedger(checkers.divergent),
+  );
 
 const readOrders: [string, (...replicas: Operation[][]) => Operation[]][] = [
   ['one after the other', (...replicas) => replicas.flat()],

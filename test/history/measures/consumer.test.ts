@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../src/history/entry.ts';
 import { countRedeliveries, measureConsumption } from '../../../src/history/measures/consumer.ts';
 import { findCaughtUpNs, measureLag } from '../../../src/history/measures/lag.ts';
+import { createValueIndex } from '../../../src/history/write-ledger.ts';
 import {
   consume,
   event,
@@ -249,6 +250,6 @@ describe('redeliveries', () => {
       consume(3, 'a', 0),
       consume(4, 'a', 7),
     ];
-    expect(fold(history, countRedeliveries())).toBe(2);
+    expect(fold(history, countRedeliveries(createValueIndex()))).toBe(2);
   });
 });
