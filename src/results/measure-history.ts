@@ -5,26 +5,30 @@ import { checkers } from '../history/checkers/index.ts';
 import type { Entry, Operation } from '../history/entry.ts';
 import { sortByTime } from '../history/in-order.ts';
 import { measureAvailability } from '../history/measures/availability.ts';
+import { measureClient, measureWrites } from '../history/measures/client.ts';
 import { countRedeliveries, measureConsumption } from '../history/measures/consumer.ts';
 import { collectDelayEvidence } from '../history/measures/delay-evidence.ts';
 import { measureControllers } from '../history/measures/elections.ts';
 import { trackInjection } from '../history/measures/faults.ts';
-import type { Fold } from '../history/measures/fold.ts';
+import { combineFolds, type Fold, mapResult } from '../history/measures/fold.ts';
+import { measureGroup } from '../history/measures/group.ts';
 import { measureParts } from '../history/measures/index.ts';
 import { measureLag } from '../history/measures/lag.ts';
-import { measureLatency } from '../history/measures/latency.ts';
-import { countErrors, countOperations } from '../history/measures/outcomes.ts';
-import { measureRecovery, type NamedNode } from '../history/measures/recovery.ts';
+import { countOperations } from '../history/measures/outcomes.ts';
+import type { NamedNode } from '../history/measures/recovery.ts';
 import { collectRemarks } from '../history/measures/run-events.ts';
 import { measureProcessorLoad, stalls } from '../history/measures/stalls.ts';
-import { measureSteadyService } from '../history/measures/steady.ts';
 import { ceilMs, floorMs, getCompletedNs } from '../history/measures/time.ts';
-import { detectWarmUp } from '../history/measures/warm-up.ts';
+import { ignoreWarmUp } from '../history/measures/warm-up.ts';
 import { type Availability, findNoise, getThresholdNs } from '../history/measures/windows.ts';
-import { filterWorkload, ignoreTopicQueries, probeWorkload } from '../history/measures/workload.ts';
-import { createWriteLedger } from '../history/write-ledger.ts';
+import {
+  filterReads,
+  ignoreTopicQueries,
+  probeWorkload,
+  zoneWorkloads,
+} from '../history/measures/workload.ts';
+import { createWriteLedger, type WriteLedger } from '../history/write-ledger.ts';
 import { explainDelays } from './client-delays.ts';
-import { measureApplications, measureReads } from './measure-applications.ts';
 import type { MeasureOptions } from './measure-options.ts';
 
 /**
@@ -35,107 +39,87 @@ export async function measureHistory(
   entries: AsyncIterable<Entry> | Iterable<Entry>,
   options: MeasureOptions,
 ) {
-  const { intervalMs, partitions = [], consumer = true } = options;
+  const {
+    intervalMs,
+    readableEveryMs = intervalMs,
+    partitions = [],
+    consumer = true,
+    timeouts = {},
+  } = options;
   const { nodes = namedBrokers(options.brokerIds ?? {}) } = options;
-  const { administerEveryMs, newClientsEveryMs, readableEveryMs = intervalMs } = options;
-  const { timeouts = {} } = options;
-  const folds: Pick<Fold<unknown>, 'add'>[] = [];
-  /** Gives the fold every entry except requests of the warm-up, after the folds that were added before. */
-  const add = <T extends Fold<unknown>>(fold: T): T => {
-    folds.push(fold);
-    return fold;
-  };
-  // Only writes of the probe measure the cluster. The consumer reads the records of all clients.
-  const addForProbe = <T>(fold: Fold<T>) => add(filterWorkload(probeWorkload, fold));
-  const measureService = (kind: Operation['kind'], everyMs: number | undefined) =>
-    everyMs === undefined
-      ? undefined
-      : add(ignoreTopicQueries(measureAvailability({ kind, intervalMs: everyMs, partitions: [0] })));
-
-  const admin = measureService('administer', administerEveryMs);
-  const newClients = measureService('connect', newClientsEveryMs);
-  const app = measureService('call', options.appEveryMs);
-  const availability = measureAvailability({ kind: 'produce', intervalMs, partitions });
-  const produce = addForProbe(availability);
-  const errors = addForProbe(countErrors());
-  const latencyMs = addForProbe(measureLatency({ disturbedUntilNs: availability.disturbedUntilNs }));
-  const steadyService = addForProbe(measureSteadyService());
-  const lag = add(measureLag({ thresholdNs: getThresholdNs(readableEveryMs) }));
-  const recovery = addForProbe(
-    measureRecovery({
-      partitions: () => produce.result().partitions,
-      nodes,
-      steady: steadyService.result,
-      ...(consumer && { lag: lag.result }),
+  const ledger = createWriteLedger();
+  const admin = measureService('administer', options.administerEveryMs);
+  const lag = measureLag({ thresholdNs: getThresholdNs(readableEveryMs) });
+  const machineStalls = stalls();
+  const measures = ignoreWarmUp(
+    combineFolds({
+      // Only writes of the probe measure the cluster. The consumer reads the records of all clients.
+      probe: measureWrites(
+        { name: probeWorkload, intervalMs, partitions, nodes },
+        consumer ? lag.result : undefined,
+      ),
+      reads: measureReads(undefined, readableEveryMs, partitions),
+      consumption: measureConsumption({ intervalMs: readableEveryMs, partitions }),
+      redelivered: countRedeliveries(ledger),
+      lag,
+      admin,
+      newClients: measureService('connect', options.newClientsEveryMs),
+      app: measureService('call', options.appEveryMs),
+      controllers: ignoreTopicQueries(
+        measureControllers({ administration: () => admin.result()?.partitions[0] }),
+      ),
+      parts: measureParts(),
+      delayEvidence: collectDelayEvidence(),
+      remarks: collectRemarks(),
+      injection: trackInjection(),
+      stalls: machineStalls,
+      processors: measureProcessorLoad(),
     }),
   );
-  const controllers = add(
-    ignoreTopicQueries(measureControllers({ administration: admin && (() => admin.result().partitions[0]) })),
-  );
-  const reads = add(measureReads(undefined, readableEveryMs, partitions));
-  const consumption = add(measureConsumption({ intervalMs: readableEveryMs, partitions }));
-  const parts = add(measureParts());
-  const delayEvidence = add(collectDelayEvidence());
-  const remarks = add(collectRemarks());
-  const injection = add(trackInjection());
-  const machineStalls = add(stalls());
-  const processors = add(measureProcessorLoad());
-
-  const ledger = createWriteLedger();
-  const redeliveries = add(countRedeliveries(ledger));
-  const others = measureApplications({ ...options, partitions, nodes }, ledger, add);
-  const checks = Object.entries(checkers).map(([finding, create]) => ({ finding, checker: create(ledger) }));
-  const writes = countOperations('produce');
   // Acknowledged records of the warm-up must not get lost either.
-  const withWarmUp = [writes, ...checks.map(({ checker }) => checker), ...others.withWarmUp];
+  const writes = countOperations('produce');
+  const checks = Object.entries(checkers).map(([finding, create]) => ({ finding, checker: create(ledger) }));
+  const others = measureApplications({ ...options, partitions, nodes }, ledger);
+  const folds = [writes, ...checks.map(({ checker }) => checker), others, measures];
 
-  const isWarmUp = detectWarmUp();
   let lastNs = 0;
   for await (const entry of sortByTime(entries)) {
     lastNs = Math.max(lastNs, getCompletedNs(entry));
     if (entry.type === 'operation' && entry.kind === 'produce') ledger.add(entry);
-    for (const each of withWarmUp) each.add(entry);
-    if (isWarmUp(entry)) continue;
     for (const each of folds) each.add(entry);
   }
 
-  const availabilities = {
-    produce: produce.result(),
+  const measured = measures.result();
+  const { probe, reads, redelivered, app } = measured;
+  const ofCluster = {
+    produce: probe.produce,
     // Older histories have no fetches.
-    consume: isMeasured(reads.result()) ? reads.result() : null,
-    admin: admin?.result() ?? null,
-    newClients: newClients?.result() ?? null,
-    app: app?.result() ?? null,
+    consume: isMeasured(reads) ? reads : null,
+    admin: measured.admin,
+    newClients: measured.newClients,
   };
-  // The user's application may pause by itself.
-  const { app: _, ...ofCluster } = availabilities;
-  const { beganNs } = injection.result();
+  const { beganNs } = measured.injection;
   const firstFaultMs = beganNs === undefined ? null : floorMs(beganNs);
-  const { troubles, notes, healed, isComplete } = remarks.result();
+  const { troubles, notes, healed, isComplete } = measured.remarks;
   const checked = checks
     .map(({ finding, checker }) => ({ finding, verdict: checker.result() }))
     .filter(({ finding }) => consumer || finding !== 'undelivered');
   const counts = Object.fromEntries(checked.map(({ finding, verdict }) => [finding, verdict.count]));
-  const redelivered = redeliveries.result();
   const { undelivered = null, skipped = null } = counts;
-  const ofEveryRun = { undelivered, skipped, redelivered };
+  const kafkajs = { ...measured.consumption, safety: { undelivered, skipped, redelivered } };
   const { zones, clients, groups } = others.result();
-  const ofClients = {
-    clients,
-    groups: { ...(consumer && { kafkajs: { ...consumption.result(), safety: ofEveryRun } }), ...groups },
-  };
+  const felt = { ...ofCluster, app, clients, groups: { ...(consumer && { kafkajs }), ...groups } };
   return {
     isComplete,
     durationMs: ceilMs(lastNs),
-    ...parts.result(),
-    ...availabilities,
-    ...ofClients,
+    ...measured.parts,
+    ...felt,
     zones,
-    delays: explainDelays({ ...availabilities, ...ofClients }, timeouts, delayEvidence.result()),
-    errors: errors.result(),
-    latencyMs: latencyMs.result(),
-    recovery: recovery.result(),
-    controllers: controllers.result(),
+    delays: explainDelays(felt, timeouts, measured.delayEvidence),
+    errors: probe.errors,
+    latencyMs: probe.latencyMs,
+    recovery: probe.recovery,
+    controllers: measured.controllers,
     safety: {
       acknowledged: writes.result().ok,
       redelivered: consumer ? redelivered : null,
@@ -146,13 +130,50 @@ export async function measureHistory(
     harness: {
       troubles,
       notes,
-      stalls: machineStalls.result(),
-      processors: processors.result(),
+      stalls: measured.stalls,
+      processors: measured.processors,
+      // The user's application may pause by itself.
       noiseBeforeFault: Object.values(ofCluster).flatMap((each) =>
         each === null ? [] : findNoise(each, firstFaultMs, machineStalls),
       ),
     },
   };
+}
+
+/** Measures the clients besides the probe: applications with a client library, their consumer groups, and the clients in zones. */
+function measureApplications(
+  options: MeasureOptions & Required<Pick<MeasureOptions, 'partitions' | 'nodes'>>,
+  ledger: WriteLedger,
+) {
+  const { readableEveryMs = options.intervalMs, partitions, nodes, applications = [], zones } = options;
+  const measureWriter = (name: string, intervalMs: number) =>
+    measureClient({ name, intervalMs, partitions, nodes }, ledger);
+  const measureReader = (name: string, isOrdered = true) =>
+    measureGroup({ name, isOrdered, intervalMs: readableEveryMs, partitions, ledger });
+  const measureZone = (zone: string, intervalMs: number) => {
+    const writer = measureWriter(zoneWorkloads(zone).writer, intervalMs);
+    const consume = ignoreWarmUp(measureReads(zone, intervalMs, partitions));
+    return mapResult(combineFolds({ writer, consume }), ({ writer, consume }) => ({ ...writer, consume }));
+  };
+  const byName = <T>(folds: [name: string, fold: Fold<T>][]) =>
+    combineFolds<Record<string, T>>(Object.fromEntries(folds));
+  const writers = applications.filter(({ writes = true }) => writes);
+  const readers = applications.filter(({ reads }) => reads);
+  return combineFolds({
+    clients: byName(writers.map(({ client, intervalMs }) => [client, measureWriter(client, intervalMs)])),
+    groups: byName(readers.map(({ client, isOrdered }) => [client, measureReader(client, isOrdered)])),
+    zones: byName(zones?.names.map((zone) => [zone, measureZone(zone, zones.intervalMs)]) ?? []),
+  });
+}
+
+/** Reads of the probe in a zone, or those outside of all zones. */
+const measureReads = (zone: string | undefined, intervalMs: number, partitions: readonly number[]) =>
+  filterReads(zone, measureAvailability({ kind: 'fetch', intervalMs, partitions }));
+
+/** The result is null if the run has no such client. */
+function measureService(kind: Operation['kind'], intervalMs: number | undefined): Fold<Availability | null> {
+  if (intervalMs === undefined) return { add() {}, result: () => null };
+  return ignoreTopicQueries(measureAvailability({ kind, intervalMs, partitions: [0] }));
 }
 
 function namedBrokers(ids: Readonly<Record<string, number>>): NamedNode[] {

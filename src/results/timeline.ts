@@ -1,7 +1,7 @@
 /** Builds `timeline.json` from a history, small enough that one page can hold the timelines of a suite. */
 import type { EventOf, NodeLogSign } from '../history/entry.ts';
 import { sortByTime } from '../history/in-order.ts';
-import type { Fold } from '../history/measures/fold.ts';
+import { combineFolds, type Fold } from '../history/measures/fold.ts';
 import { stalls } from '../history/measures/stalls.ts';
 import { ceilMs, getCompletedNs, nsPerMs } from '../history/measures/time.ts';
 import { filterWorkload, probeWorkload } from '../history/measures/workload.ts';
@@ -21,25 +21,26 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
   const { workload } = parseRunFacts(historyPath, await readHeader(historyPath));
   const { intervalMs } = workload;
   const partitions = Array.from({ length: workload.partitions }, (_, partition) => partition);
-  const folds = {
+  const folds = combineFolds({
     lanes: filterWorkload(probeWorkload, buildLanes({ intervalMs, partitions })),
     latency: filterWorkload(probeWorkload, buildScatter()),
     errors: filterWorkload(probeWorkload, countErrorsOverTime()),
     lag: measureLagOverTime(),
     marks: collectMarks(),
     stalls: stalls(),
-  };
+  });
   let lastNs = 0;
   for await (const entry of sortByTime(readHistory(historyPath))) {
     lastNs = Math.max(lastNs, getCompletedNs(entry));
-    for (const each of Object.values<Fold<unknown>>(folds)) each.add(entry);
+    folds.add(entry);
   }
   const durationMs = ceilMs(lastNs);
-  const { phases, ...marks } = folds.marks.result();
+  const found = folds.result();
+  const { phases, ...marks } = found.marks;
   const all = {
     ...marks,
-    lanes: folds.lanes.result(),
-    stalls: folds.stalls.result().map(({ fromMs, toMs }) => ({ fromMs: round(fromMs), toMs: round(toMs) })),
+    lanes: found.lanes,
+    stalls: found.stalls.map(({ fromMs, toMs }) => ({ fromMs: round(fromMs), toMs: round(toMs) })),
   };
   const kept = {
     leadership: keepHeaviest(all.leadership, limits.leadership, weighLeadership(all.leadership)),
@@ -53,9 +54,9 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     schema: timelineVersion,
     durationMs,
     phases: phases.map((phase, i) => ({ ...phase, toMs: phases[i + 1]?.fromMs ?? durationMs })),
-    latency: folds.latency.result(),
-    errors: folds.errors.result(),
-    lag: folds.lag.result(),
+    latency: found.latency,
+    errors: found.errors,
+    lag: found.lag,
     metrics: marks.metrics,
     ...kept,
     leftOut: Object.fromEntries(

@@ -1,8 +1,8 @@
 /** Alerts: which ones fired after the first fault, and how long that took. */
 import { z } from 'zod';
-import type { EventOf } from '../entry.ts';
+import type { EventOf, PhaseName } from '../entry.ts';
 import { trackInjection } from './faults.ts';
-import type { Fold } from './fold.ts';
+import { combineFolds, type Fold, listEvents, mapResult } from './fold.ts';
 import { count, ms, msOrNull } from './schema.ts';
 import { ceilMs, floorMs } from './time.ts';
 
@@ -36,42 +36,34 @@ export const alerts = z
   .describe('Alert rules that Prometheus evaluated during the run; null if there were none');
 
 export function measureAlerts(): Fold<z.output<typeof alerts>> {
-  const events: EventOf<'alert'>[] = [];
-  const injection = trackInjection();
-  /** When the healing of faults began. */
-  const healings: number[] = [];
-  let steadyNs = 0;
-  /** When a process started last. */
-  let startedNs = 0;
-  let recoveredNs = 0;
-  return {
-    add(entry) {
-      injection.add(entry);
-      if (entry.type !== 'event') return;
-      if (entry.kind === 'alert') events.push(entry);
-      if (entry.kind === 'process' && entry.running) startedNs = entry.timeNs;
-      if (entry.kind === 'phase' && entry.name === 'steady') steadyNs = entry.timeNs;
-      if (entry.kind === 'phase' && entry.name === 'healing') healings.push(entry.timeNs);
-      if (entry.kind === 'phase' && entry.name === 'recovery') recoveredNs = entry.timeNs;
-    },
-    result() {
-      if (events.length === 0) return null;
-      const { stepNs, tookEffectNs } = injection.result();
-      const fault =
-        stepNs === undefined || tookEffectNs === undefined
-          ? { stepNs: Infinity, faultNs: Infinity }
-          : { stepNs, faultNs: tookEffectNs };
-      const times = { steadyNs, startedNs, recoveredNs, ...fault, healings };
-      const rules = events.map((event) => judge(event, times));
-      const countOf = (state: Alert['state']) => rules.filter((rule) => rule.state === state).length;
-      return {
-        fired: countOf('fired'),
-        falseAlarms: countOf('false alarm'),
-        withoutData: countOf('no data'),
-        rules,
-      };
-    },
-  };
+  const folds = combineFolds({
+    events: listEvents('alert'),
+    phases: listEvents('phase'),
+    processes: listEvents('process'),
+    injection: trackInjection(),
+  });
+  return mapResult(folds, ({ events, phases, processes, injection: { stepNs, tookEffectNs } }) => {
+    if (events.length === 0) return null;
+    const timesOf = (phase: PhaseName) =>
+      phases.filter(({ name }) => name === phase).map(({ timeNs }) => timeNs);
+    const times = {
+      steadyNs: timesOf('steady').at(-1) ?? 0,
+      ...(stepNs === undefined || tookEffectNs === undefined
+        ? { stepNs: Infinity, faultNs: Infinity }
+        : { stepNs, faultNs: tookEffectNs }),
+      healings: timesOf('healing'),
+      startedNs: processes.findLast(({ running }) => running)?.timeNs ?? 0,
+      recoveredNs: timesOf('recovery').at(-1) ?? 0,
+    };
+    const rules = events.map((event) => judge(event, times));
+    const countOf = (state: Alert['state']) => rules.filter((rule) => rule.state === state).length;
+    return {
+      fired: countOf('fired'),
+      falseAlarms: countOf('false alarm'),
+      withoutData: countOf('no data'),
+      rules,
+    };
+  });
 }
 
 /** Prometheus reads the nodes every 5 s and evaluates alerts every second, so it notices a condition late. */
@@ -83,7 +75,9 @@ interface Times {
   /** A clean shutdown is visible before it ends, so before the fault takes effect. */
   stepNs: number;
   faultNs: number;
+  /** When the healing of faults began. */
   healings: readonly number[];
+  /** When a process started last. */
   startedNs: number;
   /** The cluster was healthy again. */
   recoveredNs: number;

@@ -3,28 +3,29 @@ import { z } from 'zod';
 import { checkers } from '../checkers/index.ts';
 import type { WriteLedger } from '../write-ledger.ts';
 import { measureAvailability } from './availability.ts';
-import type { Fold } from './fold.ts';
+import { combineFolds, type Fold, filterEntries, mapResult } from './fold.ts';
+import type { Lag } from './lag.ts';
 import { latencies, measureLatency } from './latency.ts';
 import { countErrors, errorCounts } from './outcomes.ts';
 import { measureRecovery, type NamedNode, recovery } from './recovery.ts';
 import { findings, msOrNull } from './schema.ts';
 import { measureSteadyService } from './steady.ts';
 import { ceilMs } from './time.ts';
+import { ignoreWarmUp } from './warm-up.ts';
 import { availability } from './windows.ts';
 import { filterWorkload } from './workload.ts';
 
-const experience = z.object({
+export const client = z.object({
   produce: availability.describe('Write availability, by its own acknowledgements'),
   errors: errorCounts.describe('Sends that failed after the last retry, by error'),
   latencyMs: latencies.describe('Latency of its acknowledged sends'),
   longestSendMs: msOrNull('Its longest send, from the scheduled time until it was acknowledged or failed'),
   recovery: recovery.pick({ clientMs: true, firstAckMs: true, steadyMs: true }),
+  safety: z.object({
+    lost: findings('Its acknowledged records that are not in the log'),
+    duplicates: findings('Further copies of its records in the log'),
+  }),
 });
-const safety = z.object({
-  lost: findings('Its acknowledged records that are not in the log'),
-  duplicates: findings('Further copies of its records in the log'),
-});
-export const client = experience.extend({ safety });
 
 interface ClientOptions {
   /** The name of the application's workload. */
@@ -35,49 +36,54 @@ interface ClientOptions {
   nodes: readonly NamedNode[];
 }
 
-export function measureClient(options: ClientOptions): Fold<z.output<typeof experience>> {
-  const { name, intervalMs, partitions, nodes } = options;
+/**
+ * The writes of one workload: those of the probe, or of an application.
+ * @param lag returns when the running consumer was behind
+ */
+export function measureWrites({ name, intervalMs, partitions, nodes }: ClientOptions, lag?: () => Lag) {
   const produce = measureAvailability({ kind: 'produce', intervalMs, partitions });
-  const pace = measureSteadyService();
-  const errors = countErrors();
-  const latencyMs = measureLatency({ disturbedUntilNs: produce.disturbedUntilNs });
-  const steps = measureRecovery({
-    nodes,
-    partitions: () => produce.result().partitions,
-    steady: () => pace.result(),
+  const steady = measureSteadyService();
+  const folds = combineFolds({
+    produce,
+    steady,
+    errors: countErrors(),
+    latencyMs: measureLatency({ disturbedUntilNs: produce.disturbedUntilNs }),
+    longestSendMs: measureLongestSend(),
+    recovery: measureRecovery({
+      nodes,
+      partitions: () => produce.result().partitions,
+      steady: steady.result,
+      lag,
+    }),
   });
-  const folds: Fold<unknown>[] = [produce, pace, errors, latencyMs, steps];
+  return filterWorkload(name, folds);
+}
+
+function measureLongestSend(): Fold<number | null> {
   let longestNs: number | undefined;
-  return filterWorkload(name, {
+  return {
     add(entry) {
-      for (const each of folds) each.add(entry);
       if (entry.type !== 'operation' || entry.kind !== 'produce') return;
       longestNs = Math.max(longestNs ?? 0, entry.completedNs - entry.scheduledNs);
     },
-    result() {
-      const { clientMs, firstAckMs, steadyMs } = steps.result();
-      return {
-        produce: produce.result(),
-        errors: errors.result(),
-        latencyMs: latencyMs.result(),
-        longestSendMs: longestNs === undefined ? null : ceilMs(longestNs),
-        recovery: { clientMs, firstAckMs, steadyMs },
-      };
-    },
-  });
+    result: () => (longestNs === undefined ? null : ceilMs(longestNs)),
+  };
 }
 
-/** Checks the records of one workload, including those of the warm-up. */
-export function checkClientRecords(workload: string, ledger: WriteLedger): Fold<z.output<typeof safety>> {
-  const [lost, duplicates] = [checkers.lost(ledger), checkers.duplicates(ledger)];
-  return {
-    add(entry) {
-      if (entry.type === 'operation' && !isRecordOf(workload, entry.value)) return;
-      lost.add(entry);
-      duplicates.add(entry);
-    },
-    result: () => ({ lost: lost.result().count, duplicates: duplicates.result().count }),
-  };
+export function measureClient(options: ClientOptions, ledger: WriteLedger): Fold<z.output<typeof client>> {
+  const folds = combineFolds({
+    writes: ignoreWarmUp(measureWrites(options)),
+    // Records of the warm-up must not get lost either.
+    verdicts: filterEntries(
+      combineFolds({ lost: checkers.lost(ledger), duplicates: checkers.duplicates(ledger) }),
+      (entry) => entry.type === 'event' || isRecordOf(options.name, entry.value),
+    ),
+  });
+  return mapResult(folds, ({ writes: { steady: _, recovery, ...writes }, verdicts }) => ({
+    ...writes,
+    recovery: { clientMs: recovery.clientMs, firstAckMs: recovery.firstAckMs, steadyMs: recovery.steadyMs },
+    safety: { lost: verdicts.lost.count, duplicates: verdicts.duplicates.count },
+  }));
 }
 
 /** Values begin with the workload, with or without a partition: `kafkajs-2/17`, `java/17`. */

@@ -2,9 +2,43 @@
  * A measure reads a history once, entry by entry in order of time, and then returns its result. So all
  * measures share one pass over the file, and none keeps the whole history in memory.
  */
-import type { Entry } from '../entry.ts';
+import type { Entry, Event, EventOf } from '../entry.ts';
 
 export interface Fold<T> {
   add(entry: Entry): void;
   result(): T;
+}
+
+/** Gives each entry to all folds, in their order. The result has theirs under the same names. */
+export function combineFolds<T>(folds: { [Name in keyof T]: Fold<T[Name]> }): Fold<T> {
+  const named = Object.entries<Fold<unknown>>(folds);
+  return {
+    add(entry) {
+      for (const [, fold] of named) fold.add(entry);
+    },
+    result: () => Object.fromEntries(named.map(([name, fold]) => [name, fold.result()])) as T,
+  };
+}
+
+export function mapResult<T, U>(fold: Fold<T>, map: (result: T) => U): Fold<U> {
+  return { add: fold.add, result: () => map(fold.result()) };
+}
+
+export function filterEntries<T>(fold: Fold<T>, isVisible: (entry: Entry) => boolean): Fold<T> {
+  return {
+    add(entry) {
+      if (isVisible(entry)) fold.add(entry);
+    },
+    result: fold.result,
+  };
+}
+
+export function listEvents<Kind extends Event['kind']>(kind: Kind): Fold<EventOf<Kind>[]> {
+  const events: EventOf<Kind>[] = [];
+  return {
+    add(entry) {
+      if (entry.type === 'event' && entry.kind === kind) events.push(entry as EventOf<Kind>);
+    },
+    result: () => events,
+  };
 }

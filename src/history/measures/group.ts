@@ -3,9 +3,10 @@ import { z } from 'zod';
 import { checkers } from '../checkers/index.ts';
 import type { WriteLedger } from '../write-ledger.ts';
 import { countRedeliveries, measureConsumption } from './consumer.ts';
-import type { Fold } from './fold.ts';
+import { combineFolds, type Fold, mapResult } from './fold.ts';
 import { findings } from './schema.ts';
-import { type Availability, availability } from './windows.ts';
+import { ignoreWarmUp } from './warm-up.ts';
+import { availability } from './windows.ts';
 
 const safety = z.object({
   undelivered: findings('Acknowledged writes in the log that were never delivered to it'),
@@ -22,33 +23,29 @@ export type Group = z.output<typeof group>;
 interface GroupOptions {
   /** The name of its process. */
   name: string;
+  isOrdered: boolean;
   intervalMs: number;
   partitions: readonly number[];
   ledger: WriteLedger;
 }
 
-export function measureGroup({ name, ledger, ...options }: GroupOptions): {
-  /** Without the warm-up. */
-  service: Fold<Availability>;
-  /** With the warm-up, whose records must be delivered, too. */
-  safety: Fold<z.output<typeof safety>>;
-} {
-  const undelivered = checkers.undelivered(ledger);
-  const skipped = checkers.skipped(ledger);
-  const redelivered = countRedeliveries(ledger);
-  return {
-    service: viewGroup(name, measureConsumption(options)),
-    safety: viewGroup(name, {
-      add(entry) {
-        for (const each of [undelivered, skipped, redelivered]) each.add(entry);
-      },
-      result: () => ({
-        undelivered: undelivered.result().count,
-        skipped: skipped.result().count,
-        redelivered: redelivered.result(),
-      }),
-    }),
-  };
+export function measureGroup({
+  name,
+  isOrdered,
+  ledger,
+  ...options
+}: GroupOptions): Fold<Group & { safety: z.output<typeof safety> }> {
+  const folds = combineFolds({
+    service: ignoreWarmUp(measureConsumption(options)),
+    // Records of the warm-up must be delivered, too.
+    undelivered: checkers.undelivered(ledger),
+    skipped: checkers.skipped(ledger),
+    redelivered: countRedeliveries(ledger),
+  });
+  return mapResult(viewGroup(name, folds), ({ service, undelivered, skipped, redelivered }) => ({
+    ...service,
+    safety: { undelivered: undelivered.count, skipped: isOrdered ? skipped.count : null, redelivered },
+  }));
 }
 
 /** Shows the deliveries to this group as those to the group of the run, which are hidden. */

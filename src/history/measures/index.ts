@@ -9,7 +9,7 @@ import { alerts, measureAlerts } from './alerts.ts';
 import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
-import type { Fold } from './fold.ts';
+import { combineFolds, type Fold } from './fold.ts';
 import { ensemble, heap, measureEnsemble, measureHeap, measureProcesses, processes } from './nodes.ts';
 import { measureOtherTopics, otherTopics } from './other-topics.ts';
 import {
@@ -52,11 +52,6 @@ export const partSchemas = Object.fromEntries(
 
 /** Measures all parts in one pass. */
 export function measureParts(): Fold<z.output<z.ZodObject<Schemas>>> {
-  const folds = Object.entries(parts).map(([name, { measure }]) => [name, measure()] as const);
-  return {
-    add(entry) {
-      for (const [, fold] of folds) fold.add(entry);
-    },
-    result: () => Object.fromEntries(folds.map(([name, fold]) => [name, fold.result()])) as never,
-  };
+  const folds = Object.entries(parts).map(([name, { measure }]) => [name, measure()]);
+  return combineFolds(Object.fromEntries(folds));
 }

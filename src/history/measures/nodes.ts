@@ -1,8 +1,7 @@
 /** The state of nodes: crashes, ZooKeeper servers outside their ensemble, heap and processor use. */
 import { z } from 'zod';
-import type { EventOf } from '../entry.ts';
 import { trackInjection } from './faults.ts';
-import type { Fold } from './fold.ts';
+import { type Fold, listEvents, mapResult } from './fold.ts';
 import { count, countOrNull, ms, sinceMethodBegan } from './schema.ts';
 import { ceilMs } from './time.ts';
 
@@ -74,18 +73,13 @@ export const heap = z
 type Heap = z.output<typeof heap>;
 
 export function measureHeap(): Fold<Heap> {
-  const first = new Map<string, number>();
-  let last: Heap = null;
-  return {
-    add(entry) {
-      if (entry.type !== 'event' || entry.kind !== 'heap') return;
-      const { node, liveBytes } = entry;
-      const before = first.get(node);
-      if (before === undefined) first.set(node, liveBytes);
-      last = { node, liveBytes, grownBytes: before === undefined ? null : liveBytes - before };
-    },
-    result: () => last,
-  };
+  return mapResult(listEvents('heap'), (samples) => {
+    const last = samples.at(-1);
+    if (last === undefined) return null;
+    const { node, liveBytes } = last;
+    const first = samples.find((each) => each.node === node)!;
+    return { node, liveBytes, grownBytes: first === last ? null : liveBytes - first.liveBytes };
+  });
 }
 
 const ensembleSpan = z.object({
@@ -112,28 +106,20 @@ export const ensemble = z
 type Ensemble = z.output<typeof ensemble>;
 
 export function measureEnsemble(): Fold<Ensemble> {
-  const spans: z.output<typeof ensembleSpan>[] = [];
-  let before: EventOf<'ensemble'> | undefined;
-  return {
-    add(entry) {
-      if (entry.type !== 'event' || entry.kind !== 'ensemble') return;
-      if (before !== undefined) {
-        const forMs = (entry.timeNs - before.timeNs) / 1e6;
-        const writes = entry.epoch === before.epoch ? entry.writes - before.writes : null;
-        const busyMs = entry.processorMs - before.processorMs;
-        spans.push({
-          forMs: ceilMs(entry.timeNs - before.timeNs),
-          writesPerSecond: writes === null ? null : round((writes / forMs) * 1_000),
-          processors: busyMs < 0 ? null : round(busyMs / forMs),
-        });
-      }
-      before = entry;
-    },
-    result() {
-      const [first, last] = [spans[0], spans.at(-1)];
-      return first === undefined || last === undefined ? null : { first, last };
-    },
-  };
+  return mapResult(listEvents('ensemble'), (samples) => {
+    const spans = samples.slice(1).map((now, index) => {
+      const before = samples[index]!;
+      const forMs = (now.timeNs - before.timeNs) / 1e6;
+      const writes = now.epoch === before.epoch ? now.writes - before.writes : null;
+      const busyMs = now.processorMs - before.processorMs;
+      return {
+        forMs: ceilMs(now.timeNs - before.timeNs),
+        writesPerSecond: writes === null ? null : round((writes / forMs) * 1_000),
+        processors: busyMs < 0 ? null : round(busyMs / forMs),
+      };
+    });
+    return spans.length === 0 ? null : { first: spans[0]!, last: spans.at(-1)! };
+  });
 }
 
 const round = (value: number) => Math.round(value * 1_000) / 1_000;

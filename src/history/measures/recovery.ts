@@ -54,7 +54,7 @@ interface RecoveryOptions {
   partitions: () => readonly PartitionAvailability[];
   nodes?: readonly NamedNode[];
   steady?: () => SteadyService;
-  lag?: () => Lag;
+  lag?: (() => Lag) | undefined;
 }
 
 export function measureRecovery({ partitions, nodes = [], steady, lag }: RecoveryOptions): Fold<Recovery> {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { migrationPhases } from '../../cluster/migration.ts';
 import { actionNames, type Event, type EventOf, phaseNames } from '../entry.ts';
-import type { Fold } from './fold.ts';
+import { type Fold, listEvents, mapResult } from './fold.ts';
 import { count, evidence, ms } from './schema.ts';
 import { ceilMs } from './time.ts';
 
@@ -13,15 +13,9 @@ export type EventItem<Kind extends Event['kind']> = { atMs: number } & Omit<
 >;
 
 function collectEvents<Kind extends Event['kind']>(wanted: Kind): Fold<EventItem<Kind>[]> {
-  const items: EventItem<Kind>[] = [];
-  return {
-    add(entry) {
-      if (entry.type !== 'event' || entry.kind !== wanted) return;
-      const { type: _, kind: __, timeNs, ...fields } = entry as EventOf<Kind>;
-      items.push({ atMs: ceilMs(timeNs), ...fields });
-    },
-    result: () => [...items],
-  };
+  return mapResult(listEvents(wanted), (events) =>
+    events.map(({ type: _, kind: __, timeNs, ...fields }) => ({ atMs: ceilMs(timeNs), ...fields })),
+  );
 }
 
 export const phases = z
@@ -70,16 +64,11 @@ export const inventory = z
 type InventoryChanges = z.output<typeof inventory>;
 
 export function collectInventory(): Fold<InventoryChanges> {
-  const comparisons = collectEvents('inventory');
-  return {
-    add: comparisons.add,
-    result() {
-      const all = comparisons.result();
-      if (all.length === 0) return null;
-      const found = all.flatMap(({ atMs, differences }) => differences.map((what) => ({ atMs, what })));
-      return { comparisons: all.length, compared: all.at(-1)!.compared, differences: found.length, found };
-    },
-  };
+  return mapResult(collectEvents('inventory'), (all) => {
+    if (all.length === 0) return null;
+    const found = all.flatMap(({ atMs, differences }) => differences.map((what) => ({ atMs, what })));
+    return { comparisons: all.length, compared: all.at(-1)!.compared, differences: found.length, found };
+  });
 }
 
 export const trials = z
@@ -99,15 +88,10 @@ export const trials = z
   .describe('Settings and programs that were tried, and whether they work; null if none were');
 
 export function collectTrials(): Fold<z.output<typeof trials>> {
-  const events = collectEvents('trial');
-  return {
-    add: events.add,
-    result() {
-      const tried = events.result();
-      if (tried.length === 0) return null;
-      return { made: tried.length, failed: tried.filter(({ works }) => !works).length, tried };
-    },
-  };
+  return mapResult(collectEvents('trial'), (tried) => {
+    if (tried.length === 0) return null;
+    return { made: tried.length, failed: tried.filter(({ works }) => !works).length, tried };
+  });
 }
 
 const remark = z.object({ atMs: ms('When'), what: z.string() });

@@ -1,6 +1,6 @@
 /** Selects the entries of one workload, so that each client is measured by its own operations only. */
-import type { Entry, Operation } from '../entry.ts';
-import type { Fold } from './fold.ts';
+import type { Operation } from '../entry.ts';
+import { type Fold, filterEntries } from './fold.ts';
 
 /** The workload that sends raw attempts without retries. The cluster is measured by it. */
 export const probeWorkload = 'probe';
@@ -48,10 +48,3 @@ export function ignoreTopicQueries<T>(fold: Fold<T>): Fold<T> {
     return Number(/^admin\/(\d+)$/.exec(entry.value)?.[1]) % 3 !== 1;
   });
 }
-
-const filterEntries = <T>(fold: Fold<T>, isVisible: (entry: Entry) => boolean): Fold<T> => ({
-  add(entry) {
-    if (isVisible(entry)) fold.add(entry);
-  },
-  result: fold.result,
-});

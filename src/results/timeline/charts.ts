@@ -3,7 +3,7 @@ import type { Operation, OperationOutcome } from '../../history/entry.ts';
 import type { Fold } from '../../history/measures/fold.ts';
 import { isSent } from '../../history/measures/outcomes.ts';
 import { nsPerMs } from '../../history/measures/time.ts';
-import { detectWarmUp } from '../../history/measures/warm-up.ts';
+import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
 import type { ErrorsOverTime, LagOverTime, Scatter } from './timeline-json.ts';
 
 /** Keeps the `limit` items with the highest weight in their order; without weights the first ones. */
@@ -36,10 +36,9 @@ const maxPoints = 600;
 /** The latency of all attempts that were sent. Memory grows with their number. */
 export function buildScatter(): Fold<Scatter> {
   const points: LatencyPoint[] = [];
-  const isWarmUp = detectWarmUp();
-  return {
+  return ignoreWarmUp({
     add(entry) {
-      if (isWarmUp(entry) || entry.type !== 'operation' || entry.kind !== 'produce') return;
+      if (entry.type !== 'operation' || entry.kind !== 'produce') return;
       if (isSent(entry)) points.push(createPoint(entry));
     },
     result() {
@@ -55,7 +54,7 @@ export function buildScatter(): Fold<Scatter> {
         attempts: all.length,
       };
     },
-  };
+  });
 }
 
 function createPoint({ scheduledNs, completedNs, partition, outcome }: Operation): LatencyPoint {
@@ -83,10 +82,9 @@ const getSlice = (timeNs: number) => Math.floor(timeNs / nsPerMs / sliceMs);
 /** Counts errors by name and completion time. Attempts that failed without an error name are `UNNAMED`. */
 export function countErrorsOverTime(): Fold<ErrorsOverTime> {
   const byName = new Map<string, Map<number, number>>();
-  const isWarmUp = detectWarmUp();
-  return {
+  return ignoreWarmUp({
     add(entry) {
-      if (isWarmUp(entry) || entry.type !== 'operation' || entry.kind !== 'produce') return;
+      if (entry.type !== 'operation' || entry.kind !== 'produce') return;
       if (entry.outcome === 'ok' || !isSent(entry)) return;
       const name = entry.error?.name ?? 'UNNAMED';
       const counts = byName.get(name) ?? new Map<number, number>();
@@ -103,7 +101,7 @@ export function countErrorsOverTime(): Fold<ErrorsOverTime> {
       const binMs = chooseBinWidth(250, (width) => countBins(width) <= maxErrorBins);
       return { binMs, byName: Object.fromEntries(createBins(binMs)) };
     },
-  };
+  });
 }
 
 function joinSlices(

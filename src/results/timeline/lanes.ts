@@ -10,7 +10,7 @@ import { measureAvailability } from '../../history/measures/availability.ts';
 import type { Fold } from '../../history/measures/fold.ts';
 import { isSent } from '../../history/measures/outcomes.ts';
 import { ceilMs, floorMs, nsPerMs } from '../../history/measures/time.ts';
-import { detectWarmUp } from '../../history/measures/warm-up.ts';
+import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
 import { getThresholdNs, type Window } from '../../history/measures/windows.ts';
 import type { Lane, LaneState, Segment } from './timeline-json.ts';
 
@@ -27,7 +27,6 @@ export function buildLanes(options: { intervalMs: number; partitions: readonly n
   const outages = measureAvailability({ kind: 'produce', ...options });
   const lateNs = getThresholdNs(options.intervalMs);
   const tracks = new Map<number, Track>();
-  const isWarmUp = detectWarmUp();
 
   function addAttempt(attempt: Operation): void {
     const { partition, scheduledNs, completedNs, outcome } = attempt;
@@ -41,9 +40,8 @@ export function buildLanes(options: { intervalMs: number; partitions: readonly n
     track.slices.set(slice, (track.slices.get(slice) ?? 0) + (outcome === 'fail' ? 1 : -1));
   }
 
-  return {
+  return ignoreWarmUp({
     add(entry) {
-      if (isWarmUp(entry)) return;
       outages.add(entry);
       if (entry.type === 'operation' && entry.kind === 'produce') addAttempt(entry);
     },
@@ -52,7 +50,7 @@ export function buildLanes(options: { intervalMs: number; partitions: readonly n
         const track = tracks.get(partition);
         return { partition, segments: track === undefined ? [] : createSegments(track, windows) };
       }),
-  };
+  });
 }
 
 function createSegments({ firstNs, lastNs, slices }: Track, windows: readonly Window[]): Segment[] {

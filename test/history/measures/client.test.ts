@@ -2,17 +2,21 @@ import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../src/history/entry.ts';
 import { measureClient } from '../../../src/history/measures/client.ts';
 import { getWorkload } from '../../../src/history/measures/workload.ts';
+import { createWriteLedger } from '../../../src/history/write-ledger.ts';
 import { failure, fold, injected, inTime, leadership, operation, phase, steady } from '../literals.ts';
 
 const measure = (...entries: (Entry | Entry[])[]) =>
   fold(
     inTime(...entries),
-    measureClient({
-      name: 'java',
-      intervalMs: 100,
-      partitions: [0],
-      nodes: [{ name: 'broker-1', id: 1, roles: ['broker'] }],
-    }),
+    measureClient(
+      {
+        name: 'java',
+        intervalMs: 100,
+        partitions: [0],
+        nodes: [{ name: 'broker-1', id: 1, roles: ['broker'] }],
+      },
+      createWriteLedger(),
+    ),
   );
 
 const java = { process: 'java-0' };

@@ -18,12 +18,11 @@ const operation = (kind: Operation['kind'], process: string, seconds: number, of
 
 test('measures the deliveries to one group only', () => {
   const ledger = createWriteLedger();
-  const { service, safety } = measureGroup({ name: 'java', intervalMs: 100, partitions: [0], ledger });
+  const group = measureGroup({ name: 'java', isOrdered: true, intervalMs: 100, partitions: [0], ledger });
   const add = (...entries: Operation[]) => {
     for (const entry of entries) {
       if (entry.kind === 'produce') ledger.add(entry);
-      service.add(entry);
-      safety.add(entry);
+      group.add(entry);
     }
   };
   add(operation('produce', 'probe-0', 1, 0), operation('deliver', 'java', 1.1, 0));
@@ -31,6 +30,6 @@ test('measures the deliveries to one group only', () => {
   // Others receive the record at once, and this group after six seconds, twice.
   add(operation('consume', 'consumer', 2.1, 1), operation('deliver', 'librdkafka', 2.1, 1));
   add(operation('deliver', 'java', 8, 1), operation('deliver', 'java', 8.1, 1));
-  expect(service.result().longestMs).toBe(6_000);
-  expect(safety.result().redelivered).toBe(1);
+  expect(group.result().longestMs).toBe(6_000);
+  expect(group.result().safety.redelivered).toBe(1);
 });
