@@ -6,7 +6,7 @@ import { countRedeliveries, measureConsumption } from './consumer.ts';
 import { combineFolds, type Fold, mapResult } from './fold.ts';
 import { findings } from './schema.ts';
 import { ignoreWarmUp } from './warm-up.ts';
-import { availability } from './windows.ts';
+import { type Availability, availability } from './windows.ts';
 
 const safety = z.object({
   undelivered: findings('Acknowledged writes in the log that were never delivered to it'),
@@ -18,7 +18,7 @@ export const group = availability.extend({
   safety: safety.optional().describe('What it received; missing in files of older versions'),
 });
 
-export type Group = z.output<typeof group>;
+type MeasuredGroup = Availability & { safety: z.output<typeof safety> };
 
 interface GroupOptions {
   /** The name of its process. */
@@ -29,12 +29,7 @@ interface GroupOptions {
   ledger: WriteLedger;
 }
 
-export function measureGroup({
-  name,
-  isOrdered,
-  ledger,
-  ...options
-}: GroupOptions): Fold<Group & { safety: z.output<typeof safety> }> {
+export function measureGroup({ name, isOrdered, ledger, ...options }: GroupOptions): Fold<MeasuredGroup> {
   const folds = combineFolds({
     service: ignoreWarmUp(measureConsumption(options)),
     // Records of the warm-up must be delivered, too.

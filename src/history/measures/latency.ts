@@ -41,7 +41,7 @@ export function measureLatency({ disturbedUntilNs }: { disturbedUntilNs: () => n
   const marks = trackInjection();
   const before = createQuantiles();
   const during = createQuantiles();
-  const after = createQuantiles();
+  let after = createQuantiles();
 
   /** The end of the disturbance as known so far. */
   let boundaryNs = Infinity;
@@ -49,7 +49,10 @@ export function measureLatency({ disturbedUntilNs }: { disturbedUntilNs: () => n
     const { lastDoneNs = Infinity } = marks.result();
     const untilNs = Math.max(lastDoneNs, disturbedUntilNs());
     // The disturbance went on: what counted as after was during.
-    if (untilNs > boundaryNs) during.take(after);
+    if (untilNs > boundaryNs) {
+      during.include(after);
+      after = createQuantiles();
+    }
     boundaryNs = untilNs;
   }
 
@@ -79,15 +82,9 @@ function createQuantiles() {
       histogram.recordValue(Math.max(1, Math.ceil(ns / 1_000)));
       maxNs = Math.max(maxNs, ns);
     },
-    /** Moves all values of another histogram into this one. */
-    take(other: { histogram: typeof histogram; getMaxNs(): number; clear(): void }): void {
+    include(other: { histogram: typeof histogram; getMaxNs(): number }): void {
       histogram.add(other.histogram);
       maxNs = Math.max(maxNs, other.getMaxNs());
-      other.clear();
-    },
-    clear(): void {
-      histogram.reset();
-      maxNs = 0;
     },
     result(): Quantiles {
       const count = histogram.totalCount;
