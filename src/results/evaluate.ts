@@ -7,7 +7,7 @@ import { readHeader, readHistory } from '../history/reader.ts';
 import { judgeChange } from './checks/change.ts';
 import { judgeExpectations } from './expectations.ts';
 import { measureHistory } from './measure-history.ts';
-import type { Measure, MeasuredRun } from './measures.ts';
+import type { MeasuredRun } from './measures.ts';
 import { parseRunFacts } from './run-facts.ts';
 import { type Run, runSchemaVersion } from './run-json.ts';
 
@@ -50,11 +50,8 @@ export async function evaluate(historyPath: string): Promise<Run> {
   }
   const { noiseBeforeFault, troubles, notes } = run.harness;
   const isNoisy = noiseBeforeFault.length > 0;
-  const judged = judgeExpectations(
-    expectations.map((each) => ({ ...each, measure: each.measure as Measure })),
-    run,
-    { isDisturbed: isNoisy || !isComplete || notes.some(({ disturbs }) => disturbs) },
-  );
+  const isDisturbed = isNoisy || !isComplete || notes.some(({ disturbs }) => disturbs);
+  const judged = judgeExpectations(expectations, run, { isDisturbed });
   const ofMachine = isNoisy || troubles.length > 0 ? 'inconclusive' : 'passed';
   return {
     ...run,

@@ -6,6 +6,7 @@
  * stall of the test machine that may have hidden or prolonged an outage. If a recovery step or a new controller never came, its
  * time counts as infinite.
  */
+import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import type { Outcome } from '../history/checkers/checker.ts';
 import { boundOf, isDuration } from '../text/quantity.ts';
@@ -21,25 +22,17 @@ import {
   type MeasuredRun,
 } from './measures.ts';
 import { isOverloaded } from './outcomes.ts';
+import type { Run } from './run-json.ts';
 
 /** Bounds of a measure. At least one is given, and the measure has to keep all of them. */
-export interface Expectation {
-  name: string;
-  measure: Measure;
-  atMost?: number | undefined;
-  atLeast?: number | undefined;
-  equals?: number | undefined;
-}
-
-interface JudgedExpectation {
-  name: string;
-  measure: Measure;
-  /** The bounds as text: "≤ 8000". */
-  bound: string;
-  /** null if the value is unknown. */
-  measured: number | null;
-  outcome: Outcome;
-}
+export const storedExpectation = z.object({
+  name: z.string(),
+  measure: z.string() as z.ZodType<Measure>,
+  atMost: z.number().optional(),
+  atLeast: z.number().optional(),
+  equals: z.number().optional(),
+});
+export type Expectation = z.output<typeof storedExpectation>;
 
 /** @throws UsageError for an unknown measure, without a bound, or if no value can keep the bounds */
 export function checkExpectation(expectation: Expectation): void {
@@ -50,7 +43,7 @@ export function checkExpectation(expectation: Expectation): void {
   if (bounds.length === 0 || bounds.some((bound) => !Number.isFinite(bound))) {
     throw new UsageError(`expectation "${name}" has no bound: give atMost, atLeast or equals as a number`);
   }
-  const [least, most] = [Math.max(...pick(atLeast, equals)), Math.min(...pick(atMost, equals))];
+  const [least, most] = [getMinimum(expectation), getMaximum(expectation)];
   if (least > most) {
     throw new UsageError(`expectation "${name}" can never pass: at least ${least} and at most ${most}`);
   }
@@ -65,7 +58,7 @@ export function judgeExpectations(
   expectations: readonly Expectation[],
   run: MeasuredRun,
   { isDisturbed = false }: { isDisturbed?: boolean } = {},
-): JudgedExpectation[] {
+): Run['expectations'] {
   return expectations.map((expectation) => {
     const { name, measure } = expectation;
     const measured = getValue(run, measure);
@@ -105,15 +98,14 @@ function isAboutRecords(measure: Measure): boolean {
 
 /** @param least the smallest possible value, and `most` the largest */
 function judgeRange(expectation: Expectation, least: number, most: number): Outcome {
-  const minimum = Math.max(...pick(expectation.atLeast, expectation.equals));
+  const minimum = getMinimum(expectation);
   const maximum = getMaximum(expectation);
   if (least > maximum || most < minimum) return 'failed';
   return most <= maximum && least >= minimum ? 'passed' : 'inconclusive';
 }
 
-function getMaximum({ atMost, equals }: Expectation): number {
-  return Math.min(...pick(atMost, equals));
-}
+const getMinimum = ({ atLeast = -Infinity, equals = -Infinity }: Expectation) => Math.max(atLeast, equals);
+const getMaximum = ({ atMost = Infinity, equals = Infinity }: Expectation) => Math.min(atMost, equals);
 
 /** After longer stalls, "no outage" would mean nothing: Kafka replaces a dead broker within seconds. */
 const maxToleratedStallMs = 3_000;
@@ -130,8 +122,4 @@ function getRange(run: MeasuredRun, expectation: Expectation, measured: number |
   const most = Math.max(getUpperBound(run, measure, measured), getThresholdMs(run, measure));
   const isTolerated = getMaximum(expectation) === 0 && most <= maxToleratedStallMs;
   return [measured, isTolerated ? measured : most];
-}
-
-function pick(...bounds: (number | undefined)[]): number[] {
-  return bounds.filter((bound) => bound !== undefined);
 }

@@ -3,17 +3,10 @@ import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { translateFacts } from '../compatibility/formats.ts';
 import type { JournalHeader } from '../history/journal.ts';
+import { storedExpectation } from './expectations.ts';
 import { runSchema } from './run-json.ts';
 
 const run = runSchema.shape;
-
-const expectation = z.object({
-  name: z.string(),
-  measure: z.string(),
-  atMost: z.number().optional(),
-  atLeast: z.number().optional(),
-  equals: z.number().optional(),
-});
 
 const runFactsSchema = z.object({
   mode: run.mode,
@@ -24,7 +17,7 @@ const runFactsSchema = z.object({
   workload: run.workload,
   predicted: run.predicted,
   /** Predicted bounds are stored as numbers. */
-  expectations: z.array(expectation),
+  expectations: z.array(storedExpectation),
   harness: run.harness.pick({ version: true, node: true }),
 });
 
