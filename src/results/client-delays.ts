@@ -16,47 +16,34 @@ export function explainDelays(
   timeouts: TimeoutsByClient,
   evidence: DelayEvidence,
 ): Delay[] {
-  const writers = Object.entries(clients).map(
-    ([client, { produce: felt }]): ClientOutages => ({
-      client,
-      does: 'writes',
-      felt,
-      cluster: produce,
-      isOwn: isOwnedBy(client),
-      timeouts: timeouts[client]?.writes ?? {},
-      names: timeouts[client]?.names ?? {},
-      logsTimeouts: timeouts[client]?.areLogged ?? false,
-    }),
-  );
-  const readers = Object.entries(groups).map(
-    ([client, felt]): ClientOutages => ({
-      client,
-      does: 'reads',
-      felt,
-      cluster: consume ?? produce,
-      isOwn: client === 'kafkajs' ? (name) => withoutNumber(name) === groupOfRun : isOwnedBy(client),
-      timeouts: timeouts[client]?.reads ?? {},
-      names: timeouts[client]?.names ?? {},
-      logsTimeouts: timeouts[client]?.areLogged ?? false,
-    }),
-  );
-  const own: ClientOutages[] =
-    app === null
-      ? []
-      : [
-          {
-            client: 'app',
-            does: 'serves',
-            felt: app,
-            cluster: produce,
-            isOwn: (name) => !name.startsWith('kafka-chaos'),
-            timeouts: Object.assign({}, ...evidence.foreign.values()) as Timeouts,
-            names: evidence.names,
-            logsTimeouts: false,
-          },
-        ];
-  return [...own, ...writers, ...readers].flatMap((each) => explainDelay(each, evidence) ?? []);
+  const ofLibrary = (client: string, does: 'writes' | 'reads', felt: Run['produce']): ClientOutages => ({
+    client,
+    does,
+    felt,
+    cluster: does === 'writes' ? produce : (consume ?? produce),
+    isOwn: client === 'kafkajs' && does === 'reads' ? isGroupOfRun : isOwnedBy(client),
+    timeouts: timeouts[client]?.[does] ?? {},
+    names: timeouts[client]?.names ?? {},
+    logsTimeouts: timeouts[client]?.areLogged ?? false,
+  });
+  const ofApp = (felt: Run['produce']): ClientOutages => ({
+    client: 'app',
+    does: 'serves',
+    felt,
+    cluster: produce,
+    isOwn: (name) => !name.startsWith('kafka-chaos'),
+    timeouts: Object.assign({}, ...evidence.foreign.values()) as Timeouts,
+    names: evidence.names,
+    logsTimeouts: false,
+  });
+  return [
+    ...(app === null ? [] : [ofApp(app)]),
+    ...Object.entries(clients).map(([client, { produce: felt }]) => ofLibrary(client, 'writes', felt)),
+    ...Object.entries(groups).map(([client, felt]) => ofLibrary(client, 'reads', felt)),
+  ].flatMap((each) => explainDelay(each, evidence) ?? []);
 }
+
+const isGroupOfRun = (name: string) => withoutNumber(name) === groupOfRun;
 
 /** Client ids and groups of an application are named after its library. */
 const isOwnedBy = (client: string) => (name: string) =>
