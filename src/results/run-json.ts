@@ -235,12 +235,6 @@ export const runSchema = z
 
 export type Run = z.infer<typeof runSchema>;
 
-/** Creates the text of docs/run.schema.json. It allows unknown fields, which later versions may add. */
-export function serializeRunSchema(): string {
-  const schema = z.toJSONSchema(runSchema, { io: 'input', target: 'draft-2020-12' });
-  return `${JSON.stringify({ ...schema, title: 'kafka-chaos run.json' }, null, 2)}\n`;
-}
-
 /** @throws ZodError if the run does not match the schema, which is a bug */
 export function serializeRun(run: Run): string {
   return `${JSON.stringify(runSchema.parse(run), null, 2)}\n`;

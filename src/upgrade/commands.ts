@@ -2,7 +2,7 @@
  * Every command that reports and docs give for production. Words in capitals are placeholders.
  * test/live/upgrades/commands.test.ts runs each one on the oldest and the newest release that it is for.
  */
-import { compareVersions, explainUnsupported, kafkaReleases, type StandingMode } from '../cluster/mode.ts';
+import type { StandingMode } from '../cluster/mode.ts';
 
 export interface Command {
   /** As an operator types it. */
@@ -84,12 +84,4 @@ export function fillIn({ text }: Command, values: Readonly<Record<string, string
   return names.length === 0
     ? text
     : text.replaceAll(new RegExp(names.join('|'), 'g'), (name) => values[name]!);
-}
-
-/** The oldest and the newest release that a command is for, in a mode. */
-export function findOuterReleases({ since = '' }: Command, mode: StandingMode): string[] {
-  const releases = kafkaReleases.filter(
-    (each) => explainUnsupported(mode, each) === undefined && compareVersions(each, since) >= 0,
-  );
-  return [releases[0]!, releases.at(-1)!];
 }

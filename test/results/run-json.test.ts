@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { measureHistory } from '../../src/results/measure-history.ts';
-import { type Run, runSchema, serializeRun, serializeRunSchema } from '../../src/results/run-json.ts';
+import { type Run, runSchema, serializeRun } from '../../src/results/run-json.ts';
 import { healed, injected, inTime, phase, steady } from '../history/literals.ts';
 
 const history = inTime(
@@ -55,6 +56,12 @@ interface JsonSchema {
   properties?: Record<string, JsonSchema>;
   items?: JsonSchema;
   anyOf?: JsonSchema[];
+}
+
+/** Creates the text of docs/run.schema.json. It allows unknown fields, which later versions may add. */
+function serializeRunSchema(): string {
+  const schema = z.toJSONSchema(runSchema, { io: 'input', target: 'draft-2020-12' });
+  return `${JSON.stringify({ ...schema, title: 'kafka-chaos run.json' }, null, 2)}\n`;
 }
 
 const schema: JsonSchema = JSON.parse(serializeRunSchema());

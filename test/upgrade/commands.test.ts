@@ -2,7 +2,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { commands, fillIn, findOuterReleases } from '../../src/upgrade/commands.ts';
+import { commands, fillIn } from '../../src/upgrade/commands.ts';
+import { findOuterReleases } from './outer-releases.ts';
 
 const root = join(import.meta.dirname, '../..');
 const texts = Object.values(commands).map(({ text }) => text);
