@@ -1,3 +1,5 @@
+import type { Event, EventBody } from './entry.ts';
+
 /** A monotonic clock: nanoseconds since the run began, independent of corrections of the system time. */
 export interface RunClock {
   startedAt: Date;
@@ -14,4 +16,11 @@ export function startClock(): RunClock {
     now: () => Number(process.hrtime.bigint() - startNs),
     at: (systemMs) => (systemMs - startedAt.getTime()) * 1e6,
   };
+}
+
+/** Records an event. Without a time, it happens now. */
+export type Emit = (body: EventBody, timeNs?: number) => void;
+
+export function createEmit(clock: RunClock, record: (event: Event) => void): Emit {
+  return (body, timeNs = clock.now()) => record({ type: 'event', timeNs, ...body });
 }

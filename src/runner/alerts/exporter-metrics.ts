@@ -1,13 +1,9 @@
-/**
- * The metrics of kafka_exporter, which most teams run beside their cluster: the lag of consumers, and the replicas of each partition.
- * Prometheus gets the same numbers under the same names.
- */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { pushTimeseries, type Timeseries } from 'prometheus-remote-write';
 import type { Prometheus } from '../../cluster/abilities.ts';
 import type { Admin, TopicState } from '../../kafka/admin.ts';
 import { countMembers, fetchOffsets, findCoordinator } from '../../kafka/group-offsets.ts';
 import { fetchEndOffset, findServer } from '../../kafka/log-requests.ts';
+import { pause } from '../../workloads/observers/observation.ts';
 
 const everyMs = 5_000;
 /** The default of kafka_exporter's option `refresh.metadata`. */
@@ -31,7 +27,7 @@ export async function pushExporterMetrics(
     await readMetrics()
       .then((metrics) => pushTimeseries(metrics, { url: `${address}/write`, fetch: send }))
       .catch(() => {});
-    await sleep(everyMs, undefined, { signal }).catch(() => {});
+    await pause(everyMs, signal);
   }
 }
 

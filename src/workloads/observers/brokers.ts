@@ -1,10 +1,9 @@
-/** Observes the brokers and the leaders of a watched cluster with five small requests a second, however many brokers there are. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Access } from '../../cluster/access.ts';
 import type { BrokerAddress, Watched } from '../../cluster/watched.ts';
 import type { EventBody } from '../../history/entry.ts';
 import { openAdminsInTurn } from '../../kafka/admins-in-turn.ts';
 import { mergeLeadership } from '../../kafka/merge-leadership.ts';
+import { pause } from './observation.ts';
 
 const pollMs = 200;
 const requestTimeoutMs = 2_000;
@@ -35,7 +34,7 @@ export async function watchBrokers(
         for (const each of findBrokerChanges(server, state.brokers)) emit({ kind: 'brokers', ...each });
         for (const each of findLeaderChanges(server, state)) emit({ kind: 'leadership', ...each });
       });
-      await sleep(pollMs, undefined, { signal }).catch(() => {});
+      await pause(pollMs, signal);
       if (++unanswered > Math.max(silentAfterMs / pollMs, access.bootstrapServers.length) && !isSilent) {
         isSilent = true;
         emit({ kind: 'brokers', what: 'silent' });

@@ -1,19 +1,10 @@
-/**
- * Observes the active controller from two sources; the highest epoch wins.
- *
- * - Every broker is polled separately: an isolated broker may still report the old controller.
- * - A controller logs its own election. This is known at once, even while brokers wait for a frozen
- *   controller. In ZooKeeper mode it is the only source of the epoch.
- */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type Access, accessThrough } from '../../cluster/access.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { parseElection } from '../../cluster/elections.ts';
 import { findPossibleControllers } from '../../cluster/targets.ts';
-import type { RunClock } from '../../history/clock.ts';
-import type { Event } from '../../history/entry.ts';
 import { describeController } from '../../kafka/administration.ts';
 import { brokerConnections } from '../../kafka/broker-connections.ts';
+import { type Observation, pause } from './observation.ts';
 
 export interface Controller {
   node: string | null;
@@ -27,18 +18,17 @@ const watchedPollMs = 1_000;
 const requestTimeoutMs = 2_000;
 
 /**
- * Emits an event whenever the controller or its epoch changes. `watch` polls the brokers until its signal
- * aborts; `readLogLine` needs every line of the nodes' logs, including those from before the run.
+ * Emits an event whenever the controller or its epoch changes. `watch` polls the brokers until the observation
+ * ends; `readLogLine` needs every line of the nodes' logs, including those from before the run.
  */
-export function controllerObserver(cluster: Cluster, clock: RunClock, emit: (event: Event) => void) {
+export function controllerObserver(cluster: Cluster, { clock, emit, signal }: Observation) {
   const { topology, access } = cluster;
   const candidates = findPossibleControllers(topology);
   // An election before the run has a negative time. Then the event gets the time of the first report.
   const tracker = trackController((controller, electedNs = -1) => {
-    const timeNs = electedNs < 0 ? clock.now() : electedNs;
-    emit({ type: 'event', timeNs, kind: 'controller', ...controller });
+    emit({ kind: 'controller', ...controller }, electedNs < 0 ? clock.now() : electedNs);
   });
-  const watchBroker = async (through: Access, pollMs: number, signal: AbortSignal) => {
+  const watchBroker = async (through: Access, pollMs: number) => {
     const server = through.bootstrapServers[0]!;
     const connections = brokerConnections(through, {
       clientId: 'kafka-chaos-controller-observer',
@@ -53,7 +43,7 @@ export function controllerObserver(cluster: Cluster, clock: RunClock, emit: (eve
         if (!signal.aborted) {
           tracker.addReport(server, node === undefined ? null : { node, epoch: reported!.epoch });
         }
-        await sleep(pollMs, undefined, { signal }).catch(() => {});
+        await pause(pollMs, signal);
       }
     } finally {
       await connections.close();
@@ -66,17 +56,15 @@ export function controllerObserver(cluster: Cluster, clock: RunClock, emit: (eve
       const timeNs = clock.at(election.atMs);
       if (topology.mode !== 'zk-to-kraft') tracker.addElection(node, election.epoch, timeNs);
       // During a migration brokers are not polled, and epochs of ZooKeeper and KRaft are not comparable.
-      else if (timeNs >= 0) emit({ type: 'event', timeNs, kind: 'controller', node, epoch: election.epoch });
+      else if (timeNs >= 0) emit({ kind: 'controller', node, epoch: election.epoch }, timeNs);
     },
-    async watch(signal: AbortSignal): Promise<void> {
+    async watch(): Promise<void> {
       if (topology.mode === 'zk-to-kraft') return;
       if (cluster.watched === undefined) {
         await Promise.all(
-          access.bootstrapServers.map((server) =>
-            watchBroker(accessThrough(access, server), pollIntervalMs, signal),
-          ),
+          access.bootstrapServers.map((server) => watchBroker(accessThrough(access, server), pollIntervalMs)),
         );
-      } else if (candidates.length > 0) await watchBroker(access, watchedPollMs, signal);
+      } else if (candidates.length > 0) await watchBroker(access, watchedPollMs);
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Starts all observers of a cluster. They only read. */
 import { mkdirSync } from 'node:fs';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { RunClock } from '../../history/clock.ts';
+import { createEmit, type RunClock } from '../../history/clock.ts';
 import type { Event, EventBody } from '../../history/entry.ts';
 import { watchBrokers } from './brokers.ts';
 import { controllerObserver } from './controller.ts';
@@ -22,14 +22,16 @@ export function startObservers(
   watched: { topic: string; group: string | undefined; requests: boolean; seeded?: readonly string[] },
   logFolder: string,
   clock: RunClock,
-  emit: (event: Event) => void,
+  record: (event: Event) => void,
 ): AsyncDisposable {
   const end = new AbortController();
   mkdirSync(logFolder, { recursive: true });
-  watchTestMachine(clock, emit, end.signal);
+  watchTestMachine(clock, record, end.signal);
+  const emit = createEmit(clock, record);
+  const observation = { clock, emit, signal: end.signal };
   const { access } = cluster;
-  const controller = controllerObserver(cluster, clock, emit);
-  const requests = watched.requests ? requestObserver(cluster, clock, emit) : undefined;
+  const controller = controllerObserver(cluster, observation);
+  const requests = watched.requests ? requestObserver(cluster, observation) : undefined;
   const readLine = (node: string, line: string) => {
     controller.readLogLine(node, line);
     requests?.readLogLine(node, line);
@@ -38,27 +40,26 @@ export function startObservers(
   let changes = 0;
   const emitChange = (body: EventBody) => {
     changes++;
-    emit({ type: 'event', timeNs: clock.now(), ...body });
+    emit(body);
   };
   const others = { topic, seeded, ...(cluster.watched && { countChanges: () => changes }) };
   const watching = Object.entries({
     'partition leaders': cluster.watched
       ? watchBrokers(access, cluster.watched, emitChange, end.signal)
-      : watchLeadership(access, topic, clock, emit, end.signal),
-    processes: watchProcesses(cluster, clock, emit, end.signal),
-    'node logs': watchNodeLogs(cluster, logFolder, clock, emit, readLine, end.signal),
-    'the controller': controller.watch(end.signal),
-    'other topics': watchOtherTopics(cluster, others, clock, emit, end.signal),
-    ...(requests && { 'the request log': requests.watch(end.signal) }),
+      : watchLeadership(access, topic, observation),
+    processes: watchProcesses(cluster, observation),
+    'node logs': watchNodeLogs(cluster, logFolder, readLine, observation),
+    'the controller': controller.watch(),
+    'other topics': watchOtherTopics(cluster, others, observation),
+    ...(requests && { 'the request log': requests.watch() }),
     ...(group !== undefined && {
-      'committed offsets': watchCommittedOffsets(access, { topic, group }, clock, emit, end.signal),
+      'committed offsets': watchCommittedOffsets(access, { topic, group }, observation),
     }),
   }).map(([subject, observer]) =>
     // Observers are awaited only at the end. An unhandled rejection would end the process before.
     observer.catch((error: Error) => {
       if (end.signal.aborted) return;
-      const what = `the observer of ${subject} failed: ${error.message}`;
-      emit({ type: 'event', timeNs: clock.now(), kind: 'trouble', what });
+      emit({ kind: 'trouble', what: `the observer of ${subject} failed: ${error.message}` });
     }),
   );
   return {

@@ -1,12 +1,11 @@
 /** Observes the nodes' processes and logs. */
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Logs } from '../../cluster/abilities.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Node } from '../../cluster/topology.ts';
 import type { RunClock } from '../../history/clock.ts';
 import type { Event, NodeLogSign } from '../../history/entry.ts';
+import { type Observation, pause } from './observation.ts';
 import { isRequestLine } from './requests.ts';
 
 /**
@@ -14,15 +13,13 @@ import { isRequestLine } from './requests.ts';
  */
 export async function watchProcesses(
   { processes }: Cluster,
-  clock: RunClock,
-  emit: (event: Event) => void,
-  signal: AbortSignal,
+  { clock, emit, signal }: Observation,
 ): Promise<void> {
   await processes?.watch(({ atMs, ...change }) => {
     const timeNs = atMs === undefined ? clock.now() : clock.at(atMs);
     // The change may be from before the run.
     if (timeNs < 0) return;
-    emit({ type: 'event', timeNs, kind: 'process', ...change });
+    emit({ kind: 'process', ...change }, timeNs);
   }, signal);
 }
 
@@ -52,67 +49,47 @@ const restartPollMs = 200;
 export async function watchNodeLogs(
   cluster: Cluster,
   folder: string,
-  clock: RunClock,
-  emit: (event: Event) => void,
   onLine: (node: string, line: string) => void,
-  signal: AbortSignal,
+  { clock, emit, signal }: Observation,
 ): Promise<void> {
-  const handleLine = (node: string, line: string) => {
-    onLine(node, line);
-    const event = toLogEvent(node, line, clock);
-    if (event !== undefined) emit(event);
-  };
   const { logs, before } = cluster;
   if (logs === undefined) return;
   const isRunning = async (node: Node) =>
     cluster.isMember(node) &&
     ((await cluster.processes?.state(node).catch(() => undefined))?.running ?? true);
-  await Promise.all(
-    cluster.topology.nodes.map((node) =>
-      watchNodeLog({ logs, isRunning, before }, node, folder, handleLine, signal),
-    ),
-  );
-}
-
-async function watchNodeLog(
-  {
-    logs,
-    isRunning,
-    before,
-  }: { logs: Logs; isRunning(node: Node): Promise<boolean>; before: Cluster['before'] },
-  node: Node,
-  folder: string,
-  handleLine: (node: string, line: string) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  let isOfRun = before === undefined;
-  const file = createWriteStream(join(folder, `${node.name}.log`));
-  // If the log cannot be written, the run continues without it.
-  file.on('error', () => {});
-  let sinceSeconds = 0;
-  try {
-    while (!signal.aborted) {
-      // Some nodes join later.
-      if (await isRunning(node)) {
-        try {
-          for await (const line of logs.follow(node, signal, sinceSeconds)) {
-            isOfRun ||=
-              line.startsWith('[') && line.slice(1, 20) >= before!.endedAt.toISOString().slice(0, 19);
-            // Thousands of lines a minute, which reports do not need.
-            if (isOfRun && !isRequestLine(line)) file.write(`${line}\n`);
-            handleLine(node.name, line);
+  const watchLog = async (node: Node) => {
+    let isOfRun = before === undefined;
+    const file = createWriteStream(join(folder, `${node.name}.log`));
+    // If the log cannot be written, the run continues without it.
+    file.on('error', () => {});
+    const handleLine = (line: string) => {
+      isOfRun ||= line.startsWith('[') && line.slice(1, 20) >= before!.endedAt.toISOString().slice(0, 19);
+      // Thousands of lines a minute, which reports do not need.
+      if (isOfRun && !isRequestLine(line)) file.write(`${line}\n`);
+      onLine(node.name, line);
+      const event = toLogEvent(node.name, line, clock);
+      if (event !== undefined) emit(event, event.timeNs);
+    };
+    let sinceSeconds = 0;
+    try {
+      while (!signal.aborted) {
+        // Some nodes join later.
+        if (await isRunning(node)) {
+          try {
+            for await (const line of logs.follow(node, signal, sinceSeconds)) handleLine(line);
+            // The process has exited. Skip its lines after a restart.
+            sinceSeconds = Date.now() / 1000;
+          } catch {
+            // The node was removed meanwhile: try again.
           }
-          // The process has exited. Skip its lines after a restart.
-          sinceSeconds = Date.now() / 1000;
-        } catch {
-          // The node was removed meanwhile: try again.
         }
+        await pause(restartPollMs, signal);
       }
-      await sleep(restartPollMs, undefined, { signal }).catch(() => {});
+    } finally {
+      file.end();
     }
-  } finally {
-    file.end();
-  }
+  };
+  await Promise.all(cluster.topology.nodes.map(watchLog));
 }
 
 /** @returns undefined for lines without a known pattern, and for lines from before the run */

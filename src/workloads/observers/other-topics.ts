@@ -1,18 +1,13 @@
-/**
- * Observes the topics and consumer groups of the user: what the team's own services feel of a fault. It reads metadata and offsets, and no
- * record.
- */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntil } from '../../base/promises.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { compareVersions } from '../../cluster/mode.ts';
-import type { RunClock } from '../../history/clock.ts';
-import type { Event, EventBody } from '../../history/entry.ts';
+import type { EventBody } from '../../history/entry.ts';
 import { type Admin, openAdmin } from '../../kafka/admin.ts';
 import { readLags } from '../../kafka/lag.ts';
 import { fetchMinIsr } from '../../kafka/min-isr.ts';
 import { isOwn } from '../../kafka/own-resources.ts';
 import { fetchMetadata } from '../../kafka/request.ts';
+import { type Observation, pause } from './observation.ts';
 
 const pollMs = 500;
 const calmPollMs = 2_000;
@@ -39,9 +34,7 @@ interface Others {
 export async function watchOtherTopics(
   { access, kafkaVersion }: Pick<Cluster, 'access' | 'kafkaVersion'>,
   { topic, seeded, countChanges }: Others,
-  clock: RunClock,
-  emit: (event: Event) => void,
-  signal: AbortSignal,
+  observation: Observation,
 ): Promise<void> {
   const isWatched = countChanges !== undefined;
   const admin = openAdmin(access, 'kafka-chaos-topics-observer', {
@@ -54,8 +47,8 @@ export async function watchOtherTopics(
     // A cluster that kafka-chaos has booted has none.
     if (existing.length + seeded.length === 0) return;
     await Promise.all([
-      watchPartitions(admin, { existing, seeded, kafkaVersion, countChanges }, clock, emit, signal),
-      watchLags(admin, isWatched ? watchedLagPollMs : lagPollMs, clock, emit, signal),
+      watchPartitions(admin, { existing, seeded, kafkaVersion, countChanges }, observation),
+      watchLags(admin, isWatched ? watchedLagPollMs : lagPollMs, observation),
     ]);
   } finally {
     await admin.close();
@@ -79,9 +72,7 @@ interface Watched {
 async function watchPartitions(
   admin: Admin,
   { existing, seeded, kafkaVersion, countChanges }: Watched,
-  clock: RunClock,
-  emit: (event: Event) => void,
-  signal: AbortSignal,
+  { emit, signal }: Observation,
 ): Promise<void> {
   // Without the permission to read a topic's configuration, only its leaders count.
   const minIsr = new Map([
@@ -123,7 +114,7 @@ async function watchPartitions(
     };
   };
 
-  const emitChange = onChange((body: EventBody) => emit({ type: 'event', timeNs: clock.now(), ...body }));
+  const emitChange = onChange(emit);
   let lastRead = { changes: countChanges?.(), atMs: performance.now() };
   while (!signal.aborted) {
     const seenChanges = countChanges?.();
@@ -151,9 +142,7 @@ async function watchPartitions(
     }
     const partitions =
       countChanges === undefined ? 0 : states.reduce((total, each) => total + each.partitions, 0);
-    await sleep(Math.min(calmPollMs, Math.max(pollMs, partitions / 3)), undefined, { signal }).catch(
-      () => {},
-    );
+    await pause(Math.min(calmPollMs, Math.max(pollMs, partitions / 3)), signal);
     const isCalm =
       topics !== undefined && states.every((each) => each.offline.length + each.underMinIsr.length === 0);
     if (countChanges === undefined || !isCalm) continue;
@@ -177,21 +166,15 @@ function onChange(emit: (body: EventBody) => void) {
   };
 }
 
-async function watchLags(
-  admin: Admin,
-  everyMs: number,
-  clock: RunClock,
-  emit: (event: Event) => void,
-  signal: AbortSignal,
-): Promise<void> {
+async function watchLags(admin: Admin, everyMs: number, { emit, signal }: Observation): Promise<void> {
   const last = new Map<string, number>();
   while (!signal.aborted) {
     const lags = await readLags(admin, mostGroups).catch(() => new Map<string, number>());
     for (const [group, lag] of signal.aborted ? [] : lags) {
       if (last.get(group) === lag) continue;
       last.set(group, lag);
-      emit({ type: 'event', timeNs: clock.now(), kind: 'lag', group, lag });
+      emit({ kind: 'lag', group, lag });
     }
-    await sleep(everyMs, undefined, { signal }).catch(() => {});
+    await pause(everyMs, signal);
   }
 }

@@ -1,12 +1,9 @@
-/** Polls brokers for leaders and ISR of a topic, and for the committed offsets of a consumer group. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type Access, accessThrough } from '../../cluster/access.ts';
-import type { RunClock } from '../../history/clock.ts';
-import type { Event } from '../../history/entry.ts';
 import { type Admin, openAdmin } from '../../kafka/admin.ts';
 import { brokerConnections } from '../../kafka/broker-connections.ts';
 import { fetchOffsets, findCoordinator } from '../../kafka/group-offsets.ts';
 import { mergeLeadership } from '../../kafka/merge-leadership.ts';
+import { type Observation, pause } from './observation.ts';
 
 /**
  * The resolution of every time that is computed from leadership events. Decoding the metadata of hundreds of partitions takes so much
@@ -24,9 +21,7 @@ const offsetPollMs = 1_000;
 export async function watchLeadership(
   access: Access,
   topic: string,
-  clock: RunClock,
-  emit: (event: Event) => void,
-  signal: AbortSignal,
+  { emit, signal }: Observation,
   open: (access: Access) => Pick<Admin, 'topicState' | 'close'> = (access) =>
     openAdmin(access, 'kafka-chaos-observer', { requestTimeoutMs }),
 ): Promise<void> {
@@ -38,11 +33,9 @@ export async function watchLeadership(
         // Errors are expected: the broker may be the target of the fault.
         const state = await admin.topicState(topic).catch(() => undefined);
         for (const each of state === undefined || signal.aborted ? [] : findChanges(server, state)) {
-          emit({ type: 'event', timeNs: clock.now(), kind: 'leadership', ...each });
+          emit({ kind: 'leadership', ...each });
         }
-        await sleep(getLeadershipPollMs(state?.partitions.length ?? 0), undefined, { signal }).catch(
-          () => {},
-        );
+        await pause(getLeadershipPollMs(state?.partitions.length ?? 0), signal);
       }
     } finally {
       await admin.close();
@@ -55,9 +48,7 @@ export async function watchLeadership(
 export async function watchCommittedOffsets(
   access: Access,
   { topic, group }: { topic: string; group: string },
-  clock: RunClock,
-  emit: (event: Event) => void,
-  signal: AbortSignal,
+  { emit, signal }: Observation,
 ): Promise<void> {
   const connections = brokerConnections(access, { clientId: 'kafka-chaos-committed-observer' });
   const last = new Map<number, number>();
@@ -72,13 +63,13 @@ export async function watchCommittedOffsets(
         for (const { partition, offset } of signal.aborted ? [] : offsets) {
           if (last.get(partition) === offset) continue;
           last.set(partition, offset);
-          emit({ type: 'event', timeNs: clock.now(), kind: 'committed', group, partition, offset });
+          emit({ kind: 'committed', group, partition, offset });
         }
       } catch {
         // The coordinator may have moved: find it again.
         coordinator = undefined;
       }
-      await sleep(offsetPollMs, undefined, { signal }).catch(() => {});
+      await pause(offsetPollMs, signal);
     }
   } finally {
     await connections.close();

@@ -1,16 +1,11 @@
-/**
- * Reads the request log of the brokers: which client sent requests for which partition to which broker. It is off by default, because
- * brokers write a line for each request. Turned on at run time, it is off again after a restart of the broker.
- */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { libraries } from '../../clients/index.ts';
 import { mapToOwnNames, readTimeouts } from '../../clients/settings.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { findNodes, type Node } from '../../cluster/topology.ts';
-import type { RunClock } from '../../history/clock.ts';
-import type { Event, EventOf } from '../../history/entry.ts';
+import type { BodyOf } from '../../history/entry.ts';
 import { type Admin, openAdmin } from '../../kafka/admin.ts';
 import { alterConfig } from '../../kafka/configuration.ts';
+import { type Observation, pause } from './observation.ts';
 
 interface AnsweredRequest {
   client: string;
@@ -43,13 +38,10 @@ const pauseNs = 7e9;
 const shortPauseNs = 5e8;
 const checkEveryMs = 1_000;
 
-type Foreign = EventOf<'foreign-client'>;
-type Contact = Omit<EventOf<'contact'>, 'type' | 'kind' | 'timeNs'>;
-
-/** `watch` keeps the log on until its signal aborts; `readLogLine` needs every line of the nodes' logs. */
-export function requestObserver(cluster: Cluster, clock: RunClock, emit: (event: Event) => void) {
+/** `watch` keeps the log on until the observation ends; `readLogLine` needs every line of the nodes' logs. */
+export function requestObserver(cluster: Cluster, { clock, emit, signal }: Observation) {
   const brokers = findNodes(cluster.topology, 'broker');
-  const contacts = new Map<string, Contact>();
+  const contacts = new Map<string, BodyOf<'contact'>>();
   /** The latest requests of clients that kafka-chaos did not start. */
   let requests: { fromNs: number; toNs: number } | undefined;
   const foreign = new Set<string>();
@@ -58,10 +50,9 @@ export function requestObserver(cluster: Cluster, clock: RunClock, emit: (event:
     if (foreign.has(client)) return;
     foreign.add(client);
     const known = describeLibrary(software);
-    emit({ type: 'event', timeNs: clock.now(), kind: 'foreign-client', client, software, ...known });
+    emit({ kind: 'foreign-client', client, software, ...known });
   };
-  const endRequests = () =>
-    requests && emit({ type: 'event', timeNs: clock.now(), kind: 'foreign-requests', ...requests });
+  const endRequests = () => requests && emit({ kind: 'foreign-requests', ...requests });
   /** Of any kind: a producer that has nothing to send asks for metadata. */
   const addRequest = (line: string) => {
     if (!foreign.has(/"clientId":"([^"]*)"/.exec(line)?.[1] ?? '')) return;
@@ -74,15 +65,14 @@ export function requestObserver(cluster: Cluster, clock: RunClock, emit: (event:
       requests = { fromNs, toNs };
     }
   };
-  const end = (contact: Contact) => emit({ type: 'event', timeNs: clock.now(), kind: 'contact', ...contact });
   const addContact = ({ client, does }: AnsweredRequest, broker: number, partition: number) => {
     const nowNs = clock.now();
     const key = `${client} ${does} ${partition}`;
     const last = contacts.get(key);
     if (last?.broker === broker && nowNs - last.toNs <= pauseNs) last.toNs = nowNs;
     else {
-      if (last !== undefined) end(last);
-      contacts.set(key, { client, does, broker, partition, fromNs: nowNs, toNs: nowNs });
+      if (last !== undefined) emit(last);
+      contacts.set(key, { kind: 'contact', client, does, broker, partition, fromNs: nowNs, toNs: nowNs });
     }
   };
   /** The answer to a fetch names only partitions with news. */
@@ -92,11 +82,11 @@ export function requestObserver(cluster: Cluster, clock: RunClock, emit: (event:
       if (isSame) contact.toNs = clock.now();
     }
   };
-  const keepOn = async (admin: Admin, { id }: Node, signal: AbortSignal) => {
+  const keepOn = async (admin: Admin, { id }: Node) => {
     const log = { loggersOf: id };
     while (!signal.aborted) {
       await alterConfig(admin, log, { 'kafka.request.logger': 'DEBUG' }).catch(() => {});
-      await sleep(checkEveryMs, undefined, { signal }).catch(() => {});
+      await pause(checkEveryMs, signal);
     }
     await alterConfig(admin, log, { 'kafka.request.logger': null }).catch(() => {});
   };
@@ -113,19 +103,19 @@ export function requestObserver(cluster: Cluster, clock: RunClock, emit: (event:
       for (const partition of partitions) addContact(request, broker!.id, partition);
       if (partitions.length === 0) continueReading(request, broker!.id);
     },
-    async watch(signal: AbortSignal) {
+    async watch() {
       await using cleanUp = new AsyncDisposableStack();
       const admin = openAdmin(cluster.access, 'kafka-chaos-request-log');
       cleanUp.defer(() => admin.close());
-      await Promise.all(brokers.map((broker) => keepOn(admin, broker, signal)));
-      for (const contact of contacts.values()) end(contact);
+      await Promise.all(brokers.map((broker) => keepOn(admin, broker)));
+      for (const contact of contacts.values()) emit(contact);
       endRequests();
     },
   };
 }
 
 /** The default timeouts of the library that a client names as its software, and what the library calls them. */
-function describeLibrary(software: string): Pick<Foreign, 'timeouts' | 'names'> {
+function describeLibrary(software: string): Pick<BodyOf<'foreign-client'>, 'timeouts' | 'names'> {
   const library = libraries.find((each) => each.software?.test(software));
   if (library === undefined) return { timeouts: {}, names: {} };
   return {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProcessChange } from '../../../src/cluster/abilities.ts';
 import type { Cluster } from '../../../src/cluster/cluster.ts';
-import type { RunClock } from '../../../src/history/clock.ts';
+import { createEmit, type RunClock } from '../../../src/history/clock.ts';
 import type { Event } from '../../../src/history/entry.ts';
 import { toLogEvent, watchProcesses } from '../../../src/workloads/observers/nodes.ts';
 
@@ -17,8 +17,9 @@ test('process events have the time of the driver, or the present one; those from
     },
   };
   const events: Event[] = [];
+  const emit = createEmit(clock, (event) => events.push(event));
   const { signal } = new AbortController();
-  await watchProcesses({ processes } as unknown as Cluster, clock, (event) => events.push(event), signal);
+  await watchProcesses({ processes } as unknown as Cluster, { clock, emit, signal });
   expect(events).toMatchObject([
     { kind: 'process', timeNs: 7, node: 'broker-1', running: true, exitCode: null },
     { kind: 'process', timeNs: 2e9, node: 'broker-1', running: false, exitCode: 137 },

@@ -26,9 +26,7 @@ async function countRefusing(kafkaVersion: string): Promise<number> {
   const watching = watchOtherTopics(
     cluster,
     { topic: 'kafka-chaos-1', seeded: [] },
-    clock,
-    resolve,
-    end.signal,
+    { clock, emit: resolve, signal: end.signal },
   );
   const event = await promise;
   end.abort();

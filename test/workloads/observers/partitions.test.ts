@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { startClock } from '../../../src/history/clock.ts';
+import { createEmit, startClock } from '../../../src/history/clock.ts';
 import type { Event } from '../../../src/history/entry.ts';
 import type { PartitionState, TopicState } from '../../../src/kafka/admin.ts';
 import { mergeLeadership } from '../../../src/kafka/merge-leadership.ts';
@@ -132,9 +132,7 @@ describe('watchLeadership', () => {
     const watching = watchLeadership(
       { bootstrapServers: Object.keys(brokers) },
       't',
-      clock,
-      (event) => events.push(event),
-      end.signal,
+      { clock, emit: createEmit(clock, (event) => events.push(event)), signal: end.signal },
       ({ bootstrapServers: [server] }) => ({
         topicState: async () => topic(await brokers[server!]!()),
         close: async () => void closed.push(server!),
