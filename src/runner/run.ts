@@ -8,12 +8,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { writeClientFiles } from '../access/client-files.ts';
 import { causes } from '../base/errors.ts';
 import { allSettledOrThrow, unlessAborted, waitUntil } from '../base/promises.ts';
-import type { Driver } from '../cluster/driver.ts';
+import type { Driver, Report } from '../cluster/driver.ts';
 import type { Mode, Sizes } from '../cluster/mode.ts';
 import type { Settings } from '../cluster/settings.ts';
 import { createTopology, type Link } from '../cluster/topology.ts';
-import { startClock } from '../history/clock.ts';
-import type { Entry, Event, EventBody, PhaseName } from '../history/entry.ts';
+import { createEmit, startClock } from '../history/clock.ts';
+import type { Entry, Event, PhaseName } from '../history/entry.ts';
 import { openJournal } from '../history/journal.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { endOffsets } from '../kafka/final-reader.ts';
@@ -64,11 +64,7 @@ export interface RunPlan {
 }
 
 /** Follows the progress of a run. */
-export interface RunWatcher {
-  /** A warning, which stays on the screen. */
-  say(line: string): void;
-  /** What the run does now. */
-  progress(line: string): void;
+export interface RunWatcher extends Report {
   /** An event that a reader of the run should see, such as a fault. */
   happened(event: Event): void;
   /** The state of the partitions, five times a second. */
@@ -147,13 +143,13 @@ export async function runExperiment(
     kills.notice(entry);
     if (entry.type === 'event' && entry.kind === 'brokers') watcher.happened(entry);
   };
-  const emit = (body: EventBody) => {
-    const event: Event = { type: 'event', timeNs: clock.now(), ...body };
+  const emitQuietly = createEmit(clock, record);
+  const emit = createEmit(clock, (event) => {
     record(event);
     watcher.happened(event);
-  };
+  });
   const enter = (name: PhaseName) => {
-    record({ type: 'event', timeNs: clock.now(), kind: 'phase', name });
+    emitQuietly({ kind: 'phase', name });
     if (phaseMessages[name] !== undefined) watcher.progress(phaseMessages[name]);
   };
   const observed = {
@@ -227,12 +223,7 @@ export async function runExperiment(
     });
     const random = createRandom(plan.seed);
     const onDamage = (links: readonly Link[]) =>
-      record({
-        type: 'event',
-        timeNs: clock.now(),
-        kind: 'links-damaged',
-        links: links.map(({ name }) => name),
-      });
+      emitQuietly({ kind: 'links-damaged', links: links.map(({ name }) => name) });
     const context = {
       ...base,
       ...(consumer && { consumerGate: consumer.gate }),
@@ -265,7 +256,7 @@ export async function runExperiment(
 
     // 8. Stop the load, let the consumers catch up, and read all records.
     await lookForOtherClusters();
-    if (prometheus !== undefined) await recordMonitoring(prometheus, { clock, record, say: watcher.say });
+    if (prometheus !== undefined) await recordMonitoring(prometheus, clock, emitQuietly, watcher.say);
     enter('catch-up');
     // Others may leave a broker down, and records can be read without it.
     const isReadable = health.kind === 'healed' || (watched !== undefined && isWritable(probe, clock));

@@ -1,6 +1,6 @@
 /** The user's own application beside the probe: the run calls an address that shows whether its users are served. */
 import { readLoggedWaits } from '../clients/logged-waits.ts';
-import type { RunClock } from '../history/clock.ts';
+import { createEmit, type RunClock } from '../history/clock.ts';
 import type { Entry } from '../history/entry.ts';
 import { startCalls } from './calls.ts';
 import type { RunningWorkload } from './open-loop.ts';
@@ -20,6 +20,7 @@ export async function startApp(
   clock: RunClock,
   { command, intervalMs, record, ...options }: AppOptions,
 ): Promise<RunningWorkload> {
+  const emit = createEmit(clock, record);
   if (command === undefined) await requireAnswer(options.health, options.signal);
   const program =
     command === undefined
@@ -28,12 +29,11 @@ export async function startApp(
           ...options,
           command,
           onLine(line) {
-            for (const wait of readLoggedWaits(line))
-              record({ type: 'event', timeNs: clock.now(), kind: 'app-wait', ...wait });
+            for (const wait of readLoggedWaits(line)) emit({ kind: 'app-wait', ...wait });
           },
           onRestart(reason) {
             const what = `the application ended (${reason}), and was started again`;
-            record({ type: 'event', timeNs: clock.now(), kind: 'note', what });
+            emit({ kind: 'note', what });
           },
         });
   const calls = startCalls(clock, {

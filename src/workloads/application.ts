@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import type { ClientLibrary, WriteOptions } from '../clients/library.ts';
 import { toOwnNames } from '../clients/settings.ts';
-import type { RunClock } from '../history/clock.ts';
+import { createEmit, type RunClock } from '../history/clock.ts';
 import type { Entry } from '../history/entry.ts';
 import { nameGroup, type RunningGroup, startGroup } from './consumer.ts';
 import { openLogFile } from './log-file.ts';
@@ -27,17 +27,16 @@ export interface ApplicationOptions
 }
 
 export async function startWriter(clock: RunClock, options: ApplicationOptions): Promise<RunningWorkload> {
-  const { library, settings, logFolder, record } = options;
+  const { library, settings, record } = options;
   const { name } = library;
-  const log = openLogFile(join(logFolder, `${name}-producer.log`));
-  const write = reportTimeouts(clock, { library, does: 'writes', record }, log.write);
+  const log = openClientLog(clock, options, 'writes');
   const writer = await library.write!({
     ...options,
     name,
     clock,
     clientId: clientIdOf(name),
     settings: toOwnNames(library, settings.producer),
-    log: write,
+    log: log.write,
     // Applications do not stop sending while responses are missing.
     drive: (producer) => startProbe(clock, { ...options, name, record, producer, maxInFlight: Infinity }),
   });
@@ -50,10 +49,9 @@ export async function startWriter(clock: RunClock, options: ApplicationOptions):
 }
 
 export async function startReader(clock: RunClock, options: ApplicationOptions): Promise<RunningGroup> {
-  const { library, settings, logFolder, record, signal } = options;
+  const { library, settings, record, signal } = options;
   const { name } = library;
-  const log = openLogFile(join(logFolder, `${name}-consumer.log`));
-  const write = reportTimeouts(clock, { library, does: 'reads', record }, log.write);
+  const log = openClientLog(clock, options, 'reads');
   const groupId = nameGroup(name, options.groupOfRun);
   return await startGroup(clock, {
     kind: 'deliver',
@@ -68,23 +66,27 @@ export async function startReader(clock: RunClock, options: ApplicationOptions):
         groupId,
         clientId: clientIdOf(name),
         signal: limit,
-        log: write,
+        log: log.write,
         settings: toOwnNames(library, settings.consumer),
       }),
   });
 }
 
-/** Records an event when the client logs that a broker did not answer in time. */
-function reportTimeouts(
+/** The log of a client. It records an event when the client logs that a broker did not answer in time. */
+function openClientLog(
   clock: RunClock,
-  { library, does, record }: { library: ClientLibrary; does: 'writes' | 'reads'; record(entry: Entry): void },
-  write: (line: string) => void,
-): (line: string) => void {
-  return (line) => {
-    write(line);
-    if (library.timeoutInLog?.test(line) !== true) return;
-    record({ type: 'event', timeNs: clock.now(), kind: 'request-timeout', client: library.name, does });
+  { library, logFolder, record }: ApplicationOptions,
+  does: 'writes' | 'reads',
+) {
+  const log = openLogFile(
+    join(logFolder, `${library.name}-${does === 'writes' ? 'producer' : 'consumer'}.log`),
+  );
+  const emit = createEmit(clock, record);
+  const write = (line: string) => {
+    log.write(line);
+    if (library.timeoutInLog?.test(line)) emit({ kind: 'request-timeout', client: library.name, does });
   };
+  return { write, close: log.close };
 }
 
 const clientIdOf = (name: string) => `kafka-chaos-${name}`;

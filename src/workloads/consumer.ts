@@ -3,7 +3,7 @@
 import { EnvironmentError } from '../base/errors.ts';
 import { type ConsumerOptions, kafkajsConsumer } from '../clients/kafkajs-consumer.ts';
 import type { GroupReports, Reading } from '../clients/library.ts';
-import type { RunClock } from '../history/clock.ts';
+import { createEmit, type RunClock } from '../history/clock.ts';
 import type { Entry, Operation } from '../history/entry.ts';
 import { connectionGate, type Gate } from '../kafka/gate.ts';
 import type { Delivery } from '../kafka/payload.ts';
@@ -54,6 +54,7 @@ export type RunningGroup = Awaited<ReturnType<typeof startGroup>>;
 /** @throws EnvironmentError if the consumer cannot join its group in time */
 export async function startGroup(clock: RunClock, options: GroupOptions) {
   const { kind, process, groupId, record, signal, open, disconnect } = options;
+  const emit = createEmit(clock, record);
   const timeout = AbortSignal.timeout(joinLimitMs);
   const next = new Map<number, number>();
   let lastDeliveryNs: number | null = null;
@@ -68,8 +69,7 @@ export async function startGroup(clock: RunClock, options: GroupOptions) {
       if (!stopped) next.set(partition, Math.max(next.get(partition) ?? 0, offset));
     },
     onGroup(change) {
-      if (stopped) return;
-      record({ type: 'event', timeNs: clock.now(), kind: 'group', group: groupId, ...change });
+      if (!stopped) emit({ kind: 'group', group: groupId, ...change });
     },
   };
   const consumer = await open(reports, AbortSignal.any([signal, timeout])).catch((error: unknown) => {
@@ -105,20 +105,18 @@ export async function startGroup(clock: RunClock, options: GroupOptions) {
   };
 }
 
+interface RunGroupOptions
+  extends Pick<ConsumerOptions, 'access' | 'topic' | 'readUncommitted' | 'settings' | 'groupId'>,
+    Pick<GroupOptions, 'record' | 'signal'> {
+  members?: number | undefined;
+}
+
 /** The group that every run has. */
 export async function startConsumer(
   clock: RunClock,
-  {
-    record,
-    signal,
-    members = 1,
-    ...options
-  }: { members?: number | undefined } & Pick<
-    ConsumerOptions,
-    'access' | 'topic' | 'readUncommitted' | 'settings' | 'groupId'
-  > &
-    Pick<GroupOptions, 'record' | 'signal'>,
+  { record, signal, members = 1, ...options }: RunGroupOptions,
 ) {
+  const emit = createEmit(clock, record);
   const gates = Array.from({ length: members }, connectionGate);
   const join = (gate: Gate, reports: GroupReports, limit: AbortSignal) =>
     kafkajsConsumer({
@@ -126,16 +124,9 @@ export async function startConsumer(
       ...reports,
       sockets: gate.sockets,
       signal: limit,
-      onIdleFetch: () => record({ type: 'event', timeNs: clock.now(), kind: 'idle-fetch' }),
+      onIdleFetch: () => emit({ kind: 'idle-fetch' }),
       // The only lines are about requests that had no answer in time.
-      log: () =>
-        record({
-          type: 'event',
-          timeNs: clock.now(),
-          kind: 'request-timeout',
-          client: 'kafkajs',
-          does: 'reads',
-        }),
+      log: () => emit({ kind: 'request-timeout', client: 'kafkajs', does: 'reads' }),
     });
   const group = await startGroup(clock, {
     kind: 'consume',

@@ -1,9 +1,10 @@
 /** Prometheus during a run: its metrics of clients, and what it knows at the end. */
 
 import { allSettledOrThrow } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
 import type { Prometheus, PrometheusServer } from '../../cluster/abilities.ts';
-import type { RunClock } from '../../history/clock.ts';
-import type { Entry, EventBody } from '../../history/entry.ts';
+import type { Emit, RunClock } from '../../history/clock.ts';
+import type { EventBody } from '../../history/entry.ts';
 import { type Consumption, pushExporterMetrics } from './exporter-metrics.ts';
 import { readAlerts } from './read-alerts.ts';
 import { readMetrics } from './read-metrics.ts';
@@ -20,16 +21,12 @@ export async function startMonitoring(
   return { ...prometheus, [Symbol.dispose]: () => end.abort() };
 }
 
-interface Recorder {
-  clock: RunClock;
-  record(entry: Entry): void;
-  say(line: string): void;
-}
-
 /** Records alerts and metrics. Without an answer of Prometheus, the run keeps its other results. */
 export async function recordMonitoring(
   prometheus: Prometheus,
-  { clock, record, say }: Recorder,
+  clock: RunClock,
+  emit: Emit,
+  say: Say,
 ): Promise<void> {
   const events = await allSettledOrThrow([readAlerts(prometheus, clock), readMetrics(prometheus, clock)])
     .then((found): EventBody[] => found.flat())
@@ -38,5 +35,5 @@ export async function recordMonitoring(
       say(what);
       return [{ kind: 'note', what }];
     });
-  for (const event of events) record({ type: 'event', timeNs: clock.now(), ...event });
+  for (const event of events) emit(event);
 }
