@@ -14,16 +14,11 @@ const lastLines = 20;
  */
 export function openLogFile(path: string | undefined): LogFile {
   let file: WriteStream | undefined;
-  const open = (path: string) => {
-    const opened = createWriteStream(path);
-    // Without its log, the program continues.
-    opened.on('error', () => {});
-    return opened;
-  };
   const recent: string[] = [];
   return {
     write(line) {
-      if (path !== undefined) file ??= open(path);
+      // Without its log, the program continues.
+      if (path !== undefined) file ??= createWriteStream(path).on('error', () => {});
       const time = new Date().toISOString().replace('.', ',').replace('Z', '');
       file?.write(line.startsWith('[2') ? `${line}\n` : `[${time}] INFO ${line}\n`);
       recent.push(line);

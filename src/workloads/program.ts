@@ -1,5 +1,3 @@
-/** A service of the user that gets the addresses of the brokers, and has an address that shows its health. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { writeClientFiles } from '../access/client-files.ts';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { tryLock } from '../base/lock.ts';
@@ -42,14 +40,11 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
   if (lock === undefined) {
     throw new UsageError(`another test runs its program at ${host}; give each test file a port of its own`);
   }
-  try {
-    if (await answers(health, signal))
-      throw new UsageError(`another program answers at ${health} already; end it first`);
-  } catch (error) {
-    lock[Symbol.dispose]();
-    throw error;
-  }
-  const files = writeClientFiles(options.access);
+  await using cleanUp = new AsyncDisposableStack();
+  cleanUp.use(lock);
+  if (await answers(health, signal))
+    throw new UsageError(`another program answers at ${health} already; end it first`);
+  const files = cleanUp.use(writeClientFiles(options.access));
   let isReady = false;
   const failedStarts: string[] = [];
   const program = supervise({
@@ -59,33 +54,25 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
       return isReady || failedStarts.push(reason) < maxStarts;
     },
   });
-  const end = async () => {
-    await program.close();
-    files[Symbol.dispose]();
-    lock[Symbol.dispose]();
-  };
+  cleanUp.defer(program.close);
 
-  try {
-    const deadline = performance.now() + readyWithinMs;
-    while (!(await answers(health, signal))) {
-      const hasFailed = failedStarts.length === maxStarts;
-      if (!hasFailed && performance.now() < deadline) {
-        await sleep(readyPollMs, undefined, { signal });
-        continue;
-      }
-      const problem = hasFailed
+  const findState = async () => {
+    if (await answers(health, signal)) return 'ready';
+    return failedStarts.length === maxStarts && 'failed';
+  };
+  const state = await waitUntil(findState, { atMostMs: readyWithinMs, pollMs: readyPollMs, signal });
+  if (state !== 'ready') {
+    const problem =
+      state === 'failed'
         ? `ended ${maxStarts} times, with ${failedStarts.at(-1)}`
         : `does not answer at ${health} within ${readyWithinMs / 1000} s`;
-      throw new EnvironmentError(
-        `the application "${command}" ${problem}; its last output:\n${program.lastOutput()}`,
-      );
-    }
-  } catch (error) {
-    await end();
-    throw error;
+    throw new EnvironmentError(
+      `the application "${command}" ${problem}; its last output:\n${program.lastOutput()}`,
+    );
   }
   isReady = true;
-  return { stop: end };
+  const running = cleanUp.move();
+  return { stop: () => running.disposeAsync() };
 }
 
 /** @throws EnvironmentError if a program that should run already does not answer */
