@@ -6,18 +6,14 @@ export function listPossibleFaults(cluster: Cluster): {
   possible: string[];
   impossible: [reason: string, kinds: string][];
 } {
-  const reasons = new Map(
-    faults.map(({ kind, needs, validateTopology }) => [
-      kind,
-      validateTopology?.(cluster.topology) ?? explainMissing(cluster, needs),
-    ]),
+  const byReason = Map.groupBy(
+    faults,
+    ({ needs, validateTopology }) => validateTopology?.(cluster.topology) ?? explainMissing(cluster, needs),
   );
-  const impossible = Map.groupBy(
-    [...reasons].filter(([, reason]) => reason !== undefined),
-    ([, reason]) => reason!,
-  );
+  const listKinds = (reason: string | undefined) => byReason.get(reason)?.map(({ kind }) => kind) ?? [];
+  const reasons = [...byReason.keys()].filter((reason) => reason !== undefined);
   return {
-    possible: [...reasons].flatMap(([kind, reason]) => (reason === undefined ? [kind] : [])),
-    impossible: [...impossible].map(([reason, kinds]) => [reason, kinds.map(([kind]) => kind).join(', ')]),
+    possible: listKinds(undefined),
+    impossible: reasons.map((reason) => [reason, listKinds(reason).join(', ')]),
   };
 }

@@ -19,78 +19,70 @@ const api = namesOf(apiKeys);
 const eachLibrary = 'each-library';
 const withDelay: readonly string[] = ['delay-request', 'delay-answer', 'repeat-request'];
 
-export const requestParameters = z
-  .strictObject({
-    api: z
-      .union([api, z.array(api).nonempty()], {
-        error: `must be one or several of ${Object.keys(apiKeys).join(', ')}`,
-      })
-      .describe("Kafka's name of the request, such as Produce; or a list of them"),
-    do: z.enum(requestActions).describe(`what happens: ${requestActions.join(', ')}`),
-    times: z
-      .int()
-      .positive()
-      .max(1_000)
-      .optional()
-      .describe('how many requests are hit; by default all, until the fault is healed'),
-    client: z
-      .string()
-      .min(1)
-      .optional()
-      .describe(
-        `a client id, a library of the run, probe, transactions, ${eachLibrary}, or pipeline for all but those of kafka-chaos`,
-      ),
-    topic: z.string().min(1).max(249).optional().describe('only requests about this topic'),
-    group: z
-      .string()
-      .min(1)
-      .max(1_000)
-      .optional()
-      .describe('only requests about this group or transactional id'),
-    delayMs: z
-      .int()
-      .positive()
-      .max(120_000)
-      .optional()
-      .describe('how late a request, its copy or its answer comes, in ms'),
-    error: namesOf(errorCodes)
-      .optional()
-      .describe("for do: 'error', Kafka's name of it, such as NOT_COORDINATOR"),
-    connection: z
-      .enum(['closes', 'hangs'])
-      .optional()
-      .describe('after a loss: closes (default), or hangs until the client gives up'),
-    withoutPartition: z
-      .int()
-      .nonnegative()
-      .optional()
-      .describe("for do: 'old-answer', a partition that the metadata lacks"),
-    mayMiss: z
-      .boolean()
-      .optional()
-      .describe('whether the run counts even if no request was hit; for waits: false'),
-    waits: z
-      .boolean()
-      .optional()
-      .describe(
-        'whether the next step waits for the requests to be hit (default: true, except for old-answer)',
-      ),
-  })
-  .superRefine((parameters, context) => {
-    const message = findContradiction(parameters);
-    if (message !== undefined) context.addIssue({ code: 'custom', message });
-  });
+const fields = z.strictObject({
+  api: z
+    .union([api, z.array(api).nonempty()], {
+      error: `must be one or several of ${Object.keys(apiKeys).join(', ')}`,
+    })
+    .describe("Kafka's name of the request, such as Produce; or a list of them"),
+  do: z.enum(requestActions).describe(`what happens: ${requestActions.join(', ')}`),
+  times: z
+    .int()
+    .positive()
+    .max(1_000)
+    .optional()
+    .describe('how many requests are hit; by default all, until the fault is healed'),
+  client: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      `a client id, a library of the run, probe, transactions, ${eachLibrary}, or pipeline for all but those of kafka-chaos`,
+    ),
+  topic: z.string().min(1).max(249).optional().describe('only requests about this topic'),
+  group: z
+    .string()
+    .min(1)
+    .max(1_000)
+    .optional()
+    .describe('only requests about this group or transactional id'),
+  delayMs: z
+    .int()
+    .positive()
+    .max(120_000)
+    .optional()
+    .describe('how late a request, its copy or its answer comes, in ms'),
+  error: namesOf(errorCodes)
+    .optional()
+    .describe("for do: 'error', Kafka's name of it, such as NOT_COORDINATOR"),
+  connection: z
+    .enum(['closes', 'hangs'])
+    .optional()
+    .describe('after a loss: closes (default), or hangs until the client gives up'),
+  withoutPartition: z
+    .int()
+    .nonnegative()
+    .optional()
+    .describe("for do: 'old-answer', a partition that the metadata lacks"),
+  mayMiss: z
+    .boolean()
+    .optional()
+    .describe('whether the run counts even if no request was hit; for waits: false'),
+  waits: z
+    .boolean()
+    .optional()
+    .describe(
+      'whether the next step waits for the requests to be hit (default: true, except for old-answer)',
+    ),
+});
+type RequestParameters = z.output<typeof fields>;
 
-interface Chosen {
-  api: Api | Api[];
-  do: RequestRule['do'];
-  delayMs?: number | undefined;
-  error?: string | undefined;
-  connection?: string | undefined;
-  withoutPartition?: number | undefined;
-}
+export const requestParameters = fields.superRefine((parameters, context) => {
+  const message = findContradiction(parameters);
+  if (message !== undefined) context.addIssue({ code: 'custom', message });
+});
 
-function findContradiction({ api, do: action, ...others }: Chosen): string | undefined {
+function findContradiction({ api, do: action, ...others }: RequestParameters): string | undefined {
   const belongs = {
     delayMs: withDelay.includes(action),
     error: action === 'error',
@@ -107,8 +99,6 @@ function findContradiction({ api, do: action, ...others }: Chosen): string | und
   if (action !== 'error' || apis.every((each) => refusableApis.includes(each))) return undefined;
   return `error works only for ${refusableApis.join(', ')}`;
 }
-
-export type RequestParameters = z.output<typeof requestParameters>;
 
 /** The connections with which kafka-chaos itself observes and administers. */
 const spared = '^kafka-chaos(-.*observer|-access|-attach)?$';

@@ -10,12 +10,7 @@ export const topicsShape = {
   partitions: z.int().positive().default(1),
   replicationFactor: z.int().positive().default(3),
 };
-
-interface Topics {
-  count: number;
-  partitions: number;
-  replicationFactor: number;
-}
+type Topics = z.output<z.ZodObject<typeof topicsShape>>;
 
 export const createTopics = defineStep({
   kind: 'create-topics',
