@@ -121,9 +121,24 @@ export function linkNodes(
   portOf: (node: Node, service: Service, source: string) => number,
   clientsOfZones: readonly string[] = [],
 ): Topology {
-  const users = mode === 'zk-to-kraft' ? usersInMigration : usersOf;
+  const users: typeof usersOf = mode === 'zk-to-kraft' ? usersInMigration : usersOf;
+  const link = (source: string, roles: readonly (Role | typeof clients)[], destination: Node): Link[] =>
+    destination.roles
+      .flatMap((role) => servicesOf[role])
+      .filter((service) => roles.some((role) => users[service].includes(role)))
+      .map((service, index) => ({
+        // The first link of a pair has a short name. The others add their service.
+        name: `${source}->${destination.name}${index === 0 ? '' : `:${service}`}`,
+        source,
+        destination: destination.name,
+        service,
+        port: portOf(destination, service, source),
+      }));
   const sources = [clients, ...clientsOfZones].map((name) => ({ name, roles: [clients] as const }));
-  return { mode, nodes, links: createLinks([...sources, ...nodes], nodes, users, portOf) };
+  const links = [...sources, ...nodes].flatMap((source) =>
+    nodes.filter((node) => node !== source).flatMap((node) => link(source.name, source.roles, node)),
+  );
+  return { mode, nodes, links };
 }
 
 export function listZones({ nodes }: Pick<Topology, 'nodes'>): string[] {
@@ -203,36 +218,4 @@ function createMembers(mode: Mode, sizes: Sizes): Node[] {
     case 'zk-to-kraft':
       return [...zookeepers, ...brokers, ...controllers];
   }
-}
-
-function createLinks(
-  sources: readonly { name: string; roles: readonly (Role | typeof clients)[] }[],
-  nodes: readonly Node[],
-  users: typeof usersOf,
-  portOf: (node: Node, service: Service, source: string) => number,
-): Link[] {
-  return sources.flatMap((source) =>
-    nodes
-      .filter((destination) => destination !== source)
-      .flatMap((destination) =>
-        servicesBetween(source, destination, users).map((service, index) => ({
-          // The first link of a pair has a short name. The others add their service.
-          name: `${source.name}->${destination.name}${index === 0 ? '' : `:${service}`}`,
-          source: source.name,
-          destination: destination.name,
-          service,
-          port: portOf(destination, service, source.name),
-        })),
-      ),
-  );
-}
-
-function servicesBetween(
-  source: { roles: readonly (Role | typeof clients)[] },
-  destination: Node,
-  users: typeof usersOf,
-): Service[] {
-  return destination.roles
-    .flatMap((role) => servicesOf[role])
-    .filter((service) => source.roles.some((role) => users[service].includes(role)));
 }
