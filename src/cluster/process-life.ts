@@ -81,6 +81,11 @@ export async function isServing(cluster: Cluster, node: Node): Promise<boolean> 
   return ping === undefined || (ping.answer === 'bytes' && !/not currently serving/.test(ping.text));
 }
 
+export async function findDownNodes(cluster: Cluster, nodes: readonly Node[]): Promise<Node[]> {
+  const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
+  return nodes.filter((_, index) => !serving[index]);
+}
+
 /** Facts about a process that serves, for the evidence of a fault. */
 type ServingProcess = { pid?: number; startedAt: string; serves: true };
 

@@ -2,7 +2,7 @@
 
 import { unlessAborted, waitUntil } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
-import { isServing } from '../cluster/process-life.ts';
+import { findDownNodes } from '../cluster/process-life.ts';
 import { findBroker, findNodes, type Topology } from '../cluster/topology.ts';
 import type { Watched } from '../cluster/watched.ts';
 import type { FaultContext } from '../faults/fault.ts';
@@ -82,10 +82,7 @@ export async function waitForHealth(
   const { cluster, signal } = context;
   // A migration starts some nodes late, and stops others for good.
   const nodes = cluster.topology.nodes.filter((node) => cluster.isMember(node));
-  const findSilent = async () => {
-    const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
-    return nodes.filter((_, index) => !serving[index]).map(({ name }) => name);
-  };
+  const findSilent = async () => (await findDownNodes(cluster, nodes)).map(({ name }) => name);
   if (cluster.watched !== undefined)
     return await waitForWatched(cluster.watched, atMostMs, signal, onWaiting);
   const [{ found, missing }, allServe] = await Promise.all([

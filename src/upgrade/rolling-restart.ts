@@ -4,7 +4,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { NodeChange } from '../cluster/abilities.ts';
 import { waitUntilServing } from '../cluster/node-start.ts';
-import { isServing } from '../cluster/process-life.ts';
+import { findDownNodes } from '../cluster/process-life.ts';
 import { findNodes, type Node } from '../cluster/topology.ts';
 import type { UpgradeAction, UpgradeContext } from './upgrade-context.ts';
 
@@ -38,7 +38,7 @@ export async function restartOneByOne(
   { continueAfterMs, downNodesFirst = false }: RestartOptions = {},
 ): Promise<void> {
   const { cluster, signal } = context;
-  const downNodes = downNodesFirst ? await findDownNodes(context, nodes) : [];
+  const downNodes = downNodesFirst ? await findDownNodes(cluster, nodes) : [];
   const others = nodes.filter((node) => !downNodes.includes(node));
   const order = [...downNodes, ...(await putActiveControllerLast(context, others))];
   for (const node of order) {
@@ -68,24 +68,18 @@ async function putActiveControllerLast(
   return nodes.toSorted((a, b) => Number(a.name === active?.name) - Number(b.name === active?.name));
 }
 
-async function findDownNodes({ cluster }: UpgradeContext, nodes: readonly Node[]): Promise<Node[]> {
-  const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
-  return nodes.filter((_, i) => !serving[i]);
-}
-
 /**
  * Waits until all nodes with the same roles serve, the node itself included: a restart must not take down a second one. A ZooKeeper server
  * is the exception: if the others have elected a new server that is not in its list, it serves again only after its restart.
  */
-async function waitForPeers(context: UpgradeContext, node: Node): Promise<void> {
-  const { cluster, signal } = context;
+async function waitForPeers({ cluster, signal }: UpgradeContext, node: Node): Promise<void> {
   const canBeDown = (each: Node) => each === node && node.roles.includes('zookeeper');
   const peers = cluster.topology.nodes.filter(
     (each) => cluster.isMember(each) && each.roles.join() === node.roles.join() && !canBeDown(each),
   );
   let downNodes: Node[] = [];
   const areAllServing = async () => {
-    downNodes = await findDownNodes(context, peers);
+    downNodes = await findDownNodes(cluster, peers);
     return downNodes.length === 0;
   };
   if (await waitUntil(areAllServing, { atMostMs: inSyncWithinMs, pollMs, signal })) return;

@@ -10,7 +10,12 @@ import { useSimulatedTime } from '../faults/simulated-cluster.ts';
 const waitUntilServing = vi.hoisted(() => vi.fn());
 vi.mock('../../src/cluster/node-start.ts', () => ({ waitUntilServing }));
 const isServing = vi.hoisted(() => vi.fn());
-vi.mock('../../src/cluster/process-life.ts', () => ({ isServing }));
+vi.mock('../../src/cluster/process-life.ts', () => ({
+  async findDownNodes(cluster: unknown, nodes: readonly Node[]) {
+    const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
+    return nodes.filter((_, index) => !serving[index]);
+  },
+}));
 
 beforeEach(useSimulatedTime);
 afterEach(() => {

@@ -4,7 +4,7 @@ import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { listMembers } from '../../cluster/cluster.ts';
 import { waitUntilServing } from '../../cluster/node-start.ts';
-import { isServing } from '../../cluster/process-life.ts';
+import { findDownNodes } from '../../cluster/process-life.ts';
 import { getPort, type Node, type Role, type Service } from '../../cluster/topology.ts';
 import { type Command, commands, fillIn } from '../commands.ts';
 import { runCommand } from '../tools.ts';
@@ -106,8 +106,8 @@ export async function findAddress(context: UpgradeContext) {
 
 export async function findServing({ cluster }: UpgradeContext, role: Role): Promise<Node[]> {
   const members = listMembers(cluster, role);
-  const serving = await Promise.all(members.map((node) => isServing(cluster, node)));
-  return members.filter((_, index) => serving[index]);
+  const down = await findDownNodes(cluster, members);
+  return members.filter((node) => !down.includes(node));
 }
 
 export const addressOf = ({ cluster }: UpgradeContext, node: Node, service: Service) =>
