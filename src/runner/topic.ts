@@ -40,29 +40,20 @@ export function findUnusedDefaults(
 ): { name: string; instead: string }[] {
   const { broker = {}, topic = {} } = settings;
   const { replicationFactor } = requested;
-  const ofTopic = Object.keys(describeTopic(requested, settings).config)
-    .filter((key) => topic[key] === undefined)
-    .flatMap((key) => [
-      ...[key, `log.${key}`].map((name) => ({ name, instead: `use topic:${key}=${broker[name]}` })),
-      ...(key === 'retention.ms'
-        ? ['log.retention.minutes', 'log.retention.hours'].map((name) => ({
-            name,
-            instead: `use topic:${key}`,
-          }))
-        : []),
-    ]);
-  return [
-    ...ofTopic,
-    { name: 'num.partitions', instead: `use --partitions ${broker['num.partitions']}` },
-    ...(replicationFactor === undefined
-      ? []
-      : [
-          {
-            name: 'default.replication.factor',
-            instead: `the experiment needs ${replicationFactor} replicas`,
-          },
-        ]),
-  ].filter(({ name }) => broker[name] !== undefined);
+  const unused: { name: string; instead: string }[] = [];
+  const addIfSet = (name: string, instead: string) => {
+    if (broker[name] !== undefined) unused.push({ name, instead });
+  };
+  for (const key of Object.keys(describeTopic(requested, settings).config)) {
+    if (topic[key] !== undefined) continue;
+    for (const name of [key, `log.${key}`]) addIfSet(name, `use topic:${key}=${broker[name]}`);
+    if (key !== 'retention.ms') continue;
+    for (const name of ['log.retention.minutes', 'log.retention.hours']) addIfSet(name, `use topic:${key}`);
+  }
+  addIfSet('num.partitions', `use --partitions ${broker['num.partitions']}`);
+  if (replicationFactor !== undefined)
+    addIfSet('default.replication.factor', `the experiment needs ${replicationFactor} replicas`);
+  return unused;
 }
 
 /** @throws UsageError for such a default: a run would measure something else than what was asked */

@@ -8,9 +8,7 @@ export function findMissingClient(measure: Measure, workload: Workload): string 
   if (part === 'app') return workload.app === undefined ? '--app' : undefined;
   if (part === 'pipeline') return workload.pipeline === undefined ? '--pipeline or --input' : undefined;
   if (part === 'admin') return workload.administer === undefined ? 'workload.administer' : undefined;
-  if (part === 'transactions' || part === 'newClients') {
-    return workload[part] === undefined ? `workload.${part}` : undefined;
-  }
+  if (part === 'newClients') return workload.newClients === undefined ? 'workload.newClients' : undefined;
   // The run's own consumer group is over kafkajs.
   const isOther = part === 'clients' || (part === 'groups' && name !== 'kafkajs');
   const has = workload.applications.some(({ client }) => client === name);
