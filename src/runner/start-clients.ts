@@ -5,6 +5,7 @@ import { allSettledOrThrow, waitUntil } from '../base/promises.ts';
 import { findLibrary } from '../clients/index.ts';
 import { kafkajs } from '../clients/kafkajs.ts';
 import { toOwnNames } from '../clients/settings.ts';
+import type { Access } from '../cluster/access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Settings } from '../cluster/settings.ts';
 import { findNodes } from '../cluster/topology.ts';
@@ -44,14 +45,12 @@ export async function startClients(
   const { admin, cluster, clock, topic, group, record, signal } = context;
   const clientSettings = mergeClientSettings(workload, settings);
   const { clientAccess: access, topology, watched } = cluster;
-  const { bootstrapServers } = access;
   const probed = countProbedPartitions(shape.partitions, topology);
   const partitions = Array.from({ length: probed }, (_, partition) => partition);
   const target = { access, topic };
-  const brokerAt =
-    watched?.brokerAt ??
-    ((server: string) => findNodes(topology, 'broker')[bootstrapServers.indexOf(server)]?.id);
-  const perPartition = { partitions, brokerAt, record };
+  const findBrokerIn = (place: Access) => (server: string) =>
+    findNodes(topology, 'broker')[place.bootstrapServers.indexOf(server)]?.id;
+  const perPartition = { partitions, brokerAt: watched?.brokerAt ?? findBrokerIn(access), record };
 
   const stops: (() => Promise<void>)[] = [];
   const addWriter = (writer: { stop(): Promise<void> }) => {
@@ -158,8 +157,7 @@ export async function startClients(
   await allSettledOrThrow(
     Array.from(cluster.zones ?? [], async ([zone, access]) => {
       const names = zoneWorkloads(zone);
-      const brokerAt = (server: string) =>
-        findNodes(topology, 'broker')[access.bootstrapServers.indexOf(server)]?.id;
+      const brokerAt = findBrokerIn(access);
       const probes = probesAt(clock, { ...single, access, brokerAt, intervalMs: zoneIntervalMs });
       addWriter(await probes.startWriter(names.writer));
       addWriter(await probes.startReader(names.reader));

@@ -87,15 +87,11 @@ export function measureAvailability({
       return isDisturbed ? Infinity : disturbedUntilNs;
     },
     result() {
-      return summarizeOutages(
-        [...tracks]
-          .toSorted(([a], [b]) => a - b)
-          .map(([partition, track]) => ({
-            partition,
-            outages: track?.listOutages(getEndNs(track)) ?? null,
-          })),
-        { threshold, stalls: machine, outcomes: counts.result() },
-      );
+      const found = Array.from(tracks, ([partition, track]) => ({
+        partition,
+        outages: track?.listOutages(getEndNs(track)) ?? null,
+      }));
+      return summarizeOutages(found, { threshold, stalls: machine, outcomes: counts.result() });
     },
   };
 }

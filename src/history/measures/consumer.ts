@@ -57,12 +57,12 @@ export function measureConsumption({ intervalMs, partitions }: ConsumptionOption
       else if (entry.kind === 'consume') getTrack(entry.partition).addDelivery(entry);
     },
     result() {
-      return summarizeOutages(
-        [...tracks]
-          .toSorted(([a], [b]) => a - b)
-          .map(([partition, track]) => ({ partition, outages: track.listOutages(endNs ?? lastEntryNs) })),
-        { threshold, stalls: machine, outcomes: counts.result() },
-      );
+      const untilNs = endNs ?? lastEntryNs;
+      const found = Array.from(tracks, ([partition, track]) => ({
+        partition,
+        outages: track.listOutages(untilNs),
+      }));
+      return summarizeOutages(found, { threshold, stalls: machine, outcomes: counts.result() });
     },
   };
 }

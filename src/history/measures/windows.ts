@@ -73,7 +73,8 @@ export function summarizeOutages(
   const isCausedByKafka = ({ fromNs, toNs, refused }: Outage) =>
     refused ||
     (toNs - fromNs - stalls.overlapNs(fromNs, toNs) > threshold && !stalls.explainsPause(fromNs, toNs));
-  const partitions = found.map(({ partition, outages }) =>
+  const inOrder = found.toSorted((a, b) => a.partition - b.partition);
+  const partitions = inOrder.map(({ partition, outages }) =>
     summarizePartition(partition, outages?.filter((each) => isLong(each) && isCausedByKafka(each)) ?? null),
   );
   const masked = found.flatMap(({ outages }) =>
