@@ -1,3 +1,4 @@
+/** A service of the user that gets the addresses of the brokers, and has an address that shows its health. */
 import { writeClientFiles } from '../access/client-files.ts';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { tryLock } from '../base/lock.ts';

@@ -1,3 +1,7 @@
+/**
+ * The metrics of kafka_exporter, which most teams run beside their cluster: the lag of consumers, and the replicas of each partition.
+ * Prometheus gets the same numbers under the same names.
+ */
 import { pushTimeseries, type Timeseries } from 'prometheus-remote-write';
 import type { Prometheus } from '../../cluster/abilities.ts';
 import type { Admin, TopicState } from '../../kafka/admin.ts';

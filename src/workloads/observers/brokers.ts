@@ -1,3 +1,4 @@
+/** Observes the brokers and the leaders of a watched cluster with five small requests a second, however many brokers there are. */
 import type { Access } from '../../cluster/access.ts';
 import type { BrokerAddress, Watched } from '../../cluster/watched.ts';
 import type { EventBody } from '../../history/entry.ts';

@@ -1,3 +1,10 @@
+/**
+ * Observes the active controller from two sources; the highest epoch wins.
+ *
+ * - Every broker is polled separately: an isolated broker may still report the old controller.
+ * - A controller logs its own election. This is known at once, even while brokers wait for a frozen
+ *   controller. In ZooKeeper mode it is the only source of the epoch.
+ */
 import { type Access, accessThrough } from '../../cluster/access.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { parseElection } from '../../cluster/elections.ts';

@@ -1,3 +1,7 @@
+/**
+ * Observes the topics and consumer groups of the user: what the team's own services feel of a fault. It reads metadata and offsets, and no
+ * record.
+ */
 import { waitUntil } from '../../base/promises.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { compareVersions } from '../../cluster/mode.ts';

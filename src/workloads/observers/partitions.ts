@@ -1,3 +1,4 @@
+/** Polls brokers for leaders and ISR of a topic, and for the committed offsets of a consumer group. */
 import { type Access, accessThrough } from '../../cluster/access.ts';
 import { type Admin, openAdmin } from '../../kafka/admin.ts';
 import { brokerConnections } from '../../kafka/broker-connections.ts';

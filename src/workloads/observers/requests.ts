@@ -1,3 +1,7 @@
+/**
+ * Reads the request log of the brokers: which client sent requests for which partition to which broker. It is off by default, because
+ * brokers write a line for each request. Turned on at run time, it is off again after a restart of the broker.
+ */
 import { libraries } from '../../clients/index.ts';
 import { mapToOwnNames, readTimeouts } from '../../clients/settings.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
