@@ -2,12 +2,12 @@
 
 import { unlessAborted, waitUntil } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
-import { isServing } from '../cluster/process-life.ts';
+import { findDownNodes } from '../cluster/process-life.ts';
 import { findBroker, findNodes, type Topology } from '../cluster/topology.ts';
 import type { Watched } from '../cluster/watched.ts';
 import type { FaultContext } from '../faults/fault.ts';
 import type { RunClock } from '../history/clock.ts';
-import type { EventBody, Evidence } from '../history/entry.ts';
+import type { BodyOf, Evidence } from '../history/entry.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import type { Admin, PartitionState, TopicState } from '../kafka/admin.ts';
 import { pluralize } from '../text/words.ts';
@@ -82,10 +82,7 @@ export async function waitForHealth(
   const { cluster, signal } = context;
   // A migration starts some nodes late, and stops others for good.
   const nodes = cluster.topology.nodes.filter((node) => cluster.isMember(node));
-  const findSilent = async () => {
-    const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
-    return nodes.filter((_, index) => !serving[index]).map(({ name }) => name);
-  };
+  const findSilent = async () => (await findDownNodes(cluster, nodes)).map(({ name }) => name);
   if (cluster.watched !== undefined)
     return await waitForWatched(cluster.watched, atMostMs, signal, onWaiting);
   const [{ found, missing }, allServe] = await Promise.all([
@@ -103,7 +100,7 @@ export async function waitForHealth(
   return { kind: 'healed', evidence: { 'nodes that serve': nodes.length, 'clean links': links, ...found } };
 }
 
-type Health = Extract<EventBody, { kind: 'healed' | 'trouble' }>;
+type Health = BodyOf<'healed' | 'trouble'>;
 
 function describeUnhealthy(wrong: readonly string[], afterMs: number): Health {
   const error = `after ${afterMs / 1000} s ${wrong.join(', ')}`;

@@ -3,7 +3,7 @@ import type { Operation, OperationOutcome } from '../../history/entry.ts';
 import type { Fold } from '../../history/measures/fold.ts';
 import { isSent } from '../../history/measures/outcomes.ts';
 import { nsPerMs } from '../../history/measures/time.ts';
-import { detectWarmUp } from '../../history/measures/warm-up.ts';
+import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
 import type { ErrorsOverTime, LagOverTime, Scatter } from './timeline-json.ts';
 
 /** Keeps the `limit` items with the highest weight in their order; without weights the first ones. */
@@ -24,7 +24,7 @@ export function chooseBinWidth(leastMs: number, isWideEnough: (binMs: number) =>
   return binWidths.find((binMs) => binMs >= leastMs && isWideEnough(binMs)) ?? binWidths.at(-1)!;
 }
 
-interface Point {
+interface LatencyPoint {
   atMs: number;
   tookMs: number;
   partition: number;
@@ -35,11 +35,10 @@ const maxPoints = 600;
 
 /** The latency of all attempts that were sent. Memory grows with their number. */
 export function buildScatter(): Fold<Scatter> {
-  const points: Point[] = [];
-  const isWarmUp = detectWarmUp();
-  return {
+  const points: LatencyPoint[] = [];
+  return ignoreWarmUp({
     add(entry) {
-      if (isWarmUp(entry) || entry.type !== 'operation' || entry.kind !== 'produce') return;
+      if (entry.type !== 'operation' || entry.kind !== 'produce') return;
       if (isSent(entry)) points.push(createPoint(entry));
     },
     result() {
@@ -55,15 +54,15 @@ export function buildScatter(): Fold<Scatter> {
         attempts: all.length,
       };
     },
-  };
+  });
 }
 
-function createPoint({ scheduledNs, completedNs, partition, outcome }: Operation): Point {
+function createPoint({ scheduledNs, completedNs, partition, outcome }: Operation): LatencyPoint {
   return { atMs: scheduledNs / nsPerMs, tookMs: (completedNs - scheduledNs) / nsPerMs, partition, outcome };
 }
 
 /** Keeps the fastest, the middle and the slowest attempt of each outcome in each bin. */
-function reducePoints(points: readonly Point[], binMs: number): Point[] {
+function reducePoints(points: readonly LatencyPoint[], binMs: number): LatencyPoint[] {
   const bins = Map.groupBy(points, ({ atMs, outcome }) => `${Math.floor(atMs / binMs)} ${outcome}`);
   return [...bins.values()]
     .flatMap((bin) => {
@@ -83,10 +82,9 @@ const getSlice = (timeNs: number) => Math.floor(timeNs / nsPerMs / sliceMs);
 /** Counts errors by name and completion time. Attempts that failed without an error name are `UNNAMED`. */
 export function countErrorsOverTime(): Fold<ErrorsOverTime> {
   const byName = new Map<string, Map<number, number>>();
-  const isWarmUp = detectWarmUp();
-  return {
+  return ignoreWarmUp({
     add(entry) {
-      if (isWarmUp(entry) || entry.type !== 'operation' || entry.kind !== 'produce') return;
+      if (entry.type !== 'operation' || entry.kind !== 'produce') return;
       if (entry.outcome === 'ok' || !isSent(entry)) return;
       const name = entry.error?.name ?? 'UNNAMED';
       const counts = byName.get(name) ?? new Map<number, number>();
@@ -103,7 +101,7 @@ export function countErrorsOverTime(): Fold<ErrorsOverTime> {
       const binMs = chooseBinWidth(250, (width) => countBins(width) <= maxErrorBins);
       return { binMs, byName: Object.fromEntries(createBins(binMs)) };
     },
-  };
+  });
 }
 
 function joinSlices(
