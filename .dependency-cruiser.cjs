@@ -38,7 +38,7 @@ const mayImport = {
     'pipelines',
     'compatibility',
   ],
-  request: [...running, 'clients', 'runner', 'pipelines', 'text'],
+  request: [...running, 'clients', 'runner', 'pipelines', 'upgrade', 'text'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
   session: [
     ...running,
@@ -49,6 +49,7 @@ const mayImport = {
     'workloads',
     'results',
     'runner',
+    'upgrade',
     'explore',
     'reports',
   ],

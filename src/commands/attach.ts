@@ -10,10 +10,10 @@ import { programName } from '../base/program-name.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modeNames } from '../cluster/mode.ts';
 import { formatRows } from '../reports/rows.ts';
+import { writeTextFile } from '../request/arguments.ts';
 import { loadAllExperiments } from '../runner/experiment-files.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/fits.ts';
 import { wrapText } from '../text/words.ts';
-import { writeTextFile } from './arguments.ts';
 import type { Command } from './definitions/index.ts';
 import { formatPossibleFaults } from './list.ts';
 

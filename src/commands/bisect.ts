@@ -10,6 +10,8 @@ import { completeVersion } from '../cluster/mode.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { prepareEnvironment } from '../docker/environment.ts';
 import { readDocumentedSettings } from '../docker/image-facts.ts';
+import { loadExperiments } from '../request/arguments.ts';
+import { type Candidate, isVersion, listConfigurations, listReleases } from '../request/bisect-candidates.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
@@ -23,8 +25,6 @@ import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { openSession, type Session } from '../session/session.ts';
 import { formatMeasure } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
-import { loadExperiments } from './arguments.ts';
-import { type Candidate, isVersion, listConfigurations, listReleases } from './bisect-points.ts';
 import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */

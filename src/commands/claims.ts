@@ -8,10 +8,10 @@ import { exitStatus, UsageError } from '../base/errors.ts';
 import { isInstalled } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
 import { claimsInTerminal, claimsMd } from '../reports/claims.ts';
+import { writeTextFile } from '../request/arguments.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { readResults, removeCopies } from '../results/read-results.ts';
 import type { Result } from '../results/results.ts';
-import { writeTextFile } from './arguments.ts';
 import type { Command } from './definitions/index.ts';
 import { defaultModes, runSelected } from './run-selected.ts';
 

@@ -9,8 +9,8 @@ import {
 } from '../analysis/compare/compare.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { reportInMarkdown, reportInTerminal, reportSections } from '../reports/comparison.ts';
+import { writeTextFile } from '../request/arguments.ts';
 import { readResults } from '../results/read-results.ts';
-import { writeTextFile } from './arguments.ts';
 import type { Command } from './definitions/index.ts';
 
 /** @returns the exit status: 2 if the folders have no experiment in common; with `gate`, 1 if anything is worse, and 2 if HEAD has more inconclusive runs */

@@ -11,8 +11,8 @@ import { composeFile } from '../docker/compose-file.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { readDocumentedSettings } from '../docker/image-facts.ts';
 import { findKafkaImage } from '../docker/images/kafka-image.ts';
+import { writeTextFile } from '../request/arguments.ts';
 import { readFlagsOfNodes } from '../request/cluster.ts';
-import { writeTextFile } from './arguments.ts';
 import type { Command } from './definitions/index.ts';
 
 /** @throws UsageError if the options do not fit, or the file cannot be written */

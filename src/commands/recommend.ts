@@ -14,10 +14,10 @@ import { programName } from '../base/program-name.ts';
 import { tradeoffSvg } from '../reports/tradeoff-chart.ts';
 import { explainIncomparable } from '../reports/tradeoff-sentences.ts';
 import { formatTradeoff, tradeoffMarkdown } from '../reports/tradeoff-text.ts';
+import { writeTextFile } from '../request/arguments.ts';
 import { mergeResults, readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import { formatDuration, pluralize, wrapText } from '../text/words.ts';
-import { writeTextFile } from './arguments.ts';
 import type { Command, Request } from './definitions/index.ts';
 
 const statuses: Record<Recommendation['kind'], number> = {

@@ -7,6 +7,13 @@ import { exitStatus, UsageError } from '../base/errors.ts';
 import { formatAlerts } from '../reports/alerts.ts';
 import { githubAnnotations } from '../reports/ci.ts';
 import { formatResults } from '../reports/terminal.ts';
+import {
+  evaluateAttempts,
+  formatVerdict,
+  readUpgradeRequest,
+  verdictStatus,
+  writeUpgradeDocuments,
+} from '../reports/upgrade/files.ts';
 import { formatWorsened } from '../reports/worsened.ts';
 import { writeReports } from '../reports/write-reports.ts';
 import { formatOutcomeCounts, getFinalResults, getSuiteOutcome } from '../results/outcomes.ts';
@@ -17,13 +24,6 @@ import { loadAbout } from '../runner/experiment-files.ts';
 import { createResultsFolder, lockResultsFolder, shortenPath, writeInto } from '../session/results-folder.ts';
 import type { EndedSuite } from '../session/run-and-report.ts';
 import type { Command } from './definitions/index.ts';
-import {
-  evaluateAttempts,
-  formatVerdict,
-  readUpgradeRequest,
-  verdictStatus,
-  writeUpgradeDocuments,
-} from './upgrade-documents.ts';
 
 /**
  * Prints the runs that did not pass, with the reason.

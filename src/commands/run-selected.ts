@@ -8,6 +8,7 @@ import { modeNames } from '../cluster/mode.ts';
 import { formatSettings } from '../cluster/settings.ts';
 import { formatAlerts } from '../reports/alerts.ts';
 import { formatResults } from '../reports/terminal.ts';
+import { loadExperiments } from '../request/arguments.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
@@ -27,7 +28,6 @@ import {
 } from '../session/running-cluster.ts';
 import { describeSession, openSession, type Session } from '../session/session.ts';
 import { pluralize } from '../text/words.ts';
-import { loadExperiments } from './arguments.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 import { printTotals } from './report.ts';

@@ -12,6 +12,7 @@ import type { Mode } from '../cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../cluster/settings.ts';
 import { explainIncomparable } from '../reports/tradeoff-sentences.ts';
 import { formatTradeoff } from '../reports/tradeoff-text.ts';
+import { loadExperiments } from '../request/arguments.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
@@ -24,7 +25,6 @@ import { loadStudy, type Study, studySchema } from '../runner/sweep/study.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { describeSession, openSession } from '../session/session.ts';
 import { pluralize } from '../text/words.ts';
-import { loadExperiments } from './arguments.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { printTotals } from './report.ts';
 

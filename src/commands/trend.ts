@@ -12,9 +12,9 @@ import { modes } from '../cluster/mode.ts';
 import { renameExperiment } from '../compatibility/names.ts';
 import { trendSvg } from '../reports/trend-svg.ts';
 import { formatLastNights, formatTrend, formatTrends } from '../reports/trend-text.ts';
+import { writeTextFile } from '../request/arguments.ts';
 import { findSuites } from '../results/read-results.ts';
 import { suggestNames } from '../text/suggest.ts';
-import { writeTextFile } from './arguments.ts';
 import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status: always 0, because a trend has no expectations */

@@ -4,6 +4,8 @@ import { UsageError } from '../base/errors.ts';
 import { isReversible, migrationPhases } from '../cluster/migration.ts';
 import { defaultKafkaVersion } from '../cluster/mode.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
+import { compareBeforeAfter } from '../reports/upgrade/before-after.ts';
+import { nameFileInErrors, readTextFile } from '../request/arguments.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { duration } from '../request/values.ts';
 import type { Experiment } from '../runner/experiment.ts';
@@ -14,8 +16,6 @@ import { upgradeExperiment, upgradeParts } from '../runner/upgrade-experiment.ts
 import { rollbackPoints } from '../upgrade/plan.ts';
 import type { UpgradeRequest } from '../upgrade/report/request.ts';
 import { readTopics } from '../upgrade/topics-file.ts';
-import { nameFileInErrors, readTextFile } from './arguments.ts';
-import { compareBeforeAfter } from './before-after.ts';
 import type { Request } from './definitions/index.ts';
 
 /** Longer than any leader election, shorter than the retries of most clients. */

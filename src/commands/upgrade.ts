@@ -4,6 +4,12 @@ import { join } from 'node:path';
 import { exitStatus } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { mergeSettings } from '../cluster/settings.ts';
+import {
+  evaluateAttempts,
+  formatVerdict,
+  verdictStatus,
+  writeUpgradeDocuments,
+} from '../reports/upgrade/files.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
@@ -12,16 +18,10 @@ import { seedTopics } from '../runner/upgrade-experiment.ts';
 import { shortenPath } from '../session/results-folder.ts';
 import { tryToWrite } from '../session/run-and-report.ts';
 import { describeSession, openSession } from '../session/session.ts';
+import { checkConfiguration, readBrokerConfigFile } from '../session/upgrade-configuration.ts';
 import { type Rehearsal, refuseUpgrade } from '../upgrade/report/rehearsal.ts';
 import type { Command } from './definitions/index.ts';
 import { printTotals } from './report.ts';
-import { checkConfiguration, readBrokerConfigFile } from './upgrade-configuration.ts';
-import {
-  evaluateAttempts,
-  formatVerdict,
-  verdictStatus,
-  writeUpgradeDocuments,
-} from './upgrade-documents.ts';
 import { readUpgrade } from './upgrade-request.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */

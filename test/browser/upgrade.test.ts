@@ -1,6 +1,6 @@
 /** The report of an upgrade in Chromium. */
 import { describe, expect, it } from 'vitest';
-import { evaluateAttempts, readUpgradeRequest } from '../../src/commands/upgrade-documents.ts';
+import { evaluateAttempts, readUpgradeRequest } from '../../src/reports/upgrade/files.ts';
 import { renderHtml } from '../../src/reports/upgrade/render.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import { evaluateRehearsal } from '../../src/upgrade/report/rehearsal.ts';

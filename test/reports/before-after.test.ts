@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { compareBeforeAfter } from '../../src/commands/before-after.ts';
+import { compareBeforeAfter } from '../../src/reports/upgrade/before-after.ts';
 import type { Results } from '../../src/results/results.ts';
 import type { UpgradeRequest } from '../../src/upgrade/report/request.ts';
 import { folder, fourSeconds, nineSeconds, repeats } from '../analysis/compare/literal-runs.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { wantCluster } from '../../src/cluster/wanted-cluster.ts';
-import { listConfigurations, listReleases } from '../../src/commands/bisect-points.ts';
+import { listConfigurations, listReleases } from '../../src/request/bisect-candidates.ts';
 import { topicSchema } from '../../src/runner/topic.ts';
 
 test.each<[string, string, string]>([

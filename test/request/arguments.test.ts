@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { loadExperiments } from '../../src/commands/arguments.ts';
+import { loadExperiments } from '../../src/request/arguments.ts';
 
 test('a mistyped experiment gets suggestions instead of a list of all', async () => {
   const typo = loadExperiments(['kill-leader', 'kill-leadr']);

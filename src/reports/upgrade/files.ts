@@ -2,16 +2,16 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { exitStatus } from '../base/errors.ts';
-import { modes } from '../cluster/mode.ts';
-import { writeHeadline } from '../reports/upgrade/document.ts';
-import { renderHtml, renderMarkdown } from '../reports/upgrade/render.ts';
-import { addTimeline } from '../results/read-results.ts';
-import type { Result } from '../results/results.ts';
-import { readStored } from '../results/stored-file.ts';
-import { wrapText } from '../text/words.ts';
-import { chooseAttempt, evaluateRehearsal, type Rehearsal } from '../upgrade/report/rehearsal.ts';
-import type { UpgradeRequest } from '../upgrade/report/request.ts';
+import { exitStatus } from '../../base/errors.ts';
+import { modes } from '../../cluster/mode.ts';
+import { addTimeline } from '../../results/read-results.ts';
+import type { Result } from '../../results/results.ts';
+import { readStored } from '../../results/stored-file.ts';
+import { wrapText } from '../../text/words.ts';
+import { chooseAttempt, evaluateRehearsal, type Rehearsal } from '../../upgrade/report/rehearsal.ts';
+import type { UpgradeRequest } from '../../upgrade/report/request.ts';
+import { writeHeadline } from './document.ts';
+import { renderHtml, renderMarkdown } from './render.ts';
 
 const requestFile = 'upgrade.json';
 const requestVersion = 'kafka-chaos/upgrade/1';

@@ -8,6 +8,7 @@ import type { DockerDriver } from '../docker/driver.ts';
 import { readDocumentedSettings } from '../docker/image-facts.ts';
 import { findKafkaImage } from '../docker/images/kafka-image.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
+import { nameFileInErrors, readTextFile } from '../request/arguments.ts';
 import {
   type BrokerConfig,
   findConfigChanges,
@@ -18,7 +19,6 @@ import {
 } from '../upgrade/broker-config.ts';
 import type { ConfigurationSummary, UpgradeRequest } from '../upgrade/report/request.ts';
 import { findRefusedTopicSettings, selectTopicSettings } from '../upgrade/topic-settings.ts';
-import { nameFileInErrors, readTextFile } from './arguments.ts';
 
 /** A user's `server.properties`. */
 interface BrokerConfigFile {

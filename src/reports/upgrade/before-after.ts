@@ -1,19 +1,14 @@
 /** Compares results of the same experiments before and after an upgrade or a migration, for the report of `upgrade`. */
-import { cellName } from '../analysis/compare/cells.ts';
-import { compareFolders } from '../analysis/compare/compare.ts';
-import { verdicts } from '../analysis/compare/judge.ts';
-import { UsageError } from '../base/errors.ts';
-import { countVerdicts } from '../reports/comparison.ts';
-import {
-  explainDiffering,
-  formatDifference,
-  formatMedian,
-  formatNeededRuns,
-} from '../reports/comparison-formats.ts';
-import { readResults } from '../results/read-results.ts';
-import type { Results } from '../results/results.ts';
-import { pluralize } from '../text/words.ts';
-import type { FailureComparison, UpgradeRequest } from '../upgrade/report/request.ts';
+import { cellName } from '../../analysis/compare/cells.ts';
+import { compareFolders } from '../../analysis/compare/compare.ts';
+import { verdicts } from '../../analysis/compare/judge.ts';
+import { UsageError } from '../../base/errors.ts';
+import { readResults } from '../../results/read-results.ts';
+import type { Results } from '../../results/results.ts';
+import { pluralize } from '../../text/words.ts';
+import type { FailureComparison, UpgradeRequest } from '../../upgrade/report/request.ts';
+import { countVerdicts } from '../comparison.ts';
+import { explainDiffering, formatDifference, formatMedian, formatNeededRuns } from '../comparison-formats.ts';
 
 /** @throws UsageError if a folder has no results, or the two have no experiment in common */
 export function compareBeforeAfter(
