@@ -76,9 +76,7 @@ const controllerWithinMs = 15_000;
 
 /** ZooKeeper's brokers serve before one of them is the controller. Until then, some client libraries fail to create topics. */
 async function waitForController({ access, topology }: Cluster): Promise<void> {
-  await using cleanUp = new AsyncDisposableStack();
-  const admin = openAdmin(access, 'kafka-chaos');
-  cleanUp.defer(() => admin.close());
+  await using admin = openAdmin(access, 'kafka-chaos');
   const hasController = async () => (await activeController(admin, topology.mode)) !== null;
   await waitUntil(hasController, { atMostMs: controllerWithinMs });
 }

@@ -29,9 +29,7 @@ const requestTimeoutMs = 30_000;
 
 /** Reads the configuration that each broker really uses, by its name. */
 export async function readEffectiveConfig(cluster: Cluster): Promise<Record<string, EffectiveConfig>> {
-  await using cleanUp = new AsyncDisposableStack();
-  const admin = openAdmin(cluster.access, 'kafka-chaos', { requestTimeoutMs });
-  cleanUp.defer(() => admin.close());
+  await using admin = openAdmin(cluster.access, 'kafka-chaos', { requestTimeoutMs });
   const { topology } = cluster;
   const hasZooKeeper = findNodes(topology, 'zookeeper').length > 0;
   const configs = await Promise.all(

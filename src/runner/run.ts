@@ -124,8 +124,7 @@ export async function runExperiment(
   const { watched } = cluster;
   const { topic, group } = watched ?? nameResources();
   const hasConsumer = experiment.workload.consumer ?? true;
-  const admin = openAdmin(cluster.access, 'kafka-chaos');
-  cleanUp.defer(() => admin.close());
+  const admin = cleanUp.use(openAdmin(cluster.access, 'kafka-chaos'));
   const shape = describeTopic(experiment.topic, plan.settings);
   if (watched === undefined) await admin.createTopic({ name: topic, ...shape });
   // Kafka creates its topic for groups on the first request; without this one, the consumer would wait for it.

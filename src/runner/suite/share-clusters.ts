@@ -126,7 +126,7 @@ function clusterKey({ topology, settings, sharedAs: _, ...disks }: ClusterReques
 
 /** @returns whether the cluster can serve another run */
 async function tidyUp({ access }: Cluster): Promise<boolean> {
-  const admin = openAdmin(access, 'kafka-chaos');
+  await using admin = openAdmin(access, 'kafka-chaos');
   try {
     await deleteOwnResources(admin);
     await restoreLeaders(admin);
@@ -134,14 +134,12 @@ async function tidyUp({ access }: Cluster): Promise<boolean> {
   } catch {
     // A new cluster costs less than a doubtful result.
     return false;
-  } finally {
-    await admin.close();
   }
 }
 
 /** false also after an abort, so that the cluster is removed. */
 async function isReady({ access, topology }: Cluster, signal: AbortSignal): Promise<boolean> {
-  const admin = openAdmin(access, 'kafka-chaos');
+  await using admin = openAdmin(access, 'kafka-chaos');
   const brokers = findNodes(topology, 'broker').length;
   const isInSync = async () => (await admin.outOfSync(brokers)).length === 0;
   try {
@@ -151,7 +149,5 @@ async function isReady({ access, topology }: Cluster, signal: AbortSignal): Prom
     );
   } catch {
     return false;
-  } finally {
-    await admin.close();
   }
 }

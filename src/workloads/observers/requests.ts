@@ -108,9 +108,7 @@ export function requestObserver(cluster: Cluster, { clock, emit, signal }: Obser
       if (partitions.length === 0) continueReading(request, broker!.id);
     },
     async watch() {
-      await using cleanUp = new AsyncDisposableStack();
-      const admin = openAdmin(cluster.access, 'kafka-chaos-request-log');
-      cleanUp.defer(() => admin.close());
+      await using admin = openAdmin(cluster.access, 'kafka-chaos-request-log');
       await Promise.all(brokers.map((broker) => keepOn(admin, broker)));
       for (const contact of contacts.values()) emit(contact);
       endRequests();

@@ -46,7 +46,10 @@ function setUp(sharing = {}) {
 
 beforeEach(() => {
   vi.useFakeTimers();
-  vi.mocked(openAdmin).mockReturnValue({ outOfSync: async () => [], close: async () => {} } as never);
+  vi.mocked(openAdmin).mockReturnValue({
+    outOfSync: async () => [],
+    [Symbol.asyncDispose]: async () => {},
+  } as never);
   vi.mocked(waitUntilForgotten).mockResolvedValue(undefined);
 });
 afterEach(() => {
