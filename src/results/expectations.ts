@@ -91,9 +91,9 @@ function widenToThreshold(expectation: Expectation, run: MeasuredRun): Expectati
   return { ...expectation, atMost: Math.max(atMost, getThresholdMs(run, measure)) };
 }
 
-/** Whether a measure counts records, of all clients or of one application. */
+/** Whether a measure counts records, of all clients, of one application, or of one zone. */
 function isAboutRecords(measure: Measure): boolean {
-  return /^(clients\.\w+\.)?safety\./.test(measure) || measure === 'pipeline.violations';
+  return /^((clients|zones)\.[^.]+\.)?safety\./.test(measure) || measure === 'pipeline.violations';
 }
 
 /** @param least the smallest possible value, and `most` the largest */

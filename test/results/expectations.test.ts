@@ -231,11 +231,11 @@ describe('an expectation', () => {
     expect(outcomes({ measure: 'safety.lost', equals: 0 })).toEqual(['failed']);
     const { produce, errors, latencyMs, recovery } = run();
     const java = { produce, errors, latencyMs, recovery, longestSendMs: 1 };
-    const ofJava = { java: { ...java, safety: { lost: 1, duplicates: 0 } } };
-    const lost = { name: 'x', measure: 'clients.java.safety.lost', equals: 0 } as const;
-    expect(judgeExpectations([lost], run({ clients: ofJava }), { isDisturbed: true })[0]!.outcome).toBe(
-      'failed',
-    );
+    for (const client of ['java', 'my-client']) {
+      const clients = { [client]: { ...java, safety: { lost: 1, duplicates: 0 } } };
+      const lost = { name: 'x', measure: `clients.${client}.safety.lost`, equals: 0 } as const;
+      expect(judgeExpectations([lost], run({ clients }), { isDisturbed: true })[0]!.outcome).toBe('failed');
+    }
   });
 
   test('fails if no value is between the bounds, which can happen with a predicted bound', () => {
