@@ -144,10 +144,11 @@ async function openProducer(
     if (line.name === 'sent') complete(line.value, line.attempt);
   });
   let isRunning = true;
+  let isClosing = false;
   void program.ended.then((reason) => {
     isRunning = false;
     options.log(`the program ended (${reason})`);
-    for (const payload of pending.keys()) complete(payload, ended);
+    for (const payload of pending.keys()) complete(payload, isClosing ? unanswered : ended);
   });
   return {
     async send(partition, value) {
@@ -159,8 +160,8 @@ async function openProducer(
       return await promise;
     },
     async close() {
+      isClosing = true;
       await program.stop();
-      for (const payload of pending.keys()) complete(payload, unanswered);
     },
   };
 }

@@ -22,6 +22,7 @@ if (argv[2] === 'consume') {
 } else {
   createInterface({ input: process.stdin }).on('line', (line) => {
     const { partition, value } = JSON.parse(line);
+    if (partition === 7) return;
     if (partition === 8) process.exit(3);
     if (partition === 9) print({ name: 'producer_send_error', value, exception: 'NOT_ENOUGH_REPLICAS', message: '' });
     else print({ name: 'producer_send_success', partition, offset: 5, value });
@@ -77,6 +78,13 @@ describe('a program as a client library', () => {
     expect(await producer.send(8, 'a/0')).toEqual({ outcome: 'unknown', error: { name: 'PROGRAM_ENDED' } });
     expect(await producer.send(0, 'a/1')).toEqual({ outcome: 'fail', error: { name: 'PROGRAM_ENDED' } });
     await producer.close();
+  });
+
+  test('is not blamed for records that are pending when the run ends', async () => {
+    const { producer } = await open();
+    const pending = producer.send(7, 'a/0');
+    await producer.close();
+    expect(await pending).toEqual({ outcome: 'unknown', error: { name: 'UNANSWERED' } });
   });
 
   test('reads in a group', async () => {
