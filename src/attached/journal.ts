@@ -1,7 +1,7 @@
 /**
  * What is broken in an attached cluster now, in a file. If this process is killed, the next command puts it right: nobody else would.
  */
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { readJsonIfValid } from '../base/read-files.ts';
 import { listStateFiles, nameStateFile, writeStateFile } from '../base/state-files.ts';
@@ -64,7 +64,8 @@ export interface Interrupted {
 export function findInterrupted(): Interrupted[] {
   return listStateFiles('attached').flatMap((path) => {
     const entries = readEntries(path);
-    if (entries !== undefined && !isOwnerDead(entries.owner)) return [];
+    // Its owner may have just removed it.
+    if (entries === undefined ? !existsSync(path) : !isOwnerDead(entries.owner)) return [];
     return [{ path, entries, close: () => rmSync(path, { force: true }) }];
   });
 }
