@@ -44,3 +44,28 @@ export function rejectUnsupportedSecurity(mode: Mode, kafkaVersion: string, sett
     );
   }
 }
+
+/** Why a cluster lacks the abilities that depend on its security. */
+export const missingForSecurity = {
+  requests: 'TLS hides its requests',
+  acls: 'everybody may do everything; use --security SSL',
+  certificates: 'its brokers have no certificates; use --security SSL',
+  logins: 'its clients have no SCRAM login; use --security SASL_SSL:SCRAM-SHA-512',
+} as const;
+
+/** @returns why a cluster that boots with these settings will lack one of the abilities; undefined if security is no obstacle */
+export function explainWrongSecurity(
+  settings: ClusterSettings,
+  needs: readonly string[],
+): string | undefined {
+  const { protocol, mechanism } = getSecurity(settings);
+  const has = {
+    requests: !protocol.endsWith('SSL'),
+    acls: protocol !== 'PLAINTEXT',
+    certificates: protocol.endsWith('SSL'),
+    logins: mechanism?.startsWith('SCRAM'),
+  };
+  const names = Object.keys(has) as (keyof typeof has)[];
+  const missing = names.find((name) => needs.includes(name) && !has[name]);
+  return missing && missingForSecurity[missing];
+}

@@ -107,6 +107,7 @@ async function planRuns(
     repeat,
     set: formatSettings(cluster.settings),
     skipUnfit: suite !== undefined || only !== undefined,
+    say,
   }).filter(only ?? (() => true));
   const whole = leaveOutUnfitClients(fitting, cluster.kafkaVersion, say);
   const shard = request.shard === undefined ? undefined : readShard(request.shard);

@@ -1,7 +1,9 @@
 /** The abilities of a cluster that was booted in containers. */
+
 import type Docker from 'dockerode';
 import type { AbilityName } from '../cluster/abilities.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { missingForSecurity } from '../cluster/security.ts';
 import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
 import { containerName } from './container.ts';
@@ -35,11 +37,8 @@ interface BootedParts extends BootOptions {
 }
 
 const missing: Partial<Record<AbilityName, string>> = {
-  requests: 'TLS hides its requests',
-  acls: 'everybody may do everything; use --security SSL',
-  certificates: 'its brokers have no certificates; use --security SSL',
+  ...missingForSecurity,
   slowDisks: 'its disks cannot be slow; start it with --slow-disks',
-  logins: 'its clients have no SCRAM login; use --security SASL_SSL:SCRAM-SHA-512',
 };
 
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {

@@ -1,11 +1,13 @@
 /** The plan of a suite: its runs in order, and how they are split into shards. */
 
 import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
 import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../cluster/mode.ts';
+import { explainWrongSecurity } from '../../cluster/security.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { type Experiment, validateMode } from '../experiment.ts';
-import { listSeededTopics } from '../method.ts';
+import { listFaultNeeds, listSeededTopics } from '../method.ts';
 import { rejectUnusedDefaults } from '../topic.ts';
 
 export interface Planned {
@@ -28,8 +30,9 @@ interface PlanOptions {
   repeat?: number | undefined;
   /** Settings that name the runs, on top of those of the cluster. */
   set?: readonly string[];
-  /** Skip an experiment that has none of the modes, instead of throwing an error. */
+  /** Skip an experiment that has none of the modes, or needs another security, instead of throwing an error. */
   skipUnfit?: boolean;
+  say?: Say;
 }
 
 /**
@@ -47,6 +50,15 @@ export function plan(
     if (!hasOtherTopics(experiment)) rejectUnusedDefaults(experiment.topic, requested);
     const sizes = mergeSizes(experiment.sizes, cluster.sizes);
     const settings = mergeSettings(experiment.settings, requested);
+    const obstacle = cluster.running
+      ? undefined
+      : explainWrongSecurity(settings, listFaultNeeds(experiment.method));
+    if (obstacle !== undefined && modes.length > 0) {
+      if (!options.skipUnfit)
+        throw new UsageError(`${experiment.name} cannot run on this cluster: ${obstacle}`);
+      options.say?.(`left out, because ${obstacle}: ${experiment.name}`);
+      return [];
+    }
     for (const mode of modes) {
       const reason = validateMode(mode, { ...experiment, settings }, sizes, cluster.running?.topology);
       if (reason !== undefined) throw new UsageError(`${experiment.name} in ${mode}: ${reason}`);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
 import { checkExperiment, type ExperimentInput } from '../../../src/runner/experiment.ts';
+import { loadAllExperiments, loadExperiment } from '../../../src/runner/experiment-files.ts';
 import { plan, readShard, selectShard } from '../../../src/runner/suite/plan.ts';
 
 const experiment = (name: string, changes: Partial<ExperimentInput> = {}) =>
@@ -93,6 +94,28 @@ describe('a plan', () => {
     expect(plan([mine], cluster, { set: ['broker:c=3'] })).toMatchObject([
       { sizes: { brokers: 5, controllers: 1 }, settings: { broker: { a: '1', b: '2', c: '3' } } },
     ]);
+  });
+
+  test.each([
+    ['SSL', 'lost-answer', 'TLS hides its requests'],
+    ['SASL_SSL:PLAIN', 'app-dies-before-commit', 'TLS hides its requests'],
+  ])(
+    'with %s, refuses %s before a cluster boots, or leaves it out of a suite',
+    async (security, name, reason) => {
+      const experiments = [await loadExperiment(name), experiment('b')];
+      const secured = wantCluster(['kraft'], { security }, {});
+      expect(() => plan(experiments, secured)).toThrow(`${name} cannot run on this cluster: ${reason}`);
+      const said: string[] = [];
+      const planned = plan(experiments, secured, { skipUnfit: true, say: (line) => said.push(line) });
+      expect(inShort(planned)).toEqual(['0 b kraft 1']);
+      expect(said).toEqual([`left out, because ${reason}: ${name}`]);
+    },
+  );
+
+  test('leaves out none of the experiments of the project for their own security', async () => {
+    const all = await loadAllExperiments();
+    const planned = plan(all, asked, { useOwnModes: true });
+    expect(new Set(planned.map(({ experiment }) => experiment)).size).toBe(all.length);
   });
 
   test('uses only the requested modes if the experiment has one of them', () => {
