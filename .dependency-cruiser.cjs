@@ -116,6 +116,16 @@ module.exports = {
       to: { dependencyTypes: ['npm-no-pkg', 'unknown'] },
     },
     {
+      name: 'runs-need-a-session',
+      comment: 'a command gets its driver from a session, unless it is about clusters or this machine',
+      severity: 'error',
+      from: {
+        path: '^src/commands/',
+        pathNot: '/(attach|clusters|compose|control|doctor|list|program|setup)\\.ts',
+      },
+      to: { path: '^src/(docker|attached)/' },
+    },
+    {
       name: 'reports-upgrade-nothing',
       comment: 'src/reports may import of src/upgrade only the evaluation, and the texts of commands',
       severity: 'error',

@@ -8,8 +8,6 @@ import { readMeasure } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { completeVersion } from '../cluster/mode.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
-import { prepareEnvironment } from '../docker/environment.ts';
-import { readDocumentedSettings } from '../docker/image-facts.ts';
 import { loadExperiments } from '../request/arguments.ts';
 import { type Candidate, isVersion, listConfigurations, listReleases } from '../request/bisect-candidates.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
@@ -22,7 +20,7 @@ import type { Results } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
-import { openSession, type Session } from '../session/session.ts';
+import { openSession, readKnownSettings, type Session } from '../session/session.ts';
 import { formatMeasure } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
@@ -39,14 +37,14 @@ export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, 
   const cluster = readClusterFlags({ ...flags, kafka }, ['kraft']);
   requireOneMode(cluster, 'a bisection is of one mode');
 
-  const readConfigurations = async () => {
-    const { docker, image } = await prepareEnvironment(cluster, say, signal);
-    const known = await readDocumentedSettings(docker, image);
-    return listConfigurations([good, bad], cluster, experiment.topic, known);
-  };
   const { points, untested } = areVersions
     ? { points: listReleases(completeVersion(good), completeVersion(bad), cluster.settings), untested: [] }
-    : await readConfigurations();
+    : listConfigurations(
+        [good, bad],
+        cluster,
+        experiment.topic,
+        await readKnownSettings(cluster, say, signal),
+      );
   // An experiment that does not fit is refused before a folder is created.
   for (const { settings } of points) plan([experiment], { ...cluster, settings });
 

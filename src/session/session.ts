@@ -2,14 +2,17 @@
  * What every command that runs experiments needs: a folder for the results, a driver for the clusters, and the runs with their reports.
  * Dispose a session to remove its last clusters and to unlock its folder.
  */
+
 import { resolve } from 'node:path';
 import type { ClusterFile } from '../attached/cluster-file.ts';
 import { attachedDriver } from '../attached/driver.ts';
 import type { Say } from '../base/say.ts';
 import type { Driver } from '../cluster/driver.ts';
+import type { DocumentedSettings } from '../cluster/settings.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import type { DockerDriver } from '../docker/driver.ts';
 import { prepareEnvironment } from '../docker/environment.ts';
+import { readDocumentedSettings } from '../docker/image-facts.ts';
 import type { Results } from '../results/results.ts';
 import { dryRun } from '../runner/suite/dry-run.ts';
 import type { Planned } from '../runner/suite/plan.ts';
@@ -84,4 +87,14 @@ export function describeSession(
 ): string {
   if (out !== undefined && !isResumed) refuseUsedFolder(out);
   return dryRun(planned, cluster, seed);
+}
+
+/** The settings that this version of Kafka has, for a plan that depends on them. */
+export async function readKnownSettings(
+  cluster: WantedCluster,
+  say: Say,
+  signal: AbortSignal,
+): Promise<DocumentedSettings> {
+  const { docker, image } = await prepareEnvironment(cluster, say, signal);
+  return await readDocumentedSettings(docker, image);
 }
