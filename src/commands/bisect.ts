@@ -20,7 +20,7 @@ import type { Results } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
-import { openSession, readKnownSettings, type Session } from '../session/session.ts';
+import { describeSession, openSession, readKnownSettings, type Session } from '../session/session.ts';
 import { formatMeasure } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
@@ -37,22 +37,26 @@ export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, 
   const cluster = readClusterFlags({ ...flags, kafka }, ['kraft']);
   requireOneMode(cluster, 'a bisection is of one mode');
 
+  // Which settings Kafka has can be asked only of its image.
+  const known = areVersions || flags.dryRun ? undefined : await readKnownSettings(cluster, say, signal);
   const { points, untested } = areVersions
     ? { points: listReleases(completeVersion(good), completeVersion(bad), cluster.settings), untested: [] }
-    : listConfigurations(
-        [good, bad],
-        cluster,
-        experiment.topic,
-        await readKnownSettings(cluster, say, signal),
-      );
+    : listConfigurations([good, bad], cluster, experiment.topic, known);
   // An experiment that does not fit is refused before a folder is created.
-  for (const { settings } of points) plan([experiment], { ...cluster, settings });
+  const plans = points.map(({ settings }) => plan([experiment], { ...cluster, settings }));
 
   const { out } = flags;
   const isResumed = readEarlierResults(out && join(out, points[0]!.folder)) !== undefined;
   const wanted = { what: `bisect-${experiment.name}`, out, seed: chooseSeed(flags.seed), isResumed };
+  const extent = `${pluralize(points.length - 1, 'step')} between ${good} and ${bad}`;
+  if (flags.dryRun) {
+    const steps = points.slice(1).map(({ name }) => `  ${name}\n`);
+    const last = describeSession(wanted, plans.at(-1)!, cluster);
+    process.stdout.write(`${extent}:\n${steps.join('')}\nEach run is like this one of ${bad}:\n\n${last}`);
+    return exitStatus.passed;
+  }
   await using session = await openSession(wanted, say, signal);
-  say(`${pluralize(points.length - 1, 'step')} between ${good} and ${bad}; to resume ${session.howToResume}`);
+  say(`${extent}; to resume ${session.howToResume}`);
 
   const measureAt = (index: number, atLeast: number) =>
     measureCandidate(points[index]!, atLeast, { experiment, cluster, session });

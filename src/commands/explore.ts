@@ -7,7 +7,7 @@ import { mergeSizes } from '../cluster/mode.ts';
 import { createTopology } from '../cluster/topology.ts';
 import { createExperiment } from '../explore/judge.ts';
 import { listChoices } from '../explore/menu.ts';
-import { continueSearch } from '../explore/search.ts';
+import { continueSearch, makeUpFirst } from '../explore/search.ts';
 import { createSearch, hasSearch, readSearch } from '../explore/search-file.ts';
 import { summarizeSearch } from '../explore/summary.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
@@ -15,10 +15,11 @@ import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import type { CheckedUse } from '../runner/fault-use.ts';
 import { explainUnfit } from '../runner/fits.ts';
+import { plan } from '../runner/suite/plan.ts';
 import { rejectUnusedDefaults, topicSchema } from '../runner/topic.ts';
 import { createSeeker } from '../session/explore-runs.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../session/running-cluster.ts';
-import { openSession } from '../session/session.ts';
+import { describeSession, openSession } from '../session/session.ts';
 import { pluralize } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
 
@@ -28,7 +29,7 @@ const clusterForMs = 30 * 60_000;
 /** @returns the exit status: failed if a guarantee was broken */
 export const explore: Command<'explore'> = async (flags, { say, handleSignals }) => {
   const signal = handleSignals();
-  const { for: forMs = 60 * 60_000, seed, out, yes, ...others } = flags;
+  const { for: forMs = 60 * 60_000, seed, out, yes, dryRun, ...others } = flags;
   const cluster: ChosenCluster =
     flags.cluster === undefined
       ? readClusterFlags(flags, ['kraft'])
@@ -43,18 +44,22 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals })
   const choices = listChoices(topology, { hasTls }).filter(
     (use) => running === undefined || explainUnfit(testOf(use), running) === undefined,
   );
-  if (running !== undefined) await requireConsent(choices.map(testOf), running, { yes, say });
 
   const request = describeOptions({ ...others, kafka: kafkaVersion });
   const isResumed = out !== undefined && hasSearch(out);
   const search = isResumed
     ? readSearch(out, request)
     : createSearch({ seed: chooseSeed(seed), kafkaVersion, request });
-  await using session = await openSession(
-    { what: 'explore', out, seed: search.seed, isResumed },
-    say,
-    signal,
-  );
+  const wanted = { what: 'explore', out, seed: search.seed, isResumed };
+  if (dryRun) {
+    const first = createExperiment('explored-1', 'The first schedule.', makeUpFirst(search, choices), {
+      optional: true,
+    });
+    process.stdout.write(describeSession(wanted, plan([changeWorkload(first)], cluster), cluster));
+    return exitStatus.passed;
+  }
+  if (running !== undefined) await requireConsent(choices.map(testOf), running, { yes, say });
+  await using session = await openSession(wanted, say, signal);
   const { folder } = session;
   say(
     isResumed

@@ -82,8 +82,14 @@ const examples: Record<string, readonly string[]> = {
     'clients --client-config missing.properties',
     'clients --suite smoke',
   ],
-  explore: ['explore --for 2', 'explore --mode zk,kraft', 'explore --cluster missing.yaml --yes'],
+  explore: [
+    'explore --seed 7 --dry-run',
+    'explore --for 2',
+    'explore --mode zk,kraft',
+    'explore --cluster missing.yaml --yes',
+  ],
   bisect: [
+    'bisect kill-leader --good 4.1 --bad 4.4 --seed 7 --dry-run',
     'bisect',
     'bisect kill-leader --good 3.9.2',
     'bisect kill-leader --good 3.9.2 --bad 3.9',

@@ -108,6 +108,7 @@ export const experimentCommands = {
         for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
         seed: runOptions.seed,
         out: text('<dir>', 'folder for what it finds; an interrupted search continues there'),
+        dryRun: yes('print the first schedule, and start nothing'),
       },
       'Cluster:': { ...oneMode, ...testCluster },
       'Your own cluster:': ownCluster,
@@ -127,6 +128,7 @@ export const experimentCommands = {
         measure: text('<name>', 'number of run.json that became greater (default: produce.longestMs)'),
         seed: runOptions.seed,
         out: text('<dir>', 'folder for the results; an interrupted search resumes there'),
+        dryRun: runOptions.dryRun,
       },
       'Cluster:': {
         mode: oneMode.mode,

@@ -33,7 +33,7 @@ export const schedule = defineStep({
   describe: ({ faults, healInOrder }, topology) =>
     faults
       .map((each) => `after ${each.atMs / 1000} s for ${each.forMs / 1000} s: ${describeUse(each, topology)}`)
-      .join('; ') + (healInOrder ? '; each until the one before is healed' : ''),
+      .join('\n') + (healInOrder ? '\neach until the one before is healed' : ''),
   validate: ({ faults }, topology, partitions) =>
     faults.map((use) => validateUse(use, topology, partitions)).find((problem) => problem),
   faults: ({ faults }) => faults,

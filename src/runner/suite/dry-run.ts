@@ -77,7 +77,7 @@ function describeRun(planned: Planned, { kafkaVersion, running }: WantedCluster,
     ...(settings.length === 0 ? [] : [`with ${settings.join(', ')}`]),
     ...describeClients(workload),
     `probe ${probed === topic.partitions ? '' : `${probed} of `}${pluralize(topic.partitions, 'partition')}, each every ${workload.intervalMs ?? firstIntervalMs(probed)} ms, for ${steadyMs / 1000} s`,
-    ...expandMethod(method, seed).map((step) => describeStep(step, topology)),
+    ...expandMethod(method, seed).flatMap((step) => describeStep(step, topology).split('\n')),
     'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:',
     ...listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
