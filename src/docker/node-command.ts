@@ -17,7 +17,7 @@ import type { ContainerFile } from './tar.ts';
  */
 const quickCompiler = '-XX:TieredStopAtLevel=1';
 
-/** On SIGQUIT, the JVM collects all garbage and prints a class histogram (resources.ts). Until then it costs nothing. */
+/** On SIGQUIT, the JVM collects all garbage and prints a class histogram (cluster/live-heap.ts). Until then it costs nothing. */
 const classHistogram = '-XX:+PrintClassHistogram';
 
 export function nodeCommand(

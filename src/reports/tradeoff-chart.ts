@@ -1,3 +1,4 @@
+/** A sweep as a scatter chart: the outage after a fault against false failovers without one. */
 import { type CompletePoint, isComplete } from '../analysis/tradeoff/points.ts';
 import type { Tradeoff } from '../analysis/tradeoff/recommend.ts';
 import { shortenText } from '../text/words.ts';

@@ -131,7 +131,7 @@ export function expandMethod(method: readonly Step[], seed: number): Step[] {
   return method.flatMap(expand);
 }
 
-/** One line for a dry run. @param step of an expanded method */
+/** A line for a dry run, or one for each fault of a schedule. @param step of an expanded method */
 export function describeStep(step: Step, topology: Topology): string {
   const meanwhile = nestedSteps(step).map((each) => describeStep(each, topology));
   const line = findStepKind(step).describe!(step, topology);

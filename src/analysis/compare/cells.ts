@@ -1,3 +1,10 @@
+/**
+ * A cell is what is compared: the runs of an experiment in one mode. If a folder has several Kafka versions or settings, each
+ * version and setting is a cell. If each folder has only one, they are compared even if they differ.
+ *
+ * Runs whose probe gave up its attempts after different times are never compared: a patient client notices later that a partition is
+ * available again.
+ */
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';

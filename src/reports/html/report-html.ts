@@ -1,3 +1,7 @@
+/**
+ * `report.html`: the results of a suite as one file that needs no network. A compressed block holds the data, so that text
+ * from brokers and experiments can never become markup. The scripts in page/ render it.
+ */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { constants, deflateRawSync } from 'node:zlib';

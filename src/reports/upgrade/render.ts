@@ -1,3 +1,4 @@
+/** Renders the document of a rehearsal as Markdown, and as an HTML page without scripts and network requests. */
 import { formatUnavailability, type Span } from '../../results/checks/unavailability.ts';
 import { escapeMarkdown, escapeXml, formatHtml } from '../../text/markup.ts';
 import { htmlTable, markdownSection, type Table } from '../../text/table.ts';
