@@ -9,7 +9,13 @@ import { exitStatus, UsageError } from '../base/errors.ts';
 import { completeVersion } from '../cluster/mode.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { loadExperiments } from '../request/arguments.ts';
-import { type Candidate, isVersion, listConfigurations, listReleases } from '../request/bisect-candidates.ts';
+import {
+  type Candidate,
+  goodFolder,
+  isVersion,
+  listConfigurations,
+  listReleases,
+} from '../request/bisect-candidates.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
@@ -110,8 +116,8 @@ async function measureCandidate(
   const before = readEarlierResults(folder);
   const results = before?.results ?? [];
   const planned = plan([experiment], cluster, { repeat: Math.max(atLeast, ...results.map(({ n }) => n)) });
-  // The name has the value of the setting, which the results do not have.
-  const isSame = (before?.what ?? name) === name;
+  // The name has the values of the setting, which the results do not have. The first one is only that of a file.
+  const isSame = (before?.what ?? name) === name || ownFolder === goodFolder;
   const completed = findCompletedRuns(isSame ? planned : [], kafkaVersion, {
     folder,
     results,

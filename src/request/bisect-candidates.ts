@@ -23,6 +23,9 @@ export interface Candidate {
   settings: Settings;
 }
 
+/** Of the runs with the good configuration. */
+export const goodFolder = '0-good';
+
 export const isVersion = (text: string) => /^\d+\.\d+(\.\d+)?$/.test(text);
 
 /** The last patch of each release between two versions, and both. */
@@ -93,7 +96,7 @@ export function listConfigurations(
         last === undefined
           ? basename(files[0])
           : `${last}=${bad.kept[last] ?? '(default)'} instead of ${good.kept[last] ?? '(default)'}`,
-      folder: `${count}-${last ?? 'good'}`,
+      folder: last === undefined ? goodFolder : `${count}-${last}`,
       kafkaVersion,
       settings: mergeSettings(
         { broker, ...(mode === 'kraft' && { controller: selectControllerSettings(broker) }) },

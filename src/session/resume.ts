@@ -41,7 +41,7 @@ function isAsPlanned({ workload, cluster }: Run, { experiment, mode, sizes }: Pl
   const clientsOf = (items: readonly { client: string }[]) => items.map(({ client }) => client).join();
   const namesOf = (items: readonly { name: string }[]) => items.map(({ name }) => name).join();
   return (
-    workload.partitions === experiment.topic.partitions &&
+    (workload.topicPartitions ?? workload.partitions) === experiment.topic.partitions &&
     workload.acks === acks &&
     workload.intervalMs === intervalMs &&
     clientsOf(workload.applications) === clientsOf(applications) &&

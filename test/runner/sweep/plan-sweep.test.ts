@@ -82,6 +82,13 @@ describe('a resumed sweep', async () => {
     expect(made.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4]);
   });
 
+  test('knows its runs of a topic with more partitions than the probe uses', async () => {
+    const large = await changed({ partitions: 1_000 });
+    const stored = large.map((each) => resultOf(each));
+    for (const { run } of stored) Object.assign(run!.workload, { partitions: 30, topicPartitions: 1_000 });
+    expect(findCompletedRuns(large, '3.9.2', { ...before, results: stored })).toHaveLength(12);
+  });
+
   const changed = async (flags: WorkloadFlags) => {
     const change = await readWorkloadFlags(flags);
     return planned.map((each) => ({ ...each, experiment: change(each.experiment) }));
