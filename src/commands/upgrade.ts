@@ -29,11 +29,13 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals })
   const signal = handleSignals();
   const { request, experiment, topics } = readUpgrade(flags);
   const { mode, from } = request;
-  const cluster = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
-  const changeWorkload = await readWorkloadFlags(flags);
-  const planned = plan([changeWorkload(experiment)], cluster);
   const brokerConfig =
     flags.brokerConfig === undefined ? undefined : readBrokerConfigFile(flags.brokerConfig, request);
+  const cluster = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
+  const security = brokerConfig?.security;
+  if (security !== undefined) cluster.settings = mergeSettings({ cluster: { security } }, cluster.settings);
+  const changeWorkload = await readWorkloadFlags(flags);
+  const planned = plan([changeWorkload(experiment)], cluster);
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
   if (flags.dryRun) {
     process.stdout.write(describeSession(wanted, planned, cluster));

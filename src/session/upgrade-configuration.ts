@@ -36,15 +36,19 @@ interface UserConfiguration {
 const option = '--broker-config';
 
 /** @throws UsageError if the file is no broker configuration, or a migration cannot begin with it */
-export function readBrokerConfigFile(path: string, { mode }: Pick<UpgradeRequest, 'mode'>): BrokerConfigFile {
+export function readBrokerConfigFile(
+  path: string,
+  { mode }: Pick<UpgradeRequest, 'mode'>,
+): BrokerConfigFile & Pick<BrokerConfig, 'security'> {
   const file = { path, text: readTextFile(option, path, { allowLatin1: true }) };
-  const protocol = selectSettings(file).kept['inter.broker.protocol.version'];
+  const { kept, security } = selectSettings(file);
+  const protocol = kept['inter.broker.protocol.version'];
   if (mode === 'zk-to-kraft' && protocol !== undefined && compareVersions(protocol, '3.4') < 0) {
     throw new UsageError(
       `${option} ${path}: a migration needs inter.broker.protocol.version 3.4 or newer, not ${protocol}; raise it first`,
     );
   }
-  return file;
+  return { ...file, ...(security !== undefined && { security }) };
 }
 
 function selectSettings(

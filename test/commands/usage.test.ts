@@ -286,3 +286,15 @@ test('does not mind --yes of npm, which many machines set', async () => {
   const { status, stderr } = await execute(['run', 'kill-leader', '--dry-run']);
   expect(status, stderr).toBe(0);
 });
+
+test('the security of --broker-config decides which faults an upgrade can have', async () => {
+  const upgrade =
+    'upgrade --from 3.9.2 --to 4.3.1 --fault-in brokers=wrong-certificate:broker-1 --dry-run'.split(' ');
+  expect((await execute(upgrade)).stderr).toContain('its brokers have no certificates');
+  const secured = await execute([
+    ...upgrade,
+    '--broker-config',
+    file('tls.properties', 'listeners=SSL://:9093'),
+  ]);
+  expect(secured).toMatchObject({ status: 0, stdout: expect.stringContaining('with cluster:security=SSL') });
+});
