@@ -98,7 +98,7 @@ export function createProgram(act: (command: CommandName, request: object) => Pr
       command.action((...given) => {
         rejectOptionsOfNpm(command);
         const args = command.registeredArguments.map((argument, i) => [argument.name(), given[i]]);
-        const [twice] = args.find(([key, value]) => (value && command.opts()[key]) !== undefined) ?? [];
+        const [twice] = args.find(([key, value]) => value !== undefined && key in command.opts()) ?? [];
         if (twice !== undefined) throw new UsageError(`--${twice} is the same as the argument; remove one`);
         return act(name as CommandName, { ...Object.fromEntries(args), ...command.opts() });
       });

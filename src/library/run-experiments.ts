@@ -14,7 +14,6 @@ import { type ExperimentInput, parseExperiment } from '../runner/experiment.ts';
 import { loadExperiment, removeDuplicates } from '../runner/experiment-files.ts';
 import type { RunWatcher } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
-import { leaveOutUnfitClients } from '../runner/unfit-clients.ts';
 import { openSession } from '../session/session.ts';
 import { parseData } from '../text/parse-data.ts';
 import { cleanAfterThisProcess } from './clean-after-this-process.ts';
@@ -77,8 +76,7 @@ export async function runExperiments(
     const ownModes = chosen.flatMap(({ modes }) => (modes.includes(options.mode) ? [] : modes));
     cluster.kafkaVersion = chooseKafkaVersion(ownModes, cluster.image);
   }
-  const all = plan(chosen, cluster, { repeat, useOwnModes, set: formatSettings(cluster.settings) });
-  const planned = leaveOutUnfitClients(all, cluster.kafkaVersion, onProgress);
+  const planned = plan(chosen, cluster, { repeat, useOwnModes, set: formatSettings(cluster.settings) });
   const what = chosen.map(({ name }) => name).join(', ');
   await using session = await openSession({ what, out, seed }, onProgress, signal);
   using _ = cleanAfterThisProcess();

@@ -103,6 +103,7 @@ test.each<[string, string[], RegExp]>([
     ['trend', 'kill-leader', 'a', '--results', 'b'],
     /--results is the same as the argument/,
   ],
+  ['an empty argument', ['list', ''], /there is no "" to list/],
   ['two clusters to remove', ['down', 'a', '--cluster', 'b'], /--cluster is the same as the argument/],
   ['no experiment', ['run'], /which experiment\?/],
   ['a suite that does not exist', ['run', '--suite', 'weekly'], /--suite weekly is unknown; there are smoke/],
