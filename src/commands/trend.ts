@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { prepareSchema, removeEmptyDatabase, withDatabase } from '../analysis/trend/database.ts';
 import { ingestSuites } from '../analysis/trend/ingest.ts';
 import { compareLastNights } from '../analysis/trend/last-nights.ts';
-import { groupIntoSeries, type Point, readMeasure, readPoints } from '../analysis/trend/series.ts';
+import { groupIntoSeries, readMeasure, readPoints, type TrendPoint } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { resultsFolder } from '../base/installation.ts';
 import { modes } from '../cluster/mode.ts';
@@ -41,7 +41,7 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   if (points.length === 0) throw nothing;
 
   const name = experiment && renameExperiment(experiment);
-  const isWanted = (run: Pick<Point, 'experiment' | 'mode' | 'kafkaVersion'>) =>
+  const isWanted = (run: Pick<TrendPoint, 'experiment' | 'mode' | 'kafkaVersion'>) =>
     run.experiment === (name ?? run.experiment) &&
     mode.includes(run.mode) &&
     run.kafkaVersion === (kafka ?? run.kafkaVersion);
@@ -66,7 +66,7 @@ function readArguments({ experiment, results }: Request<'trend'>) {
     : { experiment, results: results ?? resultsFolder };
 }
 
-function pointsOf(experiment: string, points: readonly Point[]): Point[] {
+function pointsOf(experiment: string, points: readonly TrendPoint[]): TrendPoint[] {
   const own = points.filter((point) => point.experiment === experiment);
   if (own.length > 0) return own;
   const names = [...new Set(points.map((point) => point.experiment))].sort();

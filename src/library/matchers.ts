@@ -5,7 +5,7 @@ import type { TopicRecord } from './cluster.ts';
 import type { PipelineResult } from './pipeline.ts';
 import type { WatchResult } from './watch.ts';
 
-export interface Verdict {
+export interface MatcherResult {
   pass: boolean;
   message(): string;
 }
@@ -14,7 +14,7 @@ export interface Verdict {
  * Whether no outage was longer than a limit.
  * @throws Error if that is inconclusive, so that a test with `not` fails, too
  */
-export function describeAvailability(result: WatchResult, limitMs: number): Verdict {
+export function describeAvailability(result: WatchResult, limitMs: number): MatcherResult {
   const { name, windows, longestMs, thresholdMs, longestMaskedMs, ok, errors } = result;
   if (ok === 0) return fail(`${name} never succeeded: ${listErrors(errors)}`);
   // Shorter outages than the threshold are not noticed.
@@ -52,7 +52,7 @@ export function describeAvailability(result: WatchResult, limitMs: number): Verd
 export function describeLosses(
   acknowledged: readonly string[],
   found: Iterable<string | Pick<TopicRecord, 'key' | 'value'>>,
-): Verdict {
+): MatcherResult {
   if (acknowledged.length === 0) {
     throw new Error(
       'nothing was acknowledged, so losses cannot be checked; the watched function must return an id of what it wrote',
@@ -87,7 +87,7 @@ function joinWords(text: string): string {
   return ` ${text.match(/[\p{L}\p{N}_-]+/gu)?.join(' ') ?? text} `;
 }
 
-function fail(message: string): Verdict {
+function fail(message: string): MatcherResult {
   return { pass: false, message: () => message };
 }
 
@@ -100,7 +100,7 @@ function listErrors(errors: WatchResult['errors']): string {
  * Whether a pipeline has kept a guarantee.
  * @throws Error if that is inconclusive, so that a test with `not` fails, too
  */
-export function describeGuarantee({ violations, lostByKafka, answer }: PipelineResult): Verdict {
+export function describeGuarantee({ violations, lostByKafka, answer }: PipelineResult): MatcherResult {
   if (violations === null) throw new Error(`inconclusive: ${answer}`);
   return { pass: violations + lostByKafka === 0, message: () => answer };
 }

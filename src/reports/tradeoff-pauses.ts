@@ -10,7 +10,7 @@ import {
   getLength,
   isComplete,
   isOverlapping,
-  type Point,
+  type SweepPoint,
 } from '../analysis/tradeoff/points.ts';
 import { hasPauses, type RecommendedByPause, type Tradeoff } from '../analysis/tradeoff/recommend.ts';
 import type { SilenceEffect } from '../analysis/tradeoff/silences.ts';
@@ -33,7 +33,7 @@ export function lossTable({
   const complete = points.filter(isComplete);
   if (!hasPauses(complete)) return undefined;
   const chosen = recommendation.kind === 'recommended' ? recommendation.point : undefined;
-  const headOf = (point: Point) =>
+  const headOf = (point: SweepPoint) =>
     `${point === chosen ? '→ ' : ''}${point.name}${point.isDefault ? ' (default)' : ''}`;
   const formatEffect = (effect: SilenceEffect) =>
     `${formatOutage(effect)}${effect.elections === 0 ? '' : ` (${effect.elections}/${effect.outage.runs})`}`;
@@ -53,7 +53,7 @@ export function lossTable({
   };
 }
 
-const findSame = ({ silences }: Point, silence: SilenceEffect) =>
+const findSame = ({ silences }: SweepPoint, silence: SilenceEffect) =>
   silences.find(({ id }) => id === silence.id);
 
 /** Why this value, what it gives up, and what the other values would. */
@@ -115,7 +115,7 @@ function describeTolerance({ point, candidates }: RecommendedByPause, pauseMs: n
 /** Measured pauses are a little longer than planned. */
 const samePauseMs = 500;
 
-function describeNearestPause(point: Point, pauseMs: number): string[] {
+function describeNearestPause(point: SweepPoint, pauseMs: number): string[] {
   const { lengthMs } = findPause(point, pauseMs);
   if (lengthMs - pauseMs <= samePauseMs) return [];
   return [
@@ -168,7 +168,7 @@ function describePrice(point: CompletePoint, standard: CompletePoint): string {
   return `${gain} Unlike the default, ${point.name} costs an election with ${prices.join(', and with ')}.`;
 }
 
-function adviseHeartbeat(point: Point): string[] {
+function adviseHeartbeat(point: SweepPoint): string[] {
   const needed = findNeededHeartbeat(point);
   if (needed === undefined) return [];
   return [

@@ -12,7 +12,12 @@ import {
   type Recommended,
   type Tradeoff,
 } from '../analysis/tradeoff/recommend.ts';
-import { formatValue, isSameSet, parseSetting, type SettingValue } from '../analysis/tradeoff/settings.ts';
+import {
+  formatValue,
+  isSameSet,
+  parseSetting,
+  type SettingValue,
+} from '../analysis/tradeoff/setting-values.ts';
 import { formatTime } from '../results/outages.ts';
 import type { Spread } from '../results/repeats.ts';
 import { type Results, type Sweep, usualMeasures } from '../results/results.ts';

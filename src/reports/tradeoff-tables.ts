@@ -5,11 +5,11 @@ import {
   type CompletePoint,
   getLength,
   isComplete,
-  type Point,
+  type SweepPoint,
   steadinessMeasures,
 } from '../analysis/tradeoff/points.ts';
 import { dominates, type Tradeoff } from '../analysis/tradeoff/recommend.ts';
-import { formatValue } from '../analysis/tradeoff/settings.ts';
+import { formatValue } from '../analysis/tradeoff/setting-values.ts';
 import { formatTime } from '../results/outages.ts';
 import { isDuration } from '../text/quantity.ts';
 import type { Table } from '../text/table.ts';
@@ -39,7 +39,7 @@ type State = keyof typeof looks;
 export function tradeoffTable(tradeoff: Tradeoff, output: 'terminal' | 'markdown' | 'page'): Table {
   const { sweep } = tradeoff;
   const isBrief = output === 'terminal';
-  const cellsOf = (point: Point) => {
+  const cellsOf = (point: SweepPoint) => {
     const { outage, falseFailovers, runs } = point;
     const unused = describeUnusedRuns(runs);
     const experiment = sweep.speed.length > 1 ? `, ${outage?.experiment}` : '';
@@ -98,8 +98,8 @@ export function detailTables(tradeoff: Tradeoff): Table[] {
   ].filter(({ rows }) => rows.length > 0);
 }
 
-function sortBestFirst(tradeoff: Tradeoff): Point[] {
-  const place = (point: Point) => Object.keys(looks).indexOf(stateOf(point, tradeoff));
+function sortBestFirst(tradeoff: Tradeoff): SweepPoint[] {
+  const place = (point: SweepPoint) => Object.keys(looks).indexOf(stateOf(point, tradeoff));
   return tradeoff.points.toSorted(
     (a, b) => place(a) - place(b) || (a.outage?.median.ms ?? 0) - (b.outage?.median.ms ?? 0),
   );
@@ -108,9 +108,9 @@ function sortBestFirst(tradeoff: Tradeoff): Point[] {
 /** A table whose first columns are the settings. */
 function createTable(
   tradeoff: Tradeoff,
-  points: readonly Point[],
+  points: readonly SweepPoint[],
   heads: readonly string[],
-  rowsOf: (point: Point) => string[][],
+  rowsOf: (point: SweepPoint) => string[][],
 ): Table {
   const rows = points.flatMap((point) => rowsOf(point).map((cells) => ({ point, cells })));
   return {
@@ -120,7 +120,7 @@ function createTable(
   };
 }
 
-export function stateOf(point: Point, { front, recommendation }: Tradeoff): State {
+export function stateOf(point: SweepPoint, { front, recommendation }: Tradeoff): State {
   if (recommendation.kind === 'recommended' && recommendation.point === point) return 'recommended';
   if (!isComplete(point)) return 'not measured';
   return front.includes(point) ? 'front' : 'dominated';
@@ -135,7 +135,7 @@ export function settingNames({ sweep }: Tradeoff): string[] {
 const keyOf = (setting: string) => setting.slice(setting.indexOf(':') + 1);
 
 /** Its state, with the reason if it is not on the Pareto front. */
-function describePoint(point: Point, tradeoff: Tradeoff): string {
+function describePoint(point: SweepPoint, tradeoff: Tradeoff): string {
   if (!isComplete(point)) return describeMissingRuns(point);
   const better = tradeoff.front.find((other) => dominates(other, point));
   if (better !== undefined) return describeDominated(point, better, failoverNoun(tradeoff.sweep));
@@ -156,7 +156,7 @@ function describeDominated(point: CompletePoint, better: CompletePoint, noun: st
   return `${speed}, ${more === 0 ? `no fewer ${noun}s` : `${formatFailovers(more, noun)} more`}`;
 }
 
-function describeMissingRuns({ runs, speed, steadiness }: Point): string {
+function describeMissingRuns({ runs, speed, steadiness }: SweepPoint): string {
   if (runs.conclusive === 0) return 'no conclusive run';
   const missing = [
     ...speed.filter(({ outagesMs }) => outagesMs.length === 0),
@@ -180,7 +180,7 @@ export type HeatMap = ReturnType<typeof heatMapsOf>[number];
 export function heatMapsOf(tradeoff: Tradeoff) {
   const [down, across, ...others] = tradeoff.sweep.axes.filter(({ values }) => values.length > 1);
   if (down === undefined || across === undefined || others.length > 0) return [];
-  const mapOf = (title: string, read: (point: Point) => { number: number; text: string } | null) => {
+  const mapOf = (title: string, read: (point: SweepPoint) => { number: number; text: string } | null) => {
     const numbers = tradeoff.points.flatMap((point) => read(point)?.number ?? []);
     const [least, greatest] = [Math.min(...numbers), Math.max(...numbers)];
     const cellOf = (row: string, column: string): HeatCell => {

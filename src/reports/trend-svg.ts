@@ -3,7 +3,7 @@
  * its own and follows the reader's light or dark theme.
  */
 import { scaleLinear, scaleUtc } from 'd3-scale';
-import type { Point, Series } from '../analysis/trend/series.ts';
+import type { Series, TrendPoint } from '../analysis/trend/series.ts';
 import type { Measure } from '../results/measures.ts';
 import { isDuration } from '../text/quantity.ts';
 import { formatCount } from '../text/words.ts';
@@ -100,7 +100,7 @@ export function trendSvg(all: readonly Series[], measure: Measure): string {
 }
 
 function drawRun(
-  { startedAt, outcome, value, ongoing }: Point,
+  { startedAt, outcome, value, ongoing }: TrendPoint,
   measure: Measure,
   { x, y }: { x: number; y: number },
 ): Shape {

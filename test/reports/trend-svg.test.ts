@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { groupIntoSeries, type Point } from '../../src/analysis/trend/series.ts';
+import { groupIntoSeries, type TrendPoint } from '../../src/analysis/trend/series.ts';
 import { timeAxis, trendSvg, valueAxis } from '../../src/reports/trend-svg.ts';
 import { at, point } from '../analysis/trend/nights.ts';
 
-const drawn = (...points: Point[]) => trendSvg(groupIntoSeries(points), 'produce.longestMs');
+const drawn = (...points: TrendPoint[]) => trendSvg(groupIntoSeries(points), 'produce.longestMs');
 const count = (svg: string, pattern: RegExp) => [...svg.matchAll(new RegExp(pattern, 'g'))].length;
 
 test('draws a point for each run and a line through the medians', () => {

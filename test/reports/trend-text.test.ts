@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { groupIntoSeries, type Point } from '../../src/analysis/trend/series.ts';
+import { groupIntoSeries, type TrendPoint } from '../../src/analysis/trend/series.ts';
 import { drawBar, drawSparkline, formatTrend, formatTrends } from '../../src/reports/trend-text.ts';
 import { point } from '../analysis/trend/nights.ts';
 
-const inFull = (...points: Point[]) => formatTrend(groupIntoSeries(points), 'produce.longestMs').split('\n');
+const inFull = (...points: TrendPoint[]) =>
+  formatTrend(groupIntoSeries(points), 'produce.longestMs').split('\n');
 
 test('shows the nights of an experiment for each series', () => {
   const set = { settings: 'broker:broker.session.timeout.ms=4000 topic:min.insync.replicas=2' };

@@ -9,7 +9,7 @@ import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
 import { shortenText } from '../../text/words.ts';
-import { parseSetting } from '../tradeoff/settings.ts';
+import { parseSetting } from '../tradeoff/setting-values.ts';
 
 export type Cell = ReturnType<typeof groupIntoCells>[number];
 

@@ -2,20 +2,20 @@
  * Chooses a timeout by how long a team's brokers pause: the shortest outage with which such a pause costs no election. But clients
  * lose less in an election than in an outage, so avoiding elections never justifies a longer outage than Kafka's default has.
  */
-import { type CompletePoint, getLength, isOverlapping, type Point } from './points.ts';
-import type { SettingValue } from './settings.ts';
+import { type CompletePoint, getLength, isOverlapping, type SweepPoint } from './points.ts';
+import type { SettingValue } from './setting-values.ts';
 import type { SilenceEffect } from './silences.ts';
 
-export const listPauses = ({ silences }: Point): SilenceEffect[] =>
+export const listPauses = ({ silences }: SweepPoint): SilenceEffect[] =>
   silences.filter(({ kind }) => kind === 'pause');
 
 /** The shortest measured pause that is at least as long, or else the longest one. */
-export function findPause(point: Point, ms: number): SilenceEffect {
+export function findPause(point: SweepPoint, ms: number): SilenceEffect {
   const pauses = listPauses(point);
   return pauses.find(({ lengthMs }) => lengthMs >= ms) ?? pauses.at(-1)!;
 }
 
-function readNumber({ settings }: Point, name: string): number | undefined {
+function readNumber({ settings }: SweepPoint, name: string): number | undefined {
   const setting = settings.find(({ key }) => key === name);
   return setting && Number(setting.effective ?? setting.value);
 }
@@ -23,7 +23,7 @@ function readNumber({ settings }: Point, name: string): number | undefined {
 const heartbeatKey = 'broker.heartbeat.interval.ms';
 
 /** The session of a broker in KRaft; undefined if the sweep does not change it. */
-function readKraftSession(point: Point): { timeoutMs: number; heartbeatMs: number } | undefined {
+function readKraftSession(point: SweepPoint): { timeoutMs: number; heartbeatMs: number } | undefined {
   const timeoutMs = readNumber(point, 'broker.session.timeout.ms');
   const heartbeatMs = readNumber(point, heartbeatKey) ?? 2_000;
   return timeoutMs === undefined ? undefined : { timeoutMs, heartbeatMs };
@@ -33,14 +33,14 @@ function readKraftSession(point: Point): { timeoutMs: number; heartbeatMs: numbe
  * The heartbeat interval that a point needs besides its settings, so that one lost heartbeat does not end a session. Newer releases of
  * Kafka log an error if it is more than half of the timeout.
  */
-export function findNeededHeartbeat(point: Point): SettingValue | undefined {
+export function findNeededHeartbeat(point: SweepPoint): SettingValue | undefined {
   const session = readKraftSession(point);
   if (session === undefined || 2 * session.heartbeatMs <= session.timeoutMs) return undefined;
   return { role: 'broker', key: heartbeatKey, value: String(Math.floor(session.timeoutMs / 3)) };
 }
 
 /** A pause can begin just before a heartbeat is due. A few runs can miss this case by luck. */
-function getSafePauseMs(point: Point): number {
+function getSafePauseMs(point: SweepPoint): number {
   const session = readKraftSession(point);
   if (session !== undefined) return Math.max(0, session.timeoutMs - session.heartbeatMs);
   // ZooKeeper's client sends a heartbeat after a third of its session.
@@ -48,7 +48,7 @@ function getSafePauseMs(point: Point): number {
 }
 
 /** The longest pause that cost no election in any run, and for which the session is long enough; 0 without such a pause. */
-export function getToleratedPauseMs(point: Point): number {
+export function getToleratedPauseMs(point: SweepPoint): number {
   const pauses = listPauses(point);
   const first = pauses.findIndex(({ elections }) => elections > 0);
   const tolerated = first === -1 ? pauses : pauses.slice(0, first);
@@ -66,7 +66,7 @@ export function chooseByPause(points: readonly CompletePoint[], longestPauseMs: 
   );
   const [shortest] = acceptable.filter((point) => getToleratedPauseMs(point) >= longestPauseMs);
   if (shortest === undefined) {
-    const isMoreTolerant = (a: Point, b: Point) => getToleratedPauseMs(a) > getToleratedPauseMs(b);
+    const isMoreTolerant = (a: SweepPoint, b: SweepPoint) => getToleratedPauseMs(a) > getToleratedPauseMs(b);
     return standard ?? acceptable.reduce((best, each) => (isMoreTolerant(each, best) ? each : best));
   }
   // A change of the configuration needs a gain that is no chance.

@@ -17,7 +17,7 @@ import { type Result, type Results, type Sweep, usualMeasures } from '../../resu
 import type { Run } from '../../results/run-json.ts';
 import { countRuns } from '../run-counts.ts';
 import { computeInterval, type Interval, mean, sumOfMeans } from '../statistics/bootstrap.ts';
-import { formatValue, isSameSet, readSettings } from './settings.ts';
+import { formatValue, isSameSet, readSettings } from './setting-values.ts';
 import { readSilences, summarizeSilences } from './silences.ts';
 
 const median = (values: readonly number[]) => computeMedianInterval(values).median;
@@ -31,20 +31,20 @@ export const steadinessMeasures = [
   { label: 'p99', measure: 'latencyMs.during.p99', combine: median },
 ] as const;
 
-export type Point = ReturnType<typeof readPoint>;
+export type SweepPoint = ReturnType<typeof readPoint>;
 
 /** A point with both measurements. */
-export type CompletePoint = Point & {
-  outage: NonNullable<Point['outage']>;
+export type CompletePoint = SweepPoint & {
+  outage: NonNullable<SweepPoint['outage']>;
   falseFailovers: Interval;
 };
 
-export function isComplete(point: Point): point is CompletePoint {
+export function isComplete(point: SweepPoint): point is CompletePoint {
   return point.outage !== null && point.falseFailovers !== null;
 }
 
 /** All points of a sweep, in the order of the values on its axes. */
-export function readPoints({ results, seed }: Results, sweep: Sweep): Point[] {
+export function readPoints({ results, seed }: Results, sweep: Sweep): SweepPoint[] {
   const final = getFinalResults(results);
   const groups = Map.groupBy(final, ({ set = [] }) => set.toSorted().join(' '));
   const allRuns = filterConclusive(final).flatMap(({ run }) => run ?? []);
@@ -166,9 +166,9 @@ function failoversPerRound(samples: readonly number[][], seed: number): Interval
   return computeInterval(samples, sumOfMeans, seed);
 }
 
-function compareByAxes({ axes }: Sweep, one: Point, other: Point): number {
+function compareByAxes({ axes }: Sweep, one: SweepPoint, other: SweepPoint): number {
   for (const { setting, values } of axes) {
-    const place = ({ set }: Point) => values.findIndex((value) => set.includes(`${setting}=${value}`));
+    const place = ({ set }: SweepPoint) => values.findIndex((value) => set.includes(`${setting}=${value}`));
     if (place(one) !== place(other)) return place(one) - place(other);
   }
   return 0;

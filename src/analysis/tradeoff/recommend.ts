@@ -18,8 +18,8 @@ import {
   getLength,
   isComplete,
   isOverlapping,
-  type Point,
   readPoints,
+  type SweepPoint,
 } from './points.ts';
 
 export interface Limits {
@@ -222,7 +222,7 @@ function byFailovers(a: CompletePoint, b: CompletePoint): number {
 }
 
 /** Compares the values of the first setting that differs. */
-function compareSettings(a: Point, b: Point): number {
+function compareSettings(a: SweepPoint, b: SweepPoint): number {
   const differing = a.settings.findIndex(({ value }, i) => value !== b.settings[i]?.value);
   return differing === -1 ? 0 : Number(a.settings[differing]!.value) - Number(b.settings[differing]!.value);
 }
@@ -232,7 +232,7 @@ function compareWith(
   point: CompletePoint,
   seed: number,
 ): NonNullable<Recommended['comparedWithDefault']> {
-  const compare = (samplesOf: (point: Point) => Samples, statistic: typeof sumOfMeans): Difference => {
+  const compare = (samplesOf: (point: SweepPoint) => Samples, statistic: typeof sumOfMeans): Difference => {
     const [one, other] = [samplesOf(point), samplesOf(standard)];
     const interval = computeDifference(one, other, statistic, seed);
     const hasEnoughRuns = [...one, ...other].every((runs) => runs.length >= minRuns);

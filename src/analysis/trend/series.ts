@@ -9,7 +9,7 @@ import { explainUnknownMeasure, type Measure } from '../../results/measures.ts';
 import { computeOpenMedian } from '../../results/median.ts';
 
 /** A run with its value. */
-export interface Point {
+export interface TrendPoint {
   /** When its suite started. */
   night: Date;
   startedAt: Date;
@@ -32,14 +32,14 @@ export interface Point {
 export interface Night {
   startedAt: Date;
   /** The last attempt of each run. */
-  points: Point[];
+  points: TrendPoint[];
   /** From the conclusive runs; null if none of them has a value. Because of ongoing outages, the median or the maximum may be greater. */
   numbers: { median: number; min: number; max: number; ongoing: boolean; isMaxOngoing: boolean } | null;
 }
 
 /** Runs that are comparable from night to night. */
 export interface Series
-  extends Pick<Point, 'experiment' | 'mode' | 'kafkaVersion' | 'settings' | 'probeTimeoutMs'> {
+  extends Pick<TrendPoint, 'experiment' | 'mode' | 'kafkaVersion' | 'settings' | 'probeTimeoutMs'> {
   /** Whether other runs differ only in `probeTimeoutMs`. They are another series, because patient clients see longer outages. */
   isApart: boolean;
   /** The oldest first. */
@@ -55,7 +55,7 @@ export function readMeasure(text: string): Measure {
 }
 
 /** All runs with their values of one measure, the oldest first. */
-export async function readPoints(db: DuckDBConnection, measure: Measure): Promise<Point[]> {
+export async function readPoints(db: DuckDBConnection, measure: Measure): Promise<TrendPoint[]> {
   const rows = await db.runAndReadAll(
     `SELECT night, started_at AS "startedAt", experiment, mode, kafka_version AS "kafkaVersion", settings,
        probe_timeout_ms AS "probeTimeoutMs", repeat, attempt, outcome, value, coalesce(ongoing, false) AS ongoing
@@ -63,12 +63,12 @@ export async function readPoints(db: DuckDBConnection, measure: Measure): Promis
      ORDER BY night, started_at, id`,
     { measure },
   );
-  return rows.getRowObjectsJS() as unknown as Point[];
+  return rows.getRowObjectsJS() as unknown as TrendPoint[];
 }
 
 /** Sorted by experiment, mode, version and settings. */
-export function groupIntoSeries(points: readonly Point[]): Series[] {
-  const keyOf = ({ experiment, mode, kafkaVersion, settings }: Point) =>
+export function groupIntoSeries(points: readonly TrendPoint[]): Series[] {
+  const keyOf = ({ experiment, mode, kafkaVersion, settings }: TrendPoint) =>
     [experiment, mode, kafkaVersion, settings].join(' ');
   return [...Map.groupBy(points, keyOf)]
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
@@ -83,7 +83,7 @@ export function groupIntoSeries(points: readonly Point[]): Series[] {
     });
 }
 
-function summarizeNight(all: readonly Point[]): Night {
+function summarizeNight(all: readonly TrendPoint[]): Night {
   const points = all.filter(
     ({ repeat, attempt }) => !all.some((other) => other.repeat === repeat && other.attempt > attempt),
   );

@@ -6,7 +6,7 @@ import { isMeasuredTopicFragile } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import { isOngoing } from '../outages.ts';
 import type { Check } from './check.ts';
-import { findLongestOutage, formatOutage, getReads } from './unavailability.ts';
+import { findLongestOutage, formatWindow, getReads } from './unavailability.ts';
 
 /** What the user accepts, in ms. */
 export interface Limits {
@@ -63,7 +63,7 @@ export function checkOutages(
   const reasons = [
     ...(isTooLong
       ? [
-          `${what} unavailable for ${formatOutage(longest)} ${locate(longest)}, limit ${formatDuration(limitMs)}`,
+          `${what} unavailable for ${formatWindow(longest)} ${locate(longest)}, limit ${formatDuration(limitMs)}`,
         ]
       : []),
     ...(isOngoing(availability) ? [`${what} still unavailable at the end of the measurement`] : []),
@@ -71,7 +71,7 @@ export function checkOutages(
   return {
     title,
     passed: availability.ok > 0 && reasons.length === 0,
-    finding: longest === null ? count : `${count}; unavailable for ${formatOutage(longest)}`,
+    finding: longest === null ? count : `${count}; unavailable for ${formatWindow(longest)}`,
     ...blame(run, reasons),
   };
 }
@@ -96,14 +96,14 @@ export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged)
   const finding = waits
     .map(({ client, longest, totalMs }) => {
       const total = totalMs === null ? '' : `, ${formatDuration(totalMs)} in all`;
-      return `${client} waited for up to ${formatOutage(longest)} at a time${total}`;
+      return `${client} waited for up to ${formatWindow(longest)} at a time${total}`;
     })
     .join('; ');
   if (maxGroupWaitMs === undefined) return { title, passed: null, finding };
   const tooLong = waits.filter(({ longest }) => longest.atMostMs > maxGroupWaitMs);
   const failures = tooLong.map(
     ({ client, longest }) =>
-      `a ${client} group received nothing for ${formatOutage(longest)} ${locate(longest)}, limit ${formatDuration(maxGroupWaitMs)}`,
+      `a ${client} group received nothing for ${formatWindow(longest)} ${locate(longest)}, limit ${formatDuration(maxGroupWaitMs)}`,
   );
   return {
     title,

@@ -4,13 +4,13 @@ import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { guarantees } from '../guarantees.ts';
 import type { MeasuredRun } from '../measures.ts';
 import type { Check } from './check.ts';
-import { findLongest, formatOutage } from './unavailability.ts';
+import { findLongest, formatWindow } from './unavailability.ts';
 
 export function checkHealthBefore({ phases, harness }: MeasuredRun): Check {
   const title = 'Cluster healthy before the first step';
   const noise = findLongest(harness.noiseBeforeFault);
   if (noise !== null) {
-    const outage = formatOutage(noise);
+    const outage = formatWindow(noise);
     const doubt = `an outage of ${outage} before the first step: the test machine was too busy`;
     return { title, passed: false, finding: `outage of ${outage}`, doubts: [doubt] };
   }

@@ -4,7 +4,7 @@ import { formatDuration, shortenList } from '../../text/words.ts';
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import type { Check } from './check.ts';
-import { findLongestOutage, formatOutage } from './unavailability.ts';
+import { findLongestOutage, formatWindow } from './unavailability.ts';
 
 export function checkTopics(run: MeasuredRun): Check {
   const title = 'Topics writable while one broker restarts';
@@ -22,7 +22,7 @@ function findMeasuredTopic(run: MeasuredRun): string[] {
   const { produce, workload } = run;
   const { replicationFactor, minIsr } = workload;
   const longest = findLongestOutage(produce);
-  const here = longest === null ? '' : `, here for ${formatOutage(longest)}`;
+  const here = longest === null ? '' : `, here for ${formatWindow(longest)}`;
   return [
     replicationFactor === 1
       ? `default.replication.factor=1 gives topics one replica, and nobody can use them while its broker restarts${here}`

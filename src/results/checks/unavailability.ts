@@ -36,7 +36,7 @@ export function formatBounds({ atLeast, atMost }: Bounds, format: (value: number
 }
 
 /** "0.9 to 1.2 s", "≥ 12.0 s" for an ongoing outage. */
-export function formatOutage({ atLeastMs, atMostMs, ongoing }: Window): string {
+export function formatWindow({ atLeastMs, atMostMs, ongoing }: Window): string {
   if (ongoing) return `≥ ${formatDuration(atMostMs)}`;
   return formatBounds({ atLeast: atLeastMs, atMost: atMostMs }, formatDuration);
 }
@@ -45,7 +45,7 @@ export function formatOutage({ atLeastMs, atMostMs, ongoing }: Window): string {
 export function formatUnavailability({ longest, totalMs, spans }: Unavailability): string {
   if (longest === null) return 'none';
   const isTotal = spans.length === 1 && totalMs.atMost === longest.atMostMs;
-  return `${formatOutage(longest)}${isTotal ? '' : ` (total ${formatBounds(totalMs, formatDuration)})`}`;
+  return `${formatWindow(longest)}${isTotal ? '' : ` (total ${formatBounds(totalMs, formatDuration)})`}`;
 }
 
 /** A window starts with the last success. The outage began when the next one was due, an interval later. */

@@ -19,7 +19,7 @@ import {
 } from '../../results/checks/cluster.ts';
 import { listPipelineChecks } from '../../results/checks/pipeline.ts';
 import { checkTopics } from '../../results/checks/topics.ts';
-import { findLongestOutage, formatOutage } from '../../results/checks/unavailability.ts';
+import { findLongestOutage, formatWindow } from '../../results/checks/unavailability.ts';
 import { describeExpectation } from '../../results/outcomes.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatDuration } from '../../text/words.ts';
@@ -111,7 +111,7 @@ function describeSuccess({ run, request }: Execution): string[] {
   return [
     'no acknowledged record lost',
     ...listPipelineChecks(run).map(({ finding }) => `pipeline: ${finding}`),
-    writes === null ? 'writes always available' : `writes unavailable for ${formatOutage(writes)}`,
+    writes === null ? 'writes always available' : `writes unavailable for ${formatWindow(writes)}`,
     ...(worst !== undefined && worst.longest.atMostMs > (writes?.atMostMs ?? 0)
       ? [`a ${worst.client} group received nothing for up to ${formatDuration(worst.longest.atMostMs)}`]
       : []),

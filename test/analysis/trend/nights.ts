@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { prepareSchema, withDatabase } from '../../../src/analysis/trend/database.ts';
 import { ingestSuites } from '../../../src/analysis/trend/ingest.ts';
-import type { Point } from '../../../src/analysis/trend/series.ts';
+import type { TrendPoint } from '../../../src/analysis/trend/series.ts';
 import { findSuites } from '../../../src/results/read-results.ts';
 import { type Result, serializeSuite } from '../../../src/results/results.ts';
 import { type Run, serializeRun } from '../../../src/results/run-json.ts';
@@ -66,7 +66,7 @@ export function ask(file: string, sql: string): Promise<unknown[]> {
 }
 
 /** A run as the database returns it. */
-export function point(day: number, value: number | null, changes: Partial<Point> = {}): Point {
+export function point(day: number, value: number | null, changes: Partial<TrendPoint> = {}): TrendPoint {
   const about = {
     experiment: 'kill-leader',
     mode: 'kraft' as const,

@@ -6,9 +6,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { withDatabase } from '../../../src/analysis/trend/database.ts';
 import {
   groupIntoSeries,
-  type Point,
   previousNights,
   readPoints,
+  type TrendPoint,
 } from '../../../src/analysis/trend/series.ts';
 import type { Measure } from '../../../src/results/measures.ts';
 import { ask, at, ingestAll, point, resultsOf, writeNight } from './nights.ts';
@@ -115,7 +115,7 @@ describe('runs of many nights', () => {
 
 describe('series', () => {
   test('are separate for each experiment, mode, version and setting', () => {
-    const changes: Partial<Point>[] = [
+    const changes: Partial<TrendPoint>[] = [
       { experiment: 'stop-leader' },
       { mode: 'zk' },
       { kafkaVersion: '3.10.0' },

@@ -15,13 +15,13 @@ export interface Bands {
 }
 
 /** A row of the event chart; `y` is its middle. */
-interface Row {
+interface EventRow {
   label: string;
   draw(pen: Pen, y: number): void;
   read?(ms: number): string;
 }
 
-export function faultRow({ actions, change }: PageRun, { faults, healing }: Bands): Row | null {
+export function faultRow({ actions, change }: PageRun, { faults, healing }: Bands): EventRow | null {
   if (faults.length === 0 && actions.length === 0) return null;
   return {
     label: change === null ? 'faults' : 'brokers',
@@ -38,7 +38,7 @@ export function faultRow({ actions, change }: PageRun, { faults, healing }: Band
 }
 
 /** The marks of other programs, and the end of the change. */
-export function markRow({ change }: PageRun): Row | null {
+export function markRow({ change }: PageRun): EventRow | null {
   if (change === null) return null;
   const { happenings, endedAtMs, command } = change;
   const marks = [
@@ -59,7 +59,7 @@ export function partitionRow(
   { partition, segments }: Timeline['lanes'][number],
   run: PageRun,
   timeline: Timeline,
-): Row {
+): EventRow {
   const leaders = timeline.leadership
     .filter((step) => step.partition === partition)
     .filter(({ leader, leaderEpoch }, index, steps) => {
@@ -97,7 +97,7 @@ function drawSteps<T extends { atMs: number }>(
   }
 }
 
-export function controllerRow({ controller, leftOut }: Timeline): Row | null {
+export function controllerRow({ controller, leftOut }: Timeline): EventRow | null {
   if (controller.length === 0) return null;
   return {
     label: `controller${leftOut.controller === undefined ? '' : ' (part)'}`,
@@ -123,7 +123,7 @@ const signNames = {
   'group-stable': 'group stable',
 } as const;
 
-export function nodeLogRow(timeline: Timeline): Row | null {
+export function nodeLogRow(timeline: Timeline): EventRow | null {
   const signs = sinceSteady(timeline.signs, timeline);
   if (signs.length === 0) return null;
   return {
@@ -142,7 +142,7 @@ export function nodeLogRow(timeline: Timeline): Row | null {
   };
 }
 
-export function consumerRow(timeline: Timeline): Row | null {
+export function consumerRow(timeline: Timeline): EventRow | null {
   const steps = sinceSteady(timeline.group, timeline);
   if (steps.length === 0) return null;
   return {
@@ -159,7 +159,7 @@ export function consumerRow(timeline: Timeline): Row | null {
 }
 
 /** A row for each alert that was active since the steady phase began: pale while it was pending. */
-export function alertRows({ alerts }: PageRun, timeline: Timeline): Row[] {
+export function alertRows({ alerts }: PageRun, timeline: Timeline): EventRow[] {
   const rules = (alerts?.rules ?? [])
     .map(({ name, active }) => ({ name, active: active.filter(({ toMs }) => toMs > steadyMs(timeline)) }))
     .filter(({ active }) => active.length > 0);
@@ -176,7 +176,7 @@ export function alertRows({ alerts }: PageRun, timeline: Timeline): Row[] {
   }));
 }
 
-export function stallRow({ stalls }: Timeline): Row | null {
+export function stallRow({ stalls }: Timeline): EventRow | null {
   if (stalls.length === 0) return null;
   return {
     label: 'test machine\nstalled',

@@ -194,16 +194,16 @@ function rowHeading(
   );
 }
 
-type Row = PageResult[];
+type RepeatedRuns = PageResult[];
 
 /** By name, by the longest outage in a mode, or the worst first: by outcome, then what became worse, then by outage. */
-function sortRows(rows: readonly Row[], data: PageData): Row[] {
+function sortRows(rows: readonly RepeatedRuns[], data: PageData): RepeatedRuns[] {
   const column = sortColumn();
   if (column === 'experiment') {
     return rows.toSorted(([a], [b]) => a!.experiment.localeCompare(b!.experiment));
   }
   if (column !== '') {
-    const outageIn = (row: Row) =>
+    const outageIn = (row: RepeatedRuns) =>
       Math.max(
         -1,
         ...row.flatMap(({ mode, run }) => (mode === column ? (run?.produce.longestMs ?? -1) : [])),

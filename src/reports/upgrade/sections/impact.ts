@@ -1,7 +1,7 @@
 /** What the upgrade does to producers, consumers and data. */
 import { newestKafkaVersion } from '../../../cluster/mode.ts';
 import type { Window } from '../../../history/measures/windows.ts';
-import { findLongestOutage, formatOutage, getReads } from '../../../results/checks/unavailability.ts';
+import { findLongestOutage, formatWindow, getReads } from '../../../results/checks/unavailability.ts';
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
 import { formatOutage as formatLongestOutage } from '../../../results/outages.ts';
 import type { listApplications } from '../../../results/services.ts';
@@ -18,7 +18,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const { produce, safety } = run;
   const where = (outage: Window) => findStep(outage, steps, run)?.name ?? 'between or after steps';
   const describe = (outage: Window, limitMs: number) =>
-    `unavailable for ${formatOutage(outage)} (${where(outage)}; limit ${formatDuration(limitMs)})`;
+    `unavailable for ${formatWindow(outage)} (${where(outage)}; limit ${formatDuration(limitMs)})`;
   const writes = findLongestOutage(produce);
   const consume = getReads(run);
   const reads = consume && findLongestOutage(consume);
@@ -40,7 +40,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
     ...listFragileTopics(run).map((topic) => ['Your topics', describeTopic(topic)]),
     ...listGroupWaits(run).map(({ client, longest }) => [
       'Consumer groups',
-      `A group of ${client} got no records for ${formatOutage(longest)} (${where(longest)}). How long a group waits depends on its client library and its settings.`,
+      `A group of ${client} got no records for ${formatWindow(longest)} (${where(longest)}). How long a group waits depends on its client library and its settings.`,
     ]),
     ['Data', ofData],
     ...(beforeAfter?.alarms ?? []).map((alarm) => ['Later failures', alarm]),
