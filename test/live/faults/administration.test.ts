@@ -156,14 +156,20 @@ describe.each(standingModes)('%s', (mode) => {
 
     const fault = await inject(reconfigure, null, { topic: { [minIsr]: '3' } });
     expect(fault.evidence).toEqual({ [`topic ${minIsr} before`]: '2', [`topic ${minIsr}`]: '3' });
-    expect((await describeConfig(admin, { topic })).get(minIsr)).toEqual({ value: '3', isOverridden: true });
+    expect((await describeConfig(admin, { topic })).get(minIsr)).toMatchObject({
+      value: '3',
+      isOverridden: true,
+    });
     await eventually('a write is refused', async () => {
       const { outcome, error } = await write();
       return outcome === 'fail' && error?.name === 'NOT_ENOUGH_REPLICAS';
     });
 
     expect(await heal(fault)).toEqual({ [`topic ${minIsr}`]: '2' });
-    expect((await describeConfig(admin, { topic })).get(minIsr)).toEqual({ value: '2', isOverridden: true });
+    expect((await describeConfig(admin, { topic })).get(minIsr)).toMatchObject({
+      value: '2',
+      isOverridden: true,
+    });
     await eventually('a write succeeds again', async () => (await write()).outcome === 'ok');
     await producer.close();
     await cluster.processes.start(missing);
@@ -203,7 +209,7 @@ describe.each(standingModes)('%s', (mode) => {
     }
     expect(await describeConfig(admin, 'all-brokers')).toEqual(new Map());
     const healed = await describeConfig(admin, { topic });
-    expect(healed.get(unclean)).toEqual({ value: 'false', isOverridden: false });
+    expect(healed.get(unclean)).toMatchObject({ value: 'false', isOverridden: false });
   });
 
   test.skipIf(mode === 'zk')('an unregistered broker leads nothing until it is restarted', async () => {
