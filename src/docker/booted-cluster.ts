@@ -1,7 +1,8 @@
 /** The abilities of a cluster that was booted in containers. */
 
+import { connect } from 'node:net';
 import type Docker from 'dockerode';
-import type { AbilityName } from '../cluster/abilities.ts';
+import type { Abilities, AbilityName } from '../cluster/abilities.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { missingForSecurity } from '../cluster/security.ts';
 import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
@@ -60,6 +61,33 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const damage = controlLinks(proxies, proxies.api.host);
   const packets = controlPackets(docker, { id, image: toxiproxyImage });
   const damaged = async () => new Map([...(await damage.links.damaged()), ...packets.damaged()]);
+  const losePackets: Abilities['packets']['lose'] = (links, percent, direction) => {
+    // Each service of a node has its own port, which identifies the link in the network of its source.
+    const loss = packets.hold(links, `loses ${percent} % of its packets`, async () =>
+      [...Map.groupBy(links, ({ source }) => source)].map(([source, own]) => ({
+        container: (isClients(source) ? proxies : hostNamed(source)).container.id,
+        rules: own.flatMap(({ port }) =>
+          rulesOfLink(
+            `lose=${percent}`,
+            `to-port=${port}`,
+            direction,
+            isClients(source) ? 'arrive' : 'leave',
+          ),
+        ),
+      })),
+    );
+    const countLost = () => {
+      // Pings of clients stay in Toxiproxy's container, where no packet is lost. Without load, only these connections have some to lose.
+      for (const port of links.flatMap(({ name }) => proxies.clientPorts.get(name) ?? []))
+        connect(port, '127.0.0.1')
+          .on('error', () => {})
+          .end()
+          .resume()
+          .unref();
+      return loss.countLost();
+    };
+    return { ...loss, countLost };
+  };
   return {
     ...(hasZones && {
       zones: new Map(listZones(topology).map((zone) => [zone, accessOf('application', clientsIn(zone))])),
@@ -82,23 +110,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...damage,
     ...(access.tls === undefined && { requests: controlRequests(proxies) }),
     links: { ...damage.links, damaged },
-    packets: {
-      // Each service of a node has its own port, which identifies the link in the network of its source.
-      lose: (links, percent, direction) =>
-        packets.hold(links, `loses ${percent} % of its packets`, async () =>
-          [...Map.groupBy(links, ({ source }) => source)].map(([source, own]) => ({
-            container: (isClients(source) ? proxies : hostNamed(source)).container.id,
-            rules: own.flatMap(({ port }) =>
-              rulesOfLink(
-                `lose=${percent}`,
-                `to-port=${port}`,
-                direction,
-                isClients(source) ? 'arrive' : 'leave',
-              ),
-            ),
-          })),
-        ),
-    },
+    packets: { lose: losePackets },
     network: controlNetwork(hostOf),
     logs: {
       follow: (node, signal, sinceSeconds) => followLog(containerOf(node), signal, sinceSeconds),

@@ -39,6 +39,14 @@ test('packet-loss: all records arrive, over a link that loses packets', async ()
   await producer.close();
 });
 
+test('packet-loss takes effect on a link of clients that nobody uses', async () => {
+  const beganMs = performance.now();
+  const fault = await packetLoss.inject(scene, await fromClients(), { percent: 20, direction: 'both' });
+  // Before the first keep-alive packet of an idle connection.
+  expect(performance.now() - beganMs).toBeLessThan(10_000);
+  await heal(scene, fault);
+});
+
 test('a partition that loses packets closes no connection: a request is answered after it', async () => {
   const producer = await connect();
   expect(await producer.send(0, 'partition/0')).toMatchObject({ outcome: 'ok' });
