@@ -1,5 +1,6 @@
 /** The process: its signals, its streams and its exit status. `commands/program.ts` has the commands. */
 import { explainError } from './base/defect.ts';
+import { Interruption } from './base/errors.ts';
 import { runProgram } from './commands/program.ts';
 
 const say = (line: string) => process.stderr.write(`${line}\n`);
@@ -18,7 +19,7 @@ function handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal {
           ? 'still cleaning up …'
           : `${name}: healing faults and removing clusters …`,
       );
-      interruption.abort(new Error(`interrupted by ${name}`));
+      interruption.abort(new Interruption(`interrupted by ${name}`));
     });
   }
   // An error outside of the command, such as one in a callback, must not leave a cluster behind either.

@@ -5,6 +5,8 @@ import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { explainError } from '../src/base/defect.ts';
+import { Interruption } from '../src/base/errors.ts';
 
 const cli = join(import.meta.dirname, '../src/cli.ts');
 
@@ -57,4 +59,8 @@ test('says that a file with data is no experiment', { timeout: 30_000 }, () => {
     expect(stderr).toContain(`${name} is not a .ts or .js file; write \`export default`);
   }
   rmSync(folder, { recursive: true });
+});
+
+test('Ctrl-C is not called a defect', () => {
+  expect(explainError(new Interruption('interrupted by SIGINT'))).toBe('interrupted by SIGINT');
 });

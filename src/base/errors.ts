@@ -13,6 +13,11 @@ export class EnvironmentError extends Error {
   override name = 'EnvironmentError';
 }
 
+/** Somebody has ended the program, such as by Ctrl-C. Exit status 2. */
+export class Interruption extends Error {
+  override name = 'Interruption';
+}
+
 /** The original error, and then those of the cleanup after it. */
 export function causes(error: unknown): [first: Error, ...further: Error[]] {
   // An AbortError only says that a wait was aborted; its cause says why.
@@ -31,6 +36,7 @@ export function isDiskFull(error: unknown): boolean {
 
 /** Whether an error needs its stack trace: it is none for people, and none of the operating system. */
 export function isDefect(error: unknown): boolean {
+  if (error instanceof Interruption) return false;
   if (error instanceof UsageError || error instanceof EnvironmentError || isDiskFull(error)) return false;
   return !(error instanceof Error && (error as NodeJS.ErrnoException).syscall !== undefined);
 }

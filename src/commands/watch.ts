@@ -1,7 +1,7 @@
 /** `watch`: measures what clients feel of a change that somebody else makes. */
 
 import { once } from 'node:events';
-import { EnvironmentError, exitStatus } from '../base/errors.ts';
+import { EnvironmentError, exitStatus, Interruption } from '../base/errors.ts';
 import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import { formatResults } from '../reports/terminal.ts';
@@ -114,7 +114,7 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
     if (name === 'SIGHUP' && isDetached) return;
     if (performance.now() - lastSignalMs < sameSignalMs) return;
     lastSignalMs = performance.now();
-    if (phase === 'before') return interruption.abort(new Error(`interrupted by ${name}`));
+    if (phase === 'before') return interruption.abort(new Interruption(`interrupted by ${name}`));
     void command?.forward(name);
     if (phase === 'after' || stop.signal.aborted) {
       return cutShort.abort(new EnvironmentError(`interrupted by ${name} before all was checked`));
