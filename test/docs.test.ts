@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { createProgram } from '../src/commands/program.ts';
 import { checkExperiment } from '../src/runner/experiment.ts';
-import { loadAllExperiments, loadExperiment } from '../src/runner/experiment-files.ts';
+import { loadAllExperiments, loadExperiment } from '../src/runner/load.ts';
 
 const root = join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');

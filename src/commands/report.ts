@@ -20,7 +20,7 @@ import { formatOutcomeCounts, getFinalResults, getSuiteOutcome } from '../result
 import { mergeResults, readResults } from '../results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../results/results.ts';
 import { serializeRun } from '../results/run-json.ts';
-import { loadAbout } from '../runner/experiment-files.ts';
+import { loadAbout } from '../runner/load.ts';
 import { createResultsFolder, lockResultsFolder, shortenPath, writeInto } from '../session/results-folder.ts';
 import type { EndedSuite } from '../session/run-and-report.ts';
 import type { Command } from './definitions/index.ts';

@@ -15,7 +15,7 @@ import { readWorkloadFlags } from '../request/workload.ts';
 import type { Result } from '../results/results.ts';
 import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
 import type { Experiment } from '../runner/experiment.ts';
-import { loadAllExperiments, removeDuplicates } from '../runner/experiment-files.ts';
+import { loadAllExperiments, removeDuplicates } from '../runner/load.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { planSharing, type Sharing } from '../runner/suite/share-clusters.ts';
 import { type Suite, suites } from '../runner/suites.ts';

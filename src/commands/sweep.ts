@@ -18,7 +18,7 @@ import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment.ts';
-import { removeDuplicates } from '../runner/experiment-files.ts';
+import { removeDuplicates } from '../runner/load.ts';
 import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../runner/sweep/grid.ts';
 import { findSkipReason, planSweep } from '../runner/sweep/plan-sweep.ts';
 import { loadStudy, type Study, studySchema } from '../runner/sweep/study.ts';

@@ -11,7 +11,7 @@ import { explainOutcome, getFinalResults } from '../results/outcomes.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { type ExperimentInput, parseExperiment } from '../runner/experiment.ts';
-import { loadExperiment, removeDuplicates } from '../runner/experiment-files.ts';
+import { loadExperiment, removeDuplicates } from '../runner/load.ts';
 import type { RunWatcher } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { openSession } from '../session/session.ts';

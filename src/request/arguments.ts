@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { UsageError } from '../base/errors.ts';
 import type { Experiment } from '../runner/experiment.ts';
-import { loadExperiment, removeDuplicates } from '../runner/experiment-files.ts';
+import { loadExperiment, removeDuplicates } from '../runner/load.ts';
 import { readTextFile as readText, type TextFileOptions } from '../text/read-text-file.ts';
 
 /**

@@ -7,7 +7,7 @@ import { releaseSpace, reserveSpace, writeReports } from '../reports/write-repor
 import { getSuiteOutcome } from '../results/outcomes.ts';
 import type { Results } from '../results/results.ts';
 import { listOtherVersions } from '../runner/experiment.ts';
-import { loadAbout } from '../runner/experiment-files.ts';
+import { loadAbout } from '../runner/load.ts';
 import { watchOtherClusters } from '../runner/neighbour-watch.ts';
 import { runSuite, type Suite, type SuiteWatcher, storeResults } from '../runner/suite/run-suite.ts';
 import { display } from './display.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { clients } from '../../src/commands/clients.ts';
 import { runSelected } from '../../src/commands/run-selected.ts';
-import { loadExperiment } from '../../src/runner/experiment-files.ts';
+import { loadExperiment } from '../../src/runner/load.ts';
 import { withApplications } from '../../src/runner/workload.ts';
 import { terminalOf } from './quiet-terminal.ts';
 

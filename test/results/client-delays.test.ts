@@ -5,8 +5,8 @@ import { createTopology } from '../../src/cluster/topology.ts';
 import { collectDelayEvidence } from '../../src/history/measures/delay-evidence.ts';
 import { explainDelays } from '../../src/results/client-delays.ts';
 import type { Run } from '../../src/results/run-json.ts';
-import { loadExperiment } from '../../src/runner/experiment-files.ts';
 import { runFacts } from '../../src/runner/facts.ts';
+import { loadExperiment } from '../../src/runner/load.ts';
 import { withApplications } from '../../src/runner/workload.ts';
 import { literalRun } from './literal-results.ts';
 

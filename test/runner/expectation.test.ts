@@ -3,7 +3,7 @@ import { claims } from '../../src/analysis/claims/claims.ts';
 import { getThresholdNs } from '../../src/history/measures/windows.ts';
 import { isExpected, type WrittenExpectation, withBound } from '../../src/runner/expectation.ts';
 import { checkExperiment, type Experiment } from '../../src/runner/experiment.ts';
-import { loadAllExperiments } from '../../src/runner/experiment-files.ts';
+import { loadAllExperiments } from '../../src/runner/load.ts';
 import { firstIntervalMs } from '../../src/runner/warm-up.ts';
 
 const lost = { name: 'x', measure: 'safety.lost', equals: 0 } as const;

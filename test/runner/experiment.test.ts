@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import { checkExperiment, type ExperimentInput } from '../../src/runner/experiment.ts';
-import { loadAllExperiments, loadExperiment, removeDuplicates } from '../../src/runner/experiment-files.ts';
+import { loadAllExperiments, loadExperiment, removeDuplicates } from '../../src/runner/load.ts';
 
 const good: ExperimentInput = {
   name: 'kill-something',

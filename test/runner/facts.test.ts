@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Cluster } from '../../src/cluster/cluster.ts';
 import { defaultSizes } from '../../src/cluster/mode.ts';
 import { createTopology } from '../../src/cluster/topology.ts';
-import { loadExperiment } from '../../src/runner/experiment-files.ts';
 import { runFacts } from '../../src/runner/facts.ts';
+import { loadExperiment } from '../../src/runner/load.ts';
 import { describeTopic } from '../../src/runner/topic.ts';
 
 test('of a large topic, only the probed partitions are measured: the others would make the outage unknown', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { previewCluster } from '../../src/attached/attached-cluster.ts';
-import { loadAllExperiments } from '../../src/runner/experiment-files.ts';
+import { loadAllExperiments } from '../../src/runner/load.ts';
 import type { Suite } from '../../src/runner/suites.ts';
 import { selectFit } from '../../src/session/running-cluster.ts';
 import { combinedFile } from '../commands/combined-file.ts';

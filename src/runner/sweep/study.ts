@@ -10,7 +10,7 @@ import { explainUnknownMeasure, type Measure } from '../../results/measures.ts';
 import { usualMeasures } from '../../results/results.ts';
 import { parseData } from '../../text/parse-data.ts';
 import { findByName, isPath, kebabCase, loadDefaultExport } from '../data-file.ts';
-import { studyFiles } from '../experiment-files.ts';
+import { studyFiles } from '../load.ts';
 
 const measure = z.string().refine((text) => explainUnknownMeasure(text) === undefined, {
   error: ({ input }) => explainUnknownMeasure(String(input)),
