@@ -1,6 +1,6 @@
 /** Creates and deletes topics: one, hundreds at once, or as single attempts whose outcome is measured. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createTopicsV7, deleteTopicsV6, TimeoutError } from '@platformatic/kafka';
+import { createPartitionsV3, createTopicsV7, deleteTopicsV6, TimeoutError } from '@platformatic/kafka';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { Access } from '../cluster/access.ts';
@@ -23,7 +23,7 @@ export interface TopicSpec {
   partitions: number;
   replicationFactor: number;
   config: Readonly<Record<string, string>>;
-  /** The brokers of each partition, its leader first. By default, Kafka chooses them. */
+  /** The brokers of each partition, its leader first. Only for clusters of kafka-chaos: see watch/placement.ts. */
   replicas?: readonly (readonly number[])[];
 }
 
@@ -65,6 +65,25 @@ export async function explainRefusedTopic(
     if (errorNamesOf(cause).length === 0) throw error;
     return describeError(cause);
   }
+}
+
+/**
+ * @param existing the number of partitions that the topic has
+ * @param replicas the brokers of each new partition, its leader first
+ * @throws EnvironmentError if Kafka refuses them
+ */
+export async function addPartitions(
+  connections: BrokerConnections,
+  name: string,
+  existing: number,
+  replicas: readonly number[][],
+): Promise<void> {
+  const assignments = replicas.map((brokerIds) => ({ brokerIds }));
+  const topic = { name, count: existing + replicas.length, assignments };
+  const request = acceptOnRetry('INVALID_PARTITIONS', (connection) =>
+    createPartitionsV3.api.async(connection, [topic], requestTimeoutMs, false),
+  );
+  await sendWithRetries(connections, 'controller', `topic ${name} cannot get more partitions`, request);
 }
 
 async function create(

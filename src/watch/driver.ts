@@ -7,14 +7,12 @@ import { getInitialCoordination } from '../cluster/migration.ts';
 import type { Watched } from '../cluster/watched.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { commitOffsets } from '../kafka/seed.ts';
-import { waitForFullIsr } from '../runner/conditions.ts';
 import { pluralize } from '../text/words.ts';
 import { deleteTraces } from './delete-traces.ts';
 import { rememberHealth } from './health.ts';
 import { openWatchJournal, type Traces } from './journal.ts';
+import { createSpreadTopic } from './placement.ts';
 import { javaNeedsDocker, type WatchPlan } from './plan.ts';
-
-const readyWithinMs = 30_000;
 
 interface DriverOptions {
   /** Of the results. */
@@ -48,10 +46,9 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
       );
     };
     try {
-      if (topic.isNew) await admin.createTopic(topic);
+      if (topic.isNew) await createSpreadTopic(admin, topic, found.brokers, signal);
       // The groups begin behind the records of earlier watches.
       else for (const group of groups) await commitOffsets(admin, group, topic.name, topic.firstOffsets);
-      await waitForFullIsr(admin, topic.name, topic.isNew ? readyWithinMs : 0, signal);
       const hasQuorum = topology.nodes.some(({ roles }) => roles.includes('controller'));
       const { degradedBefore, findProblems } = await rememberHealth(admin, hasQuorum);
       if (degradedBefore > 0)

@@ -8,10 +8,11 @@ import { endOffsets } from '../kafka/final-reader.ts';
 import { findLeaders } from '../kafka/log-requests.ts';
 import { isLastRecordForeign } from '../kafka/partition-reader.ts';
 import { ifAllowed } from '../kafka/request.ts';
-import { explainRefusedTopic, type TopicSpec } from '../kafka/topics.ts';
+import { explainRefusedTopic } from '../kafka/topics.ts';
 import type { FoundCluster } from './find-cluster.ts';
+import { countPlacedByKafka, type SpreadTopic } from './placement.ts';
 
-export interface WatchedTopic extends TopicSpec {
+export interface WatchedTopic extends SpreadTopic {
   isNew: boolean;
   /** By partition, where the records of this watch begin. */
   firstOffsets: ReadonlyMap<number, number>;
@@ -36,9 +37,10 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
     );
   const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
   const replicationFactor = Math.min(brokers.length, Math.max(3, usual));
-  const replicas = assignReplicas(brokers, replicationFactor);
-  const topic = { name, partitions: brokers.length, replicationFactor, replicas, config };
-  const refusal = await explainRefusedTopic(admin.connections, topic);
+  const mayAlter = (await findMissing(cluster, name, ['ALTER'])).length === 0;
+  const placedByKafka = countPlacedByKafka(brokers, mayAlter);
+  const topic = { name, partitions: brokers.length, placedByKafka, replicationFactor, config };
+  const refusal = await explainRefusedTopic(admin.connections, { ...topic, partitions: placedByKafka });
   const needed = ['READ', 'WRITE', 'DELETE'] as const;
   const missing = [
     ...(refusal?.includes('AUTHORIZATION_FAILED') ? ['Create'] : []),
@@ -51,18 +53,6 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
   if (refusal !== undefined)
     throw new UsageError(`Kafka refuses the topic ${name} (${refusal}); change that, ${advice}`);
   return { ...topic, isNew: true, firstOffsets: new Map(), uncovered: [] };
-}
-
-/** Each broker leads one partition. Its followers are the next brokers, in other racks as long as there are any. */
-export function assignReplicas(
-  brokers: readonly { id: number; rack: string | null }[],
-  count: number,
-): number[][] {
-  return brokers.map((_, leader) => {
-    const inTurn = [...brokers.slice(leader), ...brokers.slice(0, leader)];
-    const firstOfRacks = inTurn.filter(({ rack }, i) => inTurn.findIndex((each) => each.rack === rack) === i);
-    return [...new Set([...firstOfRacks, ...inTurn])].slice(0, count).map(({ id }) => id);
-  });
 }
 
 /** Longer than the pause between two records of another watch. */
@@ -96,6 +86,7 @@ export async function inspectNamedTopic(
   return {
     name,
     partitions: partitions.length,
+    placedByKafka: partitions.length,
     replicationFactor: Math.min(...partitions.map(({ replicas }) => replicas.length)),
     config: {},
     isNew: false,

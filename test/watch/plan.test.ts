@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { assignReplicas, countPlacedByKafka } from '../../src/watch/placement.ts';
 import { chooseInterval } from '../../src/watch/plan.ts';
-import { assignReplicas } from '../../src/watch/topic.ts';
 
 test('the load stays at 30 records a second, until each partition gets only one', () => {
   expect([1, 3, 9, 30, 60].map((partitions) => chooseInterval(partitions, {}))).toEqual([
@@ -32,4 +32,12 @@ test('every broker leads a partition, and no rack has two replicas while another
     [2, 3],
     [3, 1],
   ]);
+});
+
+test('Kafka places all partitions, unless racks would leave brokers without a leader', () => {
+  const inRacks = (racks: (string | null)[]) => racks.map((rack, i) => ({ id: i + 1, rack }));
+  expect(countPlacedByKafka(inRacks([null, null, null, null]), true)).toBe(4);
+  expect(countPlacedByKafka(inRacks([...'aaaa']), true)).toBe(4);
+  expect(countPlacedByKafka(inRacks([...'abcabc']), true)).toBe(3);
+  expect(countPlacedByKafka(inRacks([...'abcabc']), false)).toBe(6);
 });
