@@ -97,10 +97,23 @@ export type EventBody =
       /** After a change: differences that are not judged, and what could not be read. */
       changed?: string[];
       notCompared?: string[];
+      /** Those of `changed` that others cause all the time, such as new topics. They do not show that the change did anything. */
+      incidental?: string[];
     }
   /** Somebody else begins to change the cluster. The user accepts outages up to `maxOutageMs`, and changes of what is `allowed`. */
   | { kind: 'change-began'; command: string | null; maxOutageMs: number | null; allowed: string[] }
   | { kind: 'change-ended'; by: (typeof changeEndings)[number]; exitStatus: number | null }
+  | ({ kind: 'finding' } & Finding)
+  /** The user's topics were polled every `resolutionMs` or more often. The `broken` partitions could not be written before the change. */
+  | { kind: 'topics-observed'; resolutionMs: number; broken: string[]; movedLeaders: number }
+  /** A broker that had none of the user's replicas was stopped. It had replicas of these `partitions` of the test topic. */
+  | {
+      kind: 'empty-broker-stopped';
+      broker: number;
+      partitions: number[];
+      fromNs: number;
+      toNs: number | null;
+    }
   /** A line of another program. */
   | { kind: 'mark'; text: string }
   /** A broker has changed in the metadata of a watched cluster. `silent` and `answering` are about all brokers. */
@@ -215,6 +228,9 @@ export type EventBody =
       offline: number[];
       /** With a leader, and too few replicas in sync. */
       refusing: number[];
+      /** With a leader or an in-sync replica that does not answer, since `waitingSinceNs`. Only a watch finds these. */
+      waiting?: number[];
+      waitingSinceNs?: number;
     }
   /** The lag of a consumer group that was in the cluster before the run has changed. */
   | { kind: 'lag'; group: string; lag: number }
@@ -275,6 +291,31 @@ export const pipelineStates = ['caught-up', 'stuck', 'behind'] as const;
 /** Only `judged` inputs have to come out, and `aborted` ones must not. `trailing` ones show that the pipeline has passed all others. */
 export const inputRoles = ['warm-up', 'judged', 'left-out', 'aborted', 'trailing'] as const;
 export type InputRole = (typeof inputRoles)[number];
+
+/** What a verdict on a change says about the user's own topics, groups and clients. */
+export const statementNames = [
+  'topic-records',
+  'unread-records',
+  'new-clients',
+  'safe-restarts',
+  'groups-resume',
+  'latency',
+  'leader-spread',
+  'brokers-measured',
+] as const;
+export type StatementName = (typeof statementNames)[number];
+/** `unknown`: there are signs that the statement is broken, but no proof. `noted`: worth knowing, and no failure. */
+export const findingStates = ['proved', 'broken', 'unknown', 'not-checked', 'noted'] as const;
+
+/** Evidence for or against a statement. */
+export interface Finding {
+  statement: StatementName;
+  state: (typeof findingStates)[number];
+  /** What was found, or what was not checked. For `proved`, the claim in the first line, which may be empty. */
+  text: string;
+  /** Why it was not checked. */
+  reason?: string | undefined;
+}
 
 export const changeEndings = ['itself', 'limit', 'signal'] as const;
 export const brokerEvents = ['left', 'joined', 'moved', 'silent', 'answering'] as const;

@@ -4,12 +4,14 @@ import {
   brokerEvents,
   changeEndings,
   type EventBody,
+  findingStates,
   guarantees,
   inputRoles,
   operationKinds,
   outcomes,
   phaseNames,
   pipelineStates,
+  statementNames,
 } from './entry.ts';
 
 /** The type of a field, or its allowed values. A time is a finite number, negative if it was before the run. */
@@ -39,6 +41,9 @@ const eventFields: Record<EventBody['kind'], Fields> = {
   inventory: { compared: 'string', differences: 'array' },
   'change-began': { command: 'string or null', maxOutageMs: 'number or null', allowed: 'array' },
   'change-ended': { by: changeEndings, exitStatus: 'number or null' },
+  finding: { statement: statementNames, state: findingStates, text: 'string' },
+  'topics-observed': { resolutionMs: 'number', broken: 'array', movedLeaders: 'number' },
+  'empty-broker-stopped': { broker: 'number', partitions: 'array', fromNs: 'time', toNs: 'number or null' },
   mark: { text: 'string' },
   brokers: { what: brokerEvents },
   trial: { what: 'string', works: 'boolean', found: 'string' },

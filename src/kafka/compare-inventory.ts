@@ -44,7 +44,7 @@ const entriesWithin = (byName: ByName<Properties>): number =>
 
 function compareAcls(was: Inventory['acls'], is: Inventory['acls']): string[] {
   const missingIn = (other: Inventory['acls'], acls: Inventory['acls']) =>
-    (acls ?? []).filter((acl) => !other?.includes(acl)).sort();
+    [...new Set(acls).difference(new Set(other))].sort();
   return [
     ...(was !== null && is === null ? ['the authorizer is missing'] : []),
     ...(was === null && is !== null ? ['an authorizer was added'] : []),

@@ -117,7 +117,7 @@ export async function readReplicas(
     replicas.map(async ({ partition, broker }) => {
       const server = findServer(state, broker);
       if (server === undefined) {
-        const stopped = `broker ${broker} is not in the cluster's metadata`;
+        const stopped = `because that broker is not in the cluster's metadata`;
         return { broker, partition, nextOffset: 0, stopped, isSilent: true };
       }
       const until = {

@@ -1,58 +1,40 @@
 /** The lag of consumer groups: how many records they have not committed yet. */
-import { listOffsetsV7 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
-import { fetchOffsets, listGroups, sendToCoordinator } from './group-offsets.ts';
-import { isOwn } from './own-resources.ts';
-import { fetchMetadata, formatServer } from './request.ts';
+import { fetchGroupStates, type GroupState } from './group-states.ts';
+import { type EpochOffset, listOffsets, logPositions } from './partition-offsets.ts';
+import { fetchClusterState } from './partitions.ts';
 
-const newest = -1n;
+/** The history has the lag of no more groups than this, the first in alphabetical order. */
+const mostGroups = 50;
 
-/** @returns the sum over all partitions, by group; at most `most` groups, in alphabetical order */
-export async function readLags({ connections }: Admin, most: number): Promise<Map<string, number>> {
-  const { brokers, topics } = await connections.sendToAny((connection) => fetchMetadata(connection, null));
-  const servers = new Map(brokers.map((broker) => [broker.nodeId, formatServer(broker)]));
-  const lists = await Promise.all(servers.values().map((server) => connections.send(server, listGroups)));
-  const groups = lists.flat().filter((each) => !isOwn(each));
-  const committed = new Map<string, Awaited<ReturnType<typeof fetchOffsets>>>();
-  for (const group of groups.sort().slice(0, most)) {
-    const offsets = await sendToCoordinator(connections, group, (each) => fetchOffsets(each, group));
-    committed.set(group, offsets);
-  }
-
-  const wanted = new Set(
-    [...committed.values()].flat().map(({ topic, partition }) => `${topic}/${partition}`),
+/** @returns the sum over all partitions, by group */
+export async function readLags({ connections }: Admin): Promise<Map<string, number>> {
+  const { brokers, partitions } = await connections.sendToAny(fetchClusterState);
+  const groups = await fetchGroupStates(connections, brokers.values());
+  const read = new Set(groups.values().flatMap(({ offsets }) => offsets.keys()));
+  const wanted = partitions.values().filter(({ name }) => read.has(name));
+  return sumLags(
+    groups,
+    await listOffsets({ connections, brokers }, wanted, () => logPositions.highWatermark),
   );
-  const partitions = topics.flatMap(({ name, partitions }) =>
-    partitions.map(({ partitionIndex, leaderId }) => ({ topic: name!, partition: partitionIndex, leaderId })),
-  );
-  const read = partitions.filter(({ topic, partition }) => wanted.has(`${topic}/${partition}`));
-  const ends = new Map<string, number>();
-  for (const [leader, own] of Map.groupBy(read, ({ leaderId }) => leaderId)) {
-    const server = servers.get(leader);
-    if (server === undefined) continue;
-    const request = [...Map.groupBy(own, ({ topic }) => topic)].map(([name, all]) => ({
-      name,
-      partitions: all.map(({ partition }) => ({
-        partitionIndex: partition,
-        currentLeaderEpoch: -1,
-        timestamp: newest,
-      })),
-    }));
-    const response = await connections.send(server, (connection) =>
-      listOffsetsV7.api.async(connection, -1, 0, request),
-    );
-    for (const { name, partitions } of response.topics) {
-      for (const { partitionIndex, offset } of partitions)
-        ends.set(`${name}/${partitionIndex}`, Number(offset));
-    }
-  }
+}
+
+export function sumLags(
+  groups: ReadonlyMap<string, GroupState>,
+  ends: ReadonlyMap<string, EpochOffset>,
+): Map<string, number> {
+  const names = [...groups.keys()].filter((name) => groups.get(name)!.offsets.size > 0);
   return new Map(
-    [...committed].flatMap(([group, offsets]) => {
-      const lags = offsets.map(({ topic, partition, offset }) => {
-        const end = ends.get(`${topic}/${partition}`);
-        return end === undefined ? 0 : Math.max(0, end - offset);
-      });
-      return lags.length === 0 ? [] : [[group, lags.reduce((sum, each) => sum + each, 0)]];
-    }),
+    names
+      .sort()
+      .slice(0, mostGroups)
+      .map((name) => [name, sumLag(groups.get(name)!.offsets, ends)]),
+  );
+}
+
+export function sumLag(offsets: Iterable<[string, number]>, ends: ReadonlyMap<string, EpochOffset>): number {
+  return Iterator.from(offsets).reduce(
+    (sum, [partition, offset]) => sum + Math.max(0, (ends.get(partition)?.offset ?? 0) - offset),
+    0,
   );
 }

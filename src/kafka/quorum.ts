@@ -11,6 +11,8 @@ export interface Quorum {
     logEndOffset: number;
     listener?: { host: string; port: number } | undefined;
   }[];
+  /** The brokers that are no voters. Kafka lists one for five minutes after its last fetch. */
+  observers: { id: number; logEndOffset: number }[];
 }
 
 export const metadataLog = { topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] };
@@ -25,7 +27,7 @@ export async function fetchQuorum(connections: BrokerConnections): Promise<Quoru
 function toQuorum(
   response: describeQuorumV0.DescribeQuorumResponse | describeQuorumV2.DescribeQuorumResponse,
 ): Quorum {
-  const { highWatermark, currentVoters } = response.topics[0]!.partitions[0]!;
+  const { highWatermark, currentVoters, observers } = response.topics[0]!.partitions[0]!;
   const nodes = 'nodes' in response ? response.nodes : [];
   return {
     highWatermark: Number(highWatermark),
@@ -35,5 +37,27 @@ function toQuorum(
       logEndOffset: Number(logEndOffset),
       listener: nodes.find(({ nodeId }) => nodeId === id)?.listeners[0],
     })),
+    observers: observers.map(({ replicaId: id, logEndOffset }) => ({
+      id,
+      logEndOffset: Number(logEndOffset),
+    })),
+  };
+}
+
+/** The metadata log grows twice a second, so a live node is never far behind. */
+const mostRecordsBehind = 4;
+
+export const findFetchingObservers = ({ observers, highWatermark }: Quorum): number[] =>
+  observers
+    .filter(({ logEndOffset }) => logEndOffset >= highWatermark - mostRecordsBehind)
+    .map(({ id }) => id);
+
+/** Returns a function that finds the voters which lack what was committed when it was called before. */
+export function trackVoters(): (quorum: Quorum) => number[] {
+  let committed: number | undefined;
+  return ({ voters, highWatermark }) => {
+    const needed = committed ?? highWatermark - mostRecordsBehind;
+    committed = highWatermark;
+    return voters.filter(({ logEndOffset }) => logEndOffset < needed).map(({ id }) => id);
   };
 }

@@ -18,6 +18,7 @@ import {
 } from './inventory.ts';
 import { fetchKnownRequests, findRelease } from './kafka-version.ts';
 import { isOwn } from './own-resources.ts';
+import { fetchReassignments } from './reassignments.ts';
 import { ifAllowed, type Request, retryRequest, sendWithRetries } from './request.ts';
 
 export interface Stock {
@@ -27,6 +28,8 @@ export interface Stock {
   denied: string[];
   /** The groups without a member. */
   idleGroups: readonly string[];
+  /** The replication factor of each partition that is being reassigned, by its name. */
+  reassigned: ReadonlyMap<string, number>;
   features: Features;
   /** By id. `settings` are those of its server.properties. */
   brokers: ReadonlyMap<number, { release: string; settings: Properties }>;
@@ -46,10 +49,15 @@ export async function takeStock(admin: Admin): Promise<Stock> {
   const isOfOthers = (topic: string) => !isOwn(topic) && topic !== '__consumer_offsets';
   const readConfigs = async (connection: Connection, topics: readonly string[]) => {
     const configs = await fetchTopicConfigs(connection, topics);
-    if (configs.size < topics.length && !denied.includes('settings of topics'))
-      denied.push('settings of topics');
+    for (const topic of topics.filter((each) => !configs.has(each))) {
+      if (denied.includes('settings of topics')) break;
+      // Any other error means that somebody has just deleted the topic.
+      await read('settings of topics', [], fetchConfigs(connection, [{ topic }])).catch(() => {});
+    }
     return topics.map((topic): Config => configs.get(topic) ?? new Map());
   };
+  // Before and after the topics, because a reassignment can begin or end meanwhile.
+  const reassignedFirst = await fetchReassignments(admin.connections);
   const inventory = {
     topics: await ask('topics', (connection) => fetchTopics(connection, isOfOthers, readConfigs)),
     brokerConfigs: await read('settings of brokers', {}, fetchBrokerConfigs(admin)),
@@ -73,6 +81,7 @@ export async function takeStock(admin: Admin): Promise<Stock> {
     inventory,
     denied,
     idleGroups: brokers.flatMap(({ response }) => response.idleGroups),
+    reassigned: new Map([...reassignedFirst, ...(await fetchReassignments(admin.connections))]),
     features: await retryRequest('the features cannot be listed', () => fetchFeatures(admin.connections)),
     brokers: new Map(brokers.map(({ broker, response }) => [broker, response])),
   };

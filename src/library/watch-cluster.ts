@@ -19,7 +19,7 @@ const optionsSchema = z.strictObject({
   rate: z.int().positive().optional(),
   /** The longest outage that is a go. Default: 10 s. */
   maxOutageMs: z.number().positive().default(usualMaxOutageMs),
-  /** Names of topics, groups and settings that may change or stop. */
+  /** Topics, groups and settings that may change or stop: names, or patterns such as `ci-*`. */
   allow: z.array(z.string()).optional(),
   /** How long `result` waits for a healthy cluster. Default: 5 minutes. */
   recoverWithinMs: z.int().positive().optional(),
@@ -37,6 +37,8 @@ export interface ChangeResult {
   verdict: NonNullable<Run['decision']>['verdict'];
   /** Why it is a no-go, or inconclusive. */
   reasons: string[];
+  /** What the verdict does not cover, such as topics that the login may not describe. */
+  notChecked: NonNullable<Run['decision']>['notChecked'];
   /** All numbers, as in run.json. */
   run: Run;
   /** The path of report.html. */
@@ -82,8 +84,8 @@ export async function watchCluster(
   const judged = watchChange(plan, request, changer, { say, signal, begin }).then(({ suite, folder }) => {
     const { run, reason } = suite.results[0]!;
     if (run?.decision === undefined) throw new EnvironmentError(reason ?? 'the watch ended before it began');
-    const { verdict, reasons } = run.decision;
-    return { verdict, reasons, run, report: join(folder, 'report.html') };
+    const { verdict, reasons, notChecked } = run.decision;
+    return { verdict, reasons, notChecked, run, report: join(folder, 'report.html') };
   });
   judged.catch(begun.reject);
   const mark = await begun.promise;

@@ -2,58 +2,77 @@
 import { nameBroker } from '../cluster/watched.ts';
 import type { Happening, MeasuredChange } from '../history/measures/change.ts';
 import { findLongestOutage, measureUnavailability } from '../results/checks/unavailability.ts';
+import { describeGaps } from '../results/checks/verdict.ts';
 import type { Run } from '../results/run-json.ts';
+import { isKafkajsWanted } from '../results/services.ts';
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../text/words.ts';
 import { labelRows, type Row } from './rows.ts';
 
-/** The answer for a change that passed, and what the change was. */
+/** The verdict with its grounds, and what the change was. The reasons of a no-go come before these rows. */
 export function introduceChange(run: Run, change: MeasuredChange): Row[] {
   const { command, beganAtMs, endedAtMs, exitStatus } = change;
-  const answer = describeSuccess(run, change);
+  const { advice = [], notes = [], notChecked = [] } = run.decision ?? {};
   const took = endedAtMs === null ? [] : [formatLongDuration(endedAtMs - beganAtMs)];
   const status = exitStatus === null ? [] : [`exit status ${exitStatus}`];
+  const gaps = Array.from(
+    Map.groupBy(notChecked, ({ reason }) => reason),
+    ([reason, same]) => `${same.map(({ subject }) => subject).join(', ')}: ${reason}`,
+  );
   return [
-    ...(answer === undefined ? [] : [answer]),
+    ...describeSuccess(run, change),
+    ...labelRows('What to do', advice),
+    ...labelRows('Take note', [...notes, ...describeWaitingGroups(run, change)]),
+    ...labelRows('Not checked', gaps),
     command === null
       ? ['Watched', took[0] ?? 'until it was interrupted']
       : ['Command', `${command} (${[...took, ...status].join(', ') || 'not ended'})`],
   ];
 }
 
-function describeSuccess(
-  { decision, groups }: Run,
-  { command, maxOutageMs, notCompared }: MeasuredChange,
-): Row | undefined {
-  if (decision?.verdict === 'no change') {
+/** The first line begins with what was not checked, so that nobody stops reading before it. */
+function describeSuccess({ decision }: Run, { command, maxOutageMs }: MeasuredChange): Row[] {
+  if (decision?.verdict !== 'go' && decision?.verdict !== 'no change') return [];
+  const gaps = describeGaps(decision.notChecked);
+  if (decision.verdict === 'no change') {
     const question = command === null ? '' : '; does the command wait until its work is done?';
-    return ['No change', `Kafka shows no restart, no new leader and no difference${question}`];
+    return [
+      [
+        'No change',
+        [...gaps, `Kafka shows no restart, no new leader and no difference${question}`].join('; '),
+      ],
+    ];
   }
-  if (decision?.verdict !== 'go' || maxOutageMs === null) return undefined;
-  const doubts = [
-    ...Object.entries(groups)
-      .filter(([, { longestMs }]) => (longestMs ?? 0) > maxOutageMs)
-      .map(
-        ([client, { longestMs }]) =>
-          `a ${client} group waited for ${formatDuration(longestMs!)}, so test your own consumers`,
-      ),
-    ...(notCompared.length === 0 ? [] : ['not all was compared']),
-  ];
-  const kept = `nothing lost, healthy at the end, and writes and reads within the limit of ${formatDuration(maxOutageMs)}`;
-  return ['Go', doubts.length === 0 ? kept : `${kept}; but ${doubts.join(', and ')}`];
+  // Without a limit, nobody has asked whether to go on.
+  const label = maxOutageMs === null ? 'Passed' : 'Go';
+  // Earlier versions stored no statements.
+  const proved = decision.proved.join(', ') || 'no check failed; the records of your topics were not checked';
+  return gaps.length === 0
+    ? [[label, proved]]
+    : [
+        [label, `but ${gaps[0]}`],
+        ['Proved', proved],
+      ];
+}
+
+/** The groups of the libraries that the user has asked for. How long they wait depends on their settings, so it does not decide. */
+function describeWaitingGroups(run: Run, { maxOutageMs }: MeasuredChange): string[] {
+  return Object.entries(run.groups)
+    .filter(([client]) => client !== 'kafkajs' || isKafkajsWanted(run))
+    .filter(([, { longestMs }]) => (longestMs ?? 0) > (maxOutageMs ?? Infinity))
+    .map(
+      ([client, { longestMs }]) =>
+        `a ${client} group waited for ${formatDuration(longestMs!)}, so test your own consumers`,
+    );
 }
 
 /** More differences than this are only counted. The report has all of them. */
 const mostDifferences = 4;
 
-export function describeDifferences({ inventory }: Run, { changed, notCompared }: MeasuredChange): Row[] {
-  if (inventory === null) return [['Compared', 'nothing, because the cluster was not seen healthy']];
+export function describeDifferences({ inventory }: Run, { changed }: MeasuredChange): Row[] {
+  if (inventory === null) return [];
   const more = changed.length - mostDifferences;
   const shown = more > 1 ? [...changed.slice(0, mostDifferences), `and ${more} more`] : changed;
-  return [
-    ['Compared', inventory.compared],
-    ...labelRows('Not compared', notCompared.length === 0 ? [] : `${notCompared.join(', ')}: no permission`),
-    ...labelRows('Different', shown),
-  ];
+  return [['Compared', inventory.compared], ...labelRows('Different', shown)];
 }
 
 interface Absence {

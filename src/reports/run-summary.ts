@@ -5,19 +5,27 @@ import { formatOutage, formatOutageOfPartitions, isOngoing } from '../results/ou
 import { listReasons } from '../results/outcomes.ts';
 import type { RecoveryStep } from '../results/repeats.ts';
 import type { Run } from '../results/run-json.ts';
-import { getServiceAvailability, isPerPartition, listServices, type Service } from '../results/services.ts';
+import {
+  getServiceAvailability,
+  isKafkajsWanted,
+  isPerPartition,
+  listServices,
+  type Service,
+} from '../results/services.ts';
 import { formatCount, formatDuration, formatKnown, pluralize } from '../text/words.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
+import { describeOtherTopics } from './other-topics.ts';
 import { summarizePipeline } from './pipeline.ts';
 import { labelRows, type Row } from './rows.ts';
 import { findingNames, nameTargets, outageLabels, recoverySteps } from './run-names.ts';
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
 export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
-  const { faults, predicted, change, otherTopics } = run;
+  const { faults, predicted, change } = run;
   const actions = describeActions(run);
+  const delays = run.delays.filter((delay) => isKafkajsWanted(run) || !isOfKafkajsGroup(delay));
   const hasFaultRow = change === null && (faults.length > 0 || actions === undefined);
   return [
     ...explainReasons(run),
@@ -27,15 +35,18 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...labelRows('Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
     ...summarizePipeline(run),
     ...listServices([run])
-      .filter((service) => service !== 'kafkajs group' || !isGroupSaid(run))
+      .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
       .map((service): Row => [outageLabels[service], describeOutage(run, service)]),
     ...labelRows('Patience', describePatience(run)),
     ...labelRows('Groups waited', describeGroups(run)),
     ...labelRows('Clients in zones', describeZones(run)),
     ...labelRows('Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run)),
-    ...labelRows('Slower clients', listDelays(run)),
-    ['Records', `${describeRecords(run)}${run.pipeline === null ? '' : ' (of the probe)'}`],
-    ...labelRows('Other topics', otherTopics === null ? [] : describeOtherTopics(otherTopics, change)),
+    ...labelRows('Slower clients', listDelays({ ...run, delays })),
+    [
+      change === null ? 'Records' : 'Test records',
+      `${describeRecords(run)}${run.pipeline === null ? '' : ' (of the probe)'}`,
+    ],
+    ...describeOtherTopics(run),
     ...(change === null ? [] : describeDifferences(run, change)),
     ...labelRows('Alerts', describeAlerts(run)),
     ...labelRows('Expected', predicted === null ? [] : describePrediction(run, predicted)),
@@ -197,39 +208,6 @@ function describeOutage(run: Run, service: Service): string {
   const all = topicPartitions > partitions.length ? 'probed partitions' : 'partitions';
   return `${formatOutageOfPartitions(availability, all)}${ongoing}${reason}`;
 }
-
-/** "5 of 12 partitions without a leader for 8.9 s; group billing lagged by up to 120 records". */
-function describeOtherTopics(others: NonNullable<Run['otherTopics']>, change: Run['change']): string {
-  const { partitions, offline, underMinIsr, underReplicated, groups } = others;
-  const troubles = [
-    [offline, 'without a leader'],
-    [underMinIsr, 'under min.insync.replicas'],
-    [underReplicated, 'with a replica out of sync'],
-  ] as const;
-  const happened = troubles
-    // A partition without a leader has the lesser troubles, too.
-    .filter(([trouble], i) => trouble.partitions > 0 && !isSameTrouble(trouble, troubles[i - 1]?.[0]))
-    .map(
-      ([trouble, what]) =>
-        `${formatCount(trouble.partitions)} of ${formatCount(partitions)} partitions ${what} for ${formatDuration(trouble.forMs)}`,
-    );
-  const lagging = groups
-    .filter(({ lagBefore, longestLag }) => longestLag > lagBefore)
-    .toSorted((a, b) => b.longestLag - b.lagBefore - (a.longestLag - a.lagBefore))
-    .slice(0, 2)
-    .map(({ group, longestLag }) => `group ${group} lagged by up to ${pluralize(longestLag, 'record')}`);
-  const unseen = change?.happenings.some(({ what }) => what === 'silent')
-    ? ['not seen while no broker answered']
-    : [];
-  return (
-    [...happened, ...lagging, ...unseen].join('; ') ||
-    `${pluralize(partitions, 'partition')} in sync all the time`
-  );
-}
-
-type Trouble = NonNullable<Run['otherTopics']>['offline'];
-const isSameTrouble = (one: Trouble, other: Trouble | undefined) =>
-  one.partitions === other?.partitions && one.forMs === other.forMs;
 
 /** Why writes were unavailable; empty unless the run proves a reason. */
 function explainWriteOutage(run: Run, affected: number): string {

@@ -6,6 +6,10 @@ import type { Run } from './run-json.ts';
 
 export type Topic = NonNullable<Run['otherTopics']>['affected'][number];
 
+/** Results of earlier versions have only the two causes. */
+export const getOutageMs = ({ outageMs, offlineMs, refusedMs }: Topic): number =>
+  outageMs ?? Math.max(offlineMs, refusedMs);
+
 /** The user's topics that need all of their replicas, or have only one. */
 export const listFragileTopics = ({ otherTopics }: Pick<Run, 'otherTopics'>): Topic[] =>
   (otherTopics?.affected ?? []).filter(({ replicationFactor, minIsr }) => minIsr >= replicationFactor);

@@ -211,6 +211,13 @@ export const runSchema = z
       .object({
         verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
         reasons: z.array(z.string()).describe('Why it is a no-go, or inconclusive'),
+        proved: z.array(z.string()).default([]).describe('What the evidence shows'),
+        notChecked: z
+          .array(z.object({ subject: z.string(), reason: z.string() }))
+          .default([])
+          .describe('What the verdict does not cover, and why'),
+        notes: z.array(z.string()).default([]).describe('What is worse than before, but does not decide'),
+        advice: z.array(z.string()).default([]).describe('What to do about a no-go'),
         checklist: z.array(
           z.object({ title: z.string(), passed: z.boolean().nullable(), finding: z.string() }),
         ),

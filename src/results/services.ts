@@ -41,6 +41,10 @@ export function listServices(runs: readonly MeasuredServices[], without: readonl
   );
 }
 
+/** Every run has a kafkajs group. For a team that watches its own cluster, it matters only if they have asked for kafkajs. */
+export const isKafkajsWanted = ({ change, workload }: Pick<Run, 'change' | 'workload'>): boolean =>
+  change === null || workload.applications.some(({ client }) => client === 'kafkajs');
+
 type Application = Run['workload']['applications'][number];
 
 /** Lists the applications that were measured, in the order of the workload. */

@@ -75,7 +75,7 @@ export function migration(input: MigrationInput): ExperimentInput {
     suites: ['upgrades'],
     ...about,
     modes: ['zk-to-kraft'],
-    workload: { administer: { intervalMs: 1_000 }, ...about.workload },
+    workload: { administer: { intervalMs: 1_000 }, newClients: { intervalMs: 1_000 }, ...about.workload },
     ...(topics !== undefined && { topic: usualTopic }),
     method: [
       { do: 'seed', ...(topics !== undefined && { topics }) },

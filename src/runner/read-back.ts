@@ -42,6 +42,6 @@ export async function readBack(context: Context, { isolation }: Workload): Promi
   for (const { broker, partition, stopped, isSilent } of replicas) {
     if (stopped === null) continue;
     if (isSilent) record({ type: 'event', timeNs: clock.now(), kind: 'replica-unread', broker, partition });
-    emit({ kind: 'note', what: `partition ${partition} on broker ${broker} was read ${stopped}` });
+    emit({ kind: 'note', what: `partition ${partition} could not be read from broker ${broker} ${stopped}` });
   }
 }

@@ -18,8 +18,8 @@ import { openJournal } from '../history/journal.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { endOffsets } from '../kafka/final-reader.ts';
 import { isCoordinated } from '../kafka/group-offsets.ts';
-import { fetchMinIsr } from '../kafka/min-isr.ts';
 import { nameResources } from '../kafka/own-resources.ts';
+import { fetchMinIsr } from '../kafka/topic-limits.ts';
 import type { Run } from '../results/run-json.ts';
 import { writeResults } from '../results/write-results.ts';
 import { startObservers } from '../workloads/observers/index.ts';
@@ -27,7 +27,7 @@ import { startPipeline } from '../workloads/pipeline/pipeline.ts';
 import type { PartitionStatus } from '../workloads/probe.ts';
 import { activeFaults } from './active-faults.ts';
 import { recordMonitoring, startMonitoring } from './alerts/monitoring.ts';
-import type { Change } from './change.ts';
+import type { Change, Witness } from './change.ts';
 import { requestCluster } from './cluster-request.ts';
 import { createClusterView } from './cluster-view.ts';
 import { isWritable, waitForFullIsr, waitForHealth } from './conditions.ts';
@@ -137,8 +137,10 @@ export async function runExperiment(
   const clock = startClock();
   const journal = openJournal(join(folder, 'history.ndjson'));
   cleanUp.defer(() => journal.close());
+  let witness: Witness | undefined;
   const record = (entry: Entry) => {
     journal.append(entry);
+    witness?.notice(entry);
     kills.notice(entry);
     if (entry.type === 'event' && entry.kind === 'brokers') watcher.happened(entry);
   };
@@ -159,6 +161,7 @@ export async function runExperiment(
   };
   const logFolder = join(folder, 'nodes');
   cleanUp.use(startObservers(cluster, observed, logFolder, clock, record));
+  witness = cleanUp.use(await change?.observe({ clock, emit: emitQuietly, signal }));
 
   // 4. Start the load. Meanwhile move leaders that will be targets away from brokers with another role.
   enter('warm-up');
@@ -252,6 +255,7 @@ export async function runExperiment(
       const what = 'your application is still unavailable, a minute after the cluster was healthy again';
       emit({ kind: 'trouble', what });
     }
+    await witness?.conclude(health.kind === 'healed', watcher.progress);
 
     // 8. Stop the load, let the consumers catch up, and read all records.
     await lookForOtherClusters();

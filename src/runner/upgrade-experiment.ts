@@ -41,7 +41,7 @@ export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
     shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then raises the feature levels.`,
     modes: [mode],
     suites: [],
-    workload: { administer: { intervalMs: 1_000 } },
+    workload: { administer: { intervalMs: 1_000 }, newClients: { intervalMs: 1_000 } },
     ...(topics !== undefined && { topic: usualTopic }),
     method: [
       ...(topics === undefined ? [] : [{ do: 'seed' as const, topics }]),

@@ -1,23 +1,42 @@
 import { EnvironmentError } from '../base/errors.ts';
 import { type Access, accessThrough } from '../cluster/access.ts';
-import { openAdmin } from '../kafka/admin.ts';
+import { type Admin, openAdmin } from '../kafka/admin.ts';
 import { deleteGroups, deleteTopics } from '../kafka/own-resources.ts';
+import { fetchMetadata } from '../kafka/request.ts';
+import { explainSilence } from './health.ts';
 import type { Traces } from './journal.ts';
 
-/** @throws EnvironmentError if the topic stays; at once if no broker answers */
-export async function deleteTraces(access: Access, { clusterId, topics, groups }: Traces): Promise<void> {
+/**
+ * @param connected an admin whose connections are open, and so survive a change of the password
+ * @throws EnvironmentError if the topic stays; at once if no broker answers
+ */
+export async function deleteTraces(access: Access, traces: Traces, connected?: Admin): Promise<void> {
+  const { clusterId, topics, groups } = traces;
   await using cleanUp = new AsyncDisposableStack();
-  const admins = access.bootstrapServers.map((server) =>
-    cleanUp.use(openAdmin(accessThrough(access, server), 'kafka-chaos')),
-  );
-  const found = await Promise.any(
-    admins.map(async (admin) => ({ admin, id: await admin.clusterId() })),
-  ).catch(() => undefined);
-  // Kafka forgets groups without members by itself.
-  if (found === undefined && topics.length > 0)
-    throw new EnvironmentError(`topic ${topics.join(', ')} cannot be deleted: no broker answers`);
+  const admins = [
+    ...access.bootstrapServers.map((server) =>
+      cleanUp.use(openAdmin(accessThrough(access, server), 'kafka-chaos')),
+    ),
+    ...(connected === undefined ? [] : [connected]),
+  ];
+  const describe = async (admin: Admin) => ({
+    admin,
+    metadata: await admin.connections.sendToAny((connection) => fetchMetadata(connection, [])),
+  });
+  const found = await Promise.any(admins.map(describe)).catch(({ errors }: AggregateError) => {
+    // Kafka forgets groups without members by itself.
+    if (topics.length === 0) return undefined;
+    throw new EnvironmentError(
+      `topic ${topics.join(', ')} cannot be deleted: ${explainSilence(errors[0], access)}`,
+    );
+  });
   // The same address can have a new cluster by now.
-  if (found?.id !== clusterId) return;
-  await deleteTopics(found.admin, topics);
-  await deleteGroups(found.admin, groups);
+  if (found?.metadata.clusterId !== clusterId) return;
+  const { admin } = found;
+  const all = await admin.connections.sendToAny((connection) => fetchMetadata(connection, null));
+  const ofNewBrokers = all.topics
+    .map(({ name }) => name!)
+    .filter((name) => topics.some((topic) => name.startsWith(`${topic}-`)));
+  await deleteTopics(admin, [...topics, ...ofNewBrokers]);
+  await deleteGroups(admin, groups);
 }

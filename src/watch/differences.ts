@@ -1,30 +1,39 @@
-/** Compares a cluster in use before and after a change. Others go on meanwhile: they create topics, and commit offsets. */
-import { nameBroker } from '../cluster/watched.ts';
-import type { EventBody } from '../history/entry.ts';
-import { compareInventories, compareItems, countPartitions } from '../kafka/compare-inventory.ts';
+/** Compares a cluster in use before and after a change. Others go on meanwhile: they create topics, move replicas, and commit offsets. */
+import type { BodyOf } from '../history/entry.ts';
+import { compareInventories, countPartitions } from '../kafka/compare-inventory.ts';
 import type { ByName, Inventory, Properties } from '../kafka/inventory.ts';
+import { namePartition } from '../kafka/partitions.ts';
 import type { Stock } from '../kafka/stock.ts';
-import { pluralize, shortenList } from '../text/words.ts';
+import { matchPatterns } from '../text/patterns.ts';
+import { pluralize } from '../text/words.ts';
+import { compareBrokers, compareFeatures, compareVersions, findMixedVersions } from './broker-differences.ts';
 
 /**
  * What is gone, has gone back, or has another setting, counts against the change. New topics, groups and permissions are only listed.
- * @param allowed a difference that has one of these words is only listed, too
+ * @param allowed a difference that has one of these words, or whose subject matches one of these patterns, is only listed, too
+ * @param expired groups whose missing offsets Kafka may have expired
  */
 export function compareStock(
   before: Stock,
   after: Stock,
   allowed: readonly string[],
-): Extract<EventBody, { kind: 'inventory' }> {
-  const [was, is] = [summarize(before.inventory, allowed), summarize(after.inventory, allowed)];
+  expired: readonly string[] = [],
+): BodyOf<'inventory'> {
+  const matches = matchPatterns(allowed);
+  // Offsets go with their topic.
+  const isJudged = (topic: string) => !matches(topic) && !isDeleted(topic, before, after);
+  const [was, is] = [summarize(before, isJudged), summarize(after, isJudged)];
   const groups = mapValues(is.groups, (offsets, name) =>
     Object.hasOwn(was.groups, name) ? keepLosses(was.groups[name]!, offsets, () => true) : offsets,
   );
-  const remaining = removeGains(was, { ...is, groups: { ...findExpired(before, was, is), ...is.groups } });
+  const restored = { ...is, groups: restoreExpired(was.groups, is.groups, expired) };
+  const isSetByKafka = (key: string) =>
+    isThrottle(key) || (key === 'min.insync.replicas' && enablesElr(before, after));
   const losses = [
     ...after.denied
       .filter((part) => !before.denied.includes(part))
       .map((part) => `${part} cannot be read any more`),
-    ...compareInventories(was, remaining),
+    ...compareInventories(without(was, isSetByKafka), without(removeGains(was, restored), isSetByKafka)),
     ...findMixedVersions(before, after),
   ];
   const all = [
@@ -32,17 +41,35 @@ export function compareStock(
     ...compareFeatures(before, after),
     ...compareBrokers(before, after),
     ...compareInventories(was, { ...is, groups }),
-    ...countMoves(before.inventory, after.inventory),
+    ...countMoves(before, after),
   ];
-  const isAllowed = (text: string) => text.split(/[\s:,]+/).some((word) => allowed.includes(word));
+  const isAllowed = (text: string) =>
+    text.split(/[\s:,]+/).some((word) => allowed.includes(word)) || listSubjects(text).some(matches);
   const differences = losses.filter((text) => !isAllowed(text));
+  const listed = [...new Set([...all, ...losses])].filter((text) => !differences.includes(text));
+  // What the user has named exactly is what the change is about.
+  const isIncidental = (text: string) =>
+    /^(topic|group) \S+ (was added|is missing)$|^group .+: offset of|^a reassignment/.test(text) &&
+    !listSubjects(text).some((name) => allowed.includes(name));
+  const incidental = listed.filter(isIncidental);
   return {
     kind: 'inventory',
     compared: describeCompared(before),
     differences,
-    changed: [...new Set([...all, ...losses])].filter((text) => !differences.includes(text)),
+    changed: [...listed.filter((text) => !isIncidental(text)), ...incidental],
+    incidental,
     notCompared: before.denied,
   };
+}
+
+/** The names in a difference that a pattern can match: of the topic, group, user or ACL's resource, and of the setting. */
+function listSubjects(text: string): string[] {
+  const places = [
+    /^(?:topic|group|SCRAM user) (.+?)(?::| is missing| was added)/,
+    /: (\S+) is /,
+    /^ACL .* on \w+ (\S+) \(/,
+  ];
+  return places.flatMap((place) => place.exec(text)?.[1] ?? []);
 }
 
 function describeCompared({
@@ -67,134 +94,103 @@ const mapValues = <T, U>(byName: ByName<T>, map: (value: T, name: string) => U):
 
 const isPartition = (key: string) => key.startsWith('partition ');
 
-/** Kafka deletes the offsets of groups that have had no member for a week. If all groups are gone, that was something else. */
-function findExpired({ idleGroups }: Stock, was: Inventory, is: Inventory): Inventory['groups'] {
-  if (Object.keys(pickKnown(was.groups, is.groups)).length === 0) return {};
-  return Object.fromEntries(Object.entries(was.groups).filter(([name]) => idleGroups.includes(name)));
+const isDeleted = (topic: string, before: Stock, after: Stock) =>
+  Object.hasOwn(before.inventory.topics, topic) && !Object.hasOwn(after.inventory.topics, topic);
+
+/** If all groups are gone, that was no expiry. */
+function restoreExpired(
+  was: Inventory['groups'],
+  is: Inventory['groups'],
+  expired: readonly string[],
+): Inventory['groups'] {
+  if (Object.keys(pickKnown(was, is)).length === 0) return is;
+  const known = expired.filter((name) => Object.hasOwn(was, name));
+  return { ...is, ...Object.fromEntries(known.map((name) => [name, { ...was[name], ...is[name] }])) };
 }
 
-/** Replicas move when brokers join or leave, so only their number counts. The offsets of a topic may go with it. */
-function summarize(inventory: Inventory, allowed: readonly string[]): Inventory {
-  const isJudged = ([key]: [string, unknown]) => !allowed.includes(key.replace(/^offset of (.*)-\d+$/, '$1'));
+const getPartitionName = (topic: string, key: string) => namePartition(topic, Number(key.split(' ')[1]));
+
+/** Replicas move when brokers join or leave, so only their number counts. @param isJudged whether the offsets of a topic count */
+function summarize({ inventory, reassigned }: Stock, isJudged: (topic: string) => boolean): Inventory {
   const groups = Object.entries(inventory.groups)
-    .map(([name, offsets]) => [name, Object.entries(offsets).filter(isJudged)] as const)
-    .flatMap(([name, offsets]) => (offsets.length === 0 ? [] : [[name, Object.fromEntries(offsets)]]));
-  const topics = mapValues(inventory.topics, (topic) => {
-    const entries = Object.entries(topic);
-    const sizes = new Set(
-      entries.flatMap(([key, on]) => (isPartition(key) ? String(on).split(',').length : [])),
+    .map(
+      ([name, offsets]) =>
+        [name, filterKeys(offsets, (key) => isJudged(key.replace(/^offset of (.*)-\d+$/, '$1')))] as const,
+    )
+    .filter(([, offsets]) => Object.keys(offsets).length > 0);
+  const topics = mapValues(inventory.topics, (topic, name) => {
+    const sizes = Object.entries(filterKeys(topic, isPartition)).map(
+      ([key, on]) => reassigned.get(getPartitionName(name, key)) ?? String(on).split(',').length,
     );
     return {
-      ...Object.fromEntries(entries.filter(([key]) => !isPartition(key))),
+      ...filterKeys(topic, (key) => !isPartition(key)),
       partitions: countPartitions(topic),
-      'replication factor': Math.min(...sizes),
+      'replication factor': Math.min(...new Set(sizes)),
     };
   });
   return { ...inventory, topics, groups: Object.fromEntries(groups) };
 }
 
-/** Kafka sets these by itself: when replicas move, and when a feature upgrade enables eligible leader replicas. */
-const isThrottle = (key: string) => key.includes('.throttled.');
-const isSetByKafka = (key: string) => isThrottle(key) || key === 'min.insync.replicas';
+/** The tools for reassignments set and remove these. */
+const isThrottle = (key: string) =>
+  key.includes('.throttled.') || key === 'replica.alter.log.dirs.io.max.bytes.per.second';
 
-/** The inventory after the change, without what is new or has grown. A new setting replaces a default, so it stays. */
+/** Kafka then sets `min.insync.replicas` for the cluster, and removes it from single brokers (KIP-966). */
+function enablesElr(before: Stock, after: Stock): boolean {
+  const [was, is] = [before, after].map(
+    ({ features }) => features.get('eligible.leader.replicas.version') ?? 0,
+  );
+  return was === 0 && is !== 0;
+}
+
+const without = (inventory: Inventory, isSetByKafka: (key: string) => boolean): Inventory => ({
+  ...inventory,
+  topics: mapValues(inventory.topics, (topic) => filterKeys(topic, (key) => !isThrottle(key))),
+  brokerConfigs: mapValues(inventory.brokerConfigs, (config) =>
+    filterKeys(config, (key) => !isSetByKafka(key)),
+  ),
+});
+
+/** The inventory after the change, without what is new or has grown. A new setting or a new DENY takes something away, so it stays. */
 function removeGains(was: Inventory, is: Inventory): Inventory {
-  const withoutNew = (
-    before: Properties | undefined,
-    now: Properties,
-    isHarmless: (key: string) => boolean,
-  ) =>
-    Object.fromEntries(
-      Object.entries(now).filter(([key]) => !isHarmless(key) || Object.hasOwn(before ?? {}, key)),
-    );
   const isCount = (key: string) => key === 'partitions' || key === 'replication factor';
   const known = new Set(was.acls);
   return {
+    ...is,
     topics: mapValues(pickKnown(was.topics, is.topics), (now, name) => ({
-      ...withoutNew(was.topics[name], now, isThrottle),
+      ...now,
       ...keepLosses(was.topics[name]!, now, isCount),
     })),
-    brokerConfigs: mapValues(is.brokerConfigs, (now, name) =>
-      withoutNew(was.brokerConfigs[name], now, isSetByKafka),
-    ),
     groups: mapValues(pickKnown(was.groups, is.groups), (now, name) =>
       keepLosses(was.groups[name]!, now, () => true),
     ),
-    acls: was.acls && (is.acls?.filter((acl) => known.has(acl)) ?? null),
-    quotas: is.quotas,
+    acls: was.acls && (is.acls?.filter((acl) => known.has(acl) || acl.includes(' DENY ')) ?? null),
     scramUsers: pickKnown(was.scramUsers, is.scramUsers),
   };
 }
 
+const filterKeys = <T>(byName: ByName<T>, isKept: (key: string) => boolean): ByName<T> =>
+  Object.fromEntries(Object.entries(byName).filter(([key]) => isKept(key)));
+
 const pickKnown = <T>(was: ByName<unknown>, is: ByName<T>): ByName<T> =>
-  Object.fromEntries(Object.entries(is).filter(([name]) => Object.hasOwn(was, name)));
+  filterKeys(is, (name) => Object.hasOwn(was, name));
 
 const keepLosses = (was: Properties, is: Properties, mayGrow: (key: string) => boolean): Properties =>
   mapValues(pickKnown(was, is), (now, key) => (mayGrow(key) ? Math.min(Number(now), Number(was[key])) : now));
 
-function countMoves(before: Inventory, after: Inventory): string[] {
-  const moved = Object.entries(pickKnown(before.topics, after.topics)).flatMap(([name, topic]) =>
-    Object.entries(before.topics[name]!).filter(([key, on]) => isPartition(key) && (topic[key] ?? on) !== on),
-  );
-  return moved.length === 0 ? [] : [`replicas of ${pluralize(moved.length, 'partition')} moved`];
-}
-
-const nameBrokers = (ids: readonly number[]) =>
-  shortenList(
-    ids
-      .toSorted((a, b) => a - b)
-      .map(nameBroker)
-      .join(', '),
-    3,
-  );
-
-/** "3.9", or "4.3 on broker-1 and 3.9 on broker-2, broker-3". */
-function describeVersions({ brokers }: Stock): { text: string; isMixed: boolean } {
-  const ids = [...brokers.keys()].sort((a, b) => a - b);
-  const byRelease = [...Map.groupBy(ids, (id) => brokers.get(id)!.release)];
-  if (byRelease.length === 1) return { text: byRelease[0]![0], isMixed: false };
-  return {
-    text: byRelease.map(([release, same]) => `${release} on ${nameBrokers(same)}`).join(' and '),
-    isMixed: true,
-  };
-}
-
-function compareVersions(before: Stock, after: Stock): string[] {
-  const [was, is] = [describeVersions(before), describeVersions(after)];
-  return was.text === is.text || is.isMixed ? [] : [`Kafka is ${is.text}, was ${was.text}`];
-}
-
-/** Such as after a script that has skipped a broker. */
-function findMixedVersions(before: Stock, after: Stock): string[] {
-  const { text, isMixed } = describeVersions(after);
-  return isMixed && text !== describeVersions(before).text
-    ? [`the brokers have different versions: ${text}`]
-    : [];
-}
-
-function compareFeatures(before: Stock, after: Stock): string[] {
-  const toItems = ({ features }: Stock) => ({ levels: Object.fromEntries(features) });
-  return compareItems('feature', toItems(before), toItems(after)).map((text) => text.replace(' levels:', ''));
-}
-
-/** A restart with other settings is a usual change, so they are only listed. Brokers with the same difference share a text. */
-function compareBrokers(before: Stock, after: Stock): string[] {
-  const findOnlyIn = (one: Stock, other: Stock) =>
-    [...one.brokers.keys()].filter((id) => !other.brokers.has(id));
-  const [added, removed] = [findOnlyIn(after, before), findOnlyIn(before, after)];
-  const settings = [...before.brokers].flatMap(([id, { settings }]) =>
-    compareItems('', { '': settings }, { '': after.brokers.get(id)?.settings ?? settings }).map((text) => ({
-      id,
-      text: text.trimStart(),
-    })),
-  );
-  return [
-    ...(added.length === 0 ? [] : [`added: ${nameBrokers(added)}`]),
-    ...(removed.length === 0 ? [] : [`gone: ${nameBrokers(removed)}`]),
-    ...Array.from(
-      Map.groupBy(settings, ({ text }) => text),
-      ([text, same]) =>
-        `${same.length === after.brokers.size ? 'all brokers' : nameBrokers(same.map(({ id }) => id))}${text}`,
+function countMoves({ inventory: was, reassigned }: Stock, { inventory: is }: Stock): string[] {
+  const moved = Object.entries(pickKnown(was.topics, is.topics)).flatMap(([name, topic]) =>
+    Object.entries(filterKeys(was.topics[name]!, isPartition)).flatMap(([key, on]) =>
+      (topic[key] ?? on) === on ? [] : getPartitionName(name, key),
     ),
+  );
+  const earlier = moved.filter((name) => reassigned.has(name)).length;
+  return [
+    ...(moved.length === earlier
+      ? []
+      : [`replicas of ${pluralize(moved.length - earlier, 'partition')} moved`]),
+    ...(earlier === 0
+      ? []
+      : [`a reassignment of ${pluralize(earlier, 'partition')} that was already running has ended`]),
   ];
 }

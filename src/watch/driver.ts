@@ -40,17 +40,16 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
     const journal = openWatchJournal({ ...traces, servers: bootstrapServers, clientConfig, folder }, say);
     const admin = openAdmin(access, 'kafka-chaos');
     const release = async () => {
-      await admin.close();
-      await deleteTraces(access, traces).then(journal.close, ({ message }: Error) =>
+      await deleteTraces(access, traces, admin).then(journal.close, ({ message }: Error) =>
         say(`${message}; the next command on this machine tries it again`),
       );
+      await admin.close();
     };
     try {
       if (topic.isNew) await createSpreadTopic(admin, topic, found.brokers, signal);
       // The groups begin behind the records of earlier watches.
       else for (const group of groups) await commitOffsets(admin, group, topic.name, topic.firstOffsets);
-      const hasQuorum = topology.nodes.some(({ roles }) => roles.includes('controller'));
-      const { degradedBefore, findProblems } = await rememberHealth(admin, hasQuorum);
+      const { degradedBefore, findProblems } = await rememberHealth(admin, access, plan);
       if (degradedBefore > 0)
         say(`out of sync already, and may stay so: ${pluralize(degradedBefore, 'partition')}`);
       await onProvided(access);

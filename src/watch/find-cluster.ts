@@ -10,6 +10,7 @@ import { openAdmin } from '../kafka/admin.ts';
 import { fetchKnownRequests, findRelease, hasQuorum } from '../kafka/kafka-version.ts';
 import { fetchQuorum } from '../kafka/quorum.ts';
 import { fetchMetadata, formatServer, ifAllowed } from '../kafka/request.ts';
+import { waitUntilStarted } from './wait-for-start.ts';
 
 export interface FoundCluster {
   id: string;
@@ -20,6 +21,8 @@ export interface FoundCluster {
   brokers: (BrokerAddress & { rack: string | null })[];
   /** Through all brokers, and then through the addresses of the user, which may outlive them. */
   access: Access;
+  /** Those that the user gave. */
+  addresses: string[];
 }
 
 /**
@@ -44,6 +47,7 @@ export async function findCluster(
   const requests = await connections.sendToAny(fetchKnownRequests);
   const release = findRelease(requests);
   if (release === undefined) throw new UsageError(`${first} runs a Kafka that is older than 3.3`);
+  await waitUntilStarted(admin, hasQuorum(requests), say);
   const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
   const brokers = metadata.brokers
     .map((each) => ({ id: each.nodeId, server: formatServer(each), rack: each.rack ?? null }))
@@ -64,7 +68,14 @@ export async function findCluster(
   const mode = !hasQuorum(requests) ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
   const bootstrapServers = [...new Set([...brokers.map(({ server }) => server), ...given])];
   const access = { ...security, bootstrapServers };
-  return { id: metadata.clusterId ?? '', release, topology: { mode, nodes, links: [] }, brokers, access };
+  return {
+    id: metadata.clusterId ?? '',
+    release,
+    topology: { mode, nodes, links: [] },
+    brokers,
+    access,
+    addresses: given,
+  };
 }
 
 function listNodes(brokers: FoundCluster['brokers'], voters: readonly number[]): Node[] {

@@ -1,9 +1,15 @@
 /** Whether a watched cluster is as healthy as at the start, by what its brokers say. */
+import type { Access } from '../cluster/access.ts';
 import { nameBroker } from '../cluster/watched.ts';
 import type { Admin } from '../kafka/admin.ts';
-import { fetchQuorum, type Quorum } from '../kafka/quorum.ts';
-import { fetchMetadata, formatServer } from '../kafka/request.ts';
+import { explainRefusal } from '../kafka/explain-refusal.ts';
+import { isOwn } from '../kafka/own-resources.ts';
+import { type ClusterState, fetchClusterState, type Partition } from '../kafka/partitions.ts';
+import { fetchQuorum, trackVoters } from '../kafka/quorum.ts';
+import { fetchMetadata } from '../kafka/request.ts';
+import { matchPatterns } from '../text/patterns.ts';
 import { pluralize, shortenList } from '../text/words.ts';
+import type { WatchPlan } from './plan.ts';
 
 interface Health {
   /** Partitions that lack a leader or a replica at the start. They need not recover. */
@@ -11,24 +17,25 @@ interface Health {
   findProblems(): Promise<string[]>;
 }
 
-/** @param hasQuorum whether there are KRaft controllers, and the login may describe them */
-export async function rememberHealth(admin: Admin, hasQuorum: boolean): Promise<Health> {
-  const before = await describeCluster(admin);
+export async function rememberHealth(admin: Admin, access: Access, plan: WatchPlan): Promise<Health> {
+  const hasQuorum = plan.cluster.topology.nodes.some(({ roles }) => roles.includes('controller'));
+  const before = await admin.connections.sendToAny(fetchClusterState);
+  // This also opens the connections with which the topic can be deleted after a change of the password.
+  await findSilent(admin, access, before.brokers);
   const findLagging = trackVoters();
   const laggingBefore = hasQuorum ? findLagging(await fetchQuorum(admin.connections)) : [];
+  const isDegraded = ({ leader, isr, replicas }: Partition) =>
+    leader === null || isr.length < replicas.length;
   return {
-    degradedBefore: before.degraded.size,
+    degradedBefore: [...before.partitions.values()].filter(isDegraded).length,
     async findProblems() {
-      const now = await describeCluster(admin).catch(() => undefined);
-      if (now === undefined) return ['no broker answers'];
-      // A broker whose replicas were moved away was removed on purpose.
-      const isRemoved = (id: number) => before.holders.has(id) && !now.holders.has(id);
-      const missing = [...before.brokers.keys()].filter((id) => !now.brokers.has(id) && !isRemoved(id));
-      const degraded = [...now.degraded].filter((partition) => !before.degraded.has(partition));
+      const now = await admin.connections.sendToAny(fetchClusterState).catch((error: Error) => error);
+      if (now instanceof Error) return [explainSilence(now, access)];
+      const { missing, worse } = compareHealth(before, now, plan);
       const quorum = hasQuorum ? await fetchQuorum(admin.connections).catch(() => null) : undefined;
       const lagging = (quorum ? findLagging(quorum) : []).filter((id) => !laggingBefore.includes(id));
       const name = (ids: readonly number[]) => shortenList(ids.map(nameBroker).join(', '));
-      const silent = await findSilent(admin, now.brokers);
+      const silent = await findSilent(admin, access, now.brokers);
       return [
         ...(missing.length === 0 ? [] : [`${name(missing)} not back`]),
         ...(silent.length === 0 ? [] : [`${name(silent)} not answering`]),
@@ -37,52 +44,66 @@ export async function rememberHealth(admin: Admin, hasQuorum: boolean): Promise<
         ...lagging
           .filter((id) => ![...missing, ...silent].includes(id))
           .map((id) => `controller-${id} not back`),
-        ...(degraded.length === 0 ? [] : [`${pluralize(degraded.length, 'partition')} out of sync`]),
+        ...(worse.length === 0 ? [] : [`${pluralize(worse.length, 'partition')} out of sync`]),
       ];
     },
   };
 }
 
-async function describeCluster({ connections }: Admin) {
-  const { brokers, topics } = await connections.sendToAny((connection) => fetchMetadata(connection, null));
-  const partitions = topics.flatMap(({ name, partitions }) =>
-    partitions.map((each) => ({ name: `${name}-${each.partitionIndex}`, ...each })),
+/** @returns the brokers that are still needed and have not come back, and the partitions that are worse off than before */
+export function compareHealth(
+  before: ClusterState,
+  now: ClusterState,
+  { allowed, visible }: Pick<WatchPlan, 'allowed' | 'visible'>,
+): { missing: number[]; worse: string[] } {
+  const isAllowed = matchPatterns(allowed);
+  const judged = [...now.partitions.values()].filter(({ topic }) => !isAllowed(topic));
+  const ofUser = judged.filter(({ topic }) => !isOwn(topic));
+  // Without a view of the user's topics, only the test topic shows whether a broker was drained.
+  const needed = new Set(
+    (visible.allTopics && ofUser.length > 0 ? ofUser : judged).flatMap(({ replicas }) => replicas),
   );
-  const degraded = partitions.filter(
-    ({ leaderId, isrNodes, replicaNodes }) => leaderId < 0 || isrNodes.length < replicaNodes.length,
-  );
+  const gone = [...before.brokers.keys()].filter((id) => !now.brokers.has(id));
+  const removed = gone.filter((id) => !needed.has(id));
+  const isWorse = ({ name, topicId, leader, replicas, isr }: Partition) => {
+    const known = before.partitions.get(name);
+    const was = known?.topicId === topicId ? known : undefined;
+    if (was?.leader === null) return false;
+    // A reassignment adds replicas that are not in sync yet, and a dead broker can get replicas of new topics.
+    const available = replicas.filter(
+      (id) => !removed.includes(id) && (now.brokers.has(id) || gone.includes(id)),
+    );
+    return (leader === null ? 0 : isr.length) < Math.min(available.length, was?.isr.length ?? Infinity);
+  };
   return {
-    brokers: new Map(brokers.map((broker) => [broker.nodeId, formatServer(broker)])),
-    /** The brokers that have a replica. */
-    holders: new Set(partitions.flatMap(({ replicaNodes }) => replicaNodes)),
-    degraded: new Set(degraded.map(({ name }) => name)),
+    missing: gone.filter((id) => needed.has(id)),
+    worse: judged.filter(isWorse).map(({ name }) => name),
   };
 }
 
-/** A dead broker stays in the metadata until its session ends, and a live one can advertise a wrong address. */
-async function findSilent({ connections }: Admin, brokers: ReadonlyMap<number, string>): Promise<number[]> {
+export function explainSilence(error: Error, access: Access): string {
+  const refusal = explainRefusal(error, access);
+  return refusal === undefined ? 'no broker answers' : `the cluster ${refusal}`;
+}
+
+/**
+ * A dead broker stays in the metadata until its session ends, and a live one can advertise a wrong address. A broker that refuses the
+ * login does answer; the check of new clients reports it.
+ */
+async function findSilent(
+  { connections }: Admin,
+  access: Access,
+  brokers: ClusterState['brokers'],
+): Promise<number[]> {
   const silent = await Promise.all(
     Array.from(brokers, ([id, server]) =>
       connections
         .send(server, (connection) => fetchMetadata(connection, []))
         .then(
           () => [],
-          () => [id],
+          (error: Error) => (explainRefusal(error, access) === undefined ? [id] : []),
         ),
     ),
   );
   return silent.flat();
-}
-
-/** The metadata log grows twice a second, so a live voter is never far behind. */
-const mostRecordsBehind = 4;
-
-/** Returns a function that finds the voters which lack what was committed when it was called before. */
-function trackVoters(): (quorum: Quorum) => number[] {
-  let committed: number | undefined;
-  return ({ voters, highWatermark }) => {
-    const needed = committed ?? highWatermark - mostRecordsBehind;
-    committed = highWatermark;
-    return voters.filter(({ logEndOffset }) => logEndOffset < needed).map(({ id }) => id);
-  };
 }

@@ -9,6 +9,7 @@ import { openAdmin } from '../kafka/admin.ts';
 import { mayUseGroup } from '../kafka/group-offsets.ts';
 import { nameResources, watchPrefix } from '../kafka/own-resources.ts';
 import { payloadBytes } from '../kafka/payload.ts';
+import { findVisibility, type Visibility } from '../kafka/visibility.ts';
 import { intact } from '../runner/expectation.ts';
 import { type Experiment, parseExperiment } from '../runner/experiment.ts';
 import { describePipelineLoad, loadRecord } from '../runner/pipeline.ts';
@@ -29,7 +30,7 @@ export interface WatchRequest {
   rate?: number | undefined;
   /** Without it, outages of any length pass. */
   maxOutageMs?: number | undefined;
-  /** Names of what may change or stop. */
+  /** Names or patterns of what may change or stop. */
   allowed?: readonly string[] | undefined;
   /** How long the cluster may need to be healthy after the change. */
   recoverWithinMs?: number | undefined;
@@ -45,6 +46,8 @@ export interface WatchPlan {
   /** All groups that will read the topic. */
   groups: string[];
   experiment: Experiment;
+  allowed: readonly string[];
+  visible: Visibility;
 }
 
 /** As `upgrade` has it. */
@@ -73,7 +76,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const experiment = parseExperiment(
     {
       name: 'watch',
-      shows: 'What clients felt of a change that somebody else made.',
+      shows: 'How a change that somebody else made affected clients.',
       topic: { partitions: topic.partitions, replicationFactor: topic.replicationFactor },
       workload: {
         intervalMs,
@@ -97,7 +100,9 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const readers = experiment.workload.applications.filter(hasOwnGroup);
   const groups = consumer ? [group, ...readers.map(({ client }) => nameGroup(client, group))] : [];
   const clientConfig = request.clientConfig === undefined ? undefined : resolve(request.clientConfig);
-  return { cluster, clientConfig, topic, group, groups, experiment };
+  const { allowed = [] } = request;
+  const visible = await findVisibility(admin.connections);
+  return { cluster, clientConfig, topic, group, groups, experiment, allowed, visible };
 }
 
 /** Records a second. Each partition gets at least one. */
@@ -123,8 +128,11 @@ export function chooseInterval(
 }
 
 /** What the owner of a cluster wants to know before it begins. */
-export function announceWatch({ cluster, topic, groups, experiment: { workload } }: WatchPlan): string[] {
-  const { intervalMs = 0, applications, pipeline } = workload;
+export function announceWatch({ cluster, topic, groups, experiment, visible }: WatchPlan): string[] {
+  const { intervalMs = 0, applications, pipeline } = experiment.workload;
+  const invisible = [...(visible.allTopics ? [] : ['topics']), ...(visible.allGroups ? [] : ['groups'])].join(
+    ' and ',
+  );
   const probed = countProbedPartitions(topic.partitions, cluster.topology);
   const perSecond = [intervalMs, ...applications.map((each) => each.intervalMs)].reduce(
     (sum, ms) => sum + (1_000 * probed) / ms,
@@ -134,13 +142,18 @@ export function announceWatch({ cluster, topic, groups, experiment: { workload }
   const ofGroups = 'Read for groups that begin with kafka-chaos-';
   return [
     `Watching ${pluralize(cluster.brokers.length, 'broker')} with Kafka ${cluster.release}. kafka-chaos breaks nothing.`,
-    `It writes ${Math.round(perSecond)} records of ${payloadBytes} bytes a second to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. Of other topics it reads only metadata.`,
+    `It writes ${Math.round(perSecond)} records of ${payloadBytes} bytes a second to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. Of other topics it reads only metadata and offsets.`,
     ...(pipeline === undefined
       ? []
       : [
           `But for your pipeline, it will ${describePipelineLoad(pipeline)}. These records stay, and reach everybody who reads these topics.`,
         ]),
     `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read for this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. No consumer group is measured: that needs ${ofGroups}.`}`,
+    ...(invisible === ''
+      ? []
+      : [
+          `The login lacks Describe on all ${invisible}, so it checks only the ${invisible} that it can see.`,
+        ]),
     ...(topic.uncovered.length === 0
       ? []
       : [`The topic has no leader on ${uncovered}, so outages there can stay unnoticed.`]),

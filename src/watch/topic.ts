@@ -14,6 +14,8 @@ import { countPlacedByKafka, type SpreadTopic } from './placement.ts';
 
 export interface WatchedTopic extends SpreadTopic {
   isNew: boolean;
+  /** Whether the login may alter topics with this name. */
+  mayAddPartitions: boolean;
   /** By partition, where the records of this watch begin. */
   firstOffsets: ReadonlyMap<number, number>;
   /** The brokers that lead none of its partitions. */
@@ -37,8 +39,8 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
     );
   const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
   const replicationFactor = Math.min(brokers.length, Math.max(3, usual));
-  const mayAlter = (await findMissing(cluster, name, ['ALTER'])).length === 0;
-  const placedByKafka = countPlacedByKafka(brokers, mayAlter);
+  const mayAddPartitions = (await findMissing(cluster, name, ['ALTER'])).length === 0;
+  const placedByKafka = countPlacedByKafka(brokers, mayAddPartitions);
   const topic = { name, partitions: brokers.length, placedByKafka, replicationFactor, config };
   const refusal = await explainRefusedTopic(admin.connections, { ...topic, partitions: placedByKafka });
   const needed = ['READ', 'WRITE', 'DELETE'] as const;
@@ -52,7 +54,7 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
   }
   if (refusal !== undefined)
     throw new UsageError(`Kafka refuses the topic ${name} (${refusal}); change that, ${advice}`);
-  return { ...topic, isNew: true, firstOffsets: new Map(), uncovered: [] };
+  return { ...topic, isNew: true, mayAddPartitions, firstOffsets: new Map(), uncovered: [] };
 }
 
 /** Longer than the pause between two records of another watch. */
@@ -90,6 +92,7 @@ export async function inspectNamedTopic(
     replicationFactor: Math.min(...partitions.map(({ replicas }) => replicas.length)),
     config: {},
     isNew: false,
+    mayAddPartitions: false,
     firstOffsets,
     uncovered: cluster.brokers
       .map(({ id }) => id)

@@ -11,6 +11,8 @@ import { openSession } from '../session/session.ts';
 import { formatDuration } from '../text/words.ts';
 import { compareStock } from './differences.ts';
 import { watchedDriver } from './driver.ts';
+import { collectEvidence } from './evidence/index.ts';
+import { findExpiredGroups } from './expired-offsets.ts';
 import { findMarksFile, followMarks } from './marks.ts';
 import type { WatchPlan, WatchRequest } from './plan.ts';
 
@@ -39,20 +41,22 @@ const noticeableSleepMs = 3_000;
 /** @throws UsageError if the folder of the results cannot be used */
 export async function watchChange(
   plan: WatchPlan,
-  { out, maxOutageMs, allowed = [] }: WatchRequest,
+  { out, maxOutageMs }: WatchRequest,
   { command, act, cutShort }: Changer,
   { say, signal, begin }: Surroundings,
 ) {
   await using session = await openSession({ what: 'watch', out, seed: 1 }, say, signal);
   const { folder } = session;
+  const { allowed } = plan;
   await using cleanUp = new AsyncDisposableStack();
-  let start: { admin: Admin; stock: Stock } | undefined;
+  let start: { access: Access; admin: Admin; stock: Stock } | undefined;
   const takeFirstStock = async (access: Access) => {
     const admin = cleanUp.use(openAdmin(access, 'kafka-chaos'));
-    start = { admin, stock: await takeStock(admin) };
+    start = { access, admin, stock: await takeStock(admin) };
   };
   const change: Change = {
     cutShort,
+    observe: (observation) => collectEvidence(plan, start!.access, observation),
     async happen({ enter, emit }) {
       const marksFile = findMarksFile(folder);
       const mark = (text: string) => emit({ kind: 'mark', text });
@@ -70,11 +74,15 @@ export async function watchChange(
           what: `this machine slept for ${formatDuration(sleptMs)}, and measured nothing`,
         });
     },
-    compare: () =>
-      takeStock(start!.admin).then(
-        (after) => compareStock(start!.stock, after, allowed),
-        ({ message }: Error) => ({ kind: 'trouble', what: `nothing was compared: ${message}` }),
-      ),
+    async compare() {
+      const { admin, stock: before } = start!;
+      try {
+        const after = await takeStock(admin);
+        return compareStock(before, after, allowed, await findExpiredGroups(admin, before, after));
+      } catch (error) {
+        return { kind: 'trouble', what: `nothing was compared: ${(error as Error).message}` };
+      }
+    },
   };
   const { experiment, cluster } = plan;
   const run = {

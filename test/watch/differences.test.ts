@@ -18,6 +18,7 @@ const before: Stock = {
   inventory,
   denied: [],
   idleGroups: ['billing'],
+  reassigned: new Map(),
   features: new Map([['metadata.version', 21]]),
   brokers: brokers('3.9', '3.9'),
 };
@@ -47,6 +48,11 @@ describe('counts against a change', () => {
     ],
     ['group billing is missing', { groups: {} }],
     ['ACL User:a may read is missing', { acls: [] }],
+    ['ACL User:a DENY READ was added', { acls: ['User:a DENY READ', 'User:a may read'] }],
+    [
+      'the configuration of all brokers: min.insync.replicas is 3, was missing',
+      { brokerConfigs: { 'all brokers': { 'min.insync.replicas': '3' } } },
+    ],
   ])('%s', (text, content) => {
     expect(compare(content).differences).toEqual([text]);
   });
@@ -60,6 +66,13 @@ describe('counts against a change', () => {
     const mixed = { brokers: brokers('4.3', '3.9') };
     expect(compare({}, mixed)).toEqual({ differences: [text], changed: [] });
     expect(compare({}, mixed, ['versions'])).toEqual({ differences: [], changed: [text] });
+  });
+
+  test('--allow takes patterns, which match names and not the words around them', () => {
+    expect(compare({ topics: {} }, {}, ['ord*']).differences).toEqual([]);
+    expect(compare({ topics: {} }, {}, ['t*', 'm*']).differences).toEqual(['topic orders is missing']);
+    const topics = { orders: { ...orders, 'retention.ms': '5' } };
+    expect(compare({ topics }, {}, ['retention.*']).differences).toEqual([]);
   });
 
   test('--allow takes whole names', () => {
@@ -79,13 +92,11 @@ describe('only lists', () => {
     const busy = { busy: { 'offset of orders-0': 1 } };
     const withGroups = (groups: Inventory['groups']) => ({ ...before, inventory: { ...inventory, groups } });
     const first = withGroups({ ...inventory.groups, ...busy });
-    expect(compareStock(first, withGroups(busy), [])).toMatchObject({
+    expect(compareStock(first, withGroups(busy), [], ['billing'])).toMatchObject({
       differences: [],
       changed: ['group billing is missing'],
     });
-    expect(compareStock(first, withGroups(inventory.groups), []).differences).toEqual([
-      'group busy is missing',
-    ]);
+    expect(compareStock(first, withGroups(busy), []).differences).toEqual(['group billing is missing']);
   });
 
   test('what is new, and replicas that moved', () => {
@@ -96,11 +107,47 @@ describe('only lists', () => {
     expect(compare({ topics })).toEqual({
       differences: [],
       changed: [
-        'topic constructor was added',
         'topic orders: partitions is 2, was 1',
         'replicas of 1 partition moved',
+        'topic constructor was added',
       ],
     });
+  });
+
+  test('the end of a throttled reassignment', () => {
+    const moving = { ...orders, 'partition 0': 'on 4,1,2,3', 'leader.replication.throttled.replicas': '0:1' };
+    const brokerConfigs = { 'broker 1': { 'leader.replication.throttled.rate': '1024' } };
+    const first = {
+      ...before,
+      inventory: { ...inventory, topics: { orders: moving }, brokerConfigs },
+      reassigned: new Map([['orders-0', 3]]),
+    };
+    const { differences, incidental } = compareStock(first, before, []);
+    expect(differences).toEqual([]);
+    expect(incidental).toEqual(['a reassignment of 1 partition that was already running has ended']);
+  });
+
+  test('the min.insync.replicas that Kafka moves when it enables eligible leader replicas', () => {
+    const withMinimum = (owner: string, level: number) => ({
+      ...before,
+      inventory: { ...inventory, brokerConfigs: { [owner]: { 'min.insync.replicas': '2' } } },
+      features: new Map([['eligible.leader.replicas.version', level]]),
+    });
+    expect(compareStock(withMinimum('broker 1', 0), withMinimum('all brokers', 1), []).differences).toEqual(
+      [],
+    );
+    expect(compareStock(withMinimum('broker 1', 0), before, []).differences).toHaveLength(1);
+  });
+
+  test('the topics of CI jobs, which show nothing about the change', () => {
+    const withTopic = (name: string) => ({
+      ...before,
+      inventory: { ...inventory, topics: { orders, [name]: orders } },
+    });
+    const both = ['topic ci-1 is missing', 'topic ci-2 was added'];
+    const compareAllowing = (name: string) => compareStock(withTopic('ci-1'), withTopic('ci-2'), [name]);
+    expect(compareAllowing('ci-*')).toMatchObject({ differences: [], changed: both, incidental: both });
+    expect(compareAllowing('ci-1').incidental).toEqual(['topic ci-2 was added']);
   });
 
   test('versions, features and the settings of a restart', () => {

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { type Finding, statementNames } from '../../src/history/entry.ts';
 import type { MeasuredChange } from '../../src/history/measures/change.ts';
 import { explainLongestOutage } from '../../src/reports/change.ts';
+import { summarizeRun } from '../../src/reports/run-summary.ts';
 import { judgeChange } from '../../src/results/checks/change.ts';
 import type { Run } from '../../src/results/run-json.ts';
 import { literalRun } from '../results/literal-results.ts';
@@ -9,7 +11,9 @@ const change: MeasuredChange = {
   command: './upgrade.sh',
   ...{ beganAtMs: 1_000, endedAtMs: 60_000, endedBy: 'itself', exitStatus: 0, maxOutageMs: 10_000 },
   happenings: [{ atMs: 2_000, what: 'left', broker: 2 }],
-  ...{ allowed: [], unwritableBefore: [], changed: [], notCompared: [] },
+  ...{ allowed: [], unwritableBefore: [], changed: [], incidental: [], notCompared: [] },
+  ...{ resolutionMs: 200, brokenBefore: [], movedLeaders: 0, emptyStops: [] },
+  findings: statementNames.map((statement) => ({ statement, state: 'proved', text: '' })),
 };
 const base = literalRun();
 const outage = (atMostMs: number): Run['produce'] => {
@@ -57,12 +61,91 @@ test('a script that has done nothing is no go', () => {
 test('a topic with one replica is a no-go however short its outage was, unless the user knows', () => {
   expect(judge(withTopic(1, 1, 3_000))).toMatch(/^no-go: legacy: 1 replica/);
   expect(judge(withTopic(1, 1, 3_000), { allowed: ['legacy'] })).toBe('go');
-  expect(judge(withTopic(1, 1, 3_000), { unwritableBefore: ['legacy'] })).toBe('go');
+  expect(judge(withTopic(1, 1, 3_000), { allowed: ['leg*'] })).toBe('go');
+  // Other partitions of this topic were broken before.
+  expect(judge(withTopic(1, 1, 3_000), { unwritableBefore: ['legacy'] })).toMatch(/^no-go/);
 });
 
 test('other topics have the limit, too', () => {
   expect(judge(withTopic(3, 2, 3_000))).toBe('go');
-  expect(judge(withTopic(3, 2, 30_000))).toBe('no-go: legacy: no writes for up to 30.0 s, limit 10.0 s');
+  expect(judge(withTopic(3, 2, 30_000))).toBe('no-go: legacy: no writes for 30.0 s, limit 10.0 s');
+});
+
+test('in a large cluster, an outage close to the limit cannot be decided', () => {
+  const polled = { resolutionMs: 5_000 };
+  expect(judge(withTopic(3, 2, 3_000), polled)).toBe('go');
+  expect(judge(withTopic(3, 2, 8_000), polled)).toMatch(/^inconclusive: .* polled every 5\.0 s$/);
+});
+
+test('what others do all the time is no change', () => {
+  const changed = ['topic ci-1 was added'];
+  expect(judge({}, { happenings: [], changed, incidental: changed })).toBe('no change');
+  expect(judge({}, { happenings: [], movedLeaders: 2 })).toBe('go');
+});
+
+test('an outage of the test topic on a drained broker does not count', () => {
+  const stop = { broker: 4, partitions: [0], fromMs: 5_000, toMs: null };
+  expect(judge({ produce: outage(19_000) }, { emptyStops: [stop] })).toBe('go');
+  expect(judge({ produce: outage(19_000) }, { emptyStops: [{ ...stop, partitions: [1] }] })).toMatch(
+    /^no-go/,
+  );
+});
+
+/** The rows of the answer, as "label: text". */
+function answer(findings: Finding[], run: Partial<Run> = {}) {
+  const others = change.findings.filter(
+    (each) => !findings.some(({ statement }) => statement === each.statement),
+  );
+  const inventory = { comparisons: 1, compared: '3 brokers', differences: 0, found: [] };
+  const measured = {
+    ...base,
+    ...healthy,
+    inventory,
+    ...run,
+    change: { ...change, findings: [...findings, ...others] },
+  };
+  const decision = judgeChange(measured, measured.change);
+  const outcome = decision.verdict === 'no-go' ? 'failed' : 'passed';
+  return summarizeRun({ ...measured, decision, outcome }).map((row) => row.join(': '));
+}
+
+test('a go claims what was proved', () => {
+  expect(
+    answer([{ statement: 'topic-records', state: 'proved', text: 'no records lost in 4 topics' }])[0],
+  ).toBe('Go: no records lost in 4 topics, healthy at the end, no outage over 10.0 s');
+});
+
+test('and names in its first line what was not checked', () => {
+  const reason = 'the login lacks Describe on all topics';
+  expect(
+    answer([{ statement: 'topic-records', state: 'not-checked', text: 'your topics', reason }]).slice(0, 3),
+  ).toEqual([
+    'Go: but not checked: your topics',
+    'Proved: no test records lost, healthy at the end, no outage over 10.0 s',
+    `Not checked: your topics: ${reason}`,
+  ]);
+});
+
+test('a statement without evidence is not checked', () => {
+  const { notChecked } = judgeChange({ ...base, ...healthy }, { ...change, findings: [] });
+  expect(notChecked.map(({ subject }) => subject)).toEqual(
+    expect.arrayContaining(['the records of your topics', 'new clients']),
+  );
+});
+
+test('a no-go says what to do', () => {
+  const [first, second] = answer([{ statement: 'safe-restarts', state: 'broken', text: 'too early' }]);
+  expect(first).toBe('No-go: too early');
+  expect(second).toMatch(/^What to do: Wait until .* --allow overlapping-restarts\.$/);
+});
+
+test('kafkajs stays out of the answer of a team that has not asked for it', () => {
+  const groups = { kafkajs: outage(40_000) };
+  const verdicts = [{ name: 'no-undelivered', outcome: 'failed' as const, count: 2, witnesses: [] }];
+  expect(answer([], { groups, verdicts }).join()).toMatch(/^Go(?!.*kafkajs)/);
+  const applications = [{ client: 'kafkajs', intervalMs: 100, acks: 'all' as const }];
+  const workload = { ...base.workload, applications };
+  expect(answer([], { groups, workload }).join()).toContain('a kafkajs group waited for 40.0 s');
 });
 
 test('a stall of this machine is neither a go nor a no-go', () => {

@@ -33,7 +33,10 @@ export const watchCommands = {
           'longest outage that you accept (default: 10s with a command, else any)',
           duration,
         ),
-        allow: list('<name>', 'topic, group or setting that may change or stop; can be repeated'),
+        allow: list(
+          '<name>',
+          "topic, group or setting that may change or stop, or a pattern such as 'ci-*'; also overlapping-restarts, latency or versions; can be repeated",
+        ),
         requireChange: yes('exit with status 2 if Kafka shows no change: for scripts in CI'),
         recoverWithin: option(
           '<duration>',

@@ -1,6 +1,6 @@
 /** A change that somebody else made while `watch` measured, and what Kafka showed of it. */
 import { z } from 'zod';
-import { brokerEvents, changeEndings, type EventOf } from '../entry.ts';
+import { brokerEvents, changeEndings, type EventOf, findingStates, statementNames } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { trackLeaders } from './leaders.ts';
 import { count, ms, msOrNull } from './schema.ts';
@@ -15,6 +15,20 @@ const happening = z.object({
 });
 export type Happening = z.output<typeof happening>;
 
+const finding = z.object({
+  statement: z.enum(statementNames),
+  state: z.enum(findingStates),
+  text: z.string().describe('What was found, or what was not checked'),
+  reason: z.string().optional().describe('Why it was not checked'),
+});
+
+const emptyStop = z.object({
+  broker: z.int(),
+  partitions: z.array(z.int()).describe('The partitions of the test topic that had a replica on it'),
+  fromMs: ms('When it was stopped, since the run began'),
+  toMs: msOrNull('When it was back, since the run began; null if never'),
+});
+
 export const change = z
   .object({
     command: z.string().nullable().describe('The command that made it; null if there was none'),
@@ -27,7 +41,19 @@ export const change = z
     happenings: z.array(happening).describe('What Kafka showed, and the marks, in order'),
     unwritableBefore: z.array(z.string()).describe('Topics that could not be written before the change'),
     changed: z.array(z.string()).describe('Differences that are not judged, such as new topics and versions'),
+    incidental: z.array(z.string()).default([]).describe('Those of them that others cause all the time'),
     notCompared: z.array(z.string()).describe('What kafka-chaos had no permission to read'),
+    findings: z.array(finding).default([]).describe('Evidence for and against the statements of the verdict'),
+    resolutionMs: msOrNull('The longest time between two polls of the other topics; null if unknown'),
+    brokenBefore: z
+      .array(z.string())
+      .default([])
+      .describe('Partitions that could not be written before the change'),
+    movedLeaders: count("How many of the user's partitions have another leader at the end").default(0),
+    emptyStops: z
+      .array(emptyStop)
+      .default([])
+      .describe("Stops of brokers that had none of the user's replicas"),
   })
   .nullable()
   .describe('A change that somebody else made; null unless the run is one of "watch"');
@@ -69,7 +95,15 @@ export function measureChange(): Fold<MeasuredChange | null> {
         const { command, maxOutageMs, allowed } = entry;
         const notEnded = { endedAtMs: null, endedBy: null, exitStatus: null };
         const lists = { happenings, unwritableBefore: [...unwritable], changed: [], notCompared: [] };
-        found = { command, beganAtMs: atMs, ...notEnded, maxOutageMs, allowed, ...lists };
+        const evidence = {
+          incidental: [],
+          findings: [],
+          resolutionMs: null,
+          brokenBefore: [],
+          movedLeaders: 0,
+          emptyStops: [],
+        };
+        found = { command, beganAtMs: atMs, ...notEnded, maxOutageMs, allowed, ...lists, ...evidence };
       }
       if (found === null) return;
       if (entry.kind === 'mark') happenings.push({ atMs, what: 'mark', text: entry.text });
@@ -79,8 +113,23 @@ export function measureChange(): Fold<MeasuredChange | null> {
       }
       if (entry.kind === 'change-ended')
         found = { ...found, endedAtMs: atMs, endedBy: entry.by, exitStatus: entry.exitStatus };
-      if (entry.kind === 'inventory')
-        found = { ...found, changed: entry.changed ?? [], notCompared: entry.notCompared ?? [] };
+      if (entry.kind === 'inventory') {
+        const { changed = [], incidental = [], notCompared = [] } = entry;
+        found = { ...found, changed, incidental, notCompared };
+      }
+      if (entry.kind === 'finding') {
+        const { statement, state, text, reason } = entry;
+        found.findings.push({ statement, state, text, ...(reason !== undefined && { reason }) });
+      }
+      if (entry.kind === 'topics-observed') {
+        const { resolutionMs, broken: brokenBefore, movedLeaders } = entry;
+        const unwritableBefore = [...new Set(brokenBefore.map((name) => name.replace(/-\d+$/, '')))];
+        found = { ...found, resolutionMs, brokenBefore, unwritableBefore, movedLeaders };
+      }
+      if (entry.kind === 'empty-broker-stopped') {
+        const { broker, partitions, fromNs, toNs } = entry;
+        found.emptyStops.push({ broker, partitions, fromMs: ceilMs(fromNs), toMs: toNs && ceilMs(toNs) });
+      }
     },
     result: () => found,
   };

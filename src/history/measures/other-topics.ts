@@ -28,6 +28,9 @@ export const otherTopics = z
           topic: z.string(),
           replicationFactor: count('Replicas of each partition'),
           minIsr: count('Replicas that writes with acks=all need'),
+          outageMs: ms(
+            'The longest time in which a partition could not be written, whatever the causes',
+          ).optional(),
           offlineMs: ms('The longest time in which a partition had no leader'),
           refusedMs: ms(
             'The longest time in which a partition had a leader, and refused writes with acks=all',
@@ -42,6 +45,7 @@ export const otherTopics = z
           group: z.string(),
           lagBefore: count('Records that it had not committed when the method began'),
           longestLag: count('The largest number of such records since'),
+          lastLag: count('The number of such records at the end').optional(),
         }),
       )
       .describe('Consumer groups that were in the cluster before'),
@@ -57,7 +61,7 @@ export function measureOtherTopics(): Fold<OtherTopics> {
   const worst = { offline: 0, underMinIsr: 0, underReplicated: 0 };
   const lastingNs = { offline: 0, underMinIsr: 0, underReplicated: 0 };
   const affected = trackTopics();
-  const groups = new Map<string, { lagBefore: number; longestLag: number }>();
+  const groups = new Map<string, { lagBefore: number; longestLag: number; lastLag: number }>();
   let now: Record<(typeof kinds)[number], number> & { timeNs: number } = { ...worst, timeNs: 0 };
   let partitions: number | undefined;
   const passUntil = (timeNs: number) => {
@@ -76,13 +80,8 @@ export function measureOtherTopics(): Fold<OtherTopics> {
       if (entry.kind === 'other-topic') affected.add(entry);
       if (entry.kind === 'lag') {
         const { group, lag } = entry;
-        const known = groups.get(group) ?? { lagBefore: lag, longestLag: lag };
-        groups.set(
-          group,
-          hasBegun
-            ? { ...known, longestLag: Math.max(known.longestLag, lag) }
-            : { lagBefore: lag, longestLag: lag },
-        );
+        const { lagBefore = lag, longestLag = lag } = (hasBegun && groups.get(group)) || {};
+        groups.set(group, { lagBefore, longestLag: Math.max(longestLag, lag), lastLag: lag });
       }
       if (entry.kind !== 'other-topics') return;
       passUntil(entry.timeNs);
@@ -115,28 +114,34 @@ type TopicState = EventOf<'other-topic'>;
 
 /** The longest time in which a partition of each topic could not be written. */
 function trackTopics() {
-  const topics = new Map<string, { last: TopicState; offline: Lasting; refusing: Lasting }>();
+  const topics = new Map<
+    string,
+    { last: TopicState; offline: Lasting; refusing: Lasting; outage: Lasting }
+  >();
   return {
     add(state: TopicState) {
-      const { offline, refusing } = topics.get(state.topic) ?? { offline: lasting(), refusing: lasting() };
-      offline.update(state.offline, state.timeNs);
-      refusing.update(state.refusing, state.timeNs);
-      topics.set(state.topic, { last: state, offline, refusing });
+      const { topic, timeNs, offline, refusing, waiting = [], waitingSinceNs } = state;
+      const times = topics.get(topic) ?? { offline: lasting(), refusing: lasting(), outage: lasting() };
+      times.offline.update(offline, timeNs);
+      times.refusing.update(refusing, timeNs);
+      times.outage.begin(waiting, waitingSinceNs ?? timeNs);
+      times.outage.update([...offline, ...refusing, ...waiting], timeNs);
+      topics.set(topic, { ...times, last: state });
     },
     end(timeNs: number) {
-      for (const { offline, refusing } of topics.values()) {
-        offline.update([], timeNs);
-        refusing.update([], timeNs);
+      for (const { offline, refusing, outage } of topics.values()) {
+        for (const each of [offline, refusing, outage]) each.update([], timeNs);
       }
     },
     list: () =>
       [...topics.values()]
-        .map(({ last: { topic, replicationFactor, minIsr }, offline, refusing }) => ({
+        .map(({ last: { topic, replicationFactor, minIsr }, offline, refusing, outage }) => ({
           ...{ topic, replicationFactor, minIsr },
+          outageMs: outage.longestMs(),
           offlineMs: offline.longestMs(),
           refusedMs: refusing.longestMs(),
         }))
-        .toSorted((a, b) => b.offlineMs + b.refusedMs - (a.offlineMs + a.refusedMs)),
+        .toSorted((a, b) => b.outageMs - a.outageMs),
   };
 }
 
@@ -146,10 +151,14 @@ type Lasting = ReturnType<typeof lasting>;
 function lasting() {
   const beganNs = new Map<number, number>();
   let longestNs = 0;
+  const begin = (partitions: readonly number[], timeNs: number) => {
+    for (const partition of partitions) if (!beganNs.has(partition)) beganNs.set(partition, timeNs);
+  };
   return {
+    begin,
     /** @param partitions those in trouble now */
     update(partitions: readonly number[], timeNs: number) {
-      for (const partition of partitions) if (!beganNs.has(partition)) beganNs.set(partition, timeNs);
+      begin(partitions, timeNs);
       for (const [partition, fromNs] of beganNs) {
         if (partitions.includes(partition)) continue;
         longestNs = Math.max(longestNs, timeNs - fromNs);

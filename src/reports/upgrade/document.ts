@@ -48,6 +48,9 @@ export function writeHeadline(rehearsal: Rehearsal): string {
   return `${writeVerdict(rehearsal)}: ${rehearsal.reasons.join('; ')}`;
 }
 
+export const describeAdvice = ({ advice = [] }: Rehearsal): string[] =>
+  advice.length === 0 ? [] : [`What to do: ${advice.join(' ')}`];
+
 const aboutDefaults =
   "The brokers had Kafka's default configuration, not yours: add --broker-config to rehearse with yours.";
 
@@ -58,6 +61,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   return {
     headline,
     about: [
+      ...describeAdvice(rehearsal),
       describeRun(report.run),
       ...otherAttempts.map(
         ({ verdict, reasons }) => `Another attempt was "${verdict}": ${reasons.join('; ')}.`,

@@ -10,7 +10,7 @@ import { readStored } from '../../results/stored-file.ts';
 import { wrapText } from '../../text/words.ts';
 import { chooseAttempt, evaluateRehearsal, type Rehearsal } from '../../upgrade/report/rehearsal.ts';
 import type { UpgradeRequest } from '../../upgrade/report/request.ts';
-import { writeHeadline } from './document.ts';
+import { describeAdvice, writeHeadline } from './document.ts';
 import { renderHtml, renderMarkdown } from './render.ts';
 
 const requestFile = 'upgrade.json';
@@ -57,7 +57,7 @@ export function evaluateAttempts(
 
 /** For the terminal. */
 export const formatVerdict = (rehearsal: Rehearsal): string =>
-  `\n${wrapText(writeHeadline(rehearsal), 80).join('\n')}\n\n`;
+  `\n${wrapText([writeHeadline(rehearsal), ...describeAdvice(rehearsal)].join('\n\n'), 80).join('\n')}\n\n`;
 
 export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {
   writeFileSync(

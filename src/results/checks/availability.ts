@@ -6,6 +6,7 @@ import { isMeasuredTopicFragile } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import { isOngoing } from '../outages.ts';
 import type { Check } from './check.ts';
+import { statements } from './statements.ts';
 import { findLongestOutage, formatWindow, getReads } from './unavailability.ts';
 
 /** What the user accepts, in ms. */
@@ -21,6 +22,9 @@ export interface Judged {
   /** When an outage began, such as "during broker-1 to 4.3.1". */
   locate(outage: Window): string;
 }
+
+export const outageAdvice =
+  'Find out what stopped at that time: a broker that is killed instead of shut down costs a session timeout. To accept such outages, raise --max-outage.';
 
 export function checkWrites(judged: Judged): Check {
   const { produce } = judged.run;
@@ -43,6 +47,17 @@ export function checkReads(judged: Judged): Check {
   if (reads === null) return { title, passed: null, finding: 'not measured' };
   const count = `${pluralize(reads.ok, 'read')} answered`;
   return checkOutages(judged, reads, { what: 'reads', title, count, limitMs: maxReadOutageMs });
+}
+
+/** Open connections can outlive a change that locks all new ones out. */
+export function checkNewClients({ newClients }: MeasuredRun): Check {
+  const { title, subject, advice } = statements['new-clients'];
+  if (newClients === null)
+    return { title, passed: null, finding: 'not checked', gaps: [{ subject, reason: 'not measured' }] };
+  const failures =
+    newClients.ok === 0 || isOngoing(newClients) ? ['a new client cannot connect at the end'] : [];
+  const finding = failures[0] ?? `${pluralize(newClients.ok, 'new client')} connected`;
+  return { title, passed: failures.length === 0, finding, failures, advice };
 }
 
 interface Service {
@@ -73,6 +88,7 @@ export function checkOutages(
     passed: availability.ok > 0 && reasons.length === 0,
     finding: longest === null ? count : `${count}; unavailable for ${formatWindow(longest)}`,
     ...blame(run, reasons),
+    advice: outageAdvice,
   };
 }
 

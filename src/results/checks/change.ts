@@ -1,158 +1,145 @@
-/** Judges a change that somebody else made, with the checks of an upgrade. */
+/** Judges a change that somebody else made. */
 
+import type { StatementName } from '../../history/entry.ts';
 import type { MeasuredChange } from '../../history/measures/change.ts';
-import type { Window } from '../../history/measures/windows.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
-import { isMeasuredTopicFragile } from '../fragile-topics.ts';
+import { getOutageMs } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import type { Run } from '../run-json.ts';
-import { checkOutages, checkReads, checkWrites, type Judged } from './availability.ts';
+import { isKafkajsWanted } from '../services.ts';
+import { checkProbedOutages, checkStalls, checkTopicOutages, doubtFailures } from './change-outages.ts';
 import type { Check } from './check.ts';
-import {
-  checkHealthAfter,
-  checkHealthBefore,
-  checkInventory,
-  checkLatency,
-  checkRecords,
-} from './cluster.ts';
+import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
 import { listPipelineChecks } from './pipeline.ts';
-import { describeFragileTopics } from './topics.ts';
+import { checkStatement } from './statements.ts';
+import { claiming, decide } from './verdict.ts';
 
 type Decision = NonNullable<Run['decision']>;
 
 export function judgeChange(run: MeasuredRun, change: MeasuredChange): Decision {
   const checks = listChecks(run, change);
   const checklist = checks.map(({ title, passed, finding }) => ({ title, passed, finding }));
-  const failures = checks.flatMap((check) => check.failures ?? []);
-  if (failures.length > 0) return { verdict: 'no-go', reasons: failures, checklist };
   const troubles = run.harness.troubles.filter(({ task }) => task !== 'recovery').map(({ what }) => what);
-  const doubts = [...troubles, ...checks.flatMap((check) => check.doubts ?? [])];
-  if (doubts.length > 0) return { verdict: 'inconclusive', reasons: doubts, checklist };
-  return { verdict: hasEffect(run, change) ? 'go' : 'no change', reasons: [], checklist };
+  const { verdict, ...grounds } = decide(checks, troubles);
+  return {
+    verdict: verdict === 'go' && !hasEffect(run, change) ? 'no change' : verdict,
+    ...grounds,
+    checklist,
+  };
 }
 
+/** A busy machine causes shorter pauses by itself. */
+const noticeablePauseMs = 2_000;
+
 /** A script that has done nothing, or has only asked an operator to begin, proves nothing. */
-const hasEffect = ({ produce, app, controllers }: MeasuredRun, { happenings, changed }: MeasuredChange) =>
-  happenings.some(({ what }) => what !== 'mark') ||
-  changed.length > 0 ||
-  Boolean(produce.longestMs || app?.longestMs || controllers.changes);
+function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredChange): boolean {
+  const { happenings, changed, incidental, findings, movedLeaders } = change;
+  return (
+    happenings.some(({ what }) => what !== 'mark') ||
+    changed.length > incidental.length ||
+    movedLeaders > 0 ||
+    // Consumers come and go by themselves.
+    findings.some(({ statement, state }) => state === 'noted' && statement !== 'groups-resume') ||
+    Math.max(produce.longestMs ?? 0, app?.longestMs ?? 0) > noticeablePauseMs ||
+    Boolean(controllers.changes)
+  );
+}
 
 /** In the order in which their reasons are given. */
 function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
-  const limitMs = change.maxOutageMs ?? Infinity;
-  const judged: Judged = {
-    // The topic has the defaults of the brokers, and its outages count whatever they are.
-    run: { ...run, workload: { ...run.workload, minIsr: undefined } },
-    limits: { maxOutageMs: limitMs },
-    locate: ({ fromMs }) => `at second ${Math.round(Math.max(0, fromMs - change.beganAtMs) / 1_000)}`,
-  };
-  const health = checkHealthAfter(run);
-  const outages = [checkWrites(judged), checkReads(judged), ...checkClients(judged)];
+  const check = (name: StatementName) => checkStatement(name, change.findings);
+  const topicRecords = check('topic-records');
+  const testRecords = checkRecords(withoutLibraries(run));
   const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
+  // The cluster may have been about to recover.
+  const ifWaited = (each: Check) => (hasWaited ? each : doubtFailures(each));
   return [
     checkHealthBefore(run),
-    checkRecords(withoutRetries(run)),
+    topicRecords,
+    topicRecords.claims?.length ? testRecords : claiming('no test records lost', testRecords),
+    check('unread-records'),
     ...listPipelineChecks(run),
     ...(change.command === null ? [] : [checkCommand(change)]),
-    checkInventory(run, 'No topic, setting, permission or offset lost'),
-    // The cluster may have been about to recover.
-    ...(hasWaited ? [health] : [doubtFailures(health)]),
-    ...(hasWaited && !isProlongedByStalls(run, limitMs) ? outages : outages.map(doubtFailures)),
-    ...(change.maxOutageMs === null ? [] : [checkTopics(run, change, limitMs), checkStalls(run, limitMs)]),
-    checkLatency(run),
+    check('new-clients'),
+    checkContent(run, change),
+    ifWaited(claiming('healthy at the end', checkHealthAfter(run))),
+    check('safe-restarts'),
+    ...checkAllOutages(run, change, ifWaited),
+    check('groups-resume'),
+    check('latency'),
+    check('leader-spread'),
+    check('brokers-measured'),
   ];
 }
 
-/** A library that retries without idempotence writes duplicates at any restart. The table of the clients shows them. */
-function withoutRetries(run: MeasuredRun): MeasuredRun {
-  const ofLibraries = Object.values(run.clients).reduce(
-    (sum, { safety }) => sum + (safety.duplicates ?? 0),
-    0,
-  );
-  if (ofLibraries !== run.safety.duplicates) return run;
-  return { ...run, verdicts: run.verdicts.filter(({ name }) => name !== 'no-duplicates') };
+/** The limit is one claim, for which all outages must be within it. */
+function checkAllOutages(
+  run: MeasuredRun,
+  change: MeasuredChange,
+  ifWaited: (check: Check) => Check,
+): Check[] {
+  const { maxOutageMs: limitMs } = change;
+  const probed = checkProbedOutages(run, change).map(ifWaited);
+  if (limitMs === null) return probed;
+  const all = [...probed, ...checkTopicOutages(run, change, limitMs)];
+  const isWithinLimit = all.every(({ failures = [], doubts = [] }) => failures.length + doubts.length === 0);
+  const stalls = checkStalls(run, limitMs);
+  // Within the limit, these can only be topics that the user has allowed to stop.
+  const over = (run.otherTopics?.affected ?? [])
+    .filter((each) => getOutageMs(each) > limitMs)
+    .map(({ topic }) => topic);
+  const except = over.length === 0 ? '' : ` (except in ${shortenList(over.join(', '), 3)}, as allowed)`;
+  return [
+    ...all,
+    isWithinLimit ? claiming(`no outage over ${formatDuration(limitMs)}${except}`, stalls) : stalls,
+  ];
 }
 
-/** Whether outages are over the limit, and would all be within it without the time in which this program did not run. */
-function isProlongedByStalls({ produce, harness }: MeasuredRun, limitMs: number): boolean {
-  const tooLong = produce.partitions
-    .flatMap(({ windows }) => windows)
-    .filter(({ atMostMs }) => atMostMs > limitMs);
-  const withoutStalls = ({ fromMs, atMostMs }: Window) =>
-    harness.stalls.reduce(
-      (ms, stall) =>
-        ms - Math.max(0, Math.min(stall.toMs, fromMs + atMostMs) - Math.max(stall.fromMs, fromMs)),
-      atMostMs,
-    );
-  return tooLong.length > 0 && tooLong.every((each) => withoutStalls(each) <= limitMs);
+/** What only a consumer group can violate, by the name of the checker. */
+const ofGroups = { 'no-undelivered': 'undelivered', 'no-skips': 'skipped' } as const;
+
+/**
+ * A library that retries without idempotence writes duplicates at any restart; the table of the clients shows them. And the faults of
+ * the kafkajs group say nothing to a team that does not use kafkajs.
+ */
+function withoutLibraries(run: MeasuredRun): MeasuredRun {
+  const retried = Object.values(run.clients).reduce((sum, { safety }) => sum + (safety.duplicates ?? 0), 0);
+  const { kafkajs: _, ...otherGroups } = run.groups;
+  const ofKafkajs = Object.entries(ofGroups)
+    .filter(([, finding]) => !Object.values(otherGroups).some(({ safety }) => safety?.[finding]))
+    .map(([name]) => name);
+  const ignored = [
+    ...(retried === run.safety.duplicates ? ['no-duplicates'] : []),
+    ...(isKafkajsWanted(run) ? [] : ofKafkajs),
+  ];
+  return { ...run, verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)) };
 }
 
-const doubtFailures = ({ failures = [], doubts = [], ...check }: Check): Check => ({
-  ...check,
-  ...(failures.length > 0 && { passed: null }),
-  doubts: [...failures, ...doubts],
-});
+function checkContent(run: MeasuredRun, { notCompared }: MeasuredChange): Check {
+  const gaps =
+    run.inventory === null
+      ? [{ subject: 'topics, settings and ACLs', reason: 'they could not be read after the change' }]
+      : notCompared.map((subject) => ({ subject, reason: 'the login may not describe them' }));
+  const check = checkInventory(run, 'No topic, setting, permission or offset lost');
+  return {
+    ...check,
+    passed: check.passed && (gaps.length === 0 || null),
+    gaps,
+    advice:
+      "Restore what is listed. If a difference is intended, name it with --allow, such as --allow retention.ms or --allow 'ci-*'.",
+  };
+}
 
 function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredChange): Check {
   const title = 'Command succeeded';
   if (endedBy === 'itself') {
     const failures = exitStatus === 0 ? [] : [`the command ended with status ${exitStatus}`];
-    return { title, passed: exitStatus === 0, finding: `exit status ${exitStatus}`, failures };
+    const advice = 'Read the output of the command above, and check how far it got.';
+    return { title, passed: exitStatus === 0, finding: `exit status ${exitStatus}`, failures, advice };
   }
   const doubt =
     endedBy === 'limit'
       ? `the command was stopped after ${formatDuration(endedAtMs! - beganAtMs)} (--for)`
       : 'the command was interrupted';
   return { title, passed: null, finding: doubt, doubts: endedBy === null ? [] : [doubt] };
-}
-
-/** How long a client library waits depends on its settings, so it only has to recover. */
-function checkClients(judged: Judged): Check[] {
-  const { app, clients } = judged.run;
-  const check = (what: string, availability: Run['produce'], limitMs: number) =>
-    checkOutages(judged, availability, { what, title: `Available: ${what}`, count: 'measured', limitMs });
-  return [
-    ...(app === null ? [] : [check('your application', app, judged.limits.maxOutageMs)]),
-    ...Object.entries(clients).map(([name, { produce }]) => check(`writes of ${name}`, produce, Infinity)),
-  ];
-}
-
-/** In a large cluster, two brokers can be away without sharing a partition of the test topic. */
-function checkTopics(
-  run: MeasuredRun,
-  { allowed, unwritableBefore }: MeasuredChange,
-  limitMs: number,
-): Check {
-  const { replicationFactor, minIsr } = run.workload;
-  const affected = (run.otherTopics?.affected ?? []).filter(
-    ({ topic }) => !allowed.includes(topic) && !unwritableBefore.includes(topic),
-  );
-  const isFragile = (topic: (typeof affected)[number]) => topic.minIsr >= topic.replicationFactor;
-  const tooLong = affected
-    .filter((topic) => !isFragile(topic))
-    .map(({ topic, offlineMs, refusedMs }) => ({ topic, ms: Math.max(offlineMs, refusedMs) }))
-    .filter(({ ms }) => ms > limitMs);
-  const names = shortenList(tooLong.map(({ topic }) => topic).join(', '));
-  const longestMs = Math.max(...tooLong.map(({ ms }) => ms));
-  const failures = [
-    ...(isMeasuredTopicFragile(run) && run.errors.NOT_ENOUGH_REPLICAS !== undefined
-      ? [
-          `min.insync.replicas=${minIsr} needs all ${replicationFactor} replicas, so each restart stops writes`,
-        ]
-      : []),
-    ...describeFragileTopics(affected.filter(isFragile)),
-    ...(tooLong.length === 0
-      ? []
-      : [`${names}: no writes for up to ${formatDuration(longestMs)}, limit ${formatDuration(limitMs)}`]),
-  ];
-  const finding = failures.join('; ') || (run.otherTopics === null ? 'no other topic is visible' : 'all');
-  return { title: 'Topics writable', passed: failures.length === 0, finding, failures };
-}
-
-/** Such as a laptop that fell asleep. */
-function checkStalls({ produce: { longestMaskedMs } }: MeasuredRun, limitMs: number): Check {
-  const title = 'Measured throughout';
-  if (longestMaskedMs <= limitMs) return { title, passed: true, finding: 'no stall above the limit' };
-  const doubt = `this machine stalled for ${formatDuration(longestMaskedMs)}, which may hide an outage`;
-  return { title, passed: null, finding: doubt, doubts: [doubt] };
 }

@@ -1,11 +1,29 @@
-/** One question about the rehearsal, with its answer. The checklist shows all of them, and the verdict follows from them. */
+/**
+ * One statement about an upgrade or a change, with its evidence. It is proved, broken, or not checked. The checklist shows all of
+ * them, and the verdict follows from them: see verdict.ts.
+ */
 export interface Check {
   title: string;
-  /** null if not checked, unknown, or for the reader to decide. */
+  /** True if proved, false if broken; null if not checked, unknown, or for the reader to decide. */
   passed: boolean | null;
   finding: string;
+  /** What a go may say because of this statement, such as "no records lost in 12 topics". */
+  claims?: readonly string[];
   /** Phrases for the headline: why this is a no-go. */
   failures?: readonly string[];
-  /** Phrases for the headline: why the rehearsal cannot decide. */
+  /** Phrases for the headline: why the run cannot decide. */
   doubts?: readonly string[];
+  /** What the statement does not cover. */
+  gaps?: readonly Gap[];
+  /** What the reader should know, although it does not decide. */
+  notes?: readonly string[];
+  /** What to do next if the statement is broken, as a sentence. */
+  advice?: string;
+}
+
+export interface Gap {
+  /** Such as "your topics". */
+  subject: string;
+  /** Such as "the login lacks Describe on all topics". */
+  reason: string;
 }

@@ -26,7 +26,9 @@ export function checkRecords({ safety, verdicts }: MeasuredRun): Check {
   const { acknowledged, lost } = safety;
   const title = 'No acknowledged record lost, duplicated or out of order';
   const failures = verdicts.filter(({ outcome }) => outcome === 'failed').map(describeFinding);
-  if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures };
+  const advice =
+    'Do not use this procedure in production. The report names the records, and when they were written.';
+  if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures, advice };
   if (lost === null) {
     const doubts = ['unknown whether acknowledged records were lost'];
     return { title, passed: null, finding: 'unknown', doubts };
@@ -50,6 +52,7 @@ export function checkCrashes({ processes }: MeasuredRun): Check {
     passed: failures.length === 0,
     finding: failures.join('; ') || 'none',
     failures,
+    advice: 'Read the log of that node in the report.',
   };
 }
 
@@ -105,7 +108,9 @@ export function checkHealthAfter({ healed, harness }: MeasuredRun): Check {
   if (healed === null) {
     const cause = harness.troubles.find(({ task }) => task === 'recovery')?.error;
     const failures = [`cluster not healthy at the end${cause === undefined ? '' : `: ${cause}`}`];
-    return { title, passed: false, finding: 'not healthy', failures };
+    const advice =
+      'Read the logs of the nodes that are missing or out of sync, and change nothing else until they are back.';
+    return { title, passed: false, finding: 'not healthy', failures, advice };
   }
   // The links are those of the test cluster.
   const { 'clean links': _, ...evidence } = healed.evidence;

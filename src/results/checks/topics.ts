@@ -1,7 +1,7 @@
 /** Checks that every topic can be written while a single broker restarts. */
 
 import { formatDuration, shortenList } from '../../text/words.ts';
-import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
+import { getOutageMs, isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import type { Check } from './check.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
@@ -10,11 +10,13 @@ export function checkTopics(run: MeasuredRun): Check {
   const title = 'Topics writable while one broker restarts';
   const { replicationFactor, minIsr } = run.workload;
   const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];
-  if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures };
+  const advice = 'Give each topic more replicas than its min.insync.replicas, and rehearse again.';
+  if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures, advice };
   if (replicationFactor === undefined) return { title, passed: null, finding: 'unknown' };
   const yours = run.otherTopics === null ? 'yours were not rehearsed (--topics)' : 'and all of yours';
   const finding = `the test topic, with ${replicationFactor} replicas, of which writes need ${minIsr}; ${yours}`;
-  return { title, passed: true, finding };
+  const gaps = run.otherTopics === null ? [{ subject: 'your topics', reason: 'there was no --topics' }] : [];
+  return { title, passed: true, finding, gaps };
 }
 
 function findMeasuredTopic(run: MeasuredRun): string[] {
@@ -37,7 +39,7 @@ export function describeFragileTopics(topics: readonly Topic[]): string[] {
       ? '1 replica, so offline at each restart of its broker'
       : `${minIsr} of ${replicationFactor} replicas needed, so no writes at each restart of a broker`;
   return [...Map.groupBy(topics, describeCause)].map(([cause, same]) => {
-    const longestMs = Math.max(...same.map(({ offlineMs, refusedMs }) => Math.max(offlineMs, refusedMs)));
+    const longestMs = Math.max(...same.map(getOutageMs));
     const names = shortenList(same.map(({ topic }) => topic).join(', '));
     return `${names}: ${cause}, here for up to ${formatDuration(longestMs)}`;
   });

@@ -3,6 +3,7 @@
 import type { Window } from '../../history/measures/windows.ts';
 import {
   checkGroups,
+  checkNewClients,
   checkReads,
   checkWrites,
   isDisturbed,
@@ -20,6 +21,7 @@ import {
 import { listPipelineChecks } from '../../results/checks/pipeline.ts';
 import { checkTopics } from '../../results/checks/topics.ts';
 import { findLongestOutage, formatWindow } from '../../results/checks/unavailability.ts';
+import { decide, describeGaps } from '../../results/checks/verdict.ts';
 import { describeExpectation } from '../../results/outcomes.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatDuration } from '../../text/words.ts';
@@ -39,22 +41,24 @@ export interface Decision {
   verdict: 'go' | 'no-go' | 'inconclusive';
   /** Phrases, the most important first. */
   reasons: string[];
+  /** What to do about a no-go, as sentences. */
+  advice?: string[];
 }
 
 export function judge(execution: Execution, checklist: readonly Check[]): Decision {
   const { run } = execution;
-  const failures = checklist.flatMap((check) => check.failures ?? []);
-  const doubts = checklist.flatMap((check) => check.doubts ?? []);
+  const { verdict, reasons, notChecked, advice } = decide(checklist);
+  if (verdict === 'no-go') return { verdict, reasons, advice };
+  if (verdict === 'inconclusive') return { verdict, reasons };
   // What the experiment expects is mostly what the checks have found already, in other words.
-  const failed = failures.length + doubts.length > 0 ? [] : listExpectations('failed', run);
-  if (failures.length > 0) return { verdict: 'no-go', reasons: failures };
+  const failed = listExpectations('failed', run);
   if (failed.length > 0 && !isDisturbed(run)) return { verdict: 'no-go', reasons: failed };
   const unknown = run.outcome === 'inconclusive' ? listExpectations('inconclusive', run) : [];
-  const reasons = doubts.length > 0 ? doubts : [...failed, ...unknown];
-  if (reasons.length > 0) return { verdict: 'inconclusive', reasons };
+  if (failed.length + unknown.length > 0)
+    return { verdict: 'inconclusive', reasons: [...failed, ...unknown] };
   if (run.outcome === 'inconclusive')
     return { verdict: 'inconclusive', reasons: ['the run was inconclusive'] };
-  return { verdict: 'go', reasons: describeSuccess(execution) };
+  return { verdict, reasons: [...describeSuccess(execution), ...describeGaps(notChecked)] };
 }
 
 /** In the order in which their reasons are given: the worst first. */
@@ -75,6 +79,7 @@ export function listChecks(execution: Execution, rollbacks: readonly RollbackOpt
     checkRecords(run),
     ...listPipelineChecks(run),
     checkCrashes(run),
+    checkNewClients(run),
     checkSteps(execution),
     ...(isMigration ? [checkMigration(execution)] : []),
     ...(hasUpgrade ? [checkVersions(execution), checkFeatures(execution)] : []),

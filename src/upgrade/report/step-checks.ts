@@ -21,6 +21,8 @@ import type { UpgradeRequest } from './request.ts';
 import { formatRollback, type RollbackOption } from './rollback-cost.ts';
 import { isMigrationStep, nameMissingSteps, nameStep } from './step-names.ts';
 
+const stepAdvice = 'Read the logs of the nodes in the report, remove the cause, and rehearse again.';
+
 export function checkSteps(execution: Execution): Check {
   const { steps, groups, run } = execution;
   const failed = findFailedStep(execution);
@@ -34,7 +36,7 @@ export function checkSteps(execution: Execution): Check {
   const title = 'All steps completed, in the planned order';
   return failures.length === 0
     ? { title, passed: true, finding: `${steps.length} steps` }
-    : { title, passed: false, finding: failures.join('; '), failures };
+    : { title, passed: false, finding: failures.join('; '), failures, advice: stepAdvice };
 }
 
 /** "broker-2 to 4.3.1", "phase migration-mode at broker-2", "rollback from copied". */
@@ -136,7 +138,8 @@ export function checkReplicas({ steps }: Execution): Check {
   const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => name);
   if (failed.length > 0) {
     const failures = failed.map((name) => `replicas out of sync after ${name}`);
-    return { title, passed: false, finding: `not after ${failed.join(', ')}`, failures };
+    const advice = 'Read the log of that broker in the report: it shows why its replicas did not catch up.';
+    return { title, passed: false, finding: `not after ${failed.join(', ')}`, failures, advice };
   }
   const verified = steps.filter(({ inSync }) => inSync === true).length;
   return {

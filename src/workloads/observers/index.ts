@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { createEmit, type RunClock } from '../../history/clock.ts';
-import type { Event, EventBody } from '../../history/entry.ts';
+import type { Event } from '../../history/entry.ts';
 import { watchBrokers } from './brokers.ts';
 import { controllerObserver } from './controller.ts';
 import { watchNodeLogs, watchProcesses } from './nodes.ts';
@@ -37,20 +37,14 @@ export function startObservers(
     requests?.readLogLine(node, line);
   };
   const { topic, group, seeded = [] } = watched;
-  let changes = 0;
-  const emitChange = (body: EventBody) => {
-    changes++;
-    emit(body);
-  };
-  const others = { topic, seeded, ...(cluster.watched && { countChanges: () => changes }) };
   const watching = Object.entries({
     'partition leaders': cluster.watched
-      ? watchBrokers(access, cluster.watched, emitChange, end.signal)
+      ? watchBrokers(access, cluster.watched, emit, end.signal)
       : watchLeadership(access, topic, observation),
     processes: watchProcesses(cluster, observation),
     'node logs': watchNodeLogs(cluster, logFolder, readLine, observation),
     'the controller': controller.watch(),
-    'other topics': watchOtherTopics(cluster, others, observation),
+    ...(!cluster.watched && { 'other topics': watchOtherTopics(cluster, { topic, seeded }, observation) }),
     ...(requests && { 'the request log': requests.watch() }),
     ...(group !== undefined && {
       'committed offsets': watchCommittedOffsets(access, { topic, group }, observation),

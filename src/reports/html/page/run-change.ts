@@ -31,7 +31,7 @@ export function checkTable({ checklist }: NonNullable<PageRun['decision']>): HTM
   const rows = checklist.map(({ title, finding, passed }) => [
     title,
     finding,
-    passed === null ? 'open' : outcomeMark(passed ? 'passed' : 'failed'),
+    passed === null ? 'not proved' : outcomeMark(passed ? 'passed' : 'failed'),
   ]);
-  return table({ title: 'checks', heads: ['check', 'found', ''], rows });
+  return table({ title: 'checks', heads: ['statement', 'evidence', ''], rows });
 }

@@ -1,0 +1,106 @@
+/** Offsets of many partitions, with one request to each leader. Both requests need only the permission Describe, and read no record. */
+import { type Connection, listOffsetsV7, offsetForLeaderEpochV4 } from '@platformatic/kafka';
+import type { BrokerConnections } from './broker-connections.ts';
+import { type ClusterState, namePartition, type Partition } from './partitions.ts';
+import { getResponse } from './request.ts';
+
+export interface EpochOffset {
+  /** -1 if there is no such offset. */
+  offset: number;
+  leaderEpoch: number;
+}
+
+/** The values that ListOffsets takes instead of a time. */
+export const logPositions = { highWatermark: -1, logStart: -2 } as const;
+
+const consumerReplica = -1;
+const readUncommitted = 0;
+
+export interface Leaders extends Pick<ClusterState, 'brokers'> {
+  connections: BrokerConnections;
+}
+
+/**
+ * Finds the first record with this timestamp or a later one, or one of `logPositions`.
+ * @returns offsets by partition name; partitions whose leader does not answer are missing
+ */
+export function listOffsets(
+  leaders: Leaders,
+  partitions: Iterable<Partition>,
+  getTimestampMs: (partition: Partition) => number,
+): Promise<Map<string, EpochOffset>> {
+  return askLeaders(leaders, partitions, async (connection, led) => {
+    const wanted = toRequest(led, (each) => ({ timestamp: BigInt(Math.floor(getTimestampMs(each))) }));
+    const { topics } = await listOffsetsV7.api
+      .async(connection, consumerReplica, readUncommitted, wanted)
+      .catch(getResponse<listOffsetsV7.ListOffsetsResponse>);
+    return topics.flatMap(({ name, partitions }) =>
+      partitions.map((each) => ({ ...each, name: namePartition(name, each.partitionIndex) })),
+    );
+  });
+}
+
+/**
+ * Finds where a leader epoch ends in the log of the present leader (KIP-320). If that log has no record of the epoch, the result is
+ * the end of the latest epoch before it.
+ * @returns offsets by partition name; partitions whose leader does not answer are missing
+ */
+export function findEpochEnds(
+  leaders: Leaders,
+  partitions: Iterable<Partition>,
+  getEpoch: (partition: Partition) => number,
+): Promise<Map<string, EpochOffset>> {
+  return askLeaders(leaders, partitions, async (connection, led) => {
+    const wanted = toRequest(led, (each) => ({ leaderEpoch: getEpoch(each) }));
+    const { topics } = await offsetForLeaderEpochV4.api
+      .async(connection, consumerReplica, wanted)
+      .catch(getResponse<offsetForLeaderEpochV4.OffsetForLeaderEpochResponse>);
+    return topics.flatMap(({ topic, partitions }) =>
+      partitions.map((each) => ({
+        ...each,
+        name: namePartition(topic, each.partition),
+        offset: each.endOffset,
+      })),
+    );
+  });
+}
+
+/** With the current leader epoch in the request, a broker that has lost the leadership without knowing it does not answer. */
+function toRequest<Fields>(partitions: readonly Partition[], getFields: (partition: Partition) => Fields) {
+  return Array.from(
+    Map.groupBy(partitions, ({ topic }) => topic),
+    ([name, ofTopic]) => ({
+      name,
+      partitions: ofTopic.map((each) => ({
+        partitionIndex: each.index,
+        currentLeaderEpoch: each.leaderEpoch,
+        ...getFields(each),
+      })),
+    }),
+  );
+}
+
+type Answer = { name: string; errorCode: number; offset: bigint; leaderEpoch: number };
+
+async function askLeaders(
+  { connections, brokers }: Leaders,
+  partitions: Iterable<Partition>,
+  ask: (connection: Connection, led: readonly Partition[]) => Promise<Answer[]>,
+): Promise<Map<string, EpochOffset>> {
+  const byServer = Map.groupBy(partitions, ({ leader }) =>
+    leader === null ? undefined : brokers.get(leader),
+  );
+  const answers = await Promise.all(
+    Array.from(byServer, ([server, led]) =>
+      server === undefined
+        ? []
+        : connections.send(server, (connection) => ask(connection, led)).catch(() => []),
+    ),
+  );
+  return new Map(
+    answers
+      .flat()
+      .filter(({ errorCode }) => errorCode === 0)
+      .map(({ name, offset, leaderEpoch }) => [name, { offset: Number(offset), leaderEpoch }]),
+  );
+}

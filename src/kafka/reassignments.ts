@@ -1,0 +1,24 @@
+import { listPartitionReassignmentsV0 } from '@platformatic/kafka';
+import type { BrokerConnections } from './broker-connections.ts';
+import { namePartition } from './partitions.ts';
+import { ifAllowed, requestTimeoutMs, sendWithRetries } from './request.ts';
+
+/**
+ * While a partition is reassigned, the metadata lists its old replicas and its new ones together.
+ * @returns by partition name, the smaller of the two replication factors; nothing without the permission to describe the cluster
+ */
+export async function fetchReassignments(connections: BrokerConnections): Promise<Map<string, number>> {
+  const response = await ifAllowed(
+    sendWithRetries(connections, 'controller', 'reassignments cannot be listed', (connection) =>
+      listPartitionReassignmentsV0.api.async(connection, requestTimeoutMs, null),
+    ),
+  );
+  return new Map(
+    (response?.topics ?? []).flatMap(({ name, partitions }) =>
+      partitions.map(({ partitionIndex, replicas, addingReplicas, removingReplicas }) => [
+        namePartition(name, partitionIndex),
+        replicas.length - Math.max(addingReplicas.length, removingReplicas.length),
+      ]),
+    ),
+  );
+}

@@ -1,0 +1,91 @@
+/** The statements about the user's own topics, groups and clients. Observers report findings for them; without one, nothing is proved. */
+import type { Finding, StatementName } from '../../history/entry.ts';
+import type { Check } from './check.ts';
+
+interface Statement {
+  title: string;
+  /** What was not checked, if there is no finding. */
+  subject: string;
+  advice?: string;
+}
+
+export const statements = {
+  'topic-records': {
+    title: 'No topic lost records',
+    subject: 'the records of your topics',
+    advice:
+      'Stop the change, and have the producers send the lost records again. Look for an unclean leader election or a lost disk.',
+  },
+  'unread-records': {
+    title: 'No group lost unread records',
+    subject: 'unread records',
+    advice:
+      'Wait until all groups have caught up before you delete records. If the loss is intended, name the group or the topic with --allow.',
+  },
+  'new-clients': {
+    title: 'New clients can connect',
+    subject: 'new clients',
+    advice:
+      'Repair the credentials, certificates or listeners now: running applications will fail as soon as they reconnect.',
+  },
+  'safe-restarts': {
+    title: 'Each broker was in sync before the next one stopped',
+    subject: 'the order of restarts',
+    advice:
+      'Wait until there are no under-replicated partitions before you stop the next broker; an open port is not enough. If the overlap is intended, add --allow overlapping-restarts.',
+  },
+  'groups-resume': {
+    title: 'Your consumer groups resumed',
+    subject: 'your consumer groups',
+    advice:
+      'Check the logs of these consumers, and restart them. If a group was meant to stop, name it with --allow.',
+  },
+  latency: {
+    title: 'Writes as fast as before',
+    subject: 'latency',
+    advice:
+      'Look for a changed replication setting, a quota or a slow broker. To accept the latency, add --allow latency.',
+  },
+  'leader-spread': { title: 'Leaders spread as before', subject: 'the spread of leaders' },
+  'brokers-measured': {
+    title: 'Every broker that leads your partitions was measured',
+    subject: 'new brokers',
+  },
+} as const satisfies Record<StatementName, Statement>;
+
+/** More failures or notes of one statement than this are only counted. The checklist has all of them. */
+const mostPhrases = 3;
+
+export function checkStatement(name: StatementName, findings: readonly Finding[]): Check {
+  const { title, subject, advice }: Statement = statements[name];
+  const own = findings.filter(({ statement }) => statement === name);
+  const list = (wanted: Finding['state']) => own.filter(({ state, text }) => state === wanted && text !== '');
+  const phrase = (wanted: Finding['state']) => {
+    const texts = list(wanted).map(({ text }) => text);
+    const more = texts.length - mostPhrases;
+    return more > 1
+      ? [...texts.slice(0, mostPhrases), `and ${more} more such cases, which the report lists`]
+      : texts;
+  };
+  const gaps =
+    own.length === 0
+      ? [{ subject, reason: 'the watch did not get that far' }]
+      : list('not-checked').map(({ text, reason = '' }) => ({ subject: text, reason }));
+  const [failures, doubts] = [phrase('broken'), phrase('unknown')];
+  const isProved = own.length > 0 && own.every(({ state }) => state === 'proved');
+  const found = [
+    ...(['broken', 'unknown', 'noted'] as const).flatMap((state) => list(state).map(({ text }) => text)),
+    ...gaps.map(({ subject, reason }) => `not checked: ${subject} (${reason})`),
+  ];
+  return {
+    title,
+    passed: failures.length > 0 ? false : isProved || null,
+    finding: found.join('; ') || (phrase('proved')[0] ?? 'yes'),
+    claims: doubts.length > 0 ? [] : phrase('proved'),
+    failures,
+    doubts,
+    gaps,
+    notes: phrase('noted'),
+    ...(advice !== undefined && { advice }),
+  };
+}

@@ -1,0 +1,65 @@
+/** Compares the brokers of a cluster before and after a change: their versions, features and static settings. */
+import { nameBroker } from '../cluster/watched.ts';
+import { compareItems } from '../kafka/compare-inventory.ts';
+import type { Stock } from '../kafka/stock.ts';
+import { shortenList } from '../text/words.ts';
+
+const nameBrokers = (ids: readonly number[]) =>
+  shortenList(
+    ids
+      .toSorted((a, b) => a - b)
+      .map(nameBroker)
+      .join(', '),
+    3,
+  );
+
+/** "3.9", or "4.3 on broker-1 and 3.9 on broker-2, broker-3". */
+function describeVersions({ brokers }: Stock): { text: string; isMixed: boolean } {
+  const ids = [...brokers.keys()].sort((a, b) => a - b);
+  const byRelease = [...Map.groupBy(ids, (id) => brokers.get(id)!.release)];
+  if (byRelease.length === 1) return { text: byRelease[0]![0], isMixed: false };
+  return {
+    text: byRelease.map(([release, same]) => `${release} on ${nameBrokers(same)}`).join(' and '),
+    isMixed: true,
+  };
+}
+
+export function compareVersions(before: Stock, after: Stock): string[] {
+  const [was, is] = [describeVersions(before), describeVersions(after)];
+  return was.text === is.text || is.isMixed ? [] : [`Kafka is ${is.text}, was ${was.text}`];
+}
+
+/** Such as after a script that has skipped a broker. */
+export function findMixedVersions(before: Stock, after: Stock): string[] {
+  const { text, isMixed } = describeVersions(after);
+  return isMixed && text !== describeVersions(before).text
+    ? [`the brokers have different versions: ${text}`]
+    : [];
+}
+
+export function compareFeatures(before: Stock, after: Stock): string[] {
+  const toItems = ({ features }: Stock) => ({ levels: Object.fromEntries(features) });
+  return compareItems('feature', toItems(before), toItems(after)).map((text) => text.replace(' levels:', ''));
+}
+
+/** A restart with other settings is a usual change, so they are only listed. Brokers with the same difference share a text. */
+export function compareBrokers(before: Stock, after: Stock): string[] {
+  const findOnlyIn = (one: Stock, other: Stock) =>
+    [...one.brokers.keys()].filter((id) => !other.brokers.has(id));
+  const [added, removed] = [findOnlyIn(after, before), findOnlyIn(before, after)];
+  const settings = [...before.brokers].flatMap(([id, { settings }]) =>
+    compareItems('', { '': settings }, { '': after.brokers.get(id)?.settings ?? settings }).map((text) => ({
+      id,
+      text: text.trimStart(),
+    })),
+  );
+  return [
+    ...(added.length === 0 ? [] : [`added: ${nameBrokers(added)}`]),
+    ...(removed.length === 0 ? [] : [`gone: ${nameBrokers(removed)}`]),
+    ...Array.from(
+      Map.groupBy(settings, ({ text }) => text),
+      ([text, same]) =>
+        `${same.length === after.brokers.size ? 'all brokers' : nameBrokers(same.map(({ id }) => id))}${text}`,
+    ),
+  ];
+}

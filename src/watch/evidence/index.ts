@@ -1,0 +1,117 @@
+/**
+ * Collects the evidence for the statements of a verdict, such as "no topic lost records". Each check has a file in this folder, and
+ * reports findings. A statement without a finding counts as not checked: see results/checks/statements.ts.
+ */
+import { readSecurity } from '../../attached/access.ts';
+import { waitUntil } from '../../base/promises.ts';
+import type { Access } from '../../cluster/access.ts';
+import type { Finding } from '../../history/entry.ts';
+import { brokerConnections } from '../../kafka/broker-connections.ts';
+import type { Witness } from '../../runner/change.ts';
+import { matchPatterns } from '../../text/patterns.ts';
+import type { Observation } from '../../workloads/observers/observation.ts';
+import type { WatchPlan } from '../plan.ts';
+import { trackLatency } from './latency.ts';
+import { tryNewClient } from './new-client.ts';
+import { observeOffsets } from './offsets.ts';
+import { observePartitions } from './partitions.ts';
+import { takeSnapshots } from './snapshots.ts';
+import { trackTruncation } from './truncation.ts';
+
+/** The metadata of a large cluster takes long. */
+const metadataTimeoutMs = 10_000;
+const offsetsTimeoutMs = 5_000;
+/** How long restarted brokers may take to be as fast as before. */
+const fastAgainWithinMs = 30_000;
+
+/**
+ * Returns when the state before the change is known.
+ * @param access follows the brokers
+ * @throws Error if no broker answers
+ */
+export async function collectEvidence(
+  plan: WatchPlan,
+  access: Access,
+  { clock, emit, signal: runSignal }: Observation,
+): Promise<Witness> {
+  await using cleanUp = new AsyncDisposableStack();
+  const end = new AbortController();
+  const signal = AbortSignal.any([runSignal, end.signal]);
+  const report = (finding: Finding) => emit({ kind: 'finding', ...finding });
+  const scene = { clock, emit, signal, report, isAllowed: matchPatterns(plan.allowed) };
+  // Separate connections, so that a frozen broker's offsets do not hold up the metadata.
+  const connect = (clientId: string, requestTimeoutMs: number) => {
+    const connections = brokerConnections(access, { clientId, requestTimeoutMs });
+    cleanUp.defer(connections.close);
+    return { ...scene, connections };
+  };
+  const forMetadata = connect('kafka-chaos-topics-observer', metadataTimeoutMs);
+  const forOffsets = connect('kafka-chaos-offsets-observer', offsetsTimeoutMs);
+
+  const snapshots = await takeSnapshots(forMetadata);
+  const truncation = trackTruncation(forOffsets);
+  const latency = trackLatency(scene);
+  const offsets = await observeOffsets(forOffsets, snapshots, truncation);
+  const parts = { plan, access, snapshots, truncation, latency };
+  const partitions = await observePartitions({ ...forMetadata, connections: forOffsets.connections }, parts);
+  const following = [partitions.follow(), offsets.follow()].map((observer) =>
+    observer.catch(({ message }: Error) => {
+      if (!signal.aborted) emit({ kind: 'trouble', what: `the observer of your topics failed: ${message}` });
+    }),
+  );
+  cleanUp.defer(async () => {
+    end.abort();
+    await Promise.all(following);
+  });
+
+  let endedNs = 0;
+  const resources = cleanUp.move();
+  return {
+    notice(entry) {
+      snapshots.notice(entry);
+      partitions.notice(entry);
+      if (entry.type !== 'event') return;
+      if (entry.kind === 'change-began') latency.rememberBaseline();
+      if (entry.kind === 'change-ended') endedNs = entry.timeNs;
+    },
+    async conclude(isHealthy, say) {
+      const waitMs = isHealthy ? plan.experiment.healAtMostMs : 0;
+      // The change may have replaced the password or the certificates in the file.
+      const security = await readSecurity(plan.clientConfig, () => {}).catch(() => access);
+      report(await tryNewClient({ ...security, bootstrapServers: plan.cluster.addresses }, signal));
+      if (latency.isTooSlow() && isHealthy) say('waiting until writes are as fast as before');
+      await Promise.all([
+        offsets.conclude(endedNs, waitMs, say),
+        waitUntil(async () => !latency.isTooSlow(), {
+          atMostMs: Math.min(waitMs, fastAgainWithinMs),
+          pollMs: 500,
+          signal,
+        }),
+      ]);
+      latency.conclude();
+      partitions.conclude();
+      for (const finding of listInvisible(plan)) report(finding);
+      await resources.disposeAsync();
+    },
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
+  };
+}
+
+/** Kafka leaves out what a login may not describe, without an error. */
+function listInvisible({ visible }: WatchPlan): Finding[] {
+  const state = 'not-checked';
+  const topics = { state, text: 'your topics', reason: 'the login lacks Describe on all topics' } as const;
+  const groups = {
+    state,
+    text: 'your consumer groups',
+    reason: 'the login lacks Describe on all groups',
+  } as const;
+  return [
+    ...(visible.allTopics
+      ? []
+      : (['topic-records', 'unread-records'] as const).map((statement) => ({ statement, ...topics }))),
+    ...(visible.allGroups
+      ? []
+      : (['groups-resume', 'unread-records'] as const).map((statement) => ({ statement, ...groups }))),
+  ];
+}

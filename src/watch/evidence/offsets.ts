@@ -1,0 +1,122 @@
+/** Samples the offsets of the user's partitions and consumer groups, and feeds the checks that depend on them. */
+import { waitUntil } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
+import { fetchGroupStates, type GroupState } from '../../kafka/group-states.ts';
+import { sumLags } from '../../kafka/lag.ts';
+import type { Partition } from '../../kafka/partitions.ts';
+import { fetchRetention } from '../../kafka/topic-limits.ts';
+import { pause } from '../../workloads/observers/observation.ts';
+import { emitLags } from '../../workloads/observers/topic-states.ts';
+import { trackGroupProgress } from './group-progress.ts';
+import { type ConnectedScene, listNames } from './scene.ts';
+import type { Snapshots } from './snapshots.ts';
+import type { Truncation } from './truncation.ts';
+import { trackUnreadRecords } from './unread-records.ts';
+
+/** A sample has about 45 bytes for each partition, and 70 for each committed offset. These pauses keep each below 20 KB/s. */
+const pausesMs = { shortest: 500, perPartition: 2.5, perCommittedOffset: 5 };
+/** Longer than the default session of a consumer (45 s), after which a dead one is no member any more. */
+const groupsResumeWithinMs = 60_000;
+/** A new leader knows its high watermark only after its followers have fetched from it. */
+const leadersAnswerWithinMs = 10_000;
+
+export interface OffsetObserver {
+  /** Returns when the scene has ended, or `conclude` is called. */
+  follow(): Promise<void>;
+  /** @param endedNs when the change ended @param waitMs how long the cluster may still need */
+  conclude(endedNs: number, waitMs: number, say: Say): Promise<void>;
+}
+
+/** Returns when it has the offsets from before the change. */
+export async function observeOffsets(
+  scene: ConnectedScene,
+  snapshots: Snapshots,
+  truncation: Truncation,
+): Promise<OffsetObserver> {
+  const { connections, clock, emit, signal } = scene;
+  const topics = [
+    ...new Set(
+      snapshots
+        .latest()
+        .partitions.values()
+        .map(({ topic }) => topic),
+    ),
+  ];
+  const fetchGroups = () => fetchGroupStates(connections, snapshots.latest().brokers.values());
+  await truncation.sample(snapshots.latest());
+  let groups: ReadonlyMap<string, GroupState> = await fetchGroups();
+  const progress = trackGroupProgress(scene, groups, truncation.ends);
+  const unread = trackUnreadRecords(scene, await fetchRetention(scene, topics), truncation.ends);
+  const emitChangedLags = emitLags(emit);
+
+  const sampleGroups = () =>
+    unread.sample(snapshots.latest(), async () => {
+      const askedNs = clock.now();
+      groups = await fetchGroups();
+      progress.add(groups, askedNs);
+      emitChangedLags(sumLags(groups, truncation.ends));
+      return groups;
+    });
+  // The first sample finds the partitions that groups read, and the second one their log start offsets.
+  await sampleGroups();
+  await sampleGroups();
+
+  const concluding = new AbortController();
+  const end = AbortSignal.any([signal, concluding.signal]);
+  const repeat = async (sample: () => Promise<unknown>, getPauseMs: () => number) => {
+    for (;;) {
+      await pause(Math.max(pausesMs.shortest, getPauseMs()), end);
+      if (end.aborted) return;
+      await sample();
+    }
+  };
+  const countOffsets = () => groups.values().reduce((sum, { offsets }) => sum + offsets.size + 1, 0);
+  const getGroupPauseMs = () => pausesMs.perCommittedOffset * countOffsets();
+  let following: Promise<unknown> | undefined;
+
+  return {
+    async follow() {
+      following = Promise.all([
+        repeat(
+          () => truncation.sample(snapshots.latest()),
+          () => pausesMs.perPartition * snapshots.latest().partitions.size,
+        ),
+        repeat(sampleGroups, getGroupPauseMs),
+      ]);
+      await following;
+    },
+    async conclude(endedNs, waitMs, say) {
+      concluding.abort();
+      await following;
+      let unanswered: Partition[] = [];
+      const haveLeadersAnswered = async () => {
+        snapshots.hurry();
+        unanswered = await truncation.sample(snapshots.latest());
+        return unanswered.every(({ leader }) => leader === null);
+      };
+      await waitUntil(haveLeadersAnswered, {
+        atMostMs: Math.min(waitMs, leadersAnswerWithinMs),
+        pollMs: 1_000,
+        signal,
+      });
+      truncation.conclude(snapshots.latest(), unanswered);
+
+      let samples = 0;
+      const haveGroupsResumed = async () => {
+        await sampleGroups();
+        const awaited = progress.findAwaited(endedNs);
+        if (awaited.length > 0 && ++samples === 3) say(`waiting for consumer groups: ${listNames(awaited)}`);
+        return awaited.length === 0;
+      };
+      const pollMs = Math.min(5_000, Math.max(1_000, getGroupPauseMs()));
+      await waitUntil(haveGroupsResumed, {
+        atMostMs: Math.min(waitMs, groupsResumeWithinMs),
+        pollMs,
+        signal,
+      });
+      unread.conclude();
+      // In a cluster that is not healthy, consumers cannot be expected to work.
+      if (waitMs > 0) progress.conclude(endedNs);
+    },
+  };
+}

@@ -1,0 +1,31 @@
+/** What all observers of a watch share. */
+import type { Finding } from '../../history/entry.ts';
+import type { BrokerConnections } from '../../kafka/broker-connections.ts';
+import type { ClusterState, Partition } from '../../kafka/partitions.ts';
+import { shortenList } from '../../text/words.ts';
+import type { Observation } from '../../workloads/observers/observation.ts';
+
+export interface Scene extends Observation {
+  /** Whether `--allow` names this topic, group or keyword. */
+  isAllowed(name: string): boolean;
+  /** Records evidence for or against one statement of the verdict. */
+  report(finding: Finding): void;
+}
+
+export interface ConnectedScene extends Scene {
+  connections: BrokerConnections;
+}
+
+export interface SeenPartition extends Partition {
+  /** When its leader last changed, in ns since the run began. */
+  movedNs: number;
+}
+
+export interface Snapshot extends ClusterState {
+  /** When the metadata was requested, in ns since the run began. */
+  askedNs: number;
+  partitions: ReadonlyMap<string, SeenPartition>;
+}
+
+/** "a, b, c and 12 more". */
+export const listNames = (names: Iterable<string>): string => shortenList([...names].join(', '), 3);

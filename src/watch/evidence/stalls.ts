@@ -1,0 +1,77 @@
+/**
+ * Finds the partitions on which writes wait although their metadata looks healthy. kafka-chaos never writes to the user's partitions,
+ * so it concludes this from the brokers that they share with the probed ones.
+ */
+import type { Silence } from './heartbeats.ts';
+import type { SeenPartition } from './scene.ts';
+
+export interface Probed {
+  partition: SeenPartition;
+  /** When the last write was acknowledged, in ns since the run began. */
+  acknowledgedNs: number;
+  /** Whether that is long enough ago for an outage. */
+  isStalled: boolean;
+  /** Whether it has a leader and enough in-sync replicas. */
+  looksWritable: boolean;
+}
+
+export interface Stalls {
+  /** @returns since when writes with acks=all wait, in ns since the run began; undefined if they do not */
+  findStart(partition: SeenPartition): number | undefined;
+  /** Stays the same as long as the answers do. Empty if no write waits. */
+  key: string;
+}
+
+/** Returns a function that is called regularly. */
+export function trackStalls(): (
+  silent: ReadonlyMap<number, Silence>,
+  probed: readonly Probed[],
+  nowNs: number,
+) => Stalls {
+  /** By probed partition, when its stall last had another cause than its leader. */
+  const explainedNs = new Map<string, number>();
+  return (silent, probed, nowNs) => {
+    // A broker that only this machine cannot reach still replicates.
+    const isReplicating = (broker: number, { noticedNs }: Silence) =>
+      probed.some(
+        ({ partition, acknowledgedNs }) => partition.isr.includes(broker) && acknowledgedNs > noticedNs,
+      );
+    const dead = new Map([...silent].filter(([broker, silence]) => !isReplicating(broker, silence)));
+    const findSilenceStart = ({ leader, isr }: SeenPartition) =>
+      Math.min(...isr.map((id) => (id === leader ? silent : dead).get(id)?.sinceNs ?? Infinity));
+
+    for (const { partition, looksWritable } of probed) {
+      if (!looksWritable || findSilenceStart(partition) < Infinity) explainedNs.set(partition.name, nowNs);
+    }
+    const unexplained = probed
+      .filter(({ partition, isStalled }) => isStalled && explainedNs.get(partition.name) !== nowNs)
+      .map(({ partition, acknowledgedNs }) => ({
+        ...partition,
+        acknowledgedNs,
+        sinceNs: Math.max(acknowledgedNs, explainedNs.get(partition.name) ?? 0),
+      }));
+    // While new leaders take over, the partitions that have moved wait as long as the probed ones.
+    const moved = unexplained.filter(({ movedNs, acknowledgedNs }) => movedNs >= acknowledgedNs);
+    const hasHealthyPartition = (broker: number | null) =>
+      probed.some(({ partition, isStalled }) => partition.leader === broker && !isStalled);
+    const atSlowLeaders = unexplained.filter(
+      (each) => !moved.includes(each) && !hasHealthyPartition(each.leader),
+    );
+
+    return {
+      key: [...silent.keys(), ...dead.keys(), ...[...moved, ...atSlowLeaders].map(({ name }) => name)].join(),
+      findStart(partition) {
+        const { leader, isr, movedNs } = partition;
+        const alike = [
+          ...moved.filter(({ acknowledgedNs }) => movedNs >= acknowledgedNs),
+          // A leader can be slow because of its followers, and a partition without any does not wait for them.
+          ...atSlowLeaders.filter(
+            (each) => each.leader === leader && (isr.length > 1 || each.isr.length === 1),
+          ),
+        ];
+        const startNs = Math.min(findSilenceStart(partition), ...alike.map(({ sinceNs }) => sinceNs));
+        return startNs < Infinity ? startNs : undefined;
+      },
+    };
+  };
+}

@@ -1,0 +1,127 @@
+/**
+ * Checks that the user's topics lose no records, without reading any. It remembers the high watermark and the leader epoch of each
+ * partition. After an election, it asks the new leader where that epoch ends (KIP-320). If it ends below the high watermark, records
+ * were cut off, even if the log has grown again since.
+ */
+import { nameBroker } from '../../cluster/watched.ts';
+import { isOwn } from '../../kafka/own-resources.ts';
+import { type EpochOffset, findEpochEnds, listOffsets, logPositions } from '../../kafka/partition-offsets.ts';
+import { getTopic, type Partition } from '../../kafka/partitions.ts';
+import { pluralize } from '../../text/words.ts';
+import type { Silence } from './heartbeats.ts';
+import { type ConnectedScene, listNames, type Snapshot } from './scene.ts';
+
+interface Mark extends EpochOffset {
+  topicId: string;
+  /** The first high watermark that was seen in this epoch. The records above it were written in this epoch. */
+  firstOffset: number;
+}
+
+export interface Truncation {
+  /** The latest high watermarks, by partition name. */
+  ends: ReadonlyMap<string, EpochOffset>;
+  /** Looks for unclean elections. */
+  add(snapshot: Snapshot, silent: ReadonlyMap<number, Silence>): void;
+  /** Reads all high watermarks, and compares them with the last ones. @returns the partitions whose leader did not answer */
+  sample(snapshot: Snapshot): Promise<Partition[]>;
+  /** @param unanswered what the last sample returned */
+  conclude(snapshot: Snapshot, unanswered: readonly Partition[]): void;
+}
+
+export function trackTruncation({ connections, report, isAllowed }: ConnectedScene): Truncation {
+  const marks = new Map<string, Mark>();
+  const truncated = new Set<string>();
+  /** Partitions whose in-sync replicas were all down in the last snapshot. */
+  let stranded = new Map<string, Partition>();
+  /** By partition, the out-of-sync replica that became its leader. */
+  const uncleanLeaders = new Map<string, number>();
+  // A team that allows a topic to stop has not agreed to lose its records.
+  const mayLose = (topic: string) => isAllowed(topic) && isAllowed('lost-records');
+  const getMark = ({ name, topicId }: Partition) => {
+    const mark = marks.get(name);
+    return mark?.topicId === topicId ? mark : undefined;
+  };
+
+  const reportLosses = (losses: readonly { partition: Partition; count: number }[]) => {
+    for (const [topic, same] of Map.groupBy(losses, ({ partition }) => partition.topic)) {
+      const count = same.reduce((sum, each) => sum + each.count, 0);
+      const where = listNames(same.map(({ partition }) => partition.name));
+      const text = `topic ${topic} lost at least ${pluralize(count, 'record')}: the log of ${where} was truncated`;
+      report({ statement: 'topic-records', state: mayLose(topic) ? 'noted' : 'broken', text });
+      truncated.add(topic);
+    }
+  };
+
+  return {
+    ends: marks,
+    add({ partitions }, silent) {
+      for (const before of stranded.values()) {
+        const { topicId, leader = null } = partitions.get(before.name) ?? {};
+        if (topicId === before.topicId && leader !== null && !before.isr.includes(leader))
+          uncleanLeaders.set(before.name, leader);
+      }
+      // With eligible leader replicas, the ISR can be empty, and an election from outside of it is safe.
+      const isStranded = ({ topic, leader, isr }: Partition) =>
+        !isOwn(topic) && isr.length > 0 && (leader === null || isr.every((id) => silent.has(id)));
+      stranded = new Map(partitions.entries().filter(([, each]) => isStranded(each)));
+    },
+    async sample({ brokers, partitions }) {
+      const leaders = { connections, brokers };
+      const wanted = [...partitions.values()].filter(({ topic }) => !isOwn(topic));
+      const ends = await listOffsets(leaders, wanted, () => logPositions.highWatermark);
+      const answered = wanted.filter(({ name }) => ends.has(name));
+      const suspects = new Set(
+        answered.filter((each) => {
+          const [mark, end] = [getMark(each), ends.get(each.name)!];
+          return mark !== undefined && (end.leaderEpoch !== mark.leaderEpoch || end.offset < mark.offset);
+        }),
+      );
+      const epochEnds = await findEpochEnds(leaders, suspects, (each) => getMark(each)!.leaderEpoch);
+      const checked = new Set(answered.filter((each) => !suspects.has(each) || epochEnds.has(each.name)));
+      const losses = [...suspects.intersection(checked)].map((partition) => ({
+        partition,
+        count: countLost(getMark(partition)!, epochEnds.get(partition.name)!, ends.get(partition.name)!),
+      }));
+      reportLosses(losses.filter(({ count }) => count > 0));
+      for (const partition of checked) {
+        const [mark, end] = [getMark(partition), ends.get(partition.name)!];
+        const firstOffset = mark === undefined || suspects.has(partition) ? end.offset : mark.firstOffset;
+        marks.set(partition.name, { ...end, topicId: partition.topicId, firstOffset });
+      }
+      return wanted.filter((each) => !checked.has(each));
+    },
+    conclude({ partitions }, unanswered) {
+      const statement = 'topic-records';
+      for (const [name, leader] of uncleanLeaders) {
+        if (truncated.has(getTopic(name)) || mayLose(getTopic(name))) continue;
+        const text = `${name} may have lost its newest records: ${nameBroker(leader)} became its leader although it was out of sync`;
+        report({ statement, state: 'unknown', text });
+      }
+      const unchecked = unanswered.filter(({ topic }) => !isAllowed(topic)).map(({ name }) => name);
+      if (unchecked.length > 0) {
+        const text = `the records of ${listNames(unchecked)}`;
+        report({ statement, state: 'not-checked', text, reason: 'no leader answered' });
+      }
+      const skipped = new Set(unanswered.map(({ name }) => name));
+      const checked = partitions.values().filter(({ name }) => marks.has(name) && !skipped.has(name));
+      const topics = new Set(checked.filter(({ isInternal }) => !isInternal).map(({ topic }) => topic));
+      const count = pluralize(
+        topics.difference(truncated).size,
+        truncated.size > 0 ? 'other topic' : 'topic',
+      );
+      report({ statement, state: 'proved', text: topics.size === 0 ? '' : `no records lost in ${count}` });
+    },
+  };
+}
+
+/**
+ * @param epochEnd where the epoch of the mark ends in the log of the present leader
+ * @param end the present high watermark
+ * @returns how many records below the mark are gone, at least
+ */
+export function countLost(mark: Omit<Mark, 'topicId'>, epochEnd: EpochOffset, end: EpochOffset): number {
+  if (epochEnd.offset < 0) return Math.max(0, mark.offset - end.offset);
+  // A leader without this epoch has other records at these offsets, however long its log is.
+  const ofEpoch = epochEnd.leaderEpoch < mark.leaderEpoch ? mark.offset - mark.firstOffset : 0;
+  return Math.max(0, ofEpoch, mark.offset - epochEnd.offset);
+}

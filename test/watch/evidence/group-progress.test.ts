@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import { trackGroupProgress } from '../../../src/watch/evidence/group-progress.ts';
+import { createScene } from './scene.ts';
+
+/**
+ * The topic gets 10 records a second, and the change ends at second 10.
+ * @param getState the group's offset and whether it has members, by second
+ */
+function follow(
+  getState: (second: number) => [offset: number, hasMembers: boolean],
+  name = 'billing',
+  perSecond = 10,
+) {
+  const { scene, time, said } = createScene();
+  const ends = new Map([['orders-0', { offset: 100, leaderEpoch: 0 }]]);
+  const read = () => {
+    const [offset, hasMembers] = getState(time.second);
+    return new Map([[name, { hasMembers, offsets: new Map([['orders-0', offset]]) }]]);
+  };
+  const progress = trackGroupProgress(scene, read(), ends);
+  while (time.second++ < 69) {
+    ends.set('orders-0', { offset: 100 + perSecond * time.second, leaderEpoch: 0 });
+    progress.add(read(), time.second * 1e9);
+  }
+  progress.conclude(10e9);
+  return { said: said(), awaited: progress.findAwaited(10e9) };
+}
+
+const upTo = (second: number) => 100 + 10 * second;
+
+test('a consumer that restarts and resumes is fine', () => {
+  const result = follow((second) => (second > 5 && second < 30 ? [upTo(5), false] : [upTo(second), true]));
+  expect(result).toEqual({ said: [], awaited: [] });
+});
+
+test('a group that has lost its members fails if records wait for it', () => {
+  const dies = (second: number): [number, boolean] => [upTo(Math.min(second, 5)), second <= 5];
+  expect(follow(dies).said).toEqual([
+    'broken: group billing had members and has none, with 639 records waiting',
+  ]);
+  expect(follow((second) => [100, second <= 5], 'job', 0).said).toEqual([
+    'noted: group job had members and has none',
+  ]);
+  expect(follow(dies, 'console-consumer-4711').said).toEqual([]);
+});
+
+test('a group that committed regularly and has stopped fails, with or without members', () => {
+  for (const hasMembers of [true, false]) {
+    expect(follow((second) => [upTo(Math.min(second, 5)), hasMembers]).said).toEqual([
+      'broken: group billing has not committed for 60.0 s since the change, with 639 records waiting',
+    ]);
+  }
+});
+
+test('groups that were idle or stuck before are not awaited', () => {
+  expect(follow(() => [100, false])).toEqual({ said: [], awaited: [] });
+  expect(follow(() => [7, true])).toEqual({ said: [], awaited: [] });
+});
+
+test('finds an offset that went back, although the group has caught up again', () => {
+  expect(follow((second) => [second === 6 ? 0 : upTo(second), true]).said).toEqual([
+    'broken: group billing read records again: its offset of orders-0 went back from 100 to 0',
+  ]);
+});
+
+test('cannot tell a reset to the end from a rare commit of a consumer without membership', () => {
+  expect(follow((second) => [second < 6 ? 7 : upTo(6), false]).said).toEqual([
+    'not-checked: whether group billing skipped records',
+  ]);
+});

@@ -1,0 +1,57 @@
+/** Leaders that answer ListOffsets and OffsetForLeaderEpoch from logs that a test describes. */
+import { type Connection, Reader, type Writer } from '@platformatic/kafka';
+import type { BrokerConnections } from '../../../src/kafka/broker-connections.ts';
+
+export interface Log {
+  start?: number;
+  end: number;
+  /** The first offset of each leader epoch, as in a broker's leader-epoch-checkpoint. The last epoch is the present one. */
+  epochs?: [epoch: number, offset: number][];
+  /** The age of the record at an offset. By default, all records are new. */
+  ageMs?: (offset: number) => number;
+}
+
+const listOffsetsKey = 2;
+
+export function leadersOf(logs: Record<string, Log>): BrokerConnections {
+  const listOffset = ({ start = 0, end, ageMs = () => 0 }: Log, timestamp: number) => {
+    if (timestamp < 0) return timestamp === -1 ? end : start;
+    const offsets = Array.from({ length: end - start }, (_, i) => start + i);
+    return offsets.find((offset) => Date.now() - ageMs(offset) >= timestamp) ?? -1;
+  };
+  const answer = (apiKey: number, r: Reader) => {
+    r.readInt32();
+    if (apiKey === listOffsetsKey) r.readInt8();
+    const topics = r.readArray(() => {
+      const name = r.readString();
+      const partitions = r.readArray(() => {
+        const [index] = [r.readInt32(), r.readInt32()];
+        const log = logs[`${name}-${index}`]!;
+        const { epochs = [[0, 0]], end } = log;
+        if (apiKey === listOffsetsKey) {
+          const offset = BigInt(listOffset(log, Number(r.readInt64())));
+          return { partitionIndex: index, errorCode: 0, offset, leaderEpoch: epochs.at(-1)![0] };
+        }
+        const wanted = r.readInt32();
+        const endOffset = BigInt(epochs.find(([epoch]) => epoch > wanted)?.[1] ?? end);
+        const leaderEpoch = epochs.findLast(([epoch]) => epoch <= wanted)?.[0] ?? wanted;
+        return { partition: index, errorCode: 0, endOffset, leaderEpoch };
+      });
+      return { name, topic: name, partitions };
+    });
+    return { topics };
+  };
+  const connection = {
+    send(apiKey: number, _version: number, create: () => Writer, ...rest: unknown[]) {
+      (rest.at(-1) as (error: null, answer: unknown) => void)(
+        null,
+        answer(apiKey, Reader.from(create().buffer)),
+      );
+    },
+  } as unknown as Connection;
+  return {
+    send: (_, request) => request(connection),
+    sendToAny: (request) => request(connection),
+    close: async () => {},
+  };
+}

@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import type { Retention } from '../../../src/kafka/topic-limits.ts';
+import { trackUnreadRecords } from '../../../src/watch/evidence/unread-records.ts';
+import { type Log, leadersOf } from './logs.ts';
+import { createScene, partition, snapshot } from './scene.ts';
+
+const hour = 3_600_000;
+
+/** @param steps the log start offset and the group's offset at each sample, in a log that ends at 5,000 */
+async function follow(
+  steps: [start: number, committed: number][],
+  {
+    ageMs = () => 0,
+    allowed = [],
+    topic = 'orders',
+    ...limits
+  }: Partial<Retention> & Pick<Log, 'ageMs'> & { allowed?: string[]; topic?: string } = {},
+) {
+  const name = `${topic}-0`;
+  const logs: Record<string, Log> = {};
+  const { scene, said } = createScene(allowed, leadersOf(logs));
+  const retention = new Map([[topic, { ms: hour, isLimitedBySize: false, ...limits }]]);
+  const unread = trackUnreadRecords(scene, retention, new Map([[name, { offset: 5_000, leaderEpoch: 0 }]]));
+  for (const [start, committed] of [steps[0]!, ...steps]) {
+    logs[name] = { start, end: 5_000, ageMs };
+    const groups = new Map([['billing', { hasMembers: true, offsets: new Map([[name, committed]]) }]]);
+    await unread.sample(snapshot(0, [partition(name)]), async () => groups);
+  }
+  unread.conclude();
+  return said();
+}
+
+test('finds records that were deleted before a group had read them, also if it has moved on', async () => {
+  const lost = ['broken: group billing lost 4,600 records of topic orders, which were deleted unread'];
+  expect(
+    await follow([
+      [0, 400],
+      [5_000, 400],
+    ]),
+  ).toEqual(lost);
+  expect(
+    await follow([
+      [0, 400],
+      [5_000, 400],
+      [5_000, 5_000],
+    ]),
+  ).toEqual(lost);
+});
+
+test('deleting what a group has read is harmless, even if it read it a moment before', async () => {
+  expect(
+    await follow([
+      [0, 400],
+      [450, 450],
+    ]),
+  ).toEqual([]);
+});
+
+test('retention explains only the records that were old enough', async () => {
+  const ageMs = (offset: number) => (offset < 1_000 ? 2 * hour : 0);
+  expect(
+    await follow(
+      [
+        [0, 400],
+        [1_000, 400],
+      ],
+      { ageMs },
+    ),
+  ).toEqual([]);
+  expect(
+    (
+      await follow(
+        [
+          [0, 400],
+          [1_500, 400],
+        ],
+        { ageMs },
+      )
+    )[0],
+  ).toMatch(/^broken: .* lost 500 records/);
+});
+
+test('a limit on the size may explain a loss, but not an empty log', async () => {
+  expect(
+    (
+      await follow(
+        [
+          [0, 400],
+          [1_000, 400],
+        ],
+        { isLimitedBySize: true },
+      )
+    )[0],
+  ).toMatch(/^noted: .*possibly/);
+  expect(
+    (
+      await follow(
+        [
+          [0, 400],
+          [5_000, 400],
+        ],
+        { isLimitedBySize: true },
+      )
+    )[0],
+  ).toMatch(/^broken/);
+});
+
+test('a group that the log had passed before is not in use', async () => {
+  expect(
+    await follow([
+      [500, 400],
+      [5_000, 400],
+    ]),
+  ).toEqual([]);
+});
+
+test('a jump over deleted records between two samples is not proved harmless', async () => {
+  expect(
+    await follow([
+      [0, 400],
+      [5_000, 5_000],
+    ]),
+  ).toEqual(['unknown: group billing may have skipped 4,600 records that were deleted from topic orders']);
+  expect(
+    await follow(
+      [
+        [0, 400],
+        [5_000, 5_000],
+      ],
+      { topic: 'app-repartition' },
+    ),
+  ).toEqual([]);
+});
+
+test('a loss that was allowed is only noted', async () => {
+  expect(
+    await follow(
+      [
+        [0, 400],
+        [5_000, 400],
+      ],
+      { allowed: ['bill*'] },
+    ),
+  ).toEqual(['noted: group billing lost 4,600 records of topic orders, which were deleted unread']);
+});
