@@ -65,6 +65,11 @@ export function findEpochEnds(
   });
 }
 
+/** Asks for no offsets. That is the smallest request that a broker answers, and it needs no permission. */
+export async function sendHeartbeat(connection: Connection): Promise<void> {
+  await listOffsetsV7.api.async(connection, consumerReplica, readUncommitted, []);
+}
+
 /** With the current leader epoch in the request, a broker that has lost the leadership without knowing it does not answer. */
 function toRequest<Fields>(partitions: readonly Partition[], getFields: (partition: Partition) => Fields) {
   return Array.from(

@@ -2,10 +2,10 @@
  * Finds out which brokers answer. A dead broker stays in the metadata until its session expires, so metadata alone misses most of the
  * outage that it causes.
  */
-import { listOffsetsV7 } from '@platformatic/kafka';
 import type { RunClock } from '../../history/clock.ts';
 import type { BrokerConnections } from '../../kafka/broker-connections.ts';
 import { platformaticError } from '../../kafka/client-errors.ts';
+import { sendHeartbeat } from '../../kafka/partition-offsets.ts';
 
 export interface Silence {
   /** When the broker last answered, in ns since the run began. */
@@ -46,8 +46,7 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock)
     pulse.isAsking = true;
     pulse.waitedTicks ??= 0;
     try {
-      // The smallest request that a broker answers, and it needs no permission.
-      await connections.send(server, (connection) => listOffsetsV7.api.async(connection, -1, 0, []));
+      await connections.send(server, sendHeartbeat);
       Object.assign(pulse, { answeredNs: clock.now(), waitedTicks: null, isClosed: false });
       silent.delete(broker);
     } catch (error) {

@@ -88,6 +88,7 @@ export function literalUpgrade(changes: Partial<Run> = {}): Run {
       { name: 'fault', atMs: 10_000 },
     ],
     faults: [],
+    newClients: { ...availability([]), ok: 90 },
     actions: fullUpgrade,
     produce: availability([], []),
     consume: availability([], []),
