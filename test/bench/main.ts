@@ -5,12 +5,14 @@ import { benchBoot } from './boot.ts';
 import { benchCalibrate } from './calibrate.ts';
 import { benchCheck } from './check.ts';
 import { benchProbe } from './probe.ts';
+import { benchWatch } from './watch.ts';
 
 const benchmarks: Record<string, (repeats: number, mode: string | undefined) => Promise<boolean>> = {
   boot: benchBoot,
   calibrate: benchCalibrate,
   check: benchCheck,
   probe: benchProbe,
+  watch: benchWatch,
 };
 
 const [name = '', repeats, mode] = process.argv.slice(2);
