@@ -1,0 +1,50 @@
+/** The observers of a watch on 50,000 partitions. No machine of this size runs such a cluster, so its broker is a mock. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { createEmit, startClock } from '../../../src/history/clock.ts';
+import { measureChange } from '../../../src/history/measures/change.ts';
+import { combineFolds } from '../../../src/history/measures/fold.ts';
+import { measureOtherTopics } from '../../../src/history/measures/other-topics.ts';
+import { describeOtherTopics } from '../../../src/reports/other-topics.ts';
+import { formatRows } from '../../../src/reports/rows.ts';
+import { checkTopicOutages } from '../../../src/results/checks/change-outages.ts';
+import { decide } from '../../../src/results/checks/verdict.ts';
+import { collectEvidence } from '../../../src/watch/evidence/index.ts';
+import type { WatchPlan } from '../../../src/watch/plan.ts';
+import { literalRun } from '../../results/literal-results.ts';
+import { startLargeCluster } from './large-cluster.ts';
+
+test('A12: one topic of 500 has no leaders for 15 s, and no broker leaves', async () => {
+  using cluster = await startLargeCluster();
+  const addresses = [cluster.address];
+  const plan = {
+    cluster: { release: '3.9', brokers: [{ id: 1 }], addresses },
+    topic: { name: 'kafka-chaos-watch-1', isNew: false },
+    experiment: { workload: { intervalMs: 100 }, healAtMostMs: 10_000 },
+    allowed: [],
+    visible: { allTopics: true, allGroups: true },
+  } as unknown as WatchPlan;
+  const clock = startClock();
+  const measures = combineFolds({ change: measureChange(), otherTopics: measureOtherTopics() });
+  const emit = createEmit(clock, measures.add);
+  const { signal } = new AbortController();
+  await using witness = await collectEvidence(plan, { bootstrapServers: addresses }, { clock, emit, signal });
+
+  emit({ kind: 'change-began', command: null, maxOutageMs: 10_000, allowed: [] });
+  await sleep(7_000);
+  cluster.state.offlineTopic = 'topic-7';
+  await sleep(15_000);
+  cluster.state.offlineTopic = '';
+  await sleep(6_000);
+  await witness.conclude(true, () => {});
+
+  const { change, otherTopics } = measures.result();
+  const { verdict, reasons } = decide(checkTopicOutages(literalRun({ otherTopics }), change!, 10_000));
+  const rows = formatRows(describeOtherTopics({ change, otherTopics }));
+  console.log(`${verdict}: ${reasons}\n${rows}`);
+  const [affected, ...others] = otherTopics!.affected;
+  expect({ topic: affected?.topic, others }).toEqual({ topic: 'topic-7', others: [] });
+  expect(Math.abs(affected!.outageMs! - 15_000)).toBeLessThanOrEqual(change!.resolutionMs!);
+  expect(verdict).not.toBe('go');
+  expect(rows).toMatch(/polled every \d/);
+});
