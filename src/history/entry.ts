@@ -297,6 +297,7 @@ export const statementNames = [
   'topic-records',
   'unread-records',
   'new-clients',
+  'permissions-kept',
   'safe-restarts',
   'groups-resume',
   'latency',

@@ -7,6 +7,8 @@ import { getResponse } from './request.ts';
 
 export interface GroupState {
   hasMembers: boolean;
+  /** Whether it has ever had members. Consumers that use `assign()` commit without joining. */
+  isSubscriber: boolean;
   /** Committed offsets by partition name. */
   offsets: ReadonlyMap<string, number>;
 }
@@ -26,9 +28,9 @@ export async function fetchGroupStates(
 
 async function fetchCoordinated(connection: Connection): Promise<[string, GroupState][]> {
   const { groups } = await listGroupsV4.api.async(connection, [], []);
-  const states = new Map(groups.map(({ groupId, groupState }) => [groupId, groupState]));
+  const listed = new Map(groups.map((group) => [group.groupId, group]));
   // No topics means all topics. This version of the request has no member epoch.
-  const wanted = [...states.keys()]
+  const wanted = [...listed.keys()]
     .filter((groupId) => !isOwn(groupId))
     .map((groupId) => ({ groupId, memberEpoch: -1, topics: null }));
   const found: [string, GroupState][] = [];
@@ -42,8 +44,9 @@ async function fetchCoordinated(connection: Connection): Promise<[string, GroupS
           .filter(({ committedOffset }) => committedOffset >= 0)
           .map((each) => [namePartition(name, each.partitionIndex), Number(each.committedOffset)] as const),
       );
-      const hasMembers = !['Empty', 'Dead'].includes(states.get(groupId)!);
-      found.push([groupId, { hasMembers, offsets: new Map(offsets) }]);
+      const { groupState, protocolType } = listed.get(groupId)!;
+      const hasMembers = !['Empty', 'Dead'].includes(groupState);
+      found.push([groupId, { hasMembers, isSubscriber: protocolType !== '', offsets: new Map(offsets) }]);
     }
   }
   return found;

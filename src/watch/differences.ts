@@ -63,7 +63,7 @@ export function compareStock(
 }
 
 /** The names in a difference that a pattern can match: of the topic, group, user or ACL's resource, and of the setting. */
-function listSubjects(text: string): string[] {
+export function listSubjects(text: string): string[] {
   const places = [
     /^(?:topic|group|SCRAM user) (.+?)(?::| is missing| was added)/,
     /: (\S+) is /,

@@ -62,6 +62,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
     ...(change.command === null ? [] : [checkCommand(change)]),
     check('new-clients'),
     checkContent(run, change),
+    check('permissions-kept'),
     ifWaited(claiming('healthy at the end', checkHealthAfter(run))),
     check('safe-restarts'),
     ...checkAllOutages(run, change, ifWaited),

@@ -28,6 +28,11 @@ export const statements = {
     advice:
       'Repair the credentials, certificates or listeners now: running applications will fail as soon as they reconnect.',
   },
+  'permissions-kept': {
+    title: 'No permission was withdrawn for a time',
+    subject: 'ACLs',
+    advice: 'Add new ACLs before you delete old ones, and check that the applications have recovered.',
+  },
   'safe-restarts': {
     title: 'Each broker was in sync before the next one stopped',
     subject: 'the order of restarts',
@@ -35,10 +40,10 @@ export const statements = {
       'Wait until there are no under-replicated partitions before you stop the next broker; an open port is not enough. If the overlap is intended, add --allow overlapping-restarts.',
   },
   'groups-resume': {
-    title: 'Your consumer groups resumed',
+    title: 'Your consumer groups resumed where they were',
     subject: 'your consumer groups',
     advice:
-      'Check the logs of these consumers, and restart them. If a group was meant to stop, name it with --allow.',
+      'Check the logs and the offsets of these consumers. If a group was meant to stop or to be reset, name it with --allow.',
   },
   latency: {
     title: 'Writes as fast as before',

@@ -4,6 +4,7 @@ import { sumLag } from '../../kafka/lag.ts';
 import type { EpochOffset } from '../../kafka/partition-offsets.ts';
 import { getTopic } from '../../kafka/partitions.ts';
 import { formatDuration, pluralize } from '../../text/words.ts';
+import { type OffsetResets, trackOffsetResets } from './offset-resets.ts';
 import type { Scene } from './scene.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;
@@ -20,10 +21,9 @@ interface Progress {
   /** The time of the sample before the one that showed the last commit. */
   committedAfterNs: number;
   longestPauseNs: number;
-  /** Whether it had members in any sample. */
-  wasJoined: boolean;
-  /** An offset that went below its value before the change. */
-  rewind?: { partition: string; offset: number };
+  /** In how many of the latest samples no coordinator listed it. */
+  missed: number;
+  resets: OffsetResets;
 }
 
 export interface GroupProgress {
@@ -38,6 +38,8 @@ export interface GroupProgress {
 const regularWithinNs = 20e9;
 /** The marker at the end of a transaction takes an offset that consumers do not commit. */
 const markerOffsets = 1;
+/** A group that is missing for longer was deleted, which the comparison at the end reports. */
+const mostMissedSamples = 2;
 
 /** @param groups as they were before the change */
 export function trackGroupProgress(
@@ -48,17 +50,23 @@ export function trackGroupProgress(
   const countUnread = ([partition, offset]: [string, number]) =>
     Math.max(0, sumLag([[partition, offset]], ends) - markerOffsets);
   const tracked = new Map<string, Progress>();
-  for (const [name, first] of groups) {
+  const withoutAllowed = (group: GroupState): GroupState => ({
+    ...group,
+    offsets: new Map(group.offsets.entries().filter(([partition]) => !isAllowed(getTopic(partition)))),
+  });
+  for (const [name, group] of groups) {
+    const first = withoutAllowed(group);
     // People start and stop console consumers all the time.
     if (first.offsets.size === 0 || isAllowed(name) || name.startsWith('console-consumer-')) continue;
     const inUse = new Set([...first.offsets].filter((each) => countUnread(each) === 0).map(([key]) => key));
     const times = { lastNs: clock.now(), committedAfterNs: 0, longestPauseNs: 0 };
-    tracked.set(name, { first, inUse, last: first, commits: 0, wasJoined: first.hasMembers, ...times });
+    const resets = trackOffsetResets(name, first, clock.now());
+    tracked.set(name, { first, inUse, last: first, commits: 0, missed: 0, resets, ...times });
   }
 
-  const listJudged = ({ offsets }: GroupState) => [...offsets].filter(([key]) => !isAllowed(getTopic(key)));
+  const listExisting = () => [...tracked].filter(([, { missed }]) => missed <= mostMissedSamples);
   const getLag = ({ last, inUse, first }: Progress) =>
-    listJudged(last)
+    [...last.offsets]
       .filter(([key]) => inUse.has(key) || (first.hasMembers && !last.hasMembers))
       .reduce((sum, each) => sum + countUnread(each), 0);
   const isRegular = ({ commits, longestPauseNs }: Progress) =>
@@ -71,8 +79,9 @@ export function trackGroupProgress(
   return {
     add(groups, askedNs) {
       for (const [name, group] of tracked) {
-        const now = groups.get(name);
-        if (now === undefined) continue;
+        group.missed = groups.has(name) ? 0 : group.missed + 1;
+        if (group.missed > 0) continue;
+        const now = withoutAllowed(groups.get(name)!);
         const advanced = [...now.offsets].filter(
           ([key, offset]) => offset > (group.last.offsets.get(key) ?? offset),
         );
@@ -82,17 +91,17 @@ export function trackGroupProgress(
             group.longestPauseNs = Math.max(group.longestPauseNs, group.lastNs - group.committedAfterNs);
           group.committedAfterNs = group.lastNs;
         }
-        const rewound = listJudged(now).find(([key, offset]) => offset < (group.first.offsets.get(key) ?? 0));
-        if (rewound !== undefined) group.rewind ??= { partition: rewound[0], offset: rewound[1] };
-        Object.assign(group, { last: now, lastNs: askedNs, wasJoined: group.wasJoined || now.hasMembers });
+        group.resets.add(now, askedNs);
+        Object.assign(group, { last: now, lastNs: askedNs });
       }
     },
     findAwaited: (sinceNs) =>
-      [...tracked].flatMap(([name, group]) => (hasLostMembers(group) || isStuck(group, sinceNs) ? name : [])),
+      listExisting().flatMap(([name, group]) =>
+        hasLostMembers(group) || isStuck(group, sinceNs) ? name : [],
+      ),
     conclude(sinceNs) {
       const statement = 'groups-resume';
-      for (const [name, group] of tracked) {
-        const { first, last, rewind } = group;
+      for (const [name, group] of listExisting()) {
         const lag = getLag(group);
         const waiting = `${pluralize(lag, 'record')} waiting`;
         if (hasLostMembers(group)) {
@@ -102,16 +111,8 @@ export function trackGroupProgress(
         } else if (isStuck(group, sinceNs)) {
           const text = `group ${name} has not committed for ${formatDuration((clock.now() - sinceNs) / 1e6)} since the change, with ${waiting}`;
           report({ statement, state: isRegular(group) ? 'broken' : 'noted', text });
-        } else if (group.commits === 1 && !group.wasJoined) {
-          const reason = 'its offsets moved forward once without a member, as after a reset or with assign()';
-          report({ statement, state: 'not-checked', text: `whether group ${name} skipped records`, reason });
         }
-        // The comparison at the end finds an offset that is still lower.
-        const was = rewind && first.offsets.get(rewind.partition)!;
-        if (rewind !== undefined && (last.offsets.get(rewind.partition) ?? 0) >= was!) {
-          const text = `group ${name} read records again: its offset of ${rewind.partition} went back from ${was} to ${rewind.offset}`;
-          report({ statement, state: 'broken', text });
-        }
+        for (const finding of group.resets.conclude()) report(finding);
       }
       report({ statement, state: 'proved', text: '' });
     },

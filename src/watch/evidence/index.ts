@@ -15,6 +15,7 @@ import { trackLatency } from './latency.ts';
 import { tryNewClient } from './new-client.ts';
 import { observeOffsets } from './offsets.ts';
 import { observePartitions } from './partitions.ts';
+import { observePermissions } from './permissions.ts';
 import { takeSnapshots } from './snapshots.ts';
 import { trackTruncation } from './truncation.ts';
 
@@ -54,7 +55,8 @@ export async function collectEvidence(
   const offsets = await observeOffsets(forOffsets, snapshots, truncation);
   const parts = { plan, access, snapshots, truncation, latency };
   const partitions = await observePartitions({ ...forMetadata, connections: forOffsets.connections }, parts);
-  const following = [partitions.follow(), offsets.follow()].map((observer) =>
+  const permissions = await observePermissions(forOffsets);
+  const following = [partitions.follow(), offsets.follow(), permissions.follow()].map((observer) =>
     observer.catch(({ message }: Error) => {
       if (!signal.aborted) emit({ kind: 'trouble', what: `the observer of your topics failed: ${message}` });
     }),
@@ -65,13 +67,17 @@ export async function collectEvidence(
   });
 
   let endedNs = 0;
+  let limitMs = Infinity;
   const resources = cleanUp.move();
   return {
     notice(entry) {
       snapshots.notice(entry);
       partitions.notice(entry);
       if (entry.type !== 'event') return;
-      if (entry.kind === 'change-began') latency.rememberBaseline();
+      if (entry.kind === 'change-began') {
+        latency.rememberBaseline();
+        limitMs = entry.maxOutageMs ?? Infinity;
+      }
       if (entry.kind === 'change-ended') endedNs = entry.timeNs;
     },
     async conclude(isHealthy, say) {
@@ -90,6 +96,7 @@ export async function collectEvidence(
       ]);
       latency.conclude();
       partitions.conclude();
+      permissions.conclude(limitMs);
       for (const finding of listInvisible(plan)) report(finding);
       await resources.disposeAsync();
     },

@@ -15,7 +15,9 @@ function follow(
   const ends = new Map([['orders-0', { offset: 100, leaderEpoch: 0 }]]);
   const read = () => {
     const [offset, hasMembers] = getState(time.second);
-    return new Map([[name, { hasMembers, offsets: new Map([['orders-0', offset]]) }]]);
+    return new Map([
+      [name, { hasMembers, isSubscriber: name !== 'flink', offsets: new Map([['orders-0', offset]]) }],
+    ]);
   };
   const progress = trackGroupProgress(scene, read(), ends);
   while (time.second++ < 69) {
@@ -63,8 +65,10 @@ test('finds an offset that went back, although the group has caught up again', (
   ]);
 });
 
-test('cannot tell a reset to the end from a rare commit of a consumer without membership', () => {
-  expect(follow((second) => [second < 6 ? 7 : upTo(6), false]).said).toEqual([
-    'not-checked: whether group billing skipped records',
+test('finds offsets that were moved forward, unless the group may use assign()', () => {
+  const jumps = (second: number): [number, boolean] => [second < 6 ? 7 : upTo(6), false];
+  expect(follow(jumps).said).toEqual([
+    'broken: group billing skipped 153 records: its offsets moved forward while it had no members',
   ]);
+  expect(follow(jumps, 'flink').said).toEqual(['not-checked: whether group flink skipped records']);
 });

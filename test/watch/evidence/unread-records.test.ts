@@ -23,7 +23,9 @@ async function follow(
   const unread = trackUnreadRecords(scene, retention, new Map([[name, { offset: 5_000, leaderEpoch: 0 }]]));
   for (const [start, committed] of [steps[0]!, ...steps]) {
     logs[name] = { start, end: 5_000, ageMs };
-    const groups = new Map([['billing', { hasMembers: true, offsets: new Map([[name, committed]]) }]]);
+    const groups = new Map([
+      ['billing', { hasMembers: true, isSubscriber: true, offsets: new Map([[name, committed]]) }],
+    ]);
     await unread.sample(snapshot(0, [partition(name)]), async () => groups);
   }
   unread.conclude();
