@@ -19,6 +19,7 @@ import { defineFault } from './fault.ts';
 import { storedChange } from './stored-change.ts';
 
 const values = z.record(z.string(), z.string());
+const notSet = 'not set';
 
 export const reconfigure = defineFault({
   kind: 'reconfigure',
@@ -80,7 +81,7 @@ interface Change {
   resource: ChangedResource;
   key: string;
   wanted: string;
-  /** The earlier value from any source, including defaults. */
+  /** The earlier value from any source, including defaults; `notSet` if there was none. */
   before: string;
   /** The earlier dynamic value of this resource, or null. */
   override: string | null;
@@ -95,10 +96,26 @@ async function planChanges(
   const changes = Object.entries(wanted).map(async ([key, value]) => {
     const before = await readValue(admin, resource, key);
     // Kafka accepts unknown keys of brokers and ignores them.
-    if (before === undefined) throw new UsageError(`Kafka has no configuration "${key}" of ${of}`);
+    if (before === notSet && !(resource === 'all-brokers' && (await isListedOnlyWhileSet(admin, key)))) {
+      throw new UsageError(`Kafka has no configuration "${key}" of ${of}`);
+    }
     return { of, resource, key, wanted: value, before, override: await readOverride(admin, resource, key) };
   });
   return await Promise.all(changes);
+}
+
+/** These have no default, and server.properties cannot set them. */
+const replicationThrottles: readonly string[] = [
+  'leader.replication.throttled.rate',
+  'follower.replication.throttled.rate',
+  'replica.alter.log.dirs.io.max.bytes.per.second',
+];
+
+/** Whether brokers know the key although DescribeConfigs omits it: a throttle, or a setting of one listener. */
+async function isListedOnlyWhileSet(admin: Admin, key: string): Promise<boolean> {
+  const withoutListener = /^listener\.name\.[^.]+\.(.+)$/.exec(key)?.[1];
+  if (withoutListener === undefined) return replicationThrottles.includes(key);
+  return (await readValue(admin, 'all-brokers', withoutListener)) !== notSet;
 }
 
 /** Sets all keys, with one request for each resource. */
@@ -109,13 +126,12 @@ async function applyChanges(admin: Admin, changes: readonly Change[]): Promise<v
 }
 
 /** Returns the value that the live brokers report. If they differ, joins the values with "or". */
-async function readValue(admin: Admin, resource: ConfigResource, key: string): Promise<string | undefined> {
+async function readValue(admin: Admin, resource: ConfigResource, key: string): Promise<string> {
   const views = (await registeredBrokers(admin)).map((broker) =>
     resource === 'all-brokers' ? describeConfig(admin, { broker }) : describeConfig(admin, resource, broker),
   );
   const found = (await Promise.all(views)).map((view) => view.get(key));
-  if (found.includes(undefined)) return undefined;
-  return [...new Set(found.map((each) => String(each!.value)))].join(' or ');
+  return [...new Set(found.map((each) => (each === undefined ? notSet : String(each.value))))].join(' or ');
 }
 
 async function readOverride(admin: Admin, resource: ConfigResource, key: string): Promise<string | null> {

@@ -9,6 +9,7 @@ import { getSimulation } from './simulated-driver.ts';
 
 /** Kafka's defaults. */
 const defaults: Record<string, string> = {
+  'max.connections': '2147483647',
   'min.insync.replicas': '1',
   'unclean.leader.election.enable': 'false',
 };

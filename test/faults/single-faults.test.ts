@@ -317,3 +317,29 @@ test.each([
 ])('rotateReplicas moves %j among brokers %j to %j', (replicas, brokers, expected) => {
   expect(rotateReplicas(replicas, brokers)).toEqual(expected);
 });
+
+describe('reconfigure', () => {
+  const set = (simulation: SimulatedCluster, of: 'brokers' | 'topic', key: string) =>
+    inject(simulation, { kind: 'reconfigure', with: { [of]: { [key]: '100' } } });
+
+  test.each([
+    'leader.replication.throttled.rate',
+    'follower.replication.throttled.rate',
+    'replica.alter.log.dirs.io.max.bytes.per.second',
+    'listener.name.client.max.connections',
+  ])('sets and removes %s, which Kafka lists only while it is set', async (key) => {
+    const simulation = new SimulatedCluster('kraft');
+    const fault = await set(simulation, 'brokers', key);
+    expect(fault.evidence).toEqual({ [`brokers ${key} before`]: 'not set', [`brokers ${key}`]: '100' });
+    await fault.undo();
+    await fault.awaitHealed();
+    expect(simulation.state.brokersConfig).toEqual({});
+  });
+
+  test.each([
+    ['brokers', 'listener.name.client.no.such.key'],
+    ['topic', 'leader.replication.throttled.rate'],
+  ] as const)('refuses for %s the key %s', async (of, key) => {
+    await expect(set(new SimulatedCluster('kraft'), of, key)).rejects.toThrow(UsageError);
+  });
+});
