@@ -8,10 +8,11 @@ import { connectEngine } from '../docker/engine/engine.ts';
 import { readSecurity } from './access.ts';
 import { ask } from './ask.ts';
 import type { AttachedNode, ClusterFile } from './cluster-file.ts';
-import { discoverCluster, type FoundNode } from './discover.ts';
+import { discoverCluster, downError, type FoundNode } from './discover.ts';
 import { findContainers, findDoors, isAnyAddress } from './find-containers.ts';
 import { NotReadyError, pingOf } from './reach.ts';
 import { listRunning, type RunningContainer } from './running-containers.ts';
+import { findUnregisteredBrokers } from './unregistered-brokers.ts';
 import { type Look, startsWithinMs, waitUntilComplete } from './wait-until-complete.ts';
 
 /**
@@ -37,14 +38,17 @@ export async function describeRunningCluster(
 /** What the cluster looks like now, and which of its nodes are still starting. */
 async function look(docker: Docker | undefined, address: string, access: Access): Promise<Look<ClusterFile>> {
   const running = docker === undefined ? [] : await listRunning(docker);
-  const { found, containers, silent } = await describe(docker, running, address, access).catch(
-    (found: Error): Description => ({ found, containers: [], silent: [] }),
-  );
+  const { found, containers, silent, possibleBrokers } = await describe(
+    docker,
+    running,
+    address,
+    access,
+  ).catch((found: Error): Description => ({ found, containers: [], silent: [], possibleBrokers: [] }));
   const doors = docker === undefined ? [] : await findDoors(docker, running, address);
   if (doors.length === 0) {
     // Only Kafka can tell what is missing.
     const missing = found instanceof NotReadyError && found.missing !== undefined ? [found.missing] : [];
-    return { found, missing, isYoung: !(found instanceof Error) && isHalfCombined(found) };
+    return { found, missing, possibleBrokers, isYoung: possibleBrokers.length > 0 };
   }
   const siblings = running.filter((each) => doors.some((door) => isSibling(each, door)));
   const isYoung = ({ startedAtMs }: RunningContainer) => Date.now() - startedAtMs < startsWithinMs;
@@ -55,7 +59,7 @@ async function look(docker: Docker | undefined, address: string, access: Access)
   const names = [...new Set(starting.map(({ name }) => name))].sort();
   if (areYoung && names.length === 0 && found instanceof Error && isPassing(found))
     names.push((found as NotReadyError).missing ?? `a broker at ${address}`);
-  return { found, missing: names, isYoung: areYoung };
+  return { found, missing: names, possibleBrokers, isYoung: areYoung };
 }
 
 interface Description {
@@ -64,6 +68,7 @@ interface Description {
   containers: RunningContainer[];
   /** Those of controllers and ZooKeeper servers where nobody listens yet. */
   silent: RunningContainer[];
+  possibleBrokers: number[];
 }
 
 async function describe(
@@ -75,17 +80,18 @@ async function describe(
   const { nodes, ...cluster } = await discoverCluster(address, access);
   const { containers, silent } = await findContainers(docker, running, nodes);
   const described = nodes.map((node) => describeNode(node, containers.get(node)));
-  return { found: { ...cluster, nodes: described }, containers: [...containers.values()], silent };
+  const { certain, possible } = findUnregisteredBrokers(nodes, containers);
+  return {
+    found: certain.length > 0 ? downError('broker', certain) : { ...cluster, nodes: described },
+    containers: [...containers.values()],
+    silent,
+    possibleBrokers: possible,
+  };
 }
 
 /** Every other error is the answer of a broker, or needs somebody to change something. */
 const isPassing = (error: Error) =>
   error instanceof NotReadyError || !(error instanceof UsageError || error instanceof EnvironmentError);
-
-/** A combined node registers as a broker later than as a voter. Until then, it looks like a controller. */
-const isHalfCombined = ({ nodes }: ClusterFile) =>
-  nodes.some(({ roles }) => roles.length > 1) &&
-  nodes.some(({ roles }) => roles.length === 1 && roles[0] === 'controller');
 
 /** Brokers of one cluster nearly always have the same image, perhaps in several versions. */
 const isSibling = (one: RunningContainer, other: RunningContainer) =>

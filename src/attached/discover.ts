@@ -53,7 +53,7 @@ export async function discoverCluster(
   }
 }
 
-function downError(role: Role, ids: readonly number[]): NotReadyError {
+export function downError(role: Role, ids: readonly number[]): NotReadyError {
   const missing = `${role} ${ids.join(', ')}`;
   const [are, them] = ids.length > 1 ? ['are', 'them'] : ['is', 'it'];
   const message = `${missing} ${are} down, and kafka-chaos needs a healthy cluster; start ${them} first`;

@@ -10,6 +10,8 @@ export interface RunningContainer {
   name: string;
   image: string;
   startedAtMs: number;
+  /** Kafka's `process.roles`, if an environment variable sets it, as in the images of Apache, Confluent and Bitnami. */
+  processRoles: string | undefined;
   /** Containers with the same value have the same ports: `host`, or the id of the container that has the network. */
   ports: string;
   published: readonly { hostIp: string; hostPort: number; port: number }[];
@@ -27,7 +29,7 @@ export async function listRunning(docker: Docker): Promise<RunningContainer[]> {
 
 /** What the container needs of Docker's answer. */
 export type Inspected = Pick<Docker.ContainerInspectInfo, 'Id' | 'Name'> & {
-  Config: Pick<Docker.ContainerInspectInfo['Config'], 'Image'>;
+  Config: Pick<Docker.ContainerInspectInfo['Config'], 'Image'> & { Env?: string[] | null };
   State: Pick<Docker.ContainerInspectInfo['State'], 'StartedAt'>;
   HostConfig: Pick<Docker.HostConfig, 'NetworkMode'>;
   NetworkSettings: Pick<Docker.ContainerInspectInfo['NetworkSettings'], 'Ports'> & {
@@ -45,6 +47,7 @@ export function readContainers(inspected: readonly Inspected[]): RunningContaine
       name: nameOf(own),
       image: own.Config.Image,
       startedAtMs: Date.parse(own.State.StartedAt),
+      processRoles: own.Config.Env?.find((each) => /^KAFKA_(CFG_)?PROCESS_ROLES=/.test(each))?.split('=')[1],
       ports: mode === 'host' ? 'host' : Id,
       published: Object.entries(NetworkSettings.Ports ?? {}).flatMap(([port, bindings]) =>
         (bindings ?? []).map(({ HostIp, HostPort }) => ({

@@ -7,6 +7,8 @@ import type { Say } from '../base/say.ts';
 export const startsWithinMs = 120_000;
 /** A broker answers a moment before the others know it. */
 const unchangedForMs = 5_000;
+/** A combined node loads its logs before it registers as a broker. */
+const registersWithinMs = 30_000;
 const pollMs = 1_000;
 
 export interface Look<T> {
@@ -14,6 +16,8 @@ export interface Look<T> {
   found: T | Error;
   /** The nodes that are still to come. */
   missing: readonly string[];
+  /** The ids of controllers that may be combined nodes which have not registered as brokers yet. */
+  possibleBrokers?: readonly number[];
   /** Whether nodes may follow that nobody knows yet. */
   isYoung: boolean;
 }
@@ -30,12 +34,19 @@ export async function waitUntilComplete<T>(
   const deadlineMs = performance.now() + startsWithinMs;
   let [last, sinceMs, said] = ['', 0, ''];
   for (;;) {
-    const { found, missing, isYoung } = await look();
+    const { found, missing, possibleBrokers = [], isYoung } = await look();
     const nowMs = performance.now();
     const answer = found instanceof Error ? found.message : JSON.stringify(found);
     if (answer !== last) [last, sinceMs] = [answer, nowMs];
-    if (missing.length === 0 && (!isYoung || nowMs - sinceMs >= unchangedForMs)) {
+    const doubtful = possibleBrokers.map((id) => `node ${id}`).join(', ');
+    const stableMs = doubtful === '' ? unchangedForMs : registersWithinMs;
+    if (missing.length === 0 && (!isYoung || nowMs - sinceMs >= stableMs)) {
       if (found instanceof Error) throw found;
+      if (doubtful !== '') {
+        say(
+          `treating ${doubtful} as controller only. If that is wrong, attach again when all brokers are up`,
+        );
+      }
       return found;
     }
     const names = missing.join(', ');
@@ -44,8 +55,9 @@ export async function waitUntilComplete<T>(
         `${names || 'the cluster'} did not start within ${startsWithinMs / 1_000} s; read the logs of the nodes, and run "attach" again`,
       );
     }
-    if (names !== '' && names !== said) say(`waiting for ${names}`);
-    said = names;
+    const awaited = names || (doubtful && `${doubtful} to register as a broker`);
+    if (awaited !== '' && awaited !== said) say(`waiting for ${awaited}`);
+    said = awaited;
     await sleep(pollMs, undefined, signal && { signal });
   }
 }

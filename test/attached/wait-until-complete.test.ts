@@ -47,3 +47,20 @@ test('gives up with the names of the nodes that did not come', async () => {
     seconds: 120,
   });
 });
+
+const halfCombined = { found: 'two brokers', missing: [], possibleBrokers: [3], isYoung: true };
+
+test('waits for a controller that may be a combined node', async () => {
+  const whole = { found: 'three brokers', missing: [], isYoung: true };
+  expect(await wait([...Array(20).fill(halfCombined), whole])).toEqual({
+    found: 'three brokers',
+    seconds: 25,
+    said: ['waiting for node 3 to register as a broker'],
+  });
+});
+
+test('accepts a dedicated controller beside combined nodes, and says so', async () => {
+  const doubt = expect.stringMatching(/^treating node 3 as controller only\./);
+  expect(await wait([halfCombined])).toMatchObject({ seconds: 30, said: [expect.any(String), doubt] });
+  expect(await wait([{ ...halfCombined, isYoung: false }])).toMatchObject({ seconds: 0, said: [doubt] });
+});
