@@ -61,6 +61,7 @@ export function commandProcesses(find: FindNode, ping: Pings['node']): Processes
       running: listens || performance.now() < (starting.get(node.name) ?? 0),
       paused: answer === 'silent',
       startedAt: `start ${starts.get(node.name) ?? 0}`,
+      isFromPing: true,
     };
   };
   return {

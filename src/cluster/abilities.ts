@@ -47,6 +47,8 @@ export interface ProcessState {
   finishedAt?: string;
   /** Whether the kernel's out-of-memory killer ended the process. */
   oomKilled?: boolean;
+  /** The driver cannot see the process, and has pinged its port once. A ping can get lost. */
+  isFromPing?: true;
 }
 
 /** The driver certainly did nothing. After any other error, a request may have been executed. */

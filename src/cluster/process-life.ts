@@ -8,6 +8,9 @@ import type { Node } from './topology.ts';
 /** The exit code of a process that was killed with SIGKILL. */
 export const sigkillExitCode = 128 + 9;
 
+/** A lost packet, or a load balancer that has not learned of a new pod yet, fails single pings. */
+const answersWithinMs = 10_000;
+
 /**
  * Returns the state of a running process.
  * @param action what the fault is about to do, for the message: "broker-1 cannot be killed"
@@ -18,11 +21,17 @@ export async function requireRunning(
   node: Node,
   action: string,
 ): Promise<ProcessState> {
-  const state = await processes.state(node);
-  if (state.running && !state.paused) return state;
-  throw new EnvironmentError(
-    `${node.name} cannot be ${action}: it is ${state.paused ? 'frozen' : 'not running'}`,
-  );
+  const isUp = ({ running, paused }: ProcessState): boolean => running && !paused;
+  const readCertainState = async (): Promise<ProcessState | undefined> => {
+    const state = await processes.state(node);
+    return isUp(state) || !state.isFromPing ? state : undefined;
+  };
+  const state = await waitUntil(readCertainState, { atMostMs: answersWithinMs, pollMs: 200 });
+  if (state && isUp(state)) return state;
+  const reason = state
+    ? `it is ${state.paused ? 'frozen' : 'not running'}`
+    : `it has not answered at its address for ${answersWithinMs / 1_000} s`;
+  throw new EnvironmentError(`${node.name} cannot be ${action}: ${reason}`);
 }
 
 /** For drivers that can only ask for the state of a process. */
