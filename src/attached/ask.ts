@@ -5,6 +5,19 @@ import type { PingOptions, PingResult } from '../cluster/ping.ts';
 
 const textLimit = 2_048;
 
+/** The result of a ping that got no connection. */
+export const unreachable: Readonly<PingResult> = {
+  answer: 'unreachable',
+  connectMs: null,
+  firstMs: null,
+  lastMs: null,
+  closedMs: null,
+  reset: false,
+  bytes: 0,
+  reads: 0,
+  text: '',
+};
+
 /** Returns when the connection is closed, the answer pauses for `idleMs`, or `timeoutMs` are over. */
 export function ask(
   address: string,
@@ -13,17 +26,7 @@ export function ask(
 ): Promise<PingResult> {
   const beganMs = performance.now();
   const sinceMs = () => Math.round((performance.now() - beganMs) * 1_000) / 1_000;
-  const result: PingResult = {
-    answer: 'unreachable',
-    connectMs: null,
-    firstMs: null,
-    lastMs: null,
-    closedMs: null,
-    reset: false,
-    bytes: 0,
-    reads: 0,
-    text: '',
-  };
+  const result: PingResult = { ...unreachable };
   const { promise, resolve } = Promise.withResolvers<PingResult>();
   const socket = connect(splitAddress(address));
   const end = () => {

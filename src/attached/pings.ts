@@ -5,7 +5,7 @@ import type { Pings } from '../cluster/abilities.ts';
 import { getMainService, type PingResult, pingRequest, withTls } from '../cluster/ping.ts';
 import { clients, type Link, type Service } from '../cluster/topology.ts';
 import { pingFrom } from '../docker/host-program.ts';
-import { ask } from './ask.ts';
+import { ask, unreachable } from './ask.ts';
 import type { AttachedNode } from './cluster-file.ts';
 import type { Containers } from './containers.ts';
 
@@ -30,8 +30,16 @@ export function createPings(
         return await ask(address, encode(request(service), service), { timeoutMs, idleMs });
       // Only other nodes know the addresses of controllers.
       const own = needContainers(node);
-      const target = `${await own.addressOf(node)}:${ports[service]}`;
-      const pings = [{ address: target, request: encode(request(service), service) }];
+      const port = ports[service];
+      if (port === undefined) {
+        throw new EnvironmentError(
+          `${node.name} cannot be pinged: add its port "${service}" to cluster.yaml`,
+        );
+      }
+      // A dead container has no address, and no network to ping from.
+      const host = await own.addressOf(node);
+      if (host === undefined) return unreachable;
+      const pings = [{ address: `${host}:${port}`, request: encode(request(service), service) }];
       return (await pingFrom(await own.pingerOf(node), pings, { timeoutMs, idleMs }))[0]!;
     },
     async links(links, { request = pingRequest, ...times }) {
