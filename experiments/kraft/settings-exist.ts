@@ -19,6 +19,7 @@ export default defineExperiment({
     {
       do: 'try-program',
       mainClass: 'kafka.tools.DumpLogSegments',
+      movedTo: 'org.apache.kafka.tools.DumpLogSegments',
       arguments: ['--cluster-metadata-decoder', '--files', 'LOG'],
     },
     {

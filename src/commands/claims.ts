@@ -48,10 +48,12 @@ export const claims: Command<'claims'> = async (
   );
   for (const study of studies) say(`some claims need a sweep: run "${programName} sweep --study ${study}"`);
   if (experiments.length === 0) say(`every claim has ${minRuns} runs already`);
+  // The runs complete those of this version, even if only runs in KRaft mode are missing.
+  const request = { ...flags, kafka: kafkaVersion, experiment: experiments, repeat: minRuns };
   const { status, results } =
     experiments.length === 0
       ? { status: exitStatus.passed, results: [] }
-      : await runSelected({ ...flags, experiment: experiments, repeat: minRuns }, terminal, {
+      : await runSelected(request, terminal, {
           only: ({ experiment, mode, n }) => isMissing(experiment.name, mode, n),
         });
   if (dryRun) return status;

@@ -16,6 +16,7 @@ import type { Result } from '../results/results.ts';
 import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
 import type { Experiment } from '../runner/experiment.ts';
 import { loadAllExperiments, removeDuplicates } from '../runner/load.ts';
+import { listVersions } from '../runner/method.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { planSharing, type Sharing } from '../runner/suite/share-clusters.ts';
 import { type Suite, suites } from '../runner/suites.ts';
@@ -51,10 +52,11 @@ export async function runSelected(
 ): Promise<{ status: number; results: readonly Result[] }> {
   const signal = handleSignals();
   const { out, yes, parallel, retry = true, keep = false, verbose, json } = request;
-  const cluster = await chooseCluster(request, say);
-  const { runs, what, shard } = await planRuns(request, cluster, say, variation);
+  const selection = await selectExperiments(request.experiment, request.suite);
+  const cluster = await chooseCluster(request, selection.experiments, say);
+  const { runs, shard } = await planRuns(request, selection, cluster, say, variation);
   const rules = readAlerts(request);
-  const wanted = { what, out, seed: chooseSeed(request.seed) };
+  const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
   if (request.dryRun) {
     process.stdout.write(describeSession(wanted, runs, cluster));
     return { status: exitStatus.passed, results: [] };
@@ -81,17 +83,31 @@ export async function runSelected(
   return { status: ended.status, results };
 }
 
-async function chooseCluster(request: Request<'run'>, say: Say): Promise<ChosenCluster> {
+async function chooseCluster(
+  request: Request<'run'>,
+  experiments: readonly Experiment[],
+  say: Say,
+): Promise<ChosenCluster> {
   if (request.cluster !== undefined) return await readRunningCluster(request.cluster, request);
+  if (!experiments.some((each) => needsZooKeeper(each) || isUpgrade(each)))
+    return readClusterFlags(request, ['kraft']);
   const cluster = readClusterFlags(request, defaultModes);
   if (request.mode === undefined && !cluster.modes.includes('zk'))
     say(`Kafka ${cluster.kafkaVersion} has no ZooKeeper mode, so it runs in ${modeNames.kraft} only`);
   return cluster;
 }
 
+/** Whether the experiment has a run with ZooKeeper if no mode is requested. */
+const needsZooKeeper = ({ modes }: Experiment): boolean =>
+  modes.includes('zk') || (modes.includes('zk-to-kraft') && !modes.includes('kraft'));
+
+/** An upgrade cannot begin with the newest version. */
+const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;
+
 /** @throws UsageError if options contradict each other, or leave no run */
 async function planRuns(
   request: Request<'run'>,
+  { what, ...selected }: Selection,
   cluster: ChosenCluster,
   say: Say,
   { only, change = (experiment) => experiment }: Variation,
@@ -99,7 +115,6 @@ async function planRuns(
   const { suite, repeat, parallel = 1 } = request;
   const { running, modes } = cluster;
   const changeWorkload = await readWorkloadFlags(request);
-  const { what, ...selected } = await selectExperiments(request.experiment, suite);
   const changed = selected.experiments.map((each) => change(changeWorkload(each)));
   const experiments = running === undefined ? changed : selectFit(changed, running, { suite, say });
   const fitting = plan(experiments, cluster, {
@@ -120,7 +135,7 @@ async function planRuns(
   if (request.app !== undefined && parallel > 1) {
     throw new UsageError('--app has one address, so its runs cannot be parallel; remove --parallel');
   }
-  return { runs, what, shard };
+  return { runs, shard };
 }
 
 function readAlerts({ alerts, cluster, clusters }: Request<'run'>): RuleFile[] | undefined {
@@ -147,11 +162,14 @@ async function chooseDriver(
   return sharing === undefined ? driver : session.share(driver, sharing);
 }
 
-/** The experiments that are named, or those of a suite, and a title for them. */
-async function selectExperiments(
-  names: readonly string[],
-  suite: Suite | undefined,
-): Promise<{ experiments: Experiment[]; what: string }> {
+interface Selection {
+  experiments: Experiment[];
+  /** A title for them. */
+  what: string;
+}
+
+/** The experiments that are named, or those of a suite. */
+async function selectExperiments(names: readonly string[], suite: Suite | undefined): Promise<Selection> {
   if (suite !== undefined) {
     if (names.length > 0) throw new UsageError('name experiments or a suite, not both');
     const experiments = (await loadAllExperiments()).filter(({ suites }) => suites.includes(suite));

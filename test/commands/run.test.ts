@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { defaultKafkaVersion, newestKafkaVersion } from '../../src/cluster/mode.ts';
 import { alerts } from '../../src/commands/alerts.ts';
 import type { Request } from '../../src/commands/definitions/index.ts';
 import { run } from '../../src/commands/run.ts';
@@ -93,4 +94,30 @@ test.each([
   const file = ['docs/alerts/kafka.rules.yml'];
   expect(await alerts({ file, out, gate: true }, terminalOf())).toBe(status);
   expect(await alerts({ file, out: join(out, 'without') }, terminalOf())).toBe(0);
+});
+
+test.each<[string[], Flags, string]>([
+  [['kraft'], {}, newestKafkaVersion],
+  [['kraft-combined'], {}, newestKafkaVersion],
+  [['kraft', 'zk-to-kraft'], {}, newestKafkaVersion],
+  [['kraft', 'zk'], {}, defaultKafkaVersion],
+  [['zk-to-kraft'], {}, defaultKafkaVersion],
+  [['kraft'], { kafka: '3.8.1' }, '3.8.1'],
+])('an experiment with the modes %j and the options %j runs on Kafka %s', async (modes, flags, version) => {
+  const file = join(out, 'mine.ts');
+  const experiment = {
+    name: 'mine',
+    shows: 'What happens.',
+    modes,
+    method: [{ do: 'wait', durationMs: 1_000 }],
+    expectations: [{ name: 'nothing lost', measure: 'safety.lost', equals: 0 }],
+  };
+  writeFileSync(file, `export default ${JSON.stringify(experiment)};`);
+  await run({ experiment: [file], dryRun: true, ...flags }, terminalOf());
+  expect(new Set(printed.stdout.match(/(?<=Kafka\s+)\d\S+/g))).toEqual(new Set([version]));
+});
+
+test('an upgrade in KRaft mode does not begin with the newest version', async () => {
+  await run({ experiment: ['rolling-upgrade'], dryRun: true }, terminalOf());
+  expect(printed.stdout.match(/Kafka\s+(\d\S+)/)?.[1]).toBe(defaultKafkaVersion);
 });

@@ -9,6 +9,7 @@ export const tryProgram = defineStep({
   schema: z.strictObject({
     do: z.literal('try-program'),
     mainClass: z.string(),
+    movedTo: z.string().optional().describe('the name of the class in versions of Kafka that lack mainClass'),
     arguments: z
       .array(z.string())
       .describe("ADDRESS stands for the address of the node, LOG for the file of the cluster's metadata"),
@@ -19,7 +20,7 @@ export const tryProgram = defineStep({
   modes: ['kraft'],
   needs: ['java'],
   phase: 'fault',
-  async execute({ mainClass, arguments: args, on }, context) {
+  async execute({ mainClass, movedTo, arguments: args, on }, context) {
     const { cluster } = context;
     const { topology, java } = cluster;
     const node = on === 'broker' ? findNodes(topology, 'broker')[0]! : await findActiveController(context);
@@ -29,11 +30,15 @@ export const tryProgram = defineStep({
       LOG: `${java.dataDirectory}/__cluster_metadata-0/00000000000000000000.log`,
     };
     const given = args.map((each) => values[each] ?? each);
-    const { exitCode, printed } = await java.run(node, mainClass, given);
+    const first = await java.run(node, mainClass, given);
+    const hasMoved = movedTo !== undefined && first.printed.includes('find or load main class');
+    const { exitCode, printed } = hasMoved ? await java.run(node, movedTo, given) : first;
     const works = exitCode === 0;
     context.emit({
       kind: 'trial',
-      what: [mainClass, ...args, ...(on === undefined ? [] : [`(at a ${on})`])].join(' '),
+      what: [hasMoved ? movedTo : mainClass, ...args, ...(on === undefined ? [] : [`(at a ${on})`])].join(
+        ' ',
+      ),
       works,
       found: works ? 'it ends with status 0' : findError(printed),
     });

@@ -82,6 +82,21 @@ describe('try-program', () => {
     });
   });
 
+  test.each([
+    ['Error: Could not find or load main class a.Tool', 'b.Tool'],
+    ['Error: no such file', 'a.Tool'],
+  ])(
+    'tries the newer name of a class only if the class is missing: after "%s", %s',
+    async (printed, tried) => {
+      java.answer = { exitCode: 1, printed };
+      const [trial] = await execute({ ...step, movedTo: 'b.Tool' });
+      expect([java.ran.at(-1), trial!.what]).toEqual([
+        expect.stringContaining(tried),
+        expect.stringContaining(tried),
+      ]);
+    },
+  );
+
   test('runs on a broker, with its address', async () => {
     const [trial] = await execute({ ...step, on: 'broker' }, false);
     expect(java.ran).toEqual([expect.stringMatching(/^broker-1 a\.Tool --at 127\.0\.0\.1:\d+ --file /)]);
