@@ -53,12 +53,14 @@ interface ClientOptions {
   settings: ClientSettings;
   /** Gets what the client logs. */
   log(line: string): void;
+  /** Gets an error that a library in this process has thrown where no application could catch it. */
+  onCrash(error: Error): void;
 }
 
 /** What an application sets on its producer; the library's defaults apply to everything else. */
 export interface ProducerOptions
   extends Pick<ClientOptions, 'access' | 'clientId' | 'topic'>,
-    Partial<Pick<ClientOptions, 'log'>> {
+    Partial<Pick<ClientOptions, 'log' | 'onCrash'>> {
   acks: Acks;
   /** Needs acks -1. Missing: the library's default. */
   idempotent?: boolean | undefined;

@@ -13,8 +13,10 @@ import { platformaticError } from '../kafka/client-errors.ts';
 import { decodePayload, encodePayload } from '../kafka/payload.ts';
 import { requestLog } from '../kafka/request-log.ts';
 import { platformaticSecurity } from '../kafka/security.ts';
+import { createCrashGuard } from './crash-guard.ts';
 import type { ClientLibrary, ProducerOptions, Reading, ReadOptions } from './library.ts';
 import { pickNumbers } from './library-settings.ts';
+import { openRestartingProducer, restartAfterMs } from './restarting-producer.ts';
 
 const common = {
   'request.timeout.ms': ['requestTimeout', 30_000],
@@ -36,7 +38,7 @@ export const platformatic: ClientLibrary = {
   summary: '@platformatic/kafka, for Node.js',
   software: /^platformatic-kafka$/,
   settings: { producer: common, consumer: { ...common, ...ofGroup } },
-  write: async (options) => options.drive(await platformaticApplication(options)),
+  write: async (options) => options.drive(await openRestartingProducer(platformaticApplication, options)),
   read: readInGroup,
 };
 
@@ -80,9 +82,6 @@ export async function platformaticApplication(options: ProducerOptions): Promise
   };
 }
 
-/** As the manager of a service does when its process has ended. */
-const restartAfterMs = 1_000;
-
 /** After its last retry, the library ends the stream with an error. Applications have to begin again, so this does. */
 async function readInGroup(options: ReadOptions): Promise<Reading> {
   const { onGroup, signal } = options;
@@ -90,8 +89,11 @@ async function readInGroup(options: ReadOptions): Promise<Reading> {
   const end = new AbortController();
   const readUntilItEnds = async () => {
     while (!end.signal.aborted) {
+      const guard = createCrashGuard(options.onCrash);
       try {
-        await readOnce(options, joined.resolve, end.signal);
+        await guard.call(() =>
+          readOnce(options, joined.resolve, AbortSignal.any([end.signal, guard.crashed])),
+        );
       } catch (error) {
         if (end.signal.aborted) return;
         options.log((error as Error).stack ?? String(error));

@@ -115,6 +115,8 @@ export type EventBody =
       inventoryChanges?: string[];
       /** It can have broken a bound that Kafka would have kept. */
       disturbs?: true;
+      /** A client library has thrown an error that would end an application. */
+      isCrash?: true;
     }
   /** The run could not do one of its tasks, so it cannot pass. */
   | {

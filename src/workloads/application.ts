@@ -13,7 +13,10 @@ import type { RunningWorkload } from './open-loop.ts';
 import { type ProbeOptions, startProbe } from './probe.ts';
 
 export interface ApplicationOptions
-  extends Omit<WriteOptions, 'name' | 'clientId' | 'log' | 'clock' | 'record' | 'drive' | 'settings'>,
+  extends Omit<
+      WriteOptions,
+      'name' | 'clientId' | 'log' | 'onCrash' | 'clock' | 'record' | 'drive' | 'settings'
+    >,
     Pick<ProbeOptions, 'brokerAt'> {
   library: ClientLibrary;
   settings: Record<'producer' | 'consumer', WriteOptions['settings']>;
@@ -37,6 +40,7 @@ export async function startWriter(clock: RunClock, options: ApplicationOptions):
     clientId: clientIdOf(name),
     settings: toOwnNames(library, settings.producer),
     log: log.write,
+    onCrash: log.onCrash,
     // Applications do not stop sending while responses are missing.
     drive: (producer) => startProbe(clock, { ...options, name, record, producer, maxInFlight: Infinity }),
   });
@@ -67,26 +71,30 @@ export async function startReader(clock: RunClock, options: ApplicationOptions):
         clientId: clientIdOf(name),
         signal: limit,
         log: log.write,
+        onCrash: log.onCrash,
         settings: toOwnNames(library, settings.consumer),
       }),
   });
 }
 
-/** The log of a client. It records an event when the client logs that a broker did not answer in time. */
+/** The log of a client. It records an event when the client logs that a broker did not answer in time, and when it crashes. */
 function openClientLog(
   clock: RunClock,
   { library, logFolder, record }: ApplicationOptions,
   does: 'writes' | 'reads',
 ) {
-  const log = openLogFile(
-    join(logFolder, `${library.name}-${does === 'writes' ? 'producer' : 'consumer'}.log`),
-  );
+  const role = does === 'writes' ? 'producer' : 'consumer';
+  const log = openLogFile(join(logFolder, `${library.name}-${role}.log`));
   const emit = createEmit(clock, record);
   const write = (line: string) => {
     log.write(line);
     if (library.timeoutInLog?.test(line)) emit({ kind: 'request-timeout', client: library.name, does });
   };
-  return { write, close: log.close };
+  const onCrash = (error: Error): void => {
+    log.write(error.stack ?? String(error));
+    emit({ kind: 'note', what: `the ${library.name} ${role} threw an uncaught ${error}`, isCrash: true });
+  };
+  return { write, onCrash, close: log.close };
 }
 
 const clientIdOf = (name: string) => `kafka-chaos-${name}`;

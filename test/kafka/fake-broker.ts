@@ -13,6 +13,8 @@ export interface FakeBroker {
   server: string;
   /** Replies to the next produce requests; then 0. */
   produceReplies: Reply[];
+  /** How many partitions the metadata has. */
+  partitions: number;
   /** Answers a fetch from an offset on. */
   fetchReply(offset: number): Answer;
   /** Replies to the next requests to end a transaction; then 0. */
@@ -66,6 +68,7 @@ export async function fakeBroker(
   const broker: FakeBroker = {
     server: `${host}:${port}`,
     produceReplies: [],
+    partitions,
     fetchReply: () => ({ highWatermark: 0, bytes: Buffer.of() }),
     endReplies: [],
     requests: [],
@@ -105,10 +108,10 @@ export async function fakeBroker(
       case apiKeys.metadata: {
         if (apiVersion === 12) {
           writer.appendTaggedFields();
-          writeMetadataV12(writer, { topic, partitions, host, port });
+          writeMetadataV12(writer, { topic, partitions: broker.partitions, host, port });
           return send();
         }
-        const ids = Array.from({ length: partitions }, (_, partition) => partition);
+        const ids = Array.from({ length: broker.partitions }, (_, partition) => partition);
         const own = (w: Writer) =>
           w
             .appendArray([1], (x, id) => x.appendInt32(id), false, false)

@@ -111,6 +111,10 @@ const note = remark.extend({
     .optional()
     .describe('Changes of topics, configurations, offsets and ACLs that are expected'),
   disturbs: z.literal(true).optional().describe('Present if it can have prolonged an outage'),
+  isCrash: z
+    .literal(true)
+    .optional()
+    .describe('Present if a client library threw an error that would end an application'),
 });
 
 export const remarks = z.object({
@@ -145,8 +149,8 @@ export function collectRemarks(): Fold<Remarks> {
         if (ofMethod) found.isComplete = false;
       }
       if (entry.kind === 'note') {
-        const { what, inventoryChanges, disturbs } = entry;
-        found.notes.push({ atMs, what, inventoryChanges, disturbs });
+        const { what, inventoryChanges, disturbs, isCrash } = entry;
+        found.notes.push({ atMs, what, inventoryChanges, disturbs, isCrash });
       }
       if (entry.kind === 'healed') found.healed = { atMs, evidence: entry.evidence };
       // A new fault makes the earlier proof worthless.
