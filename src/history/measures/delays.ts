@@ -3,6 +3,7 @@
  * setting that made a part of it so long. Time without sufficient evidence remains unexplained.
  *
  * - *detection* and *election*: until the cluster declared a broker dead, and until the partition was served again.
+ * - *cluster*: the partition was not served, and its leader stayed. The time before and between such outages is the client's own.
  * - *cut*: the fault had cut off this client alone.
  * - *session*, *rebalancing*: the group's coordinator logs when it waits for a lost member, and for the others.
  * - *metadata*: brokers answered the client that did not lead the partition any more. Only the brokers' request log shows it.
@@ -76,6 +77,8 @@ export type TimeoutsByClient = Readonly<
 const noticeableNs = 2_000 * nsPerMs;
 /** Shorter parts are left to the next one. */
 const shortestPartNs = 300 * nsPerMs;
+/** A client can miss a shorter time in which the cluster serves, and is not delayed by a shorter outage while it is down anyway. */
+const briefNs = 1_000 * nsPerMs;
 
 export interface ClientOutages {
   client: string;
@@ -103,42 +106,52 @@ export function explainDelay(outages: ClientOutages, evidence: DelayEvidence): D
   const span = { fromNs: fromMs * nsPerMs, toNs: (fromMs + atMostMs) * nsPerMs };
   // A call of an application may need any partition.
   const isConcerned = (each: number) => does === 'serves' || each === partition;
-  const served = findServedNs(
+  const unserved = findClusterOutages(
     span,
     cluster.partitions.filter((each) => isConcerned(each.partition)),
   );
   const isCutOff = client === 'kafkajs' && does === 'reads';
   const cut = isCutOff && evidence.cuts.find((each) => each.fromNs < span.toNs && each.toNs > span.fromNs);
-  const reachableNs = Math.max(served.toNs, cut ? Math.min(cut.toNs, span.toNs) : 0);
-  if (span.toNs - reachableNs < noticeableNs) return undefined;
+  const reachableNs = cut ? Math.min(cut.toNs, span.toNs) : span.fromNs;
+  const excused = unserved.map(({ fromNs, toNs }) => ({
+    fromNs: fromNs - span.fromNs < briefNs ? span.fromNs : fromNs,
+    toNs,
+  }));
+  const excusedNs = sumNs(merge([{ fromNs: span.fromNs, toNs: reachableNs }, ...excused]));
+  if (span.toNs - span.fromNs - excusedNs < noticeableNs) return undefined;
   return {
     client,
     does,
     partition,
     fromMs,
     toMs,
-    clusterMs: ceilMs(served.toNs - served.fromNs),
-    parts: divide(span, served, { ...outages, isConcerned, reachableNs }, evidence).map((part) => ({
+    clusterMs: ceilMs(sumNs(unserved)),
+    parts: divide(span, excused, { ...outages, isConcerned, reachableNs }, evidence).map((part) => ({
       ...part,
       setting: part.setting && (names[part.setting] ?? part.setting),
     })),
   };
 }
 
-/**
- * The cluster's outage within that of a client; without one, it is empty. It ends with its longest part: when the dead broker returns,
- * partitions can pause once more.
- */
-function findServedNs({ fromNs, toNs }: Span, partitions: readonly PartitionAvailability[]): Span {
-  const windows = partitions
+const sumNs = (spans: readonly Span[]): number =>
+  spans.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0);
+
+/** The cluster's outages during that of a client, in order. Brief ones count only at its start, where they can have caused it. */
+function findClusterOutages({ fromNs, toNs }: Span, partitions: readonly PartitionAvailability[]): Span[] {
+  const prolonged = partitions
     .flatMap((each) => each.windows)
-    .map((each) => ({ fromNs: each.fromMs * nsPerMs, toNs: (each.toMs ?? Infinity) * nsPerMs }))
-    .filter((each) => each.fromNs < toNs && each.toNs > fromNs);
-  if (windows.length === 0) return { fromNs, toNs: fromNs };
-  const parts = merge(windows);
-  const longest = parts.reduce((a, b) => (b.toNs - b.fromNs > a.toNs - a.fromNs ? b : a));
-  return { fromNs: parts[0]!.fromNs, toNs: Math.min(toNs, longest.toNs) };
+    .map((each) => ({
+      fromNs: each.fromMs * nsPerMs,
+      toNs: Math.min(toNs, (each.toMs ?? Infinity) * nsPerMs),
+    }))
+    .filter((each) => each.fromNs < toNs && each.toNs > fromNs)
+    .map((each) => ({ ...each, toNs: each.toNs + briefNs }));
+  return merge(prolonged)
+    .map((each) => ({ ...each, toNs: each.toNs - briefNs }))
+    .filter((each) => each.fromNs - fromNs < briefNs || each.toNs - each.fromNs >= briefNs);
 }
+
+const unnamed = { setting: null, value: null };
 
 interface Subject extends ClientOutages {
   /** Until when a fault had cut off this client alone, if one had. */
@@ -148,7 +161,7 @@ interface Subject extends ClientOutages {
 
 function divide(
   outage: Span,
-  served: Span,
+  clusterOutages: readonly Span[],
   { client, does, isOwn, timeouts, logsTimeouts, isConcerned, reachableNs }: Subject,
   evidence: DelayEvidence,
 ): DelayPart[] {
@@ -156,9 +169,9 @@ function divide(
   let atNs = outage.fromNs;
   const add = (toNs: number, cause: DelayCause, setting?: string) => {
     const value = setting === undefined ? undefined : timeouts[setting];
-    addPart(toNs, cause, value === undefined ? { setting: null, value: null } : { setting: setting!, value });
+    addPart(toNs, cause, value === undefined ? unnamed : { setting: setting!, value });
   };
-  const addPart = (toNs: number, cause: DelayCause, named: Omit<DelayPart, 'cause' | 'ms'>) => {
+  const append = (toNs: number, cause: DelayCause, named: Omit<DelayPart, 'cause' | 'ms'> = unnamed) => {
     const endNs = Math.min(toNs, outage.toNs);
     if (endNs - atNs < shortestPartNs) return;
     const last = parts.at(-1);
@@ -168,11 +181,24 @@ function divide(
   };
 
   const changes = evidence.leaders.filter((each) => isConcerned(each.partition));
-  const isDuringOutage = (timeNs: number) => timeNs > served.fromNs && timeNs <= served.toNs;
-  if (changes.some(({ timeNs }) => isDuringOutage(timeNs))) {
-    add(Math.max(...evidence.declaredDeadNs.filter(isDuringOutage)), 'detection');
-    add(served.toNs, 'election');
-  } else add(served.toNs, 'cluster');
+  const pending = [...clusterOutages];
+  /** Adds the cluster's outages that begin before `beforeNs`. `addOwn` gets the end of the client's own time before each of them. */
+  const addClusterOutages = (beforeNs: number, addOwn: (toNs: number) => void) => {
+    while (pending[0] !== undefined && pending[0].fromNs < beforeNs) {
+      const { fromNs, toNs } = pending[0];
+      if (fromNs > atNs) addOwn(fromNs);
+      pending.shift();
+      const isDuringOutage = (timeNs: number) => timeNs > fromNs && timeNs <= toNs;
+      const hasElection = changes.some(({ timeNs }) => isDuringOutage(timeNs));
+      if (hasElection) append(Math.max(...evidence.declaredDeadNs.filter(isDuringOutage)), 'detection');
+      append(toNs, hasElection ? 'election' : 'cluster');
+    }
+  };
+  const addPart = (toNs: number, cause: DelayCause, named: Omit<DelayPart, 'cause' | 'ms'>) => {
+    addClusterOutages(toNs, (untilNs) => append(untilNs, cause, named));
+    append(toNs, cause, named);
+  };
+  addClusterOutages(outage.fromNs + briefNs, () => {});
   add(reachableNs, 'cut');
 
   /** Requests that a broker answered that did not lead the partition any more. */
@@ -230,6 +256,10 @@ function divide(
     toNs - atNs < (timeouts['request.timeout.ms'] ?? Infinity) * nsPerMs &&
     evidence.resumedNs.some((timeNs) => Math.abs(toNs - timeNs) < 1_000 * nsPerMs);
   const addPause = (toNs: number) => {
+    // Retries follow an outage of the cluster, so they do not explain a short time before it.
+    addClusterOutages(toNs, (untilNs) =>
+      untilNs - atNs < noticeableNs ? add(untilNs, 'unknown') : addPause(untilNs),
+    );
     if (does === 'serves' && wasSilent(atNs, toNs)) {
       const { setting, value = null } = findLatePause(toNs) ?? {};
       if (setting === undefined) return add(toNs, 'silence');

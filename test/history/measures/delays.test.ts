@@ -93,6 +93,59 @@ describe('the outage of a client', () => {
     ]);
   });
 
+  describe('that begins before the outage of the cluster', () => {
+    const app = { client: 'app', does: 'serves' } as const;
+
+    test('blames the cluster only for the time in which it did not serve', () => {
+      expect(explain({ ...app, cluster: availability([32, 34.5]), outage: [22, 48] }, [])).toEqual([
+        ['unknown', 10, null],
+        ['cluster', 2.5, null],
+        ['unknown', 13.5, null],
+      ]);
+    });
+
+    test('counts no time before the kill as detection', () => {
+      expect(explain({ ...app, outage: [6.5, 20] }, [])).toEqual([['unknown', 3.5, null], ...ofCluster]);
+      expect(explain({ ...app, outage: [8.5, 25] }, [])).toEqual([
+        ['unknown', 1.5, null],
+        ...ofCluster,
+        ['unknown', 5, null],
+      ]);
+    });
+
+    test('tolerates that the last success of a client is a little earlier', () => {
+      expect(explain({ ...app, outage: [9.5, 21.5] }, [])).toBeUndefined();
+      expect(explain({ ...app, outage: [9.5, 25] }, [])?.[0]).toEqual(['detection', 8.5, null]);
+    });
+
+    test('keeps a logged wait on both sides of it', () => {
+      const wait = {
+        kind: 'app-wait',
+        cause: 'retries',
+        ms: 25_000,
+        isAhead: true,
+        setting: 'initialRetryTime',
+        value: null,
+      } as const;
+      expect(explain({ ...app, outage: [5, 30] }, [[5, wait]])).toEqual([
+        ['retries', 5, 'initialRetryTime'],
+        ...ofCluster,
+        ['retries', 10, 'initialRetryTime'],
+      ]);
+    });
+  });
+
+  test('has each outage of the cluster as a part of its own, except brief ones', () => {
+    const cluster = availability([10, 20]);
+    cluster.partitions[0]!.windows.push(toWindow(25, 25.5), toWindow(30, 38));
+    expect(explain({ cluster, outage: [10, 43] }, [])).toEqual([
+      ...ofCluster,
+      ['unknown', 10, null],
+      ['cluster', 8, null],
+      ['unknown', 5, null],
+    ]);
+  });
+
   test('waits for a dead broker as long as the log of the client says', () => {
     const timeout = { kind: 'request-timeout', client: 'java', does: 'writes' } as const;
     expect(explain({ outage: [10, 41] }, [[40, timeout]])).toEqual([
