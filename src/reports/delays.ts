@@ -1,8 +1,10 @@
 /** Whose seconds were these? The outages that lasted longer for a client than for the cluster, in words. */
 import type { Delay, DelayCause, DelayPart } from '../history/measures/delays.ts';
 import type { Run } from '../results/run-json.ts';
+import { findFaultsOf } from '../results/several-faults.ts';
 import { formatDuration, wrapParagraph } from '../text/words.ts';
 import { formatRows, type Row } from './rows.ts';
+import { nameTimeOfFaults } from './run-names.ts';
 
 const phrases: Record<DelayCause, string> = {
   detection: 'until the cluster declared the broker dead',
@@ -38,9 +40,15 @@ export interface Culprit {
   value: number;
 }
 
+/** The client's own time, with one part for each cause: an outage of the cluster can divide a part in two. */
+function sumOwnParts({ parts }: Delay): DelayPart[] {
+  const byCause = Map.groupBy(parts.filter(isOfClient), ({ cause, setting }) => `${cause} ${setting}`);
+  return [...byCause.values()].map((same) => ({ ...same[0]!, ms: getTotalMs(same) }));
+}
+
 /** The longest part of the client's own time. */
-const findLongest = ({ parts }: Delay): DelayPart | undefined =>
-  parts.filter(isOfClient).sort((a, b) => b.ms - a.ms)[0];
+const findLongest = (delay: Delay): DelayPart | undefined =>
+  sumOwnParts(delay).sort((a, b) => b.ms - a.ms)[0];
 
 function blame(longest: DelayPart | undefined): string {
   if (longest?.cause === 'silence') {
@@ -74,10 +82,12 @@ function describeCause({ cause, setting, value, isLogged }: DelayPart, { does }:
 /** "java 20.9 s longer than the cluster: 20.9 s waiting for the answer of a dead broker (request.timeout.ms=30000)". */
 export function describeDelays({ delays, ...run }: Pick<Run, 'delays'> & Explainable): string[] {
   return delays.map((delay) => {
-    const own = delay.parts.filter(isOfClient);
+    const own = sumOwnParts(delay);
     const parts = own.map((part) => `${formatDuration(part.ms)} ${describeCause(part, delay)}`);
     const atLeast = delay.toMs === null ? 'at least ' : '';
-    const longer = `${nameClient(delay)} ${atLeast}${formatDuration(getOwnMs(delay))} longer than the cluster`;
+    const { faults = [], phases = [] } = run;
+    const when = faults.length > 1 ? `${nameTimeOfFaults(findFaultsOf({ faults, phases }, delay))}: ` : '';
+    const longer = `${when}${nameClient(delay)} ${atLeast}${formatDuration(getOwnMs(delay))} longer than the cluster`;
     if (own.every(isUnexplained)) return `${longer}, ${describeUnknown(run)}`;
     return own.length === 1
       ? `${longer}, ${describeCause(own[0]!, delay)}`
@@ -89,7 +99,7 @@ export function describeDelays({ delays, ...run }: Pick<Run, 'delays'> & Explain
 export function summarizeDelays(run: Run): string[] {
   return describeDelays(run).map((text, i) => {
     const delay = run.delays[i]!;
-    const [only, ...others] = delay.parts.filter(isOfClient);
+    const [only, ...others] = sumOwnParts(delay);
     const isInTable = isOfKafkajsGroup(delay) && run.faults.length === 1;
     if (!isInTable || only === undefined || others.length > 0) return text;
     return `${nameClient(delay)}, ${isUnexplained(only) ? describeUnknown(run) : describeCause(only, delay)}`;
@@ -98,7 +108,9 @@ export function summarizeDelays(run: Run): string[] {
 
 const isUnexplained = ({ cause }: DelayPart): boolean => cause === 'unknown';
 
-type Explainable = Partial<Pick<Run, 'change'>> & { workload?: Pick<Run['workload'], 'requestLog'> };
+type Explainable = Partial<Pick<Run, 'change' | 'faults' | 'phases'>> & {
+  workload?: Pick<Run['workload'], 'requestLog'>;
+};
 
 /** `watch` has no --explain, because that needs the logs of the brokers. */
 const describeUnknown = ({ workload, change }: Explainable): string =>

@@ -79,7 +79,7 @@ export function describeFirstLoss(run: Pick<Run, 'verdicts'> & WithNodes): strin
 const formatAfter = ({ name, afterMs }: Alert) => `${name} after ${formatLongDuration(afterMs ?? 0)}`;
 
 /** "fired: KafkaBrokerDown after 4 s; would fire: KafkaUnderReplicated after 5 min 2 s". */
-export function describeAlerts({ alerts }: Pick<Run, 'alerts'>): string | undefined {
+export function describeAlerts({ alerts, faults }: Pick<Run, 'alerts' | 'faults'>): string | undefined {
   if (alerts === null) return undefined;
   const select = (state: Alert['state']) =>
     alerts.rules
@@ -94,8 +94,10 @@ export function describeAlerts({ alerts }: Pick<Run, 'alerts'>): string | undefi
     .filter(([, names]) => names.length > 0)
     .map(([what, names]) => `${what}: ${names.join(', ')}`);
   const { withoutData } = alerts;
+  const hasTimes = select('fired').length + select('pending').length > 0;
   return [
     ...(texts.length === 0 ? [`none of ${pluralize(alerts.rules.length, 'alert')} fired`] : texts),
+    ...(hasTimes && faults.length > 1 ? ['times since fault 1'] : []),
     ...(withoutData === 0 ? [] : [`${pluralize(withoutData, 'alert')} without data`]),
   ].join('; ');
 }

@@ -5,20 +5,22 @@ import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, listServices, type Service } from '../results/services.ts';
 import { formatCount, formatCounts, formatDuration, pluralize } from '../text/words.ts';
 import { describeFirstLoss, describeServerLoad, describeTrial } from './describe.ts';
+import { describeRecovery } from './recovery.ts';
 import { labelRows, type Row } from './rows.ts';
-import { describeRecords, describeRecovery } from './run-summary.ts';
+import { nameTargets } from './run-names.ts';
+import { describeRecords } from './run-summary.ts';
 
 /** Everything about a run that its summary leaves out. */
 export function detailRun(run: Run): Row[] {
   const { actions, faults, trials, produce, errors, predicted, healed, expectations } = run;
   const rows: [label: string, texts: readonly string[]][] = [
     ['Action', actions.map(describeAction)],
-    ['Evidence', faults.map(({ kind, evidence }) => `${kind}: ${formatEvidence(evidence)}`)],
+    ['Evidence', faults.map(describeEvidence)],
     ['Healed', healed === null ? [] : [formatEvidence(healed.evidence)]],
     ['Trial', (trials?.tried ?? []).map(describeTrial)],
     ['Servers', describeServerLoad(run)],
     ['Outage bounds', listServices([run]).flatMap((service) => describeBounds(run, service))],
-    ['Recovery', faults.length === 0 ? [] : [describeRecovery(run, true)]],
+    ['Recovery', describeRecovery(run, true)],
     ['Elections', describeChanges(run)],
     [
       'Write attempts',
@@ -46,6 +48,13 @@ export function describeAction({
   tookMs,
 }: Omit<Run['actions'][number], 'atMs'>): string {
   return `${what}${phase === undefined ? '' : ` ${phase}`}: ${detail} (${formatDuration(tookMs)})`;
+}
+
+/** "kill: …", or one of several faults: "fault 2, kill broker-1: …". */
+function describeEvidence(fault: Run['faults'][number], index: number, all: Run['faults']): string {
+  const name =
+    all.length === 1 ? fault.kind : `fault ${index + 1}, ${fault.kind} ${nameTargets(fault)}`.trim();
+  return `${name}: ${formatEvidence(fault.evidence)}`;
 }
 
 /** "broker-2 exitCode 137, partitions led 1". Links with the same evidence are counted. */
@@ -76,12 +85,14 @@ function describeBounds(run: Run, service: Service): string[] {
 export function describeChanges({
   controllers,
   replication,
-}: Pick<Run, 'controllers' | 'replication'>): string[] {
+  faults,
+}: Pick<Run, 'controllers' | 'replication' | 'faults'>): string[] {
   const { changes, electedMs, servesMs } = controllers;
   const { isrShrinks, leaderChanges } = replication;
   const when = [
     ...(electedMs === null ? [] : [`elected after ${formatDuration(electedMs)}`]),
     ...(servesMs === null ? [] : [`serving after ${formatDuration(servesMs)}`]),
+    ...(faults.length > 1 && (electedMs ?? servesMs) !== null ? ['counted from fault 1'] : []),
   ].join(', ');
   const texts = [
     ...(changes ? [`${pluralize(changes, 'new controller')}${when === '' ? '' : ` (${when})`}`] : []),

@@ -2,6 +2,7 @@
 import { modeNames } from '../cluster/mode.ts';
 import type { Run } from '../results/run-json.ts';
 import type { Service } from '../results/services.ts';
+import type { FaultRange } from '../results/several-faults.ts';
 
 /** "KRaft 4.3.1". */
 export function nameCluster({ mode, kafkaVersion }: Pick<Run, 'mode' | 'kafkaVersion'>): string {
@@ -23,6 +24,17 @@ export function nameTargets({ nodes, links }: Pick<Run['faults'][number], 'nodes
   const ends = links.map((link) => link.split('->'));
   const shared = ends[0]!.find((node) => ends.every((each) => each.includes(node)));
   return `${links.length} links${shared === undefined ? '' : ` of ${shared}`}`;
+}
+
+/** "fault 2", "faults 1 and 2", "faults 1 to 3". */
+export function nameFaults({ first, last }: FaultRange): string {
+  return first === last ? `fault ${first}` : `faults ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
+}
+
+/** When an outage happened: "after fault 2", or "during faults 1 and 2" if it lasted from one fault to the next. */
+export function nameTimeOfFaults(range: FaultRange): string {
+  if (range.last === 0) return 'before fault 1';
+  return `${range.first === range.last ? 'after' : 'during'} ${nameFaults(range)}`;
 }
 
 export type WithNodes = { cluster: Pick<Run['cluster'], 'nodes'> };

@@ -3,16 +3,18 @@
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../results/outages.ts';
 import { listReasons } from '../results/outcomes.ts';
-import type { RecoveryStep } from '../results/repeats.ts';
 import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, isPerPartition, listServices, type Service } from '../results/services.ts';
-import { formatCount, formatDuration, formatKnown, pluralize } from '../text/words.ts';
+import { getRecoveryAfter, groupOutagesByFault, listFaultStartsMs } from '../results/several-faults.ts';
+import { formatCount, formatDuration, pluralize } from '../text/words.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
+import { listFaultRows } from './fault-rows.ts';
 import { summarizePipeline } from './pipeline.ts';
+import { describeRecovery } from './recovery.ts';
 import { labelRows, type Row } from './rows.ts';
-import { findingNames, nameTargets, outageLabels, recoverySteps } from './run-names.ts';
+import { findingNames, nameTimeOfFaults, outageLabels } from './run-names.ts';
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
 export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
@@ -22,18 +24,19 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
   return [
     ...explainReasons(run),
     ...(change === null ? [] : introduceChange(run, change)),
-    ...labelRows('Fault', hasFaultRow ? describeFaults(faults) : []),
+    ...(hasFaultRow ? listFaultRows(run) : []),
     ...labelRows('Actions', actions),
     ...labelRows('Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
     ...summarizePipeline(run),
     ...listServices([run])
       .filter((service) => service !== 'kafkajs group' || !isGroupSaid(run))
-      .map((service): Row => [outageLabels[service], describeOutage(run, service)]),
+      .flatMap((service) => labelRows(outageLabels[service], describeOutages(run, service))),
     ...labelRows('Patience', describePatience(run)),
     ...labelRows('Groups waited', describeGroups(run)),
     ...labelRows('Clients in zones', describeZones(run)),
     ...labelRows('Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run)),
     ...labelRows('Slower clients', listDelays(run)),
+    ...labelRows('Client crashed', describeCrashes(run)),
     ['Records', `${describeRecords(run)}${run.pipeline === null ? '' : ' (of the probe)'}`],
     ...labelRows('Other topics', otherTopics === null ? [] : describeOtherTopics(otherTopics, change)),
     ...(change === null ? [] : describeDifferences(run, change)),
@@ -66,15 +69,20 @@ export function summarizeBesideTable(run: Run): Row[] {
     ...(isIntact ? ['Records'] : []),
     ...(isAsPredicted ? ['Expected'] : []),
   ]);
-  const partitions = describeOutage(run, 'writes').replace(`${formatOutage(produce)} on `, 'on ');
+  const outages = describeOutages(run, 'writes');
+  const partitions =
+    run.faults.length > 1 ? outages : outages[0]!.replace(`${formatOutage(produce)} on `, 'on ');
   const timeout = run.recovery.detectedMs === null ? undefined : findTimeout(predicted);
   const reasons = [
     ...labelRows('Declared dead', timeout?.includes('session') ? `after ${timeout}` : []),
     ...labelRows('No writes', produce.longestMs ? partitions : []),
   ];
+  let label = '';
   return summarizeRun(run, summarizeDelays).flatMap((row) => {
+    // A row without a label continues the one before it.
+    label = row[0] || label;
     if (row[0] === outageLabels.writes) return reasons;
-    return known.has(row[0]) ? [] : [row];
+    return known.has(label) ? [] : [row];
   });
 }
 
@@ -97,6 +105,14 @@ function describeGroups({ groups }: Run): string[] {
     ];
     return [`${client} ${formatOutage(group)}`, ...records].join(', ');
   });
+}
+
+function describeCrashes({ harness: { notes } }: Run): string[] {
+  const crashes = Map.groupBy(
+    notes.filter(({ isCrash }) => isCrash),
+    ({ what }) => what,
+  );
+  return Array.from(crashes, ([what, { length }]) => (length > 1 ? `${what} (${length} times)` : what));
 }
 
 /** "a: writes unavailable 13.8 s, reads 13.4 s". */
@@ -127,72 +143,41 @@ export function explainReasons(run: Run): Row[] {
   ]);
 }
 
-/** What was done to the nodes or links, as a verb. A fault without an entry is shown by its name. */
-const faultVerbs: Record<string, string> = {
-  bandwidth: 'limited the bandwidth of',
-  blackhole: 'blackholed',
-  corrupt: 'corrupted a file of',
-  'cpu-starve': 'throttled the CPU of',
-  cut: 'cut',
-  'cut-consumer': 'cut off the consumer',
-  disconnect: 'disconnected',
-  'disk-full': 'filled the disk of',
-  'elect-preferred': 'elected the preferred leader',
-  kill: 'killed',
-  'kill-app': 'killed',
-  'pause-app': 'froze',
-  'stop-app': 'shut down',
-  latency: 'delayed',
-  'lose-metadata': 'deleted the metadata log of',
-  'out-of-memory': 'ran out of memory:',
-  'packet-loss': 'lost packets of',
-  partition: 'partitioned',
-  pause: 'paused',
-  reassign: 'reassigned a partition',
-  reconfigure: 'changed the configuration',
-  reformat: 'reformatted all nodes',
-  reset: 'reset',
-  restart: 'restarted',
-  'slow-disk': 'slowed the disk of',
-  stop: 'shut down',
-  unregister: 'unregistered',
-  wipe: 'wiped',
-};
+/** The outages after further faults share a line. */
+const maxOutageLines = 3;
 
-/** More different faults than this are only counted. */
-const maxFaults = 4;
-
-/** "killed broker-3, leader of 1 partition; cut 4 links of broker-1". */
-function describeFaults(faults: Run['faults']): string {
-  const phrases = faults.map((fault) => {
-    const { kind, evidence } = fault;
-    if (kind === 'request') return String(evidence.request);
-    if (kind.endsWith('-app')) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
-    const led = Number(evidence['partitions led'] ?? 0);
-    return [
-      `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim(),
-      ...(led > 0 ? [`leader of ${pluralize(led, 'partition')}`] : []),
-      ...(evidence['active controller'] === true ? ['active controller'] : []),
-    ].join(', ');
-  });
-  const groups = [...Map.groupBy(phrases, (phrase) => phrase).values()];
-  const shown = groups
-    .slice(0, maxFaults)
-    .map(({ 0: phrase, length }) => (length > 1 ? `${phrase} (${length} times)` : phrase));
-  const others = groups.slice(maxFaults).flat().length;
-  return [...shown, ...(others > 0 ? [`${others} more`] : [])].join('; ') || '–';
+/** The longest outage of a service. With several faults, the longest after each of them: "after fault 2: 8.7 s on …". */
+function describeOutages(run: Run, service: Service): string[] {
+  const availability = getServiceAvailability(run, service)!;
+  if (run.faults.length <= 1 || !availability.longestMs) return [describeOutage(run, service, availability)];
+  const groups = groupOutagesByFault(run, availability);
+  const shown = groups.length > maxOutageLines ? groups.slice(0, maxOutageLines - 1) : groups;
+  const other = groups[shown.length];
+  return [
+    ...shown
+      .toSorted((a, b) => a.first - b.first || a.last - b.last)
+      .map(
+        (group) =>
+          `${nameTimeOfFaults(group)}: ${describeOutage(run, service, group.availability, group.first)}`,
+      ),
+    ...(other === undefined ? [] : [`at other times: up to ${formatOutage(other.availability)}`]),
+  ];
 }
 
-/** "8.7 s on 3 of 3 partitions (acks=all waited until the dead replica left the ISR)". */
-function describeOutage(run: Run, service: Service): string {
-  const availability = getServiceAvailability(run, service)!;
+/**
+ * "8.7 s on 3 of 3 partitions (acks=all waited until the dead replica left the ISR)".
+ * @param faultNumber of the fault that these outages followed
+ */
+function describeOutage(run: Run, service: Service, availability: Run['produce'], faultNumber = 1): string {
   const outage = formatOutage(availability);
   const { partitions, longestMs } = availability;
   if (!longestMs) return outage;
   const ongoing = isOngoing(availability) ? ', not over at the end' : '';
   if (!isPerPartition(service)) return `${outage}${ongoing}`;
   const affected = partitions.filter(({ windows }) => windows.length > 0).length;
-  const reason = service === 'writes' ? explainWriteOutage(run, affected) : '';
+  // The errors of a run are counted as a whole, so they explain only its longest outage.
+  const isExplained = service === 'writes' && longestMs === run.produce.longestMs;
+  const reason = isExplained ? explainWriteOutage(run, affected, faultNumber) : '';
   const { topicPartitions = partitions.length } = run.workload;
   const all = topicPartitions > partitions.length ? 'probed partitions' : 'partitions';
   return `${formatOutageOfPartitions(availability, all)}${ongoing}${reason}`;
@@ -232,12 +217,14 @@ const isSameTrouble = (one: Trouble, other: Trouble | undefined) =>
   one.partitions === other?.partitions && one.forMs === other.forMs;
 
 /** Why writes were unavailable; empty unless the run proves a reason. */
-function explainWriteOutage(run: Run, affected: number): string {
+function explainWriteOutage(run: Run, affected: number, faultNumber: number): string {
   const refused = run.errors.NOT_ENOUGH_REPLICAS ?? 0;
   const failed = Object.values(run.errors).reduce((a, b) => a + b, 0);
   if (refused > (failed * 2) / 3) return ' (refused with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
   if (run.change !== null) return ` (${explainLongestOutage(run, run.change)})`;
-  return hasWaitedForReplica(run, affected) ? ` (acks=all waited until ${replicaOf(run)} left the ISR)` : '';
+  if (!hasWaitedForReplica(run, affected, faultNumber)) return '';
+  const replica = run.faults[faultNumber - 1]!.kind === 'kill' ? 'dead' : 'missing';
+  return ` (acks=all waited until the ${replica} replica left the ISR)`;
 }
 
 /** Leaders accept writes this soon after the cluster has declared a broker dead, also with thousands of partitions. */
@@ -247,35 +234,21 @@ const maxElectionMs = 5_000;
  * Whether the other leaders waited for a replica: more partitions were unavailable than the broken nodes led, and the longest outage
  * ended because a broker was declared dead.
  */
-function hasWaitedForReplica(run: Run, affected: number): boolean {
+function hasWaitedForReplica(run: Run, affected: number, faultNumber: number): boolean {
   const { faults, workload, produce, replication, recovery } = run;
-  const led = Math.max(0, ...faults.map(({ evidence }) => Number(evidence['partitions led'] ?? Infinity)));
+  const fault = faults[faultNumber - 1];
+  if (fault === undefined) return false;
+  const led = Number(fault.evidence['partitions led'] ?? Infinity);
   // Without a change of the ISR, the partitions were slow for another reason.
   if (workload.acks !== 'all' || affected <= led || replication.isrShrinks === 0) return false;
   const windows = produce.partitions.flatMap((each) => each.windows);
   const endMs = windows.find(({ atMostMs }) => atMostMs === produce.longestMs)?.toMs ?? Number.NaN;
-  const deadAtMs = (faults[0]?.injectedAtMs ?? Infinity) + (recovery.detectedMs ?? Infinity);
+  const deadAtMs =
+    faults.length === 1
+      ? fault.injectedAtMs + (recovery.detectedMs ?? Infinity)
+      : listFaultStartsMs(run)[faultNumber - 1]! +
+        (getRecoveryAfter(run, faultNumber).detectedMs ?? Infinity);
   return endMs >= deadAtMs && endMs <= deadAtMs + maxElectionMs;
-}
-
-const replicaOf = ({ faults }: Run) =>
-  faults.every(({ kind }) => kind === 'kill') ? 'the dead replica' : 'the missing replica';
-
-/** The steps that a summary has. */
-const mainSteps: readonly RecoveryStep[] = ['detectedMs', 'electedMs', 'firstAckMs', 'fullIsrMs'];
-
-/** "detected 8.4 s → new leader 8.5 s → …": in the order of time, what was not reached last. */
-export function describeRecovery({ recovery, produce }: Run, hasDetails = false): string {
-  // If no leader was broken, nobody is elected, and no client has to find a new one.
-  const isIrrelevant = (step: RecoveryStep) => step === 'firstAckMs' && produce.longestMs === 0;
-  const canBeMissing = (step: RecoveryStep) =>
-    step === 'clientMs' || (recovery.firstAckMs !== null && (step === 'detectedMs' || step === 'electedMs'));
-  return recoverySteps
-    .filter(([step]) => (hasDetails || mainSteps.includes(step)) && !isIrrelevant(step))
-    .filter(([step]) => recovery[step] !== null || !canBeMissing(step))
-    .toSorted(([a], [b]) => (recovery[a] ?? Infinity) - (recovery[b] ?? Infinity) || 0)
-    .map(([step, name]) => `${name} ${formatKnown(recovery[step], formatDuration, 'not seen')}`)
-    .join(' → ');
 }
 
 /** "3,922 acknowledged, 0 lost, 0 duplicated", and whatever else was found. Redelivery is normal, so only the details have it. */
@@ -301,10 +274,11 @@ export function listExpectedFindings({ expectations }: Pick<Run, 'expectations'>
 export const isLossExpected = (run: Pick<Run, 'expectations'>) => listExpectedFindings(run).includes('lost');
 
 /** "at most 12.1 s (broker.session.timeout.ms=9000 + election)": the details have all parts. */
-function describePrediction({ produce }: Run, predicted: NonNullable<Run['predicted']>): string {
+function describePrediction({ produce, faults }: Run, predicted: NonNullable<Run['predicted']>): string {
   const { atMostMs, because } = predicted;
   const timeout = findTimeout(predicted);
-  const bound = `at most ${formatDuration(atMostMs)} (${timeout === undefined ? because : `${timeout} + election`})`;
+  const when = faults.length > 1 ? ' after a broker dies' : '';
+  const bound = `at most ${formatDuration(atMostMs)}${when} (${timeout === undefined ? because : `${timeout} + election`})`;
   if ((produce.longestMs ?? 0) <= atMostMs) return bound;
   return `${bound}; writes were unavailable for longer`;
 }

@@ -1,9 +1,10 @@
 /** Runs of one experiment side by side, for a terminal: the damage, what happened in which order, and each reason once. */
 import type { MeasuredTime } from '../results/outages.ts';
 import { filterConclusive } from '../results/outcomes.ts';
-import { computeSpread, getRecoveryTime, groupRepeats, type RecoveryStep } from '../results/repeats.ts';
+import { computeSpread, getRecoveryTime, groupRepeats } from '../results/repeats.ts';
 import type { Run } from '../results/run-json.ts';
 import { listServices } from '../results/services.ts';
+import { getRecoveryAfter, type RecoveryAfterFault, selectFaults } from '../results/several-faults.ts';
 import { dividedTable } from '../text/table.ts';
 import { isOfKafkajsGroup } from './delays.ts';
 import { labelRows, type Row } from './rows.ts';
@@ -22,7 +23,24 @@ export function compareRuns(runs: readonly Run[]): string {
   const row = (name: string, format: (column: Run[]) => string) => [name, ...columns.map(format)];
   // The group of a single fault is an event. As a length, its waiting would seem to be a part of the outage.
   const hasOneFault = runs.every(({ faults }) => faults.length === 1);
-  const events = listEvents(runs, hasOneFault)
+  const rows = [
+    ...(runs.every(({ outcome }) => outcome === 'passed') ? [] : [row('Result', formatResult)]),
+    ...listServices(runs, hasOneFault ? ['kafkajs group'] : []).map((service) =>
+      row(outageLabels[service], (column) => formatOutages(column, service)),
+    ),
+    row('Records lost', (column) => formatTotal(column, 'lost')),
+    row('Records acknowledged', (column) => formatTotal(column, 'acknowledged')),
+    ...listSections(runs).flatMap(([title, events]) => {
+      const times = tabulateEvents(columns, events);
+      return times.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...times];
+    }),
+  ];
+  return dividedTable({ heads: row('', ([first]) => nameCluster(first!)), rows });
+}
+
+/** A row for each event that happened in any run, in the order of time. */
+function tabulateEvents(columns: readonly Run[][], events: readonly RunEvent[]): string[][] {
+  return events
     .map(([name, getTime, otherwise = '–']) => ({
       name,
       otherwise,
@@ -34,18 +52,6 @@ export function compareRuns(runs: readonly Run[]): string {
       `  ${name}`,
       ...times.map((time) => (time ? formatSpread(time) : otherwise)),
     ]);
-  const rows = [
-    ...(runs.every(({ outcome }) => outcome === 'passed') ? [] : [row('Result', formatResult)]),
-    ...listServices(runs, hasOneFault ? ['kafkajs group'] : []).map((service) =>
-      row(outageLabels[service], (column) => formatOutages(column, service)),
-    ),
-    row('Records lost', (column) => formatTotal(column, 'lost')),
-    row('Records acknowledged', (column) => formatTotal(column, 'acknowledged')),
-    ...(events.length === 0
-      ? []
-      : [row('', () => ''), row(`After the ${hasOneFault ? '' : 'first '}fault`, () => ''), ...events]),
-  ];
-  return dividedTable({ heads: row('', ([first]) => nameCluster(first!)), rows });
 }
 
 const isBroken = ({ faults }: Run): boolean => faults.length > 0;
@@ -58,15 +64,33 @@ const formatResult = (runs: readonly Run[]): string =>
 /** Its time is null if it did not have to happen. Then the table has `otherwise`. */
 type RunEvent = readonly [name: string, getTime: (run: Run) => MeasuredTime | null, otherwise?: string];
 
-function listEvents(runs: readonly Run[], hasOneFault: boolean): RunEvent[] {
-  const step = (name: string, key: RecoveryStep): RunEvent => [name, (run) => getRecoveryTime(run, key)];
-  const steps = [
-    step('broker declared dead', 'detectedMs'),
-    step('new leader', 'electedMs'),
-    step('all partitions writable', 'firstAckMs'),
-    step('all replicas in sync', 'fullIsrMs'),
-  ];
-  if (!hasOneFault) return steps;
+const stepNames: readonly [name: string, step: keyof RecoveryAfterFault][] = [
+  ['broker declared dead', 'detectedMs'],
+  ['new leader', 'electedMs'],
+  ['all partitions writable', 'firstAckMs'],
+  ['all replicas in sync', 'fullIsrMs'],
+];
+
+function listSections(runs: readonly Run[]): [title: string, events: RunEvent[]][] {
+  if (runs.every(({ faults }) => faults.length <= 1)) {
+    return [['After the fault', listEvents(runs.filter(isBroken))]];
+  }
+  const numbers = [...new Set(runs.flatMap(selectFaults))].sort((a, b) => a - b);
+  return numbers.map((number) => [
+    `After fault ${number}`,
+    stepNames.map(([name, step]) => [
+      name,
+      (run) => {
+        const ms = number > run.faults.length ? undefined : getRecoveryAfter(run, number)[step];
+        return ms === undefined ? null : { ms: ms ?? Infinity, ongoing: false };
+      },
+    ]),
+  ]);
+}
+
+/** Of runs with one fault. */
+function listEvents(runs: readonly Run[]): RunEvent[] {
+  const steps = stepNames.map(([name, step]): RunEvent => [name, (run) => getRecoveryTime(run, step)]);
   const sinceFault = ({ faults }: Run, atMs: number | null): MeasuredTime => ({
     ms: atMs === null ? Infinity : Math.max(0, atMs - faults[0]!.injectedAtMs),
     ongoing: false,

@@ -47,6 +47,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
     ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),
     runsTable(repeats),
     ...(repeats.some(({ length }) => length > 1) ? [aboutRepeats] : []),
+    ...(last.some(({ run }) => run !== undefined && run.faults.length > 1) ? [aboutSeveralFaults] : []),
     ...[...clientTables(results), ...alertTables(results)].flatMap((table) => [
       `## ${table.title}`,
       ...(table.notes ?? []),
@@ -64,6 +65,9 @@ function worsenedMd(compared: ComparedFolders): string[] {
 
 const aboutRepeats =
   'Repeated runs share a row: the median, and in parentheses its 95 % confidence interval (with fewer than six runs: the smallest and the largest value). Inconclusive runs are left out of both. Acknowledged and lost records are totals.';
+
+const aboutSeveralFaults =
+  'In runs with several faults, an outage is the longest after any of them, and "Full ISR after" counts from the first.';
 
 function runsTable(repeats: readonly Result[][]): string {
   const always = ['writes', 'reads'] as const;

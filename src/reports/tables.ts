@@ -61,12 +61,16 @@ export function compareClients(run: Run): string {
   const clients = listClients(run);
   if (clients.length === 1) return '';
   const formatMs = (ms: number | null) => formatKnown(ms, formatDuration, '–');
-  const rows: ClientRow[] = [
-    ['Writes unavailable', (each) => formatOutage(each.produce)],
-    ['Longest send', (each) => formatMs(each.longestSendMs)],
+  const recovery: ClientRow[] = [
     ['Found new leader', (each) => formatMs(each.recovery.clientMs)],
     ['All writable', (each) => formatMs(each.recovery.firstAckMs)],
     ['Back to normal', (each) => formatMs(each.recovery.steadyMs)],
+  ];
+  const rows: ClientRow[] = [
+    ['Writes unavailable', (each) => formatOutage(each.produce)],
+    ['Longest send', (each) => formatMs(each.longestSendMs)],
+    // These count from the first fault, and may end after any other.
+    ...(run.faults.length > 1 ? [] : recovery),
     ['Acknowledged', (each) => formatCount(each.produce.ok)],
     ['Refused', (each) => formatCount(each.produce.fail)],
     ['Unknown', (each) => formatCount(each.produce.unknown)],

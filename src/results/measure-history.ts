@@ -9,6 +9,7 @@ import { measureClient, measureWrites } from '../history/measures/client.ts';
 import { countRedeliveries, measureConsumption } from '../history/measures/consumer.ts';
 import { collectDelayEvidence } from '../history/measures/delay-evidence.ts';
 import { measureControllers } from '../history/measures/elections.ts';
+import { measureFaultRecoveries } from '../history/measures/fault-recoveries.ts';
 import { trackInjection } from '../history/measures/faults.ts';
 import { combineFolds, type Fold, mapResult } from '../history/measures/fold.ts';
 import { measureGroup } from '../history/measures/group.ts';
@@ -69,6 +70,7 @@ export async function measureHistory(
         measureControllers({ administration: () => admin.result()?.partitions[0] }),
       ),
       parts: measureParts(),
+      faultRecoveries: measureFaultRecoveries(nodes),
       delayEvidence: collectDelayEvidence(),
       remarks: collectRemarks(),
       injection: trackInjection(),
@@ -119,6 +121,7 @@ export async function measureHistory(
     errors: probe.errors,
     latencyMs: probe.latencyMs,
     recovery: probe.recovery,
+    ...(measured.faultRecoveries && { faultRecoveries: measured.faultRecoveries }),
     controllers: measured.controllers,
     safety: {
       acknowledged: writes.result().ok,

@@ -24,7 +24,7 @@ export function getLongestOutage(availability: Run['produce']): MeasuredTime | n
 export const formatTime = ({ ms, ongoing }: MeasuredTime) =>
   ms === Infinity ? 'not seen' : `${ongoing ? '≥ ' : ''}${formatDuration(ms)}`;
 
-/** "8.7 s"; "≥ 8.7 s" if it had not ended; "–" without an outage, or "none over 350 ms". */
+/** "8.7 s"; "≥ 8.7 s" if it had not ended; "none over 250 ms" without an outage. */
 export function formatOutage(availability: Run['produce']): string {
   const longest = getLongestOutage(availability);
   if (longest === null) return 'unknown';
@@ -75,10 +75,7 @@ export function formatOutageOfPartitions(
     .join(', ');
 }
 
-/** The shortest outage that a run can notice on a machine that is not busy. */
-const finestThresholdMs = 250;
-
-/** "–", or "none over 350 ms" where a busy machine or a long interval hides shorter outages. */
+/** "none over 250 ms": shorter outages cannot be seen. A busy machine or a long interval raises the number. */
 export function formatNoOutage(
   served: readonly Pick<Run['produce'], 'thresholdMs' | 'longestMaskedMs'>[],
 ): string {
@@ -86,5 +83,5 @@ export function formatNoOutage(
     0,
     ...served.flatMap(({ thresholdMs, longestMaskedMs }) => [thresholdMs, longestMaskedMs]),
   );
-  return resolutionMs <= finestThresholdMs ? '–' : `none over ${formatDuration(resolutionMs)}`;
+  return served.length === 0 ? 'not measured' : `none over ${formatDuration(resolutionMs)}`;
 }

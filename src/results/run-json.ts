@@ -10,6 +10,7 @@ import { outcome, verdict } from '../history/checkers/checker.ts';
 import { client } from '../history/measures/client.ts';
 import { delays } from '../history/measures/delays.ts';
 import { controllers } from '../history/measures/elections.ts';
+import { faultRecoveries } from '../history/measures/fault-recoveries.ts';
 import { group } from '../history/measures/group.ts';
 import { partSchemas } from '../history/measures/index.ts';
 import { latencies } from '../history/measures/latency.ts';
@@ -164,6 +165,7 @@ export const runSchema = z
     errors: errorCounts.describe("Write attempts that were not acknowledged, by Kafka's name of the error"),
     latencyMs: latencies.describe('Latency of acknowledged write attempts'),
     recovery,
+    faultRecoveries,
     controllers,
     clients: z
       .record(z.string(), client)

@@ -64,3 +64,12 @@ Most of the difference to the cluster was because of request.timeout.ms.`);
     expect(describeProof({ delay, culprit, otherValue: 10_000, measuredMs })).toMatch(sentence);
   });
 });
+
+test('adds up the time of one cause before and after an outage of the cluster', () => {
+  const backoff = part('retries', 6_000, 'retry.backoff.ms', 12_000);
+  const divided = { ...delay, parts: [backoff, part('cluster', 2_400), backoff, part('unknown', 7_000)] };
+  expect(describeDelays({ delays: [divided] })).toEqual([
+    'java 19.0 s longer than the cluster: 12.0 s pausing between retries (retry.backoff.ms=12000), 7.0 s unexplained',
+  ]);
+  expect(findCulprit(divided)).toMatchObject({ setting: 'retry.backoff.ms', ms: 12_000 });
+});

@@ -21,9 +21,12 @@ test('names the target of a fault and its role', () => {
   expect(summary({ faults: [{ ...fault, kind: 'partition', nodes: [], links }] }).Fault).toBe(
     'partitioned 2 links of broker-3',
   );
-  expect(summary({ faults: Array(7).fill(fault) }).Fault).toBe('killed broker-2 (7 times)');
+  expect(summary({ faults: Array(7).fill(fault) })['Faults 1 to 7']).toBe('killed broker-2');
   const different = Array.from({ length: 7 }, (_, i) => ({ ...fault, nodes: [`broker-${i}`] }));
-  expect(summary({ faults: different }).Fault).toMatch(/; 3 more$/);
+  expect(summary({ faults: different })).toMatchObject({
+    'Fault 5': 'killed broker-4',
+    'Faults 6 and 7': '--verbose lists them',
+  });
 });
 
 test('shows other actions instead of a fault', () => {
@@ -105,7 +108,7 @@ test('says when an outage was longer than expected, and when attempts waited lon
 
 test('shows how short an outage can be without being seen', () => {
   const { produce } = literalRun({}, 0);
-  expect(formatOutage(produce)).toBe('–');
+  expect(formatOutage(produce)).toBe('none over 250 ms');
   expect(formatOutage({ ...produce, thresholdMs: 25_000 })).toBe('none over 25.0 s');
   expect(formatOutage({ ...produce, longestMs: null })).toBe('unknown');
 });
@@ -113,7 +116,7 @@ test('shows how short an outage can be without being seen', () => {
 test('shows administration and new clients if they were measured', () => {
   expect(summary({})).not.toHaveProperty('Admin unavailable');
   const measured = summary({ admin: literalRun().produce, newClients: literalRun({}, 0).produce });
-  expect(measured).toMatchObject({ 'Admin unavailable': '9.2 s', 'New clients refused': '–' });
+  expect(measured).toMatchObject({ 'Admin unavailable': '9.2 s', 'New clients refused': 'none over 250 ms' });
 });
 
 test('leaves out recovery steps that were not needed, and puts unreached steps last', () => {
@@ -124,6 +127,22 @@ test('leaves out recovery steps that were not needed, and puts unreached steps l
   expect(summary({ recovery: noRecovery }).Recovery).toBe(
     'detected 9.0 s → full ISR 16.3 s → new leader not seen → all writable not seen',
   );
+});
+
+test('says in words that the ISR never shrank', () => {
+  const recovery = { ...literalRun().recovery, detectedMs: null, electedMs: null, fullIsrMs: 0 };
+  expect(summary({ recovery }).Recovery).toBe('all writable 9.2 s; the ISR stayed full');
+  expect(summary({ recovery }, 0).Recovery).toBe('the ISR stayed full');
+});
+
+test('names the uncaught errors of client libraries', () => {
+  const crash = {
+    atMs: 1,
+    what: 'the platformatic producer threw an uncaught TypeError',
+    isCrash: true,
+  } as const;
+  const harness = { ...literalRun().harness, notes: [crash, { atMs: 2, what: 'another note' }, crash] };
+  expect(summary({ harness })['Client crashed']).toBe(`${crash.what} (2 times)`);
 });
 
 test('marks expected data loss', () => {

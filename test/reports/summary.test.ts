@@ -75,7 +75,7 @@ describe('summary.md', () => {
   test('has a row for each run, the worst first', () => {
     const rows = md.split('\n').filter((line) => line.startsWith('| ') && line.includes('3.9.2'));
     expect(rows[0]).toMatch(
-      /❌ failed \| unclean-off \| KRaft 3\.9\.2 \| 9\.2 s \| – \| 16\.3 s \| 4,812 \| 0/,
+      /❌ failed \| unclean-off \| KRaft 3\.9\.2 \| 9\.2 s \| none over 250 ms \| 16\.3 s \| 4,812 \| 0/,
     );
     expect(rows).toHaveLength(4);
   });
@@ -89,8 +89,8 @@ describe('summary.md', () => {
     expect(administered).toContain(
       '| Writes unavailable | Reads unavailable | Admin unavailable | Full ISR after |',
     );
-    expect(administered).toMatch(/KRaft 3\.9\.2 \| – \| – \| 30\.7 s \|/);
-    expect(administered).toMatch(/ZooKeeper 3\.9\.2 \| 9\.2 s \| – \| not measured \|/);
+    expect(administered).toMatch(/KRaft 3\.9\.2 \| none over 250 ms \| none over 250 ms \| 30\.7 s \|/);
+    expect(administered).toMatch(/ZooKeeper 3\.9\.2 \| 9\.2 s \| none over 250 ms \| not measured \|/);
   });
 
   test('has the reasons before the table, also of runs that were retried', () => {
@@ -122,8 +122,8 @@ describe('summary.md', () => {
       .split('\n')
       .filter((line) => line.startsWith('| ') && line.includes('kill-leader'));
     expect(lines).toEqual([
-      '| ❌ 1 failed, 1 not run, 4 passed | kill-leader | KRaft 3.9.2 | 8.4 s (8.1 to 9.9 s) | – | 16.3 s | 24,060 | 0 |',
-      '| ✅ passed | kill-leader | ZooKeeper 3.9.2 | 13.9 s | – | 16.3 s | 4,812 | 0 |',
+      '| ❌ 1 failed, 1 not run, 4 passed | kill-leader | KRaft 3.9.2 | 8.4 s (8.1 to 9.9 s) | none over 250 ms | 16.3 s | 24,060 | 0 |',
+      '| ✅ passed | kill-leader | ZooKeeper 3.9.2 | 13.9 s | none over 250 ms | 16.3 s | 4,812 | 0 |',
     ]);
     expect(summaryMd(repeats)).toContain('Repeated runs share a row');
     expect(md).not.toContain('Repeated runs share a row');

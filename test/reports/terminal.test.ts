@@ -19,7 +19,7 @@ test('a run that passed fits one screen', () => {
   Fault               killed broker-2
   Writes unavailable  9.2 s on 1 of 1 partitions
                       (acks=all waited until the dead replica left the ISR)
-  Reads unavailable   –
+  Reads unavailable   none over 250 ms
   Recovery            detected 9.0 s → new leader 9.1 s → all writable 9.2 s →
                       full ISR 16.3 s
   Records             4,812 acknowledged, 0 lost, 0 duplicated

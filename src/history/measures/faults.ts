@@ -96,7 +96,7 @@ const fault = z.object({
   evidence: evidence.describe('Proof that the fault took effect'),
   healingEvidence: evidence.nullable().describe('Proof that the fault was healed; null if it never was'),
 });
-type MeasuredFault = z.output<typeof fault>;
+export type MeasuredFault = z.output<typeof fault>;
 export const faults = z.array(fault).describe('The faults, in order');
 
 export function collectFaults(): Fold<MeasuredFault[]> {

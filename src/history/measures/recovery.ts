@@ -5,7 +5,8 @@
  *
  * - `detectedMs`: the first log line that declares a faulty broker dead: it was fenced, or a session expired
  *   (the line does not say whose). If the fault affects only links: a broker that lost a link to a controller
- *   or to ZooKeeper.
+ *   or to ZooKeeper. A broker that has handed over its partitions in a controlled shutdown is not detected:
+ *   its session may expire later, but nobody waits for that.
  * - `electedMs`: every partition whose leader was faulty had a new leader in a higher epoch; the first
  *   partition, if the faulty nodes are not known. If no leader was faulty: the first new controller.
  * - `clientMs`: for every partition whose leader was faulty, an attempt was answered that went to another
@@ -67,6 +68,7 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
   const now = new Map<number, Leadership>();
   const faultyNodes = new Set<string>();
   const faultyLinks: string[] = [];
+  let isShutDown = false;
   const firstAckNs = new Map<number, number>();
   /** By partition, the broker of the attempts before that step, and now, and the first answer of a new one */
   const brokerBefore = new Map<number, number>();
@@ -80,6 +82,13 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
 
   const hasFullIsr = () =>
     [...before.values()].every((was) => now.get(was.partition)!.isr.length >= was.isr.length);
+
+  function hasHandedOver(): boolean {
+    const ids = [...faultyNodes].map((node) => brokerIds.get(node));
+    const isWaitedFor = ({ leader, isr }: Leadership) =>
+      leader !== null && isr.some((id) => ids.includes(id));
+    return isShutDown && now.size > 0 && ![...now.values()].some(isWaitedFor);
+  }
 
   function beginStep(): void {
     for (const [partition, leadership] of now) before.set(partition, leadership);
@@ -156,13 +165,14 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
         addLeadership(entry);
       } else if (entry.kind === 'node-log' && entry.timeNs >= (stepNs ?? Infinity)) {
         const { what, timeNs, line } = entry;
-        if (what === 'fenced') declaredDead.push({ timeNs, id: parseFencedId(line) });
-        if (what === 'session-expired') declaredDead.push({ timeNs, id: undefined });
+        const isDeclaration = what === 'fenced' || what === 'session-expired';
+        if (isDeclaration && !hasHandedOver()) declaredDead.push({ timeNs, id: parseFencedId(line) });
         if (what === 'controller-elected') controllerNs = Math.min(controllerNs ?? Infinity, timeNs);
       } else if (entry.kind === 'fault-injected' && lastEffectNs === undefined) {
         fullIsrNs = before.size > 0 && hasFullIsr() ? (fullIsrNs ?? tookEffectNs) : undefined;
         for (const node of entry.nodes) faultyNodes.add(node);
         faultyLinks.push(...entry.links);
+        isShutDown = entry.fault === 'stop' || entry.fault === 'restart';
       }
     },
     result() {

@@ -71,6 +71,22 @@ describe('recovery', () => {
     expect(measure([injected(1000, ['controller-1']), fencing(11_000, 1)]).detectedMs).toBeNull();
   });
 
+  it.each(['stop', 'restart'])(
+    'detects a broker after %s only if it has not handed over its partitions',
+    (kind) => {
+      const detect = (...handOver: Entry[]) =>
+        measure([
+          leadership(0, 1, 0, [1, 2]),
+          phase(500, 'fault'),
+          ...handOver,
+          injected(1000, ['broker-1'], kind),
+          fencing(9_500, 1),
+        ]).detectedMs;
+      expect(detect(leadership(600, 2, 1, [2]))).toBeNull();
+      expect(detect()).toBe(8_500);
+    },
+  );
+
   it('uses brokers that lost a link to a coordinator, or any broker if the links are unknown', () => {
     expect(measure([injected(1000, []), fencing(10_000, 1)]).detectedMs).toBe(9000);
     const cut = (...links: string[]) => ({ ...injected(1000, []), links }) as Entry;

@@ -72,20 +72,25 @@ export function comparePage(data: PageData, experiment: string, signal: AbortSig
 
 const runLink = (result: PageResult) => h('a', { href: runAddress(result) }, nameVariant(result));
 
+type Steps = readonly (readonly [step: keyof PageRun['recovery'], name: string])[];
+
 /** A column for each group of results: a single run, or repeats with their medians and sums. */
 function comparisonTable(title: string, groups: readonly FinishedResult[][]): HTMLElement {
+  // With several faults, the other steps can belong to any of them. The page of a run tells them apart.
+  const hasSeveralFaults = groups.flat().some(({ run }) => run.faults.length > 1);
+  const steps: Steps = hasSeveralFaults ? [['fullIsrMs', 'full ISR, since fault 1']] : recoverySteps;
   const names = [
     ...['outcome', 'fault', 'boot', outageLabel('writes'), 'at least', outageLabel('reads')],
-    ...['predicted at most', ...recoverySteps.map(([, name]) => name)],
+    ...['predicted at most', ...steps.map(([, name]) => name)],
     ...['acknowledged', 'refused', 'outcome unknown', 'lost', 'duplicates'],
   ];
-  const columns = groups.map(comparisonColumn);
+  const columns = groups.map((group) => comparisonColumn(group, steps));
   const heads = ['', ...groups.map(([first, second]) => (second ? nameVariant(first!) : runLink(first!)))];
   const rows = names.map((name, i) => [name, ...columns.map((cells) => cells[i])]);
   return table({ title, heads, rows }, 'numbers');
 }
 
-function comparisonColumn(results: readonly FinishedResult[]): Child[] {
+function comparisonColumn(results: readonly FinishedResult[], steps: Steps): Child[] {
   const isSingle = results.length === 1;
   const { outcome, run: first } = results[0]!;
   const runs = (isSingle ? results : filterConclusive(results)).map(({ run }) => run);
@@ -112,9 +117,7 @@ function comparisonColumn(results: readonly FinishedResult[]): Child[] {
     median(runs.map(({ produce }) => toTime(outageOf(produce)?.atLeastMs))),
     outage(runs.flatMap(({ consume }) => consume ?? [])),
     first.predicted === null ? '–' : formatDuration(first.predicted.atMostMs),
-    ...recoverySteps.map(([step]) =>
-      isSingle ? recoveryText(first, step) : formatRecoveryStep(broken, step),
-    ),
+    ...steps.map(([step]) => (isSingle ? recoveryText(first, step) : formatRecoveryStep(broken, step))),
     ...[counts.acknowledged, counts.refused, counts.unknown].map(findingText),
     `${findingText(counts.lost)}${expectedText(results.some(({ run }) => isLossExpected(run)))}`,
     findingText(counts.duplicates),

@@ -3,7 +3,7 @@ import { nameVariant } from '../../../results/outcomes.ts';
 import { formatLongDuration, formatUtc } from '../../../text/words.ts';
 import { describeChanges } from '../../run-details.ts';
 import { nameCluster } from '../../run-names.ts';
-import type { PageData, PageResult } from '../page-data.ts';
+import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { changeOf } from './changes.ts';
 import { aside, type Child, collapsedTable, h, list, section, table, verbatim } from './dom.ts';
 import { breadcrumb } from './filter.ts';
@@ -25,19 +25,21 @@ export function runPage(data: PageData, result: PageResult, signal: AbortSignal)
   return h('article', heading(data, result), ...runSections(data, result, signal));
 }
 
-/** Rows of the summary that have a section of their own. */
-const sectionLabels = ['Recovery', 'Expected'];
+/** Rows of the summary that have a section of their own. The staircase of the recovery can show only one fault. */
+const listSectionLabels = ({ faults }: PageRun): string[] =>
+  faults.length > 1 ? ['Expected'] : ['Recovery', 'Expected'];
 
 function runSections(data: PageData, result: PageResult, signal: AbortSignal): Child[] {
   const { run, timeline, summary = [], measures = [] } = result;
   if (run === undefined) return [];
   const [logs, configs] = [nodeLogs(result), nodeConfigs(data, result)];
+  const elections = describeChanges(run).map((text) => aside(text));
   return [
     h(
       'dl',
       { class: 'summary' },
       ...summary
-        .filter(([label]) => !sectionLabels.includes(label))
+        .filter(([label]) => !listSectionLabels(run).includes(label))
         .map(([label, text]) => h('div', h('dt', label), h('dd', text))),
     ),
     section(
@@ -51,8 +53,8 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
     h(
       'div',
       { class: 'pair' },
-      run.faults.length > 0 &&
-        section('Recovery', recoveryStairs(run), ...describeChanges(run).map((text) => aside(text))),
+      run.faults.length === 1 && section('Recovery', recoveryStairs(run), ...elections),
+      run.faults.length > 1 && elections.length > 0 && section('Elections', ...elections),
       run.decision === undefined
         ? section('Expectations', ...expectationTable(run))
         : section('Checks', checkTable(run.decision)),

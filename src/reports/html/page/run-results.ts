@@ -148,11 +148,14 @@ export function clientTable(run: PageRun): Child {
   const clients = listClients(run);
   const after = (ms: number | null) => (ms === null ? '–' : `after ${formatDuration(ms)}`);
   const latency = (ms: number | null) => (ms === null ? '–' : formatDuration(ms));
+  const sinceFault: ClientRow[] = [
+    ['all partitions writable', ({ recovery }) => after(recovery.firstAckMs)],
+    ['back to normal', ({ recovery }) => after(recovery.steadyMs)],
+  ];
   // Of the probe alone, the summary of the run has these.
   const compared: ClientRow[] = [
     ['writes unavailable', ({ produce }) => outageText(outageOf(produce))],
-    ['all partitions writable', ({ recovery }) => after(recovery.firstAckMs)],
-    ['back to normal', ({ recovery }) => after(recovery.steadyMs)],
+    ...(run.faults.length > 1 ? [] : sinceFault),
     [
       'lost',
       ({ safety }) =>
