@@ -90,10 +90,8 @@ describe('try-program', () => {
     async (printed, tried) => {
       java.answer = { exitCode: 1, printed };
       const [trial] = await execute({ ...step, movedTo: 'b.Tool' });
-      expect([java.ran.at(-1), trial!.what]).toEqual([
-        expect.stringContaining(tried),
-        expect.stringContaining(tried),
-      ]);
+      expect(java.ran.at(-1)).toContain(tried);
+      expect(trial).toMatchObject({ what: expect.stringContaining(tried) });
     },
   );
 
