@@ -72,6 +72,7 @@ describe('upgrade.md', () => {
       | ✓ | Cluster healthy before the first step | no outage in 5.0 s |
       | ✓ | No acknowledged record lost, duplicated or out of order | 0 of 4,812 records lost |
       | ✓ | No node crashed | none |
+      | ✓ | New clients can connect | 90 new clients connected |
       | ✓ | All steps completed, in the planned order | 13 steps |
       | ✓ | Every node on Kafka 4.3.1 at the end | all nodes restarted |
       | ✓ | Features upgraded to the new version | metadata.version from 21 to 29 |

@@ -55,6 +55,7 @@ describe('the document of a migration', () => {
       | ✓ | Cluster healthy before the first step | no outage in 5.0 s |
       | ✓ | No acknowledged record lost, duplicated or out of order | 0 of 4,812 records lost |
       | ✓ | No node crashed | none |
+      | ✓ | New clients can connect | 90 new clients connected |
       | ✓ | All steps completed, in the planned order | 26 steps |
       | ✓ | All brokers on KRaft and ZooKeeper shut down at the end | all phases completed |
       | – | All replicas in sync after each step | awaited after each step, but not verified: the run has no timeline |
