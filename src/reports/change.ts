@@ -35,12 +35,8 @@ function describeSuccess({ decision }: Run, { command, maxOutageMs }: MeasuredCh
   const gaps = describeGaps(decision.notChecked);
   if (decision.verdict === 'no change') {
     const question = command === null ? '' : '; does the command wait until its work is done?';
-    return [
-      [
-        'No change',
-        [...gaps, `Kafka shows no restart, no new leader and no difference${question}`].join('; '),
-      ],
-    ];
+    const nothing = `Kafka shows no restart, no new leader and no difference${question}`;
+    return labelRows('No change', [...gaps.map((text) => `but ${text}`), nothing]);
   }
   // Without a limit, nobody has asked whether to go on.
   const label = maxOutageMs === null ? 'Passed' : 'Go';
@@ -68,11 +64,16 @@ function describeWaitingGroups(run: Run, { maxOutageMs }: MeasuredChange): strin
 /** More differences than this are only counted. The report has all of them. */
 const mostDifferences = 4;
 
-export function describeDifferences({ inventory }: Run, { changed }: MeasuredChange): Row[] {
+export function describeDifferences({ inventory }: Run, { changed: all, incidental }: MeasuredChange): Row[] {
   if (inventory === null) return [];
+  const changed = all.filter((text) => !incidental.includes(text));
+  const others =
+    incidental.length > 1
+      ? [`${incidental.length} everyday differences, such as "${incidental[0]}"`]
+      : incidental;
   const more = changed.length - mostDifferences;
   const shown = more > 1 ? [...changed.slice(0, mostDifferences), `and ${more} more`] : changed;
-  return [['Compared', inventory.compared], ...labelRows('Different', shown)];
+  return [['Compared', inventory.compared], ...labelRows('Different', [...shown, ...others])];
 }
 
 interface Absence {

@@ -9,9 +9,8 @@ type OtherTopics = NonNullable<Run['otherTopics']>;
 
 export function describeOtherTopics({ otherTopics, change }: Pick<Run, 'otherTopics' | 'change'>): Row[] {
   if (otherTopics === null) return [];
-  const lags = describeLags(otherTopics);
   if (change === null || change.resolutionMs === null) {
-    const texts = [...describePartitions(otherTopics), ...lags];
+    const texts = [...describePartitions(otherTopics), ...describeLags(otherTopics.groups)];
     return [
       [
         'Other topics',
@@ -19,8 +18,11 @@ export function describeOtherTopics({ otherTopics, change }: Pick<Run, 'otherTop
       ],
     ];
   }
-  const { resolutionMs, brokenBefore } = change;
-  const broken = shortenList(brokenBefore.join(', '), 3);
+  const { resolutionMs, brokenBefore, findings } = change;
+  const isNamed = (partition: string) => findings.some(({ text }) => text.split(/[ ,]/).includes(partition));
+  const broken = shortenList(brokenBefore.filter((each) => !isNamed(each)).join(', '), 3);
+  // The lag of an idle group only grows, and the verdict names a group that has stopped.
+  const lags = describeLags(otherTopics.groups.filter(({ lastLag = 0, longestLag }) => lastLag < longestLag));
   const topics = [
     describeOutages(otherTopics),
     ...(broken === '' ? [] : [`${broken} could not be written before the change either`]),
@@ -35,7 +37,7 @@ const mostTopics = 4;
 /** Shorter waits are within the time that polling takes. */
 const shortestWaitMs = 500;
 
-/** "no writes to orders for 21.0 s, to payments for 9.2 s". */
+/** "no writes to orders (21.0 s), payments (9.2 s)". */
 function describeOutages({ affected, partitions }: OtherTopics): string {
   const noticeable = affected.filter(
     (each) => each.offlineMs + each.refusedMs > 0 || getOutageMs(each) >= shortestWaitMs,
@@ -43,11 +45,11 @@ function describeOutages({ affected, partitions }: OtherTopics): string {
   if (noticeable.length === 0) return `no outage seen on ${pluralize(partitions, 'partition')}`;
   const shown = noticeable
     .slice(0, mostTopics)
-    .map((each) => `to ${each.topic} for ${formatDuration(getOutageMs(each))}`);
+    .map((each) => `${each.topic} (${formatDuration(getOutageMs(each))})`);
   const rest = noticeable.slice(mostTopics);
   const more =
-    rest.length === 0 ? [] : [`to ${rest.length} more for up to ${formatDuration(getOutageMs(rest[0]!))}`];
-  return `no writes ${[...shown, ...more].join(', ')}`;
+    rest.length === 0 ? [] : [`and ${rest.length} more (up to ${formatDuration(getOutageMs(rest[0]!))})`];
+  return `no writes to ${[...shown, ...more].join(', ')}`;
 }
 
 /** "up to 5 of 12 partitions without a leader, 8.9 s in all": the largest number at a time, and the time in which there were any. */
@@ -71,7 +73,7 @@ function describePartitions({ partitions, offline, underMinIsr, underReplicated 
 }
 
 /** "group billing lagged by up to 120 records (4 at the end)": the two groups that fell furthest behind. */
-function describeLags({ groups }: OtherTopics): string[] {
+function describeLags(groups: OtherTopics['groups']): string[] {
   return groups
     .filter(({ lagBefore, longestLag }) => longestLag > lagBefore)
     .toSorted((a, b) => b.longestLag - b.lagBefore - (a.longestLag - a.lagBefore))

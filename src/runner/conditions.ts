@@ -131,6 +131,23 @@ async function waitForWatched(
   return { kind: 'healed', evidence: { 'all brokers answer': true, 'replicas in sync as before': true } };
 }
 
+/** A broker can fail after the cluster was seen healthy, while the watch waits for consumers. @returns the trouble, if there is one */
+export async function confirmHealth(
+  watched: Watched,
+  signal: AbortSignal,
+): Promise<BodyOf<'trouble'> | undefined> {
+  let problems: string[] = [];
+  const isHealthy = async () => {
+    problems = await unlessAborted(watched.findProblems(), signal);
+    return problems.length === 0;
+  };
+  if (await waitUntil(isHealthy, { atMostMs: calmForMs, pollMs: 1_000, signal })) return undefined;
+  return {
+    kind: 'trouble',
+    what: `the cluster was healthy after the change, but is not any more: ${problems.join(', ')}`,
+  };
+}
+
 /** Waits until the topic is in sync or gone. @returns what is missing if neither happens in time */
 async function waitForTopic(
   { cluster: { topology }, admin, topic, signal }: FaultContext,

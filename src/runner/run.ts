@@ -30,7 +30,7 @@ import { recordMonitoring, startMonitoring } from './alerts/monitoring.ts';
 import type { Change, Witness } from './change.ts';
 import { requestCluster } from './cluster-request.ts';
 import { createClusterView } from './cluster-view.ts';
-import { isWritable, waitForFullIsr, waitForHealth } from './conditions.ts';
+import { confirmHealth, isWritable, waitForFullIsr, waitForHealth } from './conditions.ts';
 import type { Experiment } from './experiment.ts';
 import { readEffectiveConfig, runFacts } from './facts.ts';
 import { changeFaults } from './fault-parameters.ts';
@@ -256,6 +256,9 @@ export async function runExperiment(
       emit({ kind: 'trouble', what });
     }
     await witness?.conclude(health.kind === 'healed', watcher.progress);
+    const relapse =
+      watched !== undefined && health.kind === 'healed' && (await confirmHealth(watched, signal));
+    if (relapse) emit(relapse);
 
     // 8. Stop the load, let the consumers catch up, and read all records.
     await lookForOtherClusters();

@@ -4,8 +4,8 @@ import { compareInventories, countPartitions } from '../kafka/compare-inventory.
 import type { ByName, Inventory, Properties } from '../kafka/inventory.ts';
 import { namePartition } from '../kafka/partitions.ts';
 import type { Stock } from '../kafka/stock.ts';
-import { matchPatterns } from '../text/patterns.ts';
 import { pluralize } from '../text/words.ts';
+import { matchAllowed } from './allowed.ts';
 import { compareBrokers, compareFeatures, compareVersions, findMixedVersions } from './broker-differences.ts';
 
 /**
@@ -19,7 +19,7 @@ export function compareStock(
   allowed: readonly string[],
   expired: readonly string[] = [],
 ): BodyOf<'inventory'> {
-  const matches = matchPatterns(allowed);
+  const matches = matchAllowed(allowed);
   // Offsets go with their topic.
   const isJudged = (topic: string) => !matches(topic) && !isDeleted(topic, before, after);
   const [was, is] = [summarize(before, isJudged), summarize(after, isJudged)];
@@ -29,20 +29,23 @@ export function compareStock(
   const restored = { ...is, groups: restoreExpired(was.groups, is.groups, expired) };
   const isSetByKafka = (key: string) =>
     isThrottle(key) || (key === 'min.insync.replicas' && enablesElr(before, after));
+  // The settings of a broker cannot be read once it is gone. Whether it may be gone is a question of health.
+  const gone = [...before.brokers.keys()].filter((id) => !after.brokers.has(id)).map((id) => `broker ${id}`);
+  const expected = { ...was, brokerConfigs: filterKeys(was.brokerConfigs, (name) => !gone.includes(name)) };
   const losses = [
     ...after.denied
       .filter((part) => !before.denied.includes(part))
       .map((part) => `${part} cannot be read any more`),
-    ...compareInventories(without(was, isSetByKafka), without(removeGains(was, restored), isSetByKafka)),
+    ...compareInventories(without(expected, isSetByKafka), without(removeGains(was, restored), isSetByKafka)),
     ...findMixedVersions(before, after),
-  ];
+  ].map(explainNewId);
   const all = [
     ...compareVersions(before, after),
     ...compareFeatures(before, after),
     ...compareBrokers(before, after),
     ...compareInventories(was, { ...is, groups }),
     ...countMoves(before, after),
-  ];
+  ].map(explainNewId);
   const isAllowed = (text: string) =>
     text.split(/[\s:,]+/).some((word) => allowed.includes(word)) || listSubjects(text).some(matches);
   const differences = losses.filter((text) => !isAllowed(text));
@@ -62,10 +65,13 @@ export function compareStock(
   };
 }
 
+const explainNewId = (text: string) =>
+  text.replace(/^(topic \S+): id is .*/, '$1 was deleted and created again');
+
 /** The names in a difference that a pattern can match: of the topic, group, user or ACL's resource, and of the setting. */
 export function listSubjects(text: string): string[] {
   const places = [
-    /^(?:topic|group|SCRAM user) (.+?)(?::| is missing| was added)/,
+    /^(?:topic|group|SCRAM user) (.+?)(?::| is missing| was (?:added|deleted))/,
     /: (\S+) is /,
     /^ACL .* on \w+ (\S+) \(/,
   ];

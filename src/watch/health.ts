@@ -65,13 +65,16 @@ export function compareHealth(
   );
   const gone = [...before.brokers.keys()].filter((id) => !now.brokers.has(id));
   const removed = gone.filter((id) => !needed.has(id));
+  const deadBefore = new Set(before.partitions.values().flatMap(({ replicas }) => replicas)).difference(
+    before.brokers,
+  );
   const isWorse = ({ name, topicId, leader, replicas, isr }: Partition) => {
     const known = before.partitions.get(name);
     const was = known?.topicId === topicId ? known : undefined;
     if (was?.leader === null) return false;
     // A reassignment adds replicas that are not in sync yet, and a dead broker can get replicas of new topics.
     const available = replicas.filter(
-      (id) => !removed.includes(id) && (now.brokers.has(id) || gone.includes(id)),
+      (id) => !removed.includes(id) && (now.brokers.has(id) || !deadBefore.has(id)),
     );
     return (leader === null ? 0 : isr.length) < Math.min(available.length, was?.isr.length ?? Infinity);
   };

@@ -31,7 +31,7 @@ const compare = (content: Partial<Inventory>, others: Partial<Stock> = {}, allow
 describe('counts against a change', () => {
   test.each<[string, Partial<Inventory>]>([
     ['topic orders is missing', { topics: {} }],
-    ['topic orders: id is b, was a', { topics: { orders: { ...orders, id: 'b' } } }],
+    ['topic orders was deleted and created again', { topics: { orders: { ...orders, id: 'b' } } }],
     ['topic orders: retention.ms is 5, was 1000', { topics: { orders: { ...orders, 'retention.ms': '5' } } }],
     [
       'topic orders: replication factor is 2, was 3',
@@ -137,6 +137,15 @@ describe('only lists', () => {
       [],
     );
     expect(compareStock(withMinimum('broker 1', 0), before, []).differences).toHaveLength(1);
+  });
+
+  test('the settings of a broker that was removed', () => {
+    const first = {
+      ...before,
+      inventory: { ...inventory, brokerConfigs: { 'broker 2': { 'num.replica.fetchers': '4' } } },
+    };
+    expect(compareStock(first, { ...before, brokers: brokers('3.9') }, []).differences).toEqual([]);
+    expect(compareStock(first, before, []).differences).toHaveLength(1);
   });
 
   test('the topics of CI jobs, which show nothing about the change', () => {

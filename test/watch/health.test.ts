@@ -31,6 +31,13 @@ test('a partition that was out of sync need not recover, but must not get worse'
   expect(compare(with_(1, 2), with_(1)).worse).toEqual(['orders-0']);
 });
 
+test('a broker that joined, got replicas and died is a problem, and one that was dead before is not', () => {
+  const onBroker5 = partition('orders-0', { replicas: [1, 2, 5], isr: [1, 2] });
+  expect(compare([orders], [onBroker5]).worse).toEqual(['orders-0']);
+  const added = partition('new-0', { replicas: [1, 2, 5], isr: [1, 2] });
+  expect(compare([onBroker5], [onBroker5, added])).toEqual(fine);
+});
+
 test('an allowed topic may be offline', () => {
   expect(compare([orders], [orders, partition('ci-7-0', { leader: null })])).toEqual(fine);
 });

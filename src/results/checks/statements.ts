@@ -20,7 +20,7 @@ export const statements = {
     title: 'No group lost unread records',
     subject: 'unread records',
     advice:
-      'Wait until all groups have caught up before you delete records. If the loss is intended, name the group or the topic with --allow.',
+      'Let all groups catch up before you delete records or lower a retention. If the loss is intended, name the group or the topic with --allow.',
   },
   'new-clients': {
     title: 'New clients can connect',

@@ -8,8 +8,8 @@ import type { Access } from '../../cluster/access.ts';
 import type { Finding } from '../../history/entry.ts';
 import { brokerConnections } from '../../kafka/broker-connections.ts';
 import type { Witness } from '../../runner/change.ts';
-import { matchPatterns } from '../../text/patterns.ts';
 import type { Observation } from '../../workloads/observers/observation.ts';
+import { matchAllowed, type Waiver } from '../allowed.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackLatency } from './latency.ts';
 import { tryNewClient } from './new-client.ts';
@@ -39,7 +39,8 @@ export async function collectEvidence(
   const end = new AbortController();
   const signal = AbortSignal.any([runSignal, end.signal]);
   const report = (finding: Finding) => emit({ kind: 'finding', ...finding });
-  const scene = { clock, emit, signal, report, isAllowed: matchPatterns(plan.allowed) };
+  const isWaived = (word: Waiver) => plan.allowed.includes(word);
+  const scene = { clock, emit, signal, report, isAllowed: matchAllowed(plan.allowed), isWaived };
   // Separate connections, so that a frozen broker's offsets do not hold up the metadata.
   const connect = (clientId: string, requestTimeoutMs: number) => {
     const connections = brokerConnections(access, { clientId, requestTimeoutMs });
@@ -54,7 +55,7 @@ export async function collectEvidence(
   const latency = trackLatency(scene);
   const offsets = await observeOffsets(forOffsets, snapshots, truncation);
   const parts = { plan, access, snapshots, truncation, latency };
-  const partitions = await observePartitions({ ...forMetadata, connections: forOffsets.connections }, parts);
+  const partitions = await observePartitions(forOffsets, parts);
   const permissions = await observePermissions(forOffsets);
   const following = [partitions.follow(), offsets.follow(), permissions.follow()].map((observer) =>
     observer.catch(({ message }: Error) => {
@@ -76,6 +77,7 @@ export async function collectEvidence(
       if (entry.type !== 'event') return;
       if (entry.kind === 'change-began') {
         latency.rememberBaseline();
+        offsets.noticeChange();
         limitMs = entry.maxOutageMs ?? Infinity;
       }
       if (entry.kind === 'change-ended') endedNs = entry.timeNs;

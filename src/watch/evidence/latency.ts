@@ -21,7 +21,7 @@ export interface Latency {
   conclude(): void;
 }
 
-export function trackLatency({ clock, report, isAllowed }: Scene): Latency {
+export function trackLatency({ clock, report, isWaived }: Scene): Latency {
   const recent = new Map<number, Operation[]>();
   let before = new Map<number, number>();
 
@@ -43,7 +43,7 @@ export function trackLatency({ clock, report, isAllowed }: Scene): Latency {
       }))
       .filter(({ beforeMs, afterMs }) => afterMs > Math.max(factor * beforeMs, beforeMs + ms))
       .sort((a, b) => b.afterMs - a.afterMs);
-  const isTooSlow = () => before.size > 0 && !isAllowed('latency') && findSlower(tooSlow).length > 0;
+  const isTooSlow = () => before.size > 0 && !isWaived('latency') && findSlower(tooSlow).length > 0;
 
   return {
     add(write) {

@@ -5,6 +5,7 @@ import { pluralize } from '../../text/words.ts';
 
 /** In this time, no consumer can join its group, read, commit and leave again. */
 const shortestVisitNs = 3e9;
+const statement = 'groups-resume';
 
 export interface OffsetResets {
   add(now: GroupState, askedNs: number): void;
@@ -17,38 +18,47 @@ export function trackOffsetResets(name: string, first: GroupState, firstNs: numb
   /** The times at which offsets advanced while the group had no member. */
   const jumps: { records: number; withinNs: number }[] = [];
   let rewind: { partition: string; from: number; to: number } | undefined;
-  const statement = 'groups-resume';
 
-  const describeJump = ({ records, withinNs }: (typeof jumps)[number]): Finding => {
+  const describeJumps = (): Finding[] => {
+    // Consumers that use assign(), and MirrorMaker, commit again and again without a member.
+    if (jumps.length === 0 || (jumps.length > 1 && !first.hasMembers)) return [];
     if (!last.isSubscriber) {
       const reason =
         'its offsets moved forward once without a member, as they do after a reset, but also with assign()';
-      return { statement, state: 'not-checked', text: `whether group ${name} skipped records`, reason };
+      return [{ statement, state: 'not-checked', text: `whether group ${name} skipped records`, reason }];
     }
-    const isProved = withinNs < shortestVisitNs;
-    const text = `group ${name} ${isProved ? 'skipped' : 'may have skipped'} ${pluralize(records, 'record')}: its offsets moved forward while it had no members`;
-    return { statement, state: isProved ? 'broken' : 'unknown', text };
+    const count = pluralize(
+      jumps.reduce((sum, { records }) => sum + records, 0),
+      'record',
+    );
+    const isProved = first.hasMembers && jumps.some(({ withinNs }) => withinNs < shortestVisitNs);
+    const text = `group ${name} ${isProved ? 'skipped' : 'may have skipped'} ${count}: its offsets moved forward while it had no members`;
+    return [{ statement, state: isProved ? 'broken' : 'unknown', text }];
+  };
+
+  const describeRewind = (): Finding[] => {
+    if (rewind === undefined) return [];
+    const { partition, from, to } = rewind;
+    // The comparison at the end reports an offset that is lower than before the change.
+    if ((last.offsets.get(partition) ?? 0) < (first.offsets.get(partition) ?? 0)) return [];
+    const text = `group ${name} reads records again: its offset of ${partition} went back from ${from} to ${to}`;
+    return [{ statement, state: 'broken', text }];
   };
 
   return {
     add(now, askedNs) {
+      // In a rebalance, a member's late commit can move an offset back a little. Kafka accepts a reset only for an empty group.
+      const wasEmpty = last.isSubscriber && !(last.hasMembers && now.hasMembers);
       let records = 0;
       for (const [partition, to] of now.offsets) {
-        records += Math.max(0, to - (last.offsets.get(partition) ?? to));
-        const from = first.offsets.get(partition) ?? 0;
-        if (to < from) rewind ??= { partition, from, to };
+        const from = last.offsets.get(partition) ?? to;
+        records += Math.max(0, to - from);
+        if (to < (wasEmpty ? from : (first.offsets.get(partition) ?? 0))) rewind ??= { partition, from, to };
       }
       if (records > 0 && !last.hasMembers && !now.hasMembers)
         jumps.push({ records, withinNs: askedNs - lastNs });
       [last, lastNs] = [now, askedNs];
     },
-    conclude() {
-      // A consumer that uses assign() commits again and again.
-      const findings = jumps.length === 1 ? [describeJump(jumps[0]!)] : [];
-      // The comparison at the end finds an offset that is still lower.
-      if (rewind === undefined || (last.offsets.get(rewind.partition) ?? 0) < rewind.from) return findings;
-      const text = `group ${name} read records again: its offset of ${rewind.partition} went back from ${rewind.from} to ${rewind.to}`;
-      return [...findings, { statement, state: 'broken', text }];
-    },
+    conclude: () => [...describeJumps(), ...describeRewind()],
   };
 }

@@ -3,26 +3,33 @@ import { waitUntil } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { fetchGroupStates, type GroupState } from '../../kafka/group-states.ts';
 import { sumLags } from '../../kafka/lag.ts';
+import { listOffsets } from '../../kafka/partition-offsets.ts';
 import type { Partition } from '../../kafka/partitions.ts';
 import { fetchRetention } from '../../kafka/topic-limits.ts';
 import { pause } from '../../workloads/observers/observation.ts';
 import { emitLags } from '../../workloads/observers/topic-states.ts';
+import { rememberContents } from './emptied-topics.ts';
 import { trackGroupProgress } from './group-progress.ts';
-import { type ConnectedScene, listNames } from './scene.ts';
+import { trackExpiry } from './retention.ts';
+import { type ConnectedScene, listNames, listTopics, type Offsets, type Snapshot } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
 import type { Truncation } from './truncation.ts';
 import { trackUnreadRecords } from './unread-records.ts';
 
 /** A sample has about 45 bytes for each partition, and 70 for each committed offset. These pauses keep each below 20 KB/s. */
 const pausesMs = { shortest: 500, perPartition: 2.5, perCommittedOffset: 5 };
-/** Longer than the default session of a consumer (45 s), after which a dead one is no member any more. */
-const groupsResumeWithinMs = 60_000;
+/** Longer than the default session of a consumer (45 s), and than the time between two commits of Kafka Connect (60 s). */
+const groupsResumeWithinMs = 90_000;
+/** A group that is further behind than this was stuck before the change, or does not read that partition any more. */
+const inUseWithinMs = 300_000;
 /** A new leader knows its high watermark only after its followers have fetched from it. */
 const leadersAnswerWithinMs = 10_000;
 
 export interface OffsetObserver {
   /** Returns when the scene has ended, or `conclude` is called. */
   follow(): Promise<void>;
+  /** Groups that appear from now on are not judged. */
+  noticeChange(): void;
   /** @param endedNs when the change ended @param waitMs how long the cluster may still need */
   conclude(endedNs: number, waitMs: number, say: Say): Promise<void>;
 }
@@ -33,28 +40,27 @@ export async function observeOffsets(
   snapshots: Snapshots,
   truncation: Truncation,
 ): Promise<OffsetObserver> {
-  const { connections, clock, emit, signal } = scene;
-  const topics = [
-    ...new Set(
-      snapshots
-        .latest()
-        .partitions.values()
-        .map(({ topic }) => topic),
-    ),
-  ];
+  const { connections, clock, emit, report, signal } = scene;
+  const first = snapshots.latest();
+  const { ends } = truncation;
   const fetchGroups = () => fetchGroupStates(connections, snapshots.latest().brokers.values());
-  await truncation.sample(snapshots.latest());
+  await truncation.sample(first);
   let groups: ReadonlyMap<string, GroupState> = await fetchGroups();
-  const progress = trackGroupProgress(scene, groups, truncation.ends);
-  const unread = trackUnreadRecords(scene, await fetchRetention(scene, topics), truncation.ends);
+  const countOffsets = () => groups.values().reduce((sum, { offsets }) => sum + offsets.size + 1, 0);
+  const getGroupPauseMs = () => pausesMs.perCommittedOffset * countOffsets();
+  const retention = await fetchRetention(scene, listTopics(first));
+  const findEmptied = await rememberContents(scene, first, ends, retention);
+  const progress = trackGroupProgress(scene, ends, await findRecentRecords(scene, first, groups));
+  const unread = trackUnreadRecords(scene, trackExpiry(scene, retention, ends, getGroupPauseMs), ends);
   const emitChangedLags = emitLags(emit);
 
+  let isBeforeChange = true;
   const sampleGroups = () =>
     unread.sample(snapshots.latest(), async () => {
       const askedNs = clock.now();
       groups = await fetchGroups();
-      progress.add(groups, askedNs);
-      emitChangedLags(sumLags(groups, truncation.ends));
+      progress.add(groups, askedNs, isBeforeChange);
+      emitChangedLags(sumLags(groups, ends));
       return groups;
     });
   // The first sample finds the partitions that groups read, and the second one their log start offsets.
@@ -70,8 +76,6 @@ export async function observeOffsets(
       await sample();
     }
   };
-  const countOffsets = () => groups.values().reduce((sum, { offsets }) => sum + offsets.size + 1, 0);
-  const getGroupPauseMs = () => pausesMs.perCommittedOffset * countOffsets();
   let following: Promise<unknown> | undefined;
 
   return {
@@ -84,6 +88,9 @@ export async function observeOffsets(
         repeat(sampleGroups, getGroupPauseMs),
       ]);
       await following;
+    },
+    noticeChange() {
+      isBeforeChange = false;
     },
     async conclude(endedNs, waitMs, say) {
       concluding.abort();
@@ -99,7 +106,9 @@ export async function observeOffsets(
         pollMs: 1_000,
         signal,
       });
-      truncation.conclude(snapshots.latest(), unanswered);
+      const emptied = await findEmptied(snapshots.latest());
+      for (const finding of emptied.findings) report(finding);
+      truncation.conclude(snapshots.latest(), unanswered, emptied.topics);
 
       let samples = 0;
       const haveGroupsResumed = async () => {
@@ -114,9 +123,22 @@ export async function observeOffsets(
         pollMs,
         signal,
       });
-      unread.conclude();
+      await unread.conclude(snapshots.latest());
       // In a cluster that is not healthy, consumers cannot be expected to work.
       if (waitMs > 0) progress.conclude(endedNs);
     },
   };
+}
+
+/** Finds the first record of the last minutes, in each partition that a group with members has offsets for. */
+function findRecentRecords(
+  { connections }: ConnectedScene,
+  { brokers, partitions }: Snapshot,
+  groups: ReadonlyMap<string, GroupState>,
+): Promise<Offsets> {
+  const read = new Set(
+    groups.values().flatMap(({ hasMembers, offsets }) => (hasMembers ? offsets.keys() : [])),
+  );
+  const wanted = partitions.values().filter(({ name }) => read.has(name));
+  return listOffsets({ connections, brokers }, wanted, () => Date.now() - inUseWithinMs);
 }

@@ -11,11 +11,12 @@ import { pause } from '../../workloads/observers/observation.ts';
 import { inspectPartitions, isWritable } from '../../workloads/observers/topic-states.ts';
 import type { WatchPlan } from '../plan.ts';
 import { coverBrokers } from './coverage.ts';
+import { trackHandovers } from './handovers.ts';
 import { tickMs, trackHeartbeats } from './heartbeats.ts';
 import type { Latency } from './latency.ts';
 import { compareLeaders, countElections } from './leader-spread.ts';
 import { trackRestarts } from './restarts.ts';
-import type { ConnectedScene, Snapshot } from './scene.ts';
+import { type ConnectedScene, listTopics, type Snapshot } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
 import { type Probed, trackStalls } from './stalls.ts';
 import { trackTopicOutages } from './topic-outages.ts';
@@ -42,7 +43,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
   const { clock, emit, report, signal, isAllowed } = scene;
   const { plan, access, snapshots, truncation, latency } = parts;
   const first = snapshots.latest();
-  const topics = [...new Set(first.partitions.values().map(({ topic }) => topic))];
+  const topics = listTopics(first);
   const minIsr = await fetchMinIsr(scene, topics);
   const inspect = inspectPartitions(minIsr, plan.cluster.release);
   const isOfUser = ({ topic }: Partition) => !isOwn(topic) && !isAllowed(topic);
@@ -72,7 +73,8 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     requestTimeoutMs: heartbeatTimeoutMs,
   });
   const heartbeats = trackHeartbeats(forHeartbeats, clock);
-  const findStalls = trackStalls();
+  const handovers = trackHandovers(scene, first, truncation.isBusy);
+  const findStalls = trackStalls(handovers.latest);
   const outages = trackTopicOutages(scene, first, inspect);
   const restarts = trackRestarts(scene, counts);
   const coverage = coverBrokers(scene, {
@@ -92,6 +94,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     lastStalls = stalls.key;
   };
   const onSnapshot = (snapshot: Snapshot) => {
+    handovers.add(snapshot);
     lookForOutages(true);
     restarts.add(snapshot, heartbeats.silent);
     truncation.add(snapshot, heartbeats.silent);
@@ -119,9 +122,12 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     async follow() {
       await using _ = coverage;
       const isSilent = (broker: number) => heartbeats.silent.has(broker);
-      await Promise.all([snapshots.follow(isSilent, onSnapshot), followBrokers(), followMinIsr()]).finally(
-        forHeartbeats.close,
-      );
+      await Promise.all([
+        snapshots.follow(isSilent, onSnapshot),
+        followBrokers(),
+        followMinIsr(),
+        handovers.follow(),
+      ]).finally(forHeartbeats.close);
     },
     notice(entry) {
       restarts.notice(entry);

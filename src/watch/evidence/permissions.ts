@@ -25,11 +25,15 @@ export async function observePermissions(scene: ConnectedScene): Promise<Permiss
   const read = () => connections.sendToAny(fetchAcls);
   const first = await ifAllowed(read());
   const withdrawals = trackWithdrawals(first ?? []);
+  const calmPauseMs = Math.max(pausesMs.shortest, pausesMs.perAcl * (first?.length ?? 0));
   return {
     async follow() {
       // Without an authorizer, or the permission to read its rules, there is nothing to follow.
       while (first != null && !signal.aborted) {
-        await pause(Math.max(pausesMs.shortest, pausesMs.perAcl * first.length), signal);
+        await pause(
+          withdrawals.isOngoing() ? Math.max(pausesMs.shortest, calmPauseMs / 10) : calmPauseMs,
+          signal,
+        );
         const acls = signal.aborted ? null : await read().catch(() => null);
         if (acls !== null) withdrawals.add(acls, clock.now() / 1e6);
       }
@@ -47,7 +51,9 @@ export async function observePermissions(scene: ConnectedScene): Promise<Permiss
         if (!listSubjects(text).some(isAllowed))
           report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
       }
-      report({ statement, state: 'proved', text: '' });
+      if (calmPauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
+      const text = `ACLs that were missing for less than ${formatDuration(calmPauseMs)}`;
+      report({ statement, state: 'not-checked', text, reason: 'there are too many to read them more often' });
     },
   };
 }
@@ -58,12 +64,14 @@ const isDeny = (acl: string) => acl.includes(' DENY ');
 export function trackWithdrawals(first: readonly string[]): {
   longestMs: ReadonlyMap<string, number>;
   add(acls: readonly string[], nowMs: number): void;
+  isOngoing(): boolean;
 } {
   const before = new Set(first);
   const sinceMs = new Map<string, number>();
   const longestMs = new Map<string, number>();
   return {
     longestMs,
+    isOngoing: () => sinceMs.size > 0,
     add(acls, nowMs) {
       const different = before.symmetricDifference(new Set(acls));
       const harmful = new Set(different.values().filter((acl) => isDeny(acl) !== before.has(acl)));

@@ -31,7 +31,7 @@ export interface Restarts {
 
 /** @param counts whether the partition is one of those that the procedure must keep safe */
 export function trackRestarts(
-  { report, isAllowed }: Scene,
+  { report, isWaived }: Scene,
   counts: (partition: Partition) => boolean,
 ): Restarts {
   const absences: Absence[] = [];
@@ -93,7 +93,7 @@ export function trackRestarts(
       const unsafe = stops.flatMap((stop) =>
         [...stop.overlaps].slice(-1).map((each) => describe(stop, each)),
       );
-      const state = isAllowed('overlapping-restarts') ? 'noted' : 'broken';
+      const state = isWaived('overlapping-restarts') ? 'noted' : 'broken';
       for (const text of unsafe) report({ statement: 'safe-restarts', state, text });
       if (unsafe.length > 0) return;
       const text = stops.length > 1 ? 'no broker was stopped too early' : '';

@@ -1,13 +1,16 @@
 /** What all observers of a watch share. */
 import type { Finding } from '../../history/entry.ts';
 import type { BrokerConnections } from '../../kafka/broker-connections.ts';
+import type { EpochOffset } from '../../kafka/partition-offsets.ts';
 import type { ClusterState, Partition } from '../../kafka/partitions.ts';
 import { shortenList } from '../../text/words.ts';
 import type { Observation } from '../../workloads/observers/observation.ts';
+import type { Waiver } from '../allowed.ts';
 
 export interface Scene extends Observation {
-  /** Whether `--allow` names this topic, group or keyword. */
+  /** Whether `--allow` covers this topic or group. */
   isAllowed(name: string): boolean;
+  isWaived(word: Waiver): boolean;
   /** Records evidence for or against one statement of the verdict. */
   report(finding: Finding): void;
 }
@@ -26,6 +29,16 @@ export interface Snapshot extends ClusterState {
   askedNs: number;
   partitions: ReadonlyMap<string, SeenPartition>;
 }
+
+/** By partition name. */
+export type Offsets = ReadonlyMap<string, EpochOffset>;
+
+export const listTopics = ({ partitions }: Snapshot): string[] => [
+  ...new Set(partitions.values().map(({ topic }) => topic)),
+];
+
+/** Kafka Streams deletes their records itself, as soon as it has processed them. */
+export const isRepartitionTopic = (topic: string): boolean => topic.endsWith('-repartition');
 
 /** "a, b, c and 12 more". */
 export const listNames = (names: Iterable<string>): string => shortenList([...names].join(', '), 3);

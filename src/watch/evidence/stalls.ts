@@ -2,6 +2,7 @@
  * Finds the partitions on which writes wait although their metadata looks healthy. kafka-chaos never writes to the user's partitions,
  * so it concludes this from the brokers that they share with the probed ones.
  */
+import type { Handovers } from './handovers.ts';
 import type { Silence } from './heartbeats.ts';
 import type { SeenPartition } from './scene.ts';
 
@@ -23,11 +24,9 @@ export interface Stalls {
 }
 
 /** Returns a function that is called regularly. */
-export function trackStalls(): (
-  silent: ReadonlyMap<number, Silence>,
-  probed: readonly Probed[],
-  nowNs: number,
-) => Stalls {
+export function trackStalls(
+  handovers: Handovers['latest'] = new Map(),
+): (silent: ReadonlyMap<number, Silence>, probed: readonly Probed[], nowNs: number) => Stalls {
   /** By probed partition, when its stall last had another cause than its leader. */
   const explainedNs = new Map<string, number>();
   return (silent, probed, nowNs) => {
@@ -58,12 +57,24 @@ export function trackStalls(): (
       (each) => !moved.includes(each) && !hasHealthyPartition(each.leader),
     );
 
+    const running = [...handovers].flatMap(([name, { isOver }]) => (isOver ? [] : name));
+
     return {
-      key: [...silent.keys(), ...dead.keys(), ...[...moved, ...atSlowLeaders].map(({ name }) => name)].join(),
+      key: [
+        ...silent.keys(),
+        ...dead.keys(),
+        ...running,
+        ...[...moved, ...atSlowLeaders].map(({ name }) => name),
+      ].join(),
       findStart(partition) {
-        const { leader, isr, movedNs } = partition;
+        const { name, leader, isr, movedNs } = partition;
+        const handover = handovers.get(name);
+        // A partition's own high watermark is better evidence than the probe.
+        const isMeasured = ({ acknowledgedNs }: { acknowledgedNs: number }) =>
+          (handover?.sinceNs ?? -Infinity) >= acknowledgedNs - 1e9;
         const alike = [
-          ...moved.filter(({ acknowledgedNs }) => movedNs >= acknowledgedNs),
+          ...(handover?.isOver === false ? [handover] : []),
+          ...moved.filter((each) => movedNs >= each.acknowledgedNs && !isMeasured(each)),
           // A leader can be slow because of its followers, and a partition without any does not wait for them.
           ...atSlowLeaders.filter(
             (each) => each.leader === leader && (isr.length > 1 || each.isr.length === 1),

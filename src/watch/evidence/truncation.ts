@@ -15,28 +15,44 @@ interface Mark extends EpochOffset {
   topicId: string;
   /** The first high watermark that was seen in this epoch. The records above it were written in this epoch. */
   firstOffset: number;
+  /** For each of the latest samples, whether it showed new records. */
+  growth: boolean[];
 }
 
 export interface Truncation {
   /** The latest high watermarks, by partition name. */
   ends: ReadonlyMap<string, EpochOffset>;
+  /** Whether a partition got records between nearly all of the latest samples, which were close together. */
+  isBusy(partition: string): boolean;
   /** Looks for unclean elections. */
   add(snapshot: Snapshot, silent: ReadonlyMap<number, Silence>): void;
   /** Reads all high watermarks, and compares them with the last ones. @returns the partitions whose leader did not answer */
   sample(snapshot: Snapshot): Promise<Partition[]>;
-  /** @param unanswered what the last sample returned */
-  conclude(snapshot: Snapshot, unanswered: readonly Partition[]): void;
+  /**
+   * @param unanswered what the last sample returned
+   * @param emptied topics for which nothing may be claimed
+   */
+  conclude(snapshot: Snapshot, unanswered: readonly Partition[], emptied?: readonly string[]): void;
 }
 
-export function trackTruncation({ connections, report, isAllowed }: ConnectedScene): Truncation {
+const busySamples = 6;
+
+export function trackTruncation({
+  connections,
+  clock,
+  report,
+  isAllowed,
+  isWaived,
+}: ConnectedScene): Truncation {
   const marks = new Map<string, Mark>();
   const truncated = new Set<string>();
+  let lastSampleNs = -Infinity;
   /** Partitions whose in-sync replicas were all down in the last snapshot. */
   let stranded = new Map<string, Partition>();
   /** By partition, the out-of-sync replica that became its leader. */
   const uncleanLeaders = new Map<string, number>();
   // A team that allows a topic to stop has not agreed to lose its records.
-  const mayLose = (topic: string) => isAllowed(topic) && isAllowed('lost-records');
+  const mayLose = (topic: string) => isAllowed(topic) && isWaived('lost-records');
   const getMark = ({ name, topicId }: Partition) => {
     const mark = marks.get(name);
     return mark?.topicId === topicId ? mark : undefined;
@@ -54,6 +70,7 @@ export function trackTruncation({ connections, report, isAllowed }: ConnectedSce
 
   return {
     ends: marks,
+    isBusy: (name) => (marks.get(name)?.growth ?? []).filter(Boolean).length >= busySamples - 2,
     add({ partitions }, silent) {
       for (const before of stranded.values()) {
         const { topicId, leader = null } = partitions.get(before.name) ?? {};
@@ -83,14 +100,18 @@ export function trackTruncation({ connections, report, isAllowed }: ConnectedSce
         count: countLost(getMark(partition)!, epochEnds.get(partition.name)!, ends.get(partition.name)!),
       }));
       reportLosses(losses.filter(({ count }) => count > 0));
+      const isClose = clock.now() - lastSampleNs < 1e9;
+      lastSampleNs = clock.now();
       for (const partition of checked) {
         const [mark, end] = [getMark(partition), ends.get(partition.name)!];
         const firstOffset = mark === undefined || suspects.has(partition) ? end.offset : mark.firstOffset;
-        marks.set(partition.name, { ...end, topicId: partition.topicId, firstOffset });
+        const growth =
+          mark === undefined ? [] : [...mark.growth, isClose && end.offset > mark.offset].slice(-busySamples);
+        marks.set(partition.name, { ...end, topicId: partition.topicId, firstOffset, growth });
       }
       return wanted.filter((each) => !checked.has(each));
     },
-    conclude({ partitions }, unanswered) {
+    conclude({ partitions }, unanswered, emptied = []) {
       const statement = 'topic-records';
       for (const [name, leader] of uncleanLeaders) {
         if (truncated.has(getTopic(name)) || mayLose(getTopic(name))) continue;
@@ -98,18 +119,16 @@ export function trackTruncation({ connections, report, isAllowed }: ConnectedSce
         report({ statement, state: 'unknown', text });
       }
       const unchecked = unanswered.filter(({ topic }) => !isAllowed(topic)).map(({ name }) => name);
-      if (unchecked.length > 0) {
-        const text = `the records of ${listNames(unchecked)}`;
-        report({ statement, state: 'not-checked', text, reason: 'no leader answered' });
+      for (const [wasSeen, names] of Map.groupBy(unchecked, (name) => marks.has(name))) {
+        const reason = wasSeen ? 'no leader answered at the end' : 'no leader before or after the change';
+        report({ statement, state: 'not-checked', text: `the records of ${listNames(names)}`, reason });
       }
       const skipped = new Set(unanswered.map(({ name }) => name));
       const checked = partitions.values().filter(({ name }) => marks.has(name) && !skipped.has(name));
       const topics = new Set(checked.filter(({ isInternal }) => !isInternal).map(({ topic }) => topic));
-      const count = pluralize(
-        topics.difference(truncated).size,
-        truncated.size > 0 ? 'other topic' : 'topic',
-      );
-      report({ statement, state: 'proved', text: topics.size === 0 ? '' : `no records lost in ${count}` });
+      const intact = topics.difference(new Set([...truncated, ...emptied]));
+      const count = pluralize(intact.size, intact.size < topics.size ? 'other topic' : 'topic');
+      report({ statement, state: 'proved', text: intact.size === 0 ? '' : `no records lost in ${count}` });
     },
   };
 }
@@ -119,7 +138,7 @@ export function trackTruncation({ connections, report, isAllowed }: ConnectedSce
  * @param end the present high watermark
  * @returns how many records below the mark are gone, at least
  */
-export function countLost(mark: Omit<Mark, 'topicId'>, epochEnd: EpochOffset, end: EpochOffset): number {
+function countLost(mark: Mark, epochEnd: EpochOffset, end: EpochOffset): number {
   if (epochEnd.offset < 0) return Math.max(0, mark.offset - end.offset);
   // A leader without this epoch has other records at these offsets, however long its log is.
   const ofEpoch = epochEnd.leaderEpoch < mark.leaderEpoch ? mark.offset - mark.firstOffset : 0;

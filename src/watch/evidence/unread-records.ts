@@ -1,20 +1,20 @@
 /** Checks that no records are deleted before a consumer group has read them, unless the topic's retention had expired anyway. */
+import type { Finding } from '../../history/entry.ts';
 import type { GroupState } from '../../kafka/group-states.ts';
-import { type EpochOffset, listOffsets, logPositions } from '../../kafka/partition-offsets.ts';
-import { getTopic, type Partition } from '../../kafka/partitions.ts';
-import type { Retention } from '../../kafka/topic-limits.ts';
+import { listOffsets, logPositions } from '../../kafka/partition-offsets.ts';
+import { getTopic } from '../../kafka/partitions.ts';
 import { pluralize } from '../../text/words.ts';
-import { type ConnectedScene, listNames, type Snapshot } from './scene.ts';
+import type { Expiry } from './retention.ts';
+import { type ConnectedScene, isRepartitionTopic, listNames, type Offsets, type Snapshot } from './scene.ts';
 
-type Offsets = ReadonlyMap<string, EpochOffset>;
 type Groups = ReadonlyMap<string, GroupState>;
 
 /** What is known about one group in one partition. */
 interface Position {
   offset: number;
   logStart: number;
-  /** Retention may delete the records below this offset before the next sample. */
-  expiresBelow: number;
+  /** Retention may delete the records below this offset before the next sample; undefined if that is unknown. */
+  expiresBelow: number | undefined;
   /** The most that the offset has advanced between two samples. */
   longestStep: number;
   /** The log had passed the group before the watch, so the group is not in use. */
@@ -22,66 +22,57 @@ interface Position {
 }
 
 interface Loss {
-  state: 'broken' | 'unknown' | 'noted';
+  /**
+   * `deleted`: the log start has passed the group. `unexplained`: it has, and retention may be the cause. `jumped`: both have moved
+   * between two samples. `doomed`: Kafka has yet to apply a lower retention.
+   */
+  kind: 'deleted' | 'unexplained' | 'jumped' | 'doomed';
   group: string;
   topic: string;
   count: number;
 }
 
-/** Records that expire within this time count as expired: longer than the time between two lookups. */
-const expiryMarginMs = 60_000;
-const lookUpExpiryEveryMs = 30_000;
-
 export interface UnreadRecords {
   /** @param fetchGroups is called after the log start offsets were read, so that a group behind one of them was really overtaken */
   sample(snapshot: Snapshot, fetchGroups: () => Promise<Groups>): Promise<void>;
-  conclude(): void;
+  conclude(snapshot: Snapshot): Promise<void>;
 }
 
-/** @param retention by topic, as it was before the change */
 export function trackUnreadRecords(
-  { connections, clock, report, isAllowed }: ConnectedScene,
-  retention: ReadonlyMap<string, Retention>,
+  { connections, report, isAllowed }: ConnectedScene,
+  expiry: Expiry,
   ends: Offsets,
 ): UnreadRecords {
   /** By group, and by partition name. */
   const positions = new Map<string, Map<string, Position>>();
   /** The partitions for which a group has committed. */
   const consumed = new Set<string>();
-  const expiry = new Map<string, { offset: number; atNs: number }>();
   const losses: Loss[] = [];
-
-  /** A lookup by time can reach tiered storage, so it is only made where a group is close to the oldest records. */
-  const lookUpExpiry = async ({ brokers, partitions }: Snapshot, atRisk: ReadonlySet<string>) => {
-    const getRetentionMs = ({ topic }: Partition) => retention.get(topic)?.ms ?? Infinity;
-    const isDue = (name: string) =>
-      clock.now() - (expiry.get(name)?.atNs ?? -Infinity) > lookUpExpiryEveryMs * 1e6;
-    const wanted = [...atRisk]
-      .flatMap((name) => partitions.get(name) ?? [])
-      .filter((each) => isDue(each.name) && getRetentionMs(each) < Date.now());
-    const getLimitMs = (each: Partition) => Date.now() - getRetentionMs(each) + expiryMarginMs;
-    for (const [name, { offset }] of await listOffsets({ connections, brokers }, wanted, getLimitMs))
-      expiry.set(name, { offset: offset < 0 ? (ends.get(name)?.offset ?? 0) : offset, atNs: clock.now() });
-  };
+  const getEnd = (name: string) => ends.get(name)?.offset ?? 0;
+  /** How many records below `boundary` a group at `offset` has not read, and would have been able to. */
+  const countUnread = (
+    { logStart, expiresBelow = 0, isAbandoned }: Position,
+    offset: number,
+    boundary: number,
+  ) => (isAbandoned ? 0 : boundary - Math.max(offset, logStart, expiresBelow));
 
   const findLoss = (name: string, before: Position, offset: number, logStart: number) => {
-    const topic = getTopic(name);
-    const { ms = Infinity, isLimitedBySize = true } = retention.get(topic) ?? {};
-    if (before.isAbandoned || ms <= expiryMarginMs) return undefined;
-    const countFrom = (position: number) =>
-      logStart - Math.max(position, before.logStart, before.expiresBelow);
     // A limit on the size never empties a log.
-    const maySizeExplain = isLimitedBySize && logStart < (ends.get(name)?.offset ?? 0);
-    if (countFrom(offset) > 0) {
-      const state = maySizeExplain || !retention.has(topic) ? 'noted' : 'broken';
-      return { state, topic, count: countFrom(offset) } as const;
-    }
-    // A consumer that finds its offset out of range jumps ahead. Kafka Streams deletes what it has read in its repartition topics.
+    const maySizeExplain = expiry.isLimitedBySize(getTopic(name)) && logStart < getEnd(name);
+    const isUnexplained = maySizeExplain || before.expiresBelow === undefined;
+    const count = countUnread(before, offset, logStart);
+    if (count > 0) return { kind: isUnexplained ? 'unexplained' : 'deleted', count } as const;
+    // A consumer that finds its offset out of range jumps ahead.
     const hasJumped = offset - before.offset > 10 * Math.max(before.longestStep, 100);
-    if (!hasJumped || maySizeExplain || topic.endsWith('-repartition')) return undefined;
-    const count = countFrom(before.offset);
-    return count > 0 ? ({ state: 'unknown', topic, count } as const) : undefined;
+    const skipped = countUnread(before, before.offset, logStart);
+    return hasJumped && !isUnexplained && skipped > 0
+      ? ({ kind: 'jumped', count: skipped } as const)
+      : undefined;
   };
+
+  /** Retention can only overtake a group that does not move, or is in the older half of the log. */
+  const isAtRisk = ([name, { offset, logStart, longestStep, isAbandoned }]: [string, Position]) =>
+    !isAbandoned && offset < getEnd(name) && (longestStep === 0 || offset - logStart < getEnd(name) - offset);
 
   return {
     async sample(snapshot, fetchGroups) {
@@ -93,51 +84,65 @@ export function trackUnreadRecords(
         const known = positions.get(group) ?? new Map<string, Position>();
         positions.set(group, known);
         for (const [name, offset] of offsets) {
-          consumed.add(name);
+          if (!isRepartitionTopic(getTopic(name))) consumed.add(name);
           const [before, logStart] = [known.get(name), starts.get(name)?.offset];
           if (logStart === undefined) continue;
           const loss = before && findLoss(name, before, offset, logStart);
-          if (loss !== undefined) losses.push({ ...loss, group });
+          if (loss !== undefined) losses.push({ ...loss, group, topic: getTopic(name) });
           const longestStep = before === undefined ? 0 : Math.max(before.longestStep, offset - before.offset);
           const isAbandoned = (before?.isAbandoned ?? true) && offset < logStart;
           known.set(name, { offset, logStart, expiresBelow: 0, longestStep, isAbandoned });
           updated.push([name, known.get(name)!]);
         }
       }
-      const isAtRisk = ([name, { offset, logStart, longestStep, isAbandoned }]: [string, Position]) => {
-        const end = ends.get(name)?.offset ?? 0;
-        return !isAbandoned && offset < end && (longestStep === 0 || offset - logStart < end - offset);
-      };
-      await lookUpExpiry(snapshot, new Set(updated.filter(isAtRisk).map(([name]) => name)));
-      for (const [name, position] of updated) position.expiresBelow = expiry.get(name)?.offset ?? 0;
+      await expiry.refresh(snapshot, new Set(updated.filter(isAtRisk).map(([name]) => name)));
+      for (const [name, position] of updated) position.expiresBelow = expiry.findBoundary(name);
     },
-    conclude() {
-      const statement = 'unread-records';
-      const judged = losses.map((loss) =>
-        isAllowed(loss.group) || isAllowed(loss.topic)
-          ? { ...loss, isAllowed: true }
-          : { ...loss, isAllowed: false },
-      );
-      for (const same of Map.groupBy(
-        judged,
-        (each) => `${each.state} ${each.topic} ${each.isAllowed}`,
-      ).values()) {
-        const { state, isAllowed } = same[0]!;
-        report({ statement, state: isAllowed ? 'noted' : state, text: describeLosses(same) });
+    async conclude(snapshot) {
+      const lowered = await expiry.findLoweredBoundaries(snapshot, consumed);
+      for (const [group, known] of positions) {
+        for (const [name, position] of known) {
+          const count = countUnread(position, position.offset, lowered.get(name) ?? 0);
+          const isReported = losses.some(
+            (loss) =>
+              count > 0 && loss.group === group && loss.topic === getTopic(name) && loss.kind === 'deleted',
+          );
+          if (count > 0 && !isReported) losses.push({ kind: 'doomed', group, topic: getTopic(name), count });
+        }
       }
-      report({ statement, state: 'proved', text: '' });
+      const isIntended = ({ group, topic }: Loss) => isAllowed(group) || isAllowed(topic);
+      for (const same of Map.groupBy(
+        losses,
+        (each) => `${each.kind} ${each.topic} ${isIntended(each)}`,
+      ).values()) {
+        const finding = describeLosses(same);
+        if (!isIntended(same[0]!)) report(finding);
+        else if (finding.state === 'broken') report({ ...finding, state: 'noted' });
+      }
+      report({ statement: 'unread-records', state: 'proved', text: '' });
     },
   };
 }
 
-/** @param losses with the same state, in the same topic */
-function describeLosses(losses: readonly Loss[]): string {
-  const { state, topic } = losses[0]!;
+/** @param losses of the same kind, in the same topic */
+function describeLosses(losses: readonly Loss[]): Finding {
+  const { kind, topic } = losses[0]!;
   const byGroup = Map.groupBy(losses, ({ group }) => group);
   const counts = [...byGroup.values()].map((same) => same.reduce((sum, { count }) => sum + count, 0));
-  const most = `${counts.length > 1 ? 'up to ' : ''}${pluralize(Math.max(...counts), 'record')}`;
+  const records = `${counts.length > 1 ? 'up to ' : ''}${pluralize(Math.max(...counts), 'unread record')} of topic ${topic}`;
   const groups = `${counts.length > 1 ? 'groups' : 'group'} ${listNames([...byGroup.keys()].sort())}`;
-  if (state === 'unknown') return `${groups} may have skipped ${most} that were deleted from topic ${topic}`;
-  const deleted = `${groups} lost ${most} of topic ${topic}, which were deleted unread`;
-  return state === 'noted' ? `${deleted}, possibly by the topic's retention` : deleted;
+  const findings = {
+    deleted: { state: 'broken', text: `${groups} lost ${records}: they were deleted` },
+    doomed: {
+      state: 'broken',
+      text: `${groups} will lose ${records}: they are older than its new retention`,
+    },
+    jumped: { state: 'unknown', text: `${groups} may have lost ${records}: they were deleted` },
+    unexplained: {
+      state: 'not-checked',
+      text: `why ${groups} lost ${records}`,
+      reason: "the topic's own retention may have deleted them, or the change",
+    },
+  } as const;
+  return { statement: 'unread-records', ...findings[kind] };
 }

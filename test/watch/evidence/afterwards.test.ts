@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Operation } from '../../../src/history/entry.ts';
+import { rememberContents } from '../../../src/watch/evidence/emptied-topics.ts';
 import { trackLatency } from '../../../src/watch/evidence/latency.ts';
 import { compareLeaders } from '../../../src/watch/evidence/leader-spread.ts';
+import { leadersOf } from './logs.ts';
 import { createScene, partition, snapshot } from './scene.ts';
 
 /** @param afterMs the latency of each broker after the change; it was 8 ms before */
@@ -45,4 +47,17 @@ test('names leaders that have gathered on one broker', () => {
     /^all leaders of orders are on broker-1; broker-2, broker-3 no longer lead /,
   );
   expect(compare(2, 3, 1).state).toBe('proved');
+});
+
+test('names a topic that was emptied, but not one that only lost its oldest records', async () => {
+  const logs = { 'changelog-0': { start: 0, end: 50 }, 'orders-0': { start: 0, end: 50 } };
+  const { scene } = createScene([], leadersOf(logs));
+  const cluster = snapshot(
+    0,
+    Object.keys(logs).map((name) => partition(name)),
+  );
+  const ends = new Map(Object.keys(logs).map((name) => [name, { offset: 50, leaderEpoch: 0 }]));
+  const findEmptied = await rememberContents(scene, cluster, ends, new Map());
+  Object.assign(logs, { 'changelog-0': { start: 50, end: 60 }, 'orders-0': { start: 20, end: 60 } });
+  expect((await findEmptied(cluster)).topics).toEqual(['changelog']);
 });

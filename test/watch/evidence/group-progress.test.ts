@@ -19,10 +19,12 @@ function follow(
       [name, { hasMembers, isSubscriber: name !== 'flink', offsets: new Map([['orders-0', offset]]) }],
     ]);
   };
-  const progress = trackGroupProgress(scene, read(), ends);
+  // The records from offset 50 on were written in the last minutes.
+  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]));
+  progress.add(read(), 0, true);
   while (time.second++ < 69) {
     ends.set('orders-0', { offset: 100 + perSecond * time.second, leaderEpoch: 0 });
-    progress.add(read(), time.second * 1e9);
+    progress.add(read(), time.second * 1e9, false);
   }
   progress.conclude(10e9);
   return { said: said(), awaited: progress.findAwaited(10e9) };
@@ -49,9 +51,27 @@ test('a group that has lost its members fails if records wait for it', () => {
 test('a group that committed regularly and has stopped fails, with or without members', () => {
   for (const hasMembers of [true, false]) {
     expect(follow((second) => [upTo(Math.min(second, 5)), hasMembers]).said).toEqual([
-      'broken: group billing has not committed for 60.0 s since the change, with 639 records waiting',
+      'broken: group billing has not committed in the 60.0 s since the change, with 639 records waiting',
     ]);
   }
+});
+
+test('a group that was never seen to commit is in doubt, if it had kept up until the change', () => {
+  expect(follow(() => [90, true]).said).toEqual([
+    expect.stringMatching(/^unknown: group billing has not committed/),
+  ]);
+});
+
+test('finds a reset to an offset that the group had passed during the watch', () => {
+  const restarts = (second: number): [number, boolean] => [second === 31 ? 200 : upTo(second), second !== 31];
+  expect(follow(restarts).said).toEqual([expect.stringMatching(/^broken: .* went back from 400 to 200$/)]);
+});
+
+test('finds a consumer that was stopped, moved forward twice, and started again', () => {
+  const offsets = [100, 110, 110, 125, 140];
+  expect(follow((second) => [offsets[second] ?? upTo(second), second < 2 || second > 4]).said).toEqual([
+    'broken: group billing skipped 30 records: its offsets moved forward while it had no members',
+  ]);
 });
 
 test('groups that were idle or stuck before are not awaited', () => {
@@ -61,14 +81,14 @@ test('groups that were idle or stuck before are not awaited', () => {
 
 test('finds an offset that went back, although the group has caught up again', () => {
   expect(follow((second) => [second === 6 ? 0 : upTo(second), true]).said).toEqual([
-    'broken: group billing read records again: its offset of orders-0 went back from 100 to 0',
+    'broken: group billing reads records again: its offset of orders-0 went back from 150 to 0',
   ]);
 });
 
-test('finds offsets that were moved forward, unless the group may use assign()', () => {
+test('the offsets of an idle group can move forward for several reasons', () => {
   const jumps = (second: number): [number, boolean] => [second < 6 ? 7 : upTo(6), false];
   expect(follow(jumps).said).toEqual([
-    'broken: group billing skipped 153 records: its offsets moved forward while it had no members',
+    'unknown: group billing may have skipped 153 records: its offsets moved forward while it had no members',
   ]);
   expect(follow(jumps, 'flink').said).toEqual(['not-checked: whether group flink skipped records']);
 });

@@ -1,6 +1,7 @@
 /** Leaders that answer ListOffsets and OffsetForLeaderEpoch from logs that a test describes. */
 import { type Connection, Reader, type Writer } from '@platformatic/kafka';
 import type { BrokerConnections } from '../../../src/kafka/broker-connections.ts';
+import { getTopic } from '../../../src/kafka/partitions.ts';
 
 export interface Log {
   start?: number;
@@ -11,15 +12,20 @@ export interface Log {
   ageMs?: (offset: number) => number;
 }
 
-const listOffsetsKey = 2;
+const [listOffsetsKey, describeConfigsKey] = [2, 32];
 
-export function leadersOf(logs: Record<string, Log>): BrokerConnections {
+/** @param config the settings of the first topic */
+export function leadersOf(logs: Record<string, Log>, config: Record<string, string> = {}): BrokerConnections {
   const listOffset = ({ start = 0, end, ageMs = () => 0 }: Log, timestamp: number) => {
     if (timestamp < 0) return timestamp === -1 ? end : start;
     const offsets = Array.from({ length: end - start }, (_, i) => start + i);
     return offsets.find((offset) => Date.now() - ageMs(offset) >= timestamp) ?? -1;
   };
   const answer = (apiKey: number, r: Reader) => {
+    if (apiKey === describeConfigsKey) {
+      const configs = Object.entries(config).map(([name, value]) => ({ name, value }));
+      return { results: [{ errorCode: 0, resourceName: getTopic(Object.keys(logs)[0]!), configs }] };
+    }
     r.readInt32();
     if (apiKey === listOffsetsKey) r.readInt8();
     const topics = r.readArray(() => {

@@ -108,6 +108,15 @@ describe('the probe shows', () => {
     expect(stalls.findStart(ledBy(2))).toBeUndefined();
   });
 
+  test('nothing about a partition whose own high watermark was followed', () => {
+    const moved = [probed({ leader: 2, movedNs: 4.1e9 }, 4, true)];
+    const findStart = (isOver: boolean) =>
+      trackStalls(new Map([['orders-0', { sinceNs: 4.05e9, isOver }]]))(new Map(), moved, 5e9).findStart(
+        ledBy(3, { movedNs: 4.1e9 }),
+      );
+    expect([false, true].map(findStart)).toEqual([4.05e9, undefined]);
+  });
+
   test('that a broker which only this machine cannot reach still replicates', () => {
     const stalls = trackStalls()(silence(4, 3), [probed({ leader: 1 }, 9, false)], 9e9);
     expect([1, 3].map((leader) => stalls.findStart(ledBy(leader)))).toEqual([undefined, 4e9]);

@@ -2,7 +2,7 @@
 import type { EventBody, Finding } from '../../../src/history/entry.ts';
 import type { BrokerConnections } from '../../../src/kafka/broker-connections.ts';
 import { getTopic } from '../../../src/kafka/partitions.ts';
-import { matchPatterns } from '../../../src/text/patterns.ts';
+import { matchAllowed } from '../../../src/watch/allowed.ts';
 import type { SeenPartition, Snapshot } from '../../../src/watch/evidence/scene.ts';
 
 export function createScene(allowed: string[] = [], connections = {} as BrokerConnections) {
@@ -14,7 +14,8 @@ export function createScene(allowed: string[] = [], connections = {} as BrokerCo
     clock: { startedAt: new Date(), now: () => time.second * 1e9, at: () => 0 },
     emit: (event: EventBody) => void events.push(event),
     signal: new AbortController().signal,
-    isAllowed: matchPatterns(allowed),
+    isAllowed: matchAllowed(allowed),
+    isWaived: (word: string) => allowed.includes(word),
     report: (finding: Finding) => void findings.push(finding),
   };
   /** The findings that have a text, each after its state. */

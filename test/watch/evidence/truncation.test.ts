@@ -85,7 +85,7 @@ test('finds a leader that has a longer log, but of an older epoch', async () => 
 });
 
 test('a topic that may stop may not lose records, unless that is allowed, too', async () => {
-  expect((await follow(cutAt100, ['payments']))[0]).toMatch(/^broken/);
+  expect((await follow(cutAt100, ['*']))[0]).toMatch(/^broken/);
   expect((await follow(cutAt100, ['payments', 'lost-records']))[0]).toMatch(/^noted/);
 });
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Retention } from '../../../src/kafka/topic-limits.ts';
+import { trackExpiry } from '../../../src/watch/evidence/retention.ts';
 import { trackUnreadRecords } from '../../../src/watch/evidence/unread-records.ts';
 import { type Log, leadersOf } from './logs.ts';
 import { createScene, partition, snapshot } from './scene.ts';
@@ -13,14 +14,21 @@ async function follow(
     ageMs = () => 0,
     allowed = [],
     topic = 'orders',
+    newRetentionMs = hour,
     ...limits
-  }: Partial<Retention> & Pick<Log, 'ageMs'> & { allowed?: string[]; topic?: string } = {},
+  }: Partial<Retention> &
+    Pick<Log, 'ageMs'> & { allowed?: string[]; topic?: string; newRetentionMs?: number } = {},
 ) {
   const name = `${topic}-0`;
   const logs: Record<string, Log> = {};
-  const { scene, said } = createScene(allowed, leadersOf(logs));
+  const { scene, said } = createScene(allowed, leadersOf(logs, { 'retention.ms': String(newRetentionMs) }));
   const retention = new Map([[topic, { ms: hour, isLimitedBySize: false, ...limits }]]);
-  const unread = trackUnreadRecords(scene, retention, new Map([[name, { offset: 5_000, leaderEpoch: 0 }]]));
+  const ends = new Map([[name, { offset: 5_000, leaderEpoch: 0 }]]);
+  const unread = trackUnreadRecords(
+    scene,
+    trackExpiry(scene, retention, ends, () => 500),
+    ends,
+  );
   for (const [start, committed] of [steps[0]!, ...steps]) {
     logs[name] = { start, end: 5_000, ageMs };
     const groups = new Map([
@@ -28,12 +36,12 @@ async function follow(
     ]);
     await unread.sample(snapshot(0, [partition(name)]), async () => groups);
   }
-  unread.conclude();
+  await unread.conclude(snapshot(0, [partition(name)]));
   return said();
 }
 
 test('finds records that were deleted before a group had read them, also if it has moved on', async () => {
-  const lost = ['broken: group billing lost 4,600 records of topic orders, which were deleted unread'];
+  const lost = ['broken: group billing lost 4,600 unread records of topic orders: they were deleted'];
   expect(
     await follow([
       [0, 400],
@@ -79,7 +87,7 @@ test('retention explains only the records that were old enough', async () => {
         { ageMs },
       )
     )[0],
-  ).toMatch(/^broken: .* lost 500 records/);
+  ).toMatch(/^broken: .* lost 500 unread records/);
 });
 
 test('a limit on the size may explain a loss, but not an empty log', async () => {
@@ -93,7 +101,7 @@ test('a limit on the size may explain a loss, but not an empty log', async () =>
         { isLimitedBySize: true },
       )
     )[0],
-  ).toMatch(/^noted: .*possibly/);
+  ).toMatch(/^not-checked: why group billing lost 600/);
   expect(
     (
       await follow(
@@ -122,7 +130,7 @@ test('a jump over deleted records between two samples is not proved harmless', a
       [0, 400],
       [5_000, 5_000],
     ]),
-  ).toEqual(['unknown: group billing may have skipped 4,600 records that were deleted from topic orders']);
+  ).toEqual(['unknown: group billing may have lost 4,600 unread records of topic orders: they were deleted']);
   expect(
     await follow(
       [
@@ -143,5 +151,13 @@ test('a loss that was allowed is only noted', async () => {
       ],
       { allowed: ['bill*'] },
     ),
-  ).toEqual(['noted: group billing lost 4,600 records of topic orders, which were deleted unread']);
+  ).toEqual(['noted: group billing lost 4,600 unread records of topic orders: they were deleted']);
+});
+
+test('finds records that a lower retention will delete after the watch', async () => {
+  const ageMs = (offset: number) => (offset < 1_000 ? hour / 2 : 0);
+  expect(await follow([[0, 400]], { ageMs, newRetentionMs: hour / 4 })).toEqual([
+    'broken: group billing will lose 600 unread records of topic orders: they are older than its new retention',
+  ]);
+  expect(await follow([[0, 1_000]], { ageMs, newRetentionMs: hour / 4 })).toEqual([]);
 });

@@ -1,0 +1,65 @@
+/**
+ * Measures how long a busy partition pauses when its leader changes in an orderly way. That differs from partition to partition by a
+ * second or more, because followers fetch from the new leader at different times. So the probe cannot stand in for it, but the high
+ * watermark shows it: it advances again with the first acknowledged write.
+ */
+import { listOffsets, logPositions } from '../../kafka/partition-offsets.ts';
+import { pause } from '../../workloads/observers/observation.ts';
+import { tickMs } from './heartbeats.ts';
+import type { ConnectedScene, Snapshot } from './scene.ts';
+
+/** After this time, it is the producer that pauses, or the probe shows a stall as well. */
+const atMostNs = 3e9;
+
+interface Handover {
+  sinceNs: number;
+  /** The first high watermark that the new leader reported. */
+  offset?: number;
+  isOver: boolean;
+}
+
+export interface Handovers {
+  /** By partition name, the latest one. */
+  latest: ReadonlyMap<string, Pick<Handover, 'sinceNs' | 'isOver'>>;
+  add(snapshot: Snapshot): void;
+  /** Returns when the scene has ended. */
+  follow(): Promise<void>;
+}
+
+/** @param isBusy whether a partition has got records all the time until now */
+export function trackHandovers(
+  { connections, clock, signal }: ConnectedScene,
+  first: Snapshot,
+  isBusy: (partition: string) => boolean,
+): Handovers {
+  const latest = new Map<string, Handover>();
+  let previous = first;
+  return {
+    latest,
+    add(snapshot) {
+      for (const { name, leader, leaderEpoch } of snapshot.partitions.values()) {
+        const before = previous.partitions.get(name);
+        if (leader === null || before === undefined || before.leaderEpoch === leaderEpoch) continue;
+        const running = latest.get(name)?.isOver === false ? latest.get(name) : undefined;
+        // The election happened between the two requests.
+        const sinceNs = running?.sinceNs ?? (previous.askedNs + snapshot.askedNs) / 2;
+        if (running !== undefined || isBusy(name)) latest.set(name, { sinceNs, isOver: false });
+      }
+      previous = snapshot;
+    },
+    async follow() {
+      for (; !signal.aborted; await pause(tickMs, signal)) {
+        const running = [...latest].filter(([, { isOver }]) => !isOver);
+        const wanted = running.flatMap(([name]) => previous.partitions.get(name) ?? []);
+        const leaders = { connections, brokers: previous.brokers };
+        const ends = await listOffsets(leaders, wanted, () => logPositions.highWatermark);
+        for (const [name, handover] of running) {
+          const offset = ends.get(name)?.offset;
+          if (offset !== undefined) handover.offset ??= offset;
+          handover.isOver = offset !== handover.offset && offset !== undefined;
+          handover.isOver ||= clock.now() - handover.sinceNs > atMostNs;
+        }
+      }
+    },
+  };
+}
