@@ -1,18 +1,17 @@
 import { listPartitionReassignmentsV0 } from '@platformatic/kafka';
 import type { BrokerConnections } from './broker-connections.ts';
 import { namePartition } from './partitions.ts';
-import { ifAllowed, requestTimeoutMs, sendWithRetries } from './request.ts';
+import { requestTimeoutMs, sendTo } from './request.ts';
 
 /**
  * While a partition is reassigned, the metadata lists its old replicas and its new ones together.
- * @returns by partition name, the smaller of the two replication factors; nothing without the permission to describe the cluster
+ * @returns by partition name, the smaller of the two replication factors; nothing without a controller, or without the permission to
+ *   describe the cluster
  */
 export async function fetchReassignments(connections: BrokerConnections): Promise<Map<string, number>> {
-  const response = await ifAllowed(
-    sendWithRetries(connections, 'controller', 'reassignments cannot be listed', (connection) =>
-      listPartitionReassignmentsV0.api.async(connection, requestTimeoutMs, null),
-    ),
-  );
+  const response = await sendTo(connections, 'controller', (connection) =>
+    listPartitionReassignmentsV0.api.async(connection, requestTimeoutMs, null),
+  ).catch(() => undefined);
   return new Map(
     (response?.topics ?? []).flatMap(({ name, partitions }) =>
       partitions.map(({ partitionIndex, replicas, addingReplicas, removingReplicas }) => [

@@ -43,7 +43,7 @@ export function compareStock(
     ...compareVersions(before, after),
     ...compareFeatures(before, after),
     ...compareBrokers(before, after),
-    ...compareInventories(was, { ...is, groups }),
+    ...compareInventories(expected, { ...is, groups }),
     ...countMoves(before, after),
   ].map(explainNewId);
   const isAllowed = (text: string) =>

@@ -148,7 +148,7 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
       : [
           `But for your pipeline, it will ${describePipelineLoad(pipeline)}. These records stay, and reach everybody who reads these topics.`,
         ]),
-    `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read for this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. No consumer group is measured: that needs ${ofGroups}.`}`,
+    `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read for this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It runs no consumer group of its own: that needs ${ofGroups}.`}`,
     ...(invisible === ''
       ? []
       : [

@@ -124,8 +124,9 @@ export async function observeOffsets(
         signal,
       });
       await unread.conclude(snapshots.latest());
-      // In a cluster that is not healthy, consumers cannot be expected to work.
-      if (waitMs > 0) progress.conclude(endedNs);
+      if (waitMs > 0) return progress.conclude(endedNs);
+      const reason = 'they cannot be expected to work in a cluster that is not healthy';
+      report({ statement: 'groups-resume', state: 'not-checked', text: 'your consumer groups', reason });
     },
   };
 }

@@ -58,9 +58,9 @@ test.skipIf('missing' in compose)(
     }
     watch.process.kill('SIGINT');
     const { status, text, said, all } = await watch.ended;
-    expect(said).toContain('No consumer group is measured');
+    expect(said).toContain('It runs no consumer group of its own');
     expect(text).toMatch(
-      /Go nothing lost.*but not all was compared.* 0 lost, 0 duplicated.*Not compared .*ACLs.*broker-3 is back/,
+      /Go but not checked: your topics, your consumer groups, .*ACLs.* Proved .* 0 lost, 0 duplicated.*broker-3 is back/,
     );
     expect(status, all).toBe(0);
     expect(all).not.toContain(password);
