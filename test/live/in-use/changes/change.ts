@@ -1,0 +1,61 @@
+/** A change that a team makes to its cluster, and the answer that `watch` owes it. */
+import type { Cluster } from '../cluster/cluster.ts';
+
+export type Verdict = 'go' | 'no-go' | 'no change' | 'inconclusive';
+
+export interface Change {
+  /** Selects the test, and names its files. */
+  id: string;
+  name: string;
+  /** The right verdict. There are two if the change is harmless, and Kafka may show no trace of it. */
+  verdict: Verdict | Verdict[];
+  /** What is true for the team. */
+  why: string;
+  /** The default is that of the verdict. */
+  exitStatus?: number;
+  /** Each pattern must match one of the reasons of the verdict. */
+  reasons?: RegExp[];
+  /** The line with the verdict must match. */
+  firstLine?: RegExp;
+  /** The answer must match each pattern. */
+  says?: RegExp[];
+
+  /** Options of `watch`, besides `--allow 'ci-*'`. */
+  options?: string[];
+  /** The login of `watch`. The default is `admin`. */
+  login?: 'admin' | 'minimal';
+  /** The version of Kafka, if the change needs a certain one. */
+  kafka?: string;
+
+  /** The topics in which the independent client must miss acknowledged records. It must miss none in other topics. */
+  loses?: string[];
+  /** Why the outages of `watch` and of the independent client cannot be compared. */
+  incomparable?: string;
+  /** The active controller must be the same afterwards, in the same epoch. */
+  keepsController?: boolean;
+  /** The topic of the watch must show an outage of at least this length. */
+  probedOutageMs?: number;
+
+  /** Runs before `watch` starts. */
+  prepare?(cluster: Cluster): Promise<unknown>;
+  /** The command of `watch` runs until this returns. */
+  make(cluster: Cluster): Promise<unknown>;
+  /** Undoes what `restoreCluster` does not know of. */
+  repair?(cluster: Cluster): Promise<unknown>;
+}
+
+/** `clicks` has its only replica on broker 3. The team knows that it stops when this broker restarts. */
+export const allowClicks = ['--allow', 'clicks'];
+/** For changes that must be a no-go for another reason than the length of an outage. */
+export const allowLongOutages = ['--max-outage', '2m'];
+export const allowOverlaps = ['--allow', 'overlapping-restarts'];
+/** For changes after which the cluster does not recover. */
+export const giveUpSoon = ['--recover-within', '8s'];
+/** The session of a broker ends after 4 s, so a dead leader exceeds this limit. */
+export const strictLimit = ['--max-outage', '2s'];
+
+/** Matches a text that matches all of the patterns, in any order. */
+export const allOf = (...patterns: string[]) =>
+  new RegExp(patterns.map((pattern) => `(?=.*(?:${pattern}))`).join(''), 's');
+/** Words for records that are gone. */
+export const lost = 'lost|loses|truncat|cut off|deleted|gone';
