@@ -52,6 +52,8 @@ export default defineConfig({
       live('upgrades', ['test/live/upgrades/*.test.ts']),
       // Clusters that kafka-chaos has not booted.
       live('attached', ['test/live/attached/*.test.ts']),
+      // The verdicts of `watch` on a cluster with traffic, groups and colleagues.
+      live('in-use', ['test/live/in-use/*.test.ts']),
       // A system broken on purpose fails the right experiments.
       live('mutants', ['test/live/mutants/*.test.ts']),
     ],

@@ -37,6 +37,7 @@ const groups: Record<string, Step[]> = {
   faults: [setUp, ['live tests of faults', vitest('faults')]],
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],
+  'in-use': [setUp, ['live tests of watch on a cluster in use', vitest('in-use')]],
   mutants: [setUp, ['live tests of mutants', vitest('mutants')]],
 };
 

@@ -1,0 +1,45 @@
+/** The programs that use the cluster all the time. Each is a process, so that it can die, and does not delay the independent client. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+
+const programs = {
+  billing: ['consumer.ts', 'billing'],
+  search: ['consumer.ts', 'search'],
+  audit: ['assigned-consumer.ts'],
+  invoicer: ['invoicer.ts'],
+  colleague: ['colleague.ts'],
+} as const;
+
+type Name = keyof typeof programs;
+export type Users = ReturnType<typeof manageUsers>;
+
+export function manageUsers() {
+  const names = Object.keys(programs) as Name[];
+  const running = new Map<Name, ChildProcess>();
+  const start = (name: Name) => {
+    if (running.has(name)) return;
+    const [file, ...args] = programs[name];
+    const child = spawn(process.execPath, [join(import.meta.dirname, '../users', file), ...args], {
+      stdio: ['pipe', 'ignore', 'inherit'],
+    });
+    running.set(name, child);
+    child.on('exit', () => running.delete(name));
+  };
+  const end = async (name: Name, signal: NodeJS.Signals) => {
+    const child = running.get(name);
+    if (child === undefined) return;
+    child.kill(signal);
+    using _ = setTimeout(() => child.kill('SIGKILL'), 10_000);
+    await once(child, 'exit');
+  };
+  return {
+    /** Does nothing if the program runs. */
+    start,
+    startAll: () => names.forEach(start),
+    /** A consumer leaves its group first. */
+    stop: (name: Name) => end(name, 'SIGTERM'),
+    kill: (name: Name) => end(name, 'SIGKILL'),
+    killAll: () => Promise.all(names.map((name) => end(name, 'SIGKILL'))),
+  };
+}

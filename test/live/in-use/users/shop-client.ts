@@ -1,0 +1,13 @@
+/** The client of the team's applications. It gives up early, because its programs start again by themselves. */
+import '../../../../src/clients/kafkajs-fixes.ts';
+import kafkajs from 'kafkajs';
+import { kafkajsAccess } from '../../../../src/kafka/security.ts';
+import { getAccess, logins } from '../cluster/layout.ts';
+
+export const shopClient = new kafkajs.Kafka({
+  ...kafkajsAccess(getAccess(logins.shop)),
+  clientId: 'shop',
+  logLevel: kafkajs.logLevel.NOTHING,
+  requestTimeout: 8_000,
+  retry: { retries: 3, initialRetryTime: 200, maxRetryTime: 500 },
+});
