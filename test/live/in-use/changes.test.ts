@@ -4,6 +4,7 @@
  * - `-t 'A1:|H3:'` selects changes, and `-t harmless` a list.
  * - KAFKA_CHAOS_TEST_CHECKOUT is another checkout of kafka-chaos, whose `watch` is tested instead.
  * - KAFKA_CHAOS_TEST_ANSWERS is the folder for table.md and for the output of each watch. The default is a new one.
+ * - KAFKA_CHAOS_TEST_MINUTES is the time after which no further change begins.
  */
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,6 +28,8 @@ const folder = resolve(
   process.env.KAFKA_CHAOS_TEST_ANSWERS ?? mkdtempSync(join(tmpdir(), 'in-use-answers-')),
 );
 mkdirSync(folder, { recursive: true });
+
+const deadlineMs = performance.now() + Number(process.env.KAFKA_CHAOS_TEST_MINUTES ?? Infinity) * 60_000;
 
 let shared: Cluster | undefined;
 
@@ -97,5 +100,8 @@ afterAll(async () => {
 const lists = Object.entries({ harmless, harmful, misjudged });
 describe.skipIf('missing' in compose).each(lists)('%s', (_, changes) => {
   for (const change of changes.toSorted((a, b) => Number('kafka' in a) - Number('kafka' in b)))
-    test(`${change.id}: ${change.name}`, () => testChange(change));
+    test(`${change.id}: ${change.name}`, ({ skip }) => {
+      skip(performance.now() > deadlineMs, 'the time is over');
+      return testChange(change);
+    });
 });

@@ -162,7 +162,8 @@ async function keepWriting(target: Partition, signal: AbortSignal): Promise<void
   using line = openLine();
   const { topic, partition } = target;
   while (!signal.aborted) {
-    const pause = sleep(everyMs);
+    // All partitions write at the same moments, so that a follower copies their records with few fetches.
+    const pause = sleep(everyMs - (performance.now() % everyMs) + 2);
     target.waitsSinceMs ??= performance.now();
     // No key is used twice, so that compaction removes none of these records.
     const key = randomUUID();

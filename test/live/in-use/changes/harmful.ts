@@ -46,6 +46,10 @@ export const harmful: Change[] = [
     verdict: 'no-go',
     why: 'billing processes every order a second time, although its offsets are higher at the end than at the start.',
     reasons: [/billing/],
+    async prepare({ kafka }) {
+      await kafka.write('orders', 0, { records: 1_000 });
+      await kafka.waitUntilCaughtUp('billing', 'orders');
+    },
     async make({ users, kafka }) {
       await users.stop('billing');
       await kafka.waitForMembers('billing', 0);

@@ -1,8 +1,20 @@
 /** Boots the cluster, and gives it the past that `restoreCluster` cannot: a broken partition, and data that takes long to move. */
-import { brokenPartition, brokers, controllers, deadBroker, logins, reassignment, topics } from './layout.ts';
+import { unregisterBrokerV0 } from '@platformatic/kafka';
+import { openAdmin } from '../../../../src/kafka/admin.ts';
+import {
+  brokenPartition,
+  brokers,
+  controllers,
+  deadBroker,
+  getAddress,
+  logins,
+  reassignment,
+  topics,
+} from './layout.ts';
 import { createNodes, type Nodes } from './nodes.ts';
 import { connectOperator, type Operator } from './operator.ts';
 import { manageUsers, type Users } from './users.ts';
+import { waitFor } from './wait-for.ts';
 
 export interface Cluster {
   nodes: Nodes;
@@ -25,7 +37,7 @@ export async function bootCluster(version: string): Promise<Cluster> {
     await kafka.waitUntilInSync([...brokers, deadBroker]);
     await breakPartition(cluster);
     await kafka.createTopic(reassignment.topic, topics.archive);
-    await kafka.write(reassignment.topic, 0, { batches: 150 });
+    await kafka.write(reassignment.topic, 0, { batches: 100 });
     return cluster;
   } catch (error) {
     console.error(await nodes.readLogs());
@@ -39,9 +51,14 @@ async function breakPartition({ nodes, kafka }: Cluster): Promise<void> {
   const { topic, replicas } = brokenPartition;
   await kafka.createTopic(topic, { ...topics.ledger, replicas: [...topics.ledger.replicas, replicas] });
   const followers = replicas.slice(1);
-  await Promise.all(followers.map(nodes.stop));
-  await nodes.stop(deadBroker);
-  await Promise.all(followers.map(nodes.start));
-  await kafka.unregister(deadBroker);
+  // The operator would wait for the frozen brokers.
+  await using observer = openAdmin({ bootstrapServers: [getAddress(3)], login: logins.operator }, 'boot');
+  await Promise.all(followers.map(nodes.pause));
+  await waitFor('the followers are fenced', async () => (await observer.topicState('')).brokers.length === 2);
+  await nodes.kill(deadBroker);
+  await waitFor('the broker is unregistered', () =>
+    observer.connections.sendToAny((connection) => unregisterBrokerV0.api.async(connection, deadBroker)),
+  );
+  await Promise.all(followers.map(nodes.resume));
   await kafka.waitUntilInSync();
 }

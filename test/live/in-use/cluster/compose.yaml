@@ -9,16 +9,58 @@ x-node: &node
     - { source: server, target: /server.properties }
     - { source: logging, target: /log4j.properties }
   volumes: ["${SETTINGS}:/settings:ro"]
+  # Docker's DNS forgets a stopped container, and Java remembers that answer for 10 s.
+  extra_hosts:
+    controller11: 10.217.56.111
+    controller12: 10.217.56.112
+    controller13: 10.217.56.113
+    broker1: 10.217.56.101
+    broker2: 10.217.56.102
+    broker3: 10.217.56.103
+    broker4: 10.217.56.104
+    broker5: 10.217.56.105
 services:
-  controller11: { <<: *node, command: ["11"] }
-  controller12: { <<: *node, command: ["12"] }
-  controller13: { <<: *node, command: ["13"] }
-  broker1: { <<: *node, command: ["1"], ports: ["127.0.0.1:24091:9092"] }
-  # Nothing listens behind the second port: it is the wrong advertised address.
-  broker2: { <<: *node, command: ["2"], ports: ["127.0.0.1:24092:9092", "127.0.0.1:24099:9099"] }
-  broker3: { <<: *node, command: ["3"], ports: ["127.0.0.1:24093:9092"] }
-  broker4: { <<: *node, command: ["4"], ports: ["127.0.0.1:24094:9092"] }
-  broker5: { <<: *node, command: ["5"], ports: ["127.0.0.1:24095:9092"] }
+  controller11:
+    <<: *node
+    command: ["11"]
+    networks: { default: { ipv4_address: 10.217.56.111 } }
+  controller12:
+    <<: *node
+    command: ["12"]
+    networks: { default: { ipv4_address: 10.217.56.112 } }
+  controller13:
+    <<: *node
+    command: ["13"]
+    networks: { default: { ipv4_address: 10.217.56.113 } }
+  broker1:
+    <<: *node
+    command: ["1"]
+    networks: { default: { ipv4_address: 10.217.56.101 } }
+    ports: ["127.0.0.1:24091:9092"]
+  broker2:
+    <<: *node
+    command: ["2"]
+    networks: { default: { ipv4_address: 10.217.56.102 } }
+    # Nothing listens behind the second port: it is the wrong advertised address.
+    ports: ["127.0.0.1:24092:9092", "127.0.0.1:24099:9099"]
+  broker3:
+    <<: *node
+    command: ["3"]
+    networks: { default: { ipv4_address: 10.217.56.103 } }
+    ports: ["127.0.0.1:24093:9092"]
+  broker4:
+    <<: *node
+    command: ["4"]
+    networks: { default: { ipv4_address: 10.217.56.104 } }
+    ports: ["127.0.0.1:24094:9092"]
+  broker5:
+    <<: *node
+    command: ["5"]
+    networks: { default: { ipv4_address: 10.217.56.105 } }
+    ports: ["127.0.0.1:24095:9092"]
+networks:
+  default:
+    ipam: { config: [{ subnet: 10.217.56.0/24 }] }
 configs:
   server:
     content: |
@@ -45,10 +87,14 @@ configs:
       group.initial.rebalance.delay.ms=0
       log.initial.task.delay.ms=1000
       log.retention.check.interval.ms=1000
+      num.network.threads=1
+      num.io.threads=3
       log.cleaner.dedupe.buffer.size=4194304
   logging:
     content: |
       log4j.rootLogger=WARN, stdout
+      log4j.logger.kafka.server.BrokerServer=INFO
+      log4j.logger.kafka.server.BrokerLifecycleManager=INFO
       log4j.appender.stdout=org.apache.log4j.ConsoleAppender
       log4j.appender.stdout.layout=org.apache.log4j.PatternLayout
       log4j.appender.stdout.layout.ConversionPattern=[%d] %p %m (%c)%n
@@ -61,7 +107,8 @@ configs:
       # Images that kafka-chaos has built start faster with their own arguments. Their class archive needs that exact class path first.
       libs='/opt/kafka/libs/*' archive=
       if [ -f /opt/kafka/jvm.args ]; then libs=$$(sed -n 2p /opt/kafka/jvm.args) archive=@/opt/kafka/jvm.args; fi
-      java="java $$archive -cp $$libs:/settings/classes -Xms256m -Xmx512m -XX:TieredStopAtLevel=1 -Dlog4j.configuration=file:/log4j.properties"
+      frugal='-Xms256m -Xmx512m -XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC'
+      java="java $$archive -cp $$libs:/settings/classes $$frugal -Dlog4j.configuration=file:/log4j.properties"
       if [ ! -f "$$data/meta.properties" ] && [ "$$1" -gt 10 ]; then
         $$java kafka.tools.StorageTool format -t $$cluster -c /tmp/server.properties $$(cat /settings/format.args)
       elif [ ! -f "$$data/meta.properties" ]; then

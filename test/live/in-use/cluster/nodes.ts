@@ -65,7 +65,7 @@ export async function createNodes(version: string) {
     },
     pause: (id: number) => getContainer(id).pause(),
     resume: (id: number) => getContainer(id).unpause(),
-    waitForPort: (broker: number) => waitFor(`broker ${broker} accepts TCP`, () => acceptsTcp(broker), 20),
+    waitForPort: (broker: number) => waitFor(`broker ${broker} accepts TCP`, () => acceptsTcp(broker), 100),
     /** Adds to server.properties, from the next start on. */
     configure: (id: number, settings: Settings) => void changed.set(id, settings),
     /** Undoes `configure`. @returns the nodes that have to restart for that */

@@ -1,4 +1,5 @@
 /** What an operator does with Kafka's command line tools, without the start of a JVM. Calls return when their effect is visible. */
+import { isDeepStrictEqual } from 'node:util';
 import {
   type Acl,
   alterClientQuotasV1,
@@ -150,6 +151,7 @@ export function connectOperator(login: Login) {
     /** Makes these the only dynamic settings of a topic. */
     async replaceConfig(topic: string, wanted: Record<string, string>) {
       const now = [...(await describeConfig(admin, { topic }))].filter(([, each]) => each.isOverridden);
+      if (isDeepStrictEqual(Object.fromEntries(now.map(([key, { value }]) => [key, value])), wanted)) return;
       await configure({ topic }, { ...removeValues(Object.fromEntries(now)), ...wanted });
     },
 

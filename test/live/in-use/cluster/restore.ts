@@ -18,11 +18,10 @@ export async function restoreCluster(cluster: Cluster): Promise<void> {
   const misconfigured = nodes.forgetSettings();
   await Promise.all(misconfigured.map((id) => (controllers.includes(id) ? nodes.kill(id) : nodes.stop(id))));
   await Promise.all([...controllers, ...brokers].map(nodes.start));
-  await Promise.all(brokers.map(nodes.waitForPort));
-  await kafka.waitForQuorum();
+  await Promise.all([...brokers.map(nodes.waitForPort), kafka.waitForQuorum()]);
 
   const { operator, ...others } = logins;
-  for (const login of Object.values(others)) await kafka.setPassword(login);
+  await Promise.all(Object.values(others).map(kafka.setPassword));
   await kafka.createAcls(acls);
   await restoreTopics(cluster);
   await removeSpareBroker(cluster);
@@ -60,7 +59,7 @@ async function removeSpareBroker({ nodes, kafka }: Cluster): Promise<void> {
 async function restoreGroups({ kafka, users }: Cluster): Promise<void> {
   // The idle groups have read these records, and none of those that the independent client writes.
   for (const partition of topics.orders.replicas.keys())
-    await kafka.write('orders', partition, { records: 100 });
+    await kafka.write('orders', partition, { records: 20 });
   for (const [group, topic] of Object.entries(idleGroups)) await kafka.resetOffsets(group, topic, 'latest');
   await kafka.resetOffsets('audit', 'orders', 'latest');
   users.startAll();
