@@ -112,8 +112,9 @@ configs:
       if [ ! -f "$$data/meta.properties" ] && [ "$$1" -gt 10 ]; then
         $$java kafka.tools.StorageTool format -t $$cluster -c /tmp/server.properties $$(cat /settings/format.args)
       elif [ ! -f "$$data/meta.properties" ]; then
-        # This is all that a broker needs, and it saves the start of a JVM.
+        # This is all that a broker needs, and it saves the start of a JVM. A new disk keeps the id of the directory, as if the team had
+        # restored meta.properties. With another id, a partition with one replica would stay without a leader.
         mkdir -p "$$data"
-        printf 'version=1\ncluster.id=%s\nnode.id=%s\n' $$cluster "$$1" > "$$data/meta.properties"
+        printf 'version=1\ncluster.id=%s\nnode.id=%s\ndirectory.id=aW4tdXNlLWRpcmVjdG9y%sA\n' $$cluster "$$1" "$$1" > "$$data/meta.properties"
       fi
       exec $$java kafka.Kafka /tmp/server.properties
