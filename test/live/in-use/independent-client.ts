@@ -90,7 +90,7 @@ export function startIndependentClient() {
 }
 
 /** One connection, which is opened again after an error, and for another address. */
-function openLine() {
+function openLine(login = logins.shop) {
   let open: { address: string; connection: Connection } | undefined;
   const close = () => {
     open?.connection.socket?.destroy();
@@ -100,7 +100,7 @@ function openLine() {
     const address = `${to.host}:${to.port}`;
     if (open?.address === address && open.connection.isConnected()) return await request(open.connection);
     close();
-    const connection = new Connection('independent', { sasl: logins.shop });
+    const connection = new Connection('independent', { sasl: login });
     connection.on('error', () => {});
     open = { address, connection };
     await connection.connect(to.host, to.port);
@@ -201,7 +201,8 @@ function measureGap({ acknowledged }: Partition, sinceMs: number, endMs: number)
 
 /** The counts are NaN if the partition cannot be read. */
 async function countMissing(source: Partition): Promise<{ lost: number; deleted: number }> {
-  using line = openLine();
+  // A change may have locked the application out.
+  using line = openLine(logins.operator);
   const { topic, partition, acknowledged } = source;
   const read = async <T>(request: (on: Connection) => Promise<T>) =>
     await line.attempt(source.leader!, request);
