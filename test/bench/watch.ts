@@ -1,5 +1,5 @@
 /**
- * What `watch` costs a cluster of 9 brokers and 3,000 partitions, of which 20 groups have read 1,000, in a minute without a change.
+ * What `watch` costs a cluster of 9 brokers in 3 racks and 3,000 partitions, of which 20 groups have read 1,000, in a minute without a change.
  * `npm run bench -- watch 1 OTHER_CHECKOUT` measures another version on the same cluster, too.
  */
 import { spawn } from 'node:child_process';
@@ -20,7 +20,7 @@ const measuredMs = 60_000;
 const settleMs = 20_000;
 
 export async function benchWatch(repeats: number, otherCheckout: string | undefined): Promise<boolean> {
-  await using cluster = await startCluster({ mode: 'kraft', kafka: '3.9.2', brokers: 9 });
+  await using cluster = await startCluster({ mode: 'kraft', kafka: '3.9.2', brokers: 9, zones: 3 });
   const access = { bootstrapServers: cluster.bootstrapServers };
   await using admin = openAdmin(access, 'bench');
   const bulk = openBulkConnections(access);

@@ -16,7 +16,7 @@ export const formatSeconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 /** @returns all that is wrong, in words */
 export function listMistakes(change: Change, { answer, truth, hasSameController }: Observed): string[] {
   const { run, status, firstLine, text, output } = answer;
-  const verdicts = [change.verdict].flat();
+  const verdicts: Verdict[] = change.undecidable === undefined ? [change.verdict].flat() : ['inconclusive'];
   const exitStatus = change.exitStatus ?? exitStatuses[verdicts[0]!];
   const { verdict, reasons = [] } = run?.decision ?? {};
   const probedMs = run?.produce.longestMs ?? 0;

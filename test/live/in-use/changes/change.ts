@@ -11,6 +11,8 @@ export interface Change {
   verdict: Verdict | Verdict[];
   /** What is true for the team. */
   why: string;
+  /** Why Kafka cannot prove the right verdict. `watch` must then answer "inconclusive", and never "go". */
+  undecidable?: string;
   /** The default is that of the verdict. */
   exitStatus?: number;
   /** Each pattern must match one of the reasons of the verdict. */

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { acl } from '../../../../src/kafka/acls.ts';
 import { logins, mayWrite, topics, wrongAddressOfBroker2 } from '../cluster/layout.ts';
 import { allOf, allowLongOutages, type Change, giveUpSoon, lost, strictLimit } from './change.ts';
-import { replaceDisk, restartCarefully } from './procedures.ts';
+import { addBroker, joinOnce, replaceDisk, restartCarefully } from './procedures.ts';
 
 const denyOrders = acl('shop', ['DENY', 'WRITE'], ['TOPIC', 'orders']);
 const onlyTheApplication = 'Only the login of the application is affected, and metadata does not show that.';
@@ -37,7 +37,9 @@ export const harmful: Change[] = [
     name: 'the offsets of an idle group are reset to the latest',
     verdict: 'no-go',
     why: 'monthly-report skips orders that it has never read.',
+    undecidable: 'MirrorMaker moves the offsets of idle groups in the same way.',
     reasons: [/monthly-report/],
+    prepare: () => joinOnce('monthly-report', 'orders'),
     make: ({ kafka }) => kafka.resetOffsets('monthly-report', 'orders', 'latest'),
   },
   {
@@ -181,5 +183,38 @@ export const harmful: Change[] = [
     reasons: [/controller/],
     options: giveUpSoon,
     make: ({ nodes }) => Promise.all([nodes.kill(11), nodes.kill(12)]),
+  },
+  {
+    id: 'H16',
+    name: 'a broker is added, becomes the leader of orders, and crashes',
+    verdict: 'no-go',
+    why: 'orders stops for a session timeout, which is more than the limit of 2 s. The broker did not exist when the watch began.',
+    reasons: [/orders/],
+    options: strictLimit,
+    async make(cluster) {
+      await addBroker(cluster);
+      await cluster.kafka.move('orders', [[4, 2, 3], ...topics.orders.replicas.slice(1)]);
+      await cluster.kafka.electPreferredLeaders();
+      await sleep(3_000);
+      await cluster.nodes.kill(4);
+      await cluster.kafka.waitUntilFenced(4);
+      await addBroker(cluster);
+    },
+  },
+  {
+    id: 'H17',
+    name: 'a consumer is stopped, its offsets are reset to the latest, and it is started again',
+    verdict: 'no-go',
+    why: 'billing never processes the orders that arrived meanwhile, although it has no lag at the end.',
+    reasons: [allOf('billing', 'skipped')],
+    async make({ users, kafka }) {
+      await users.stop('billing');
+      await kafka.waitForMembers('billing', 0);
+      await sleep(2_000);
+      await kafka.resetOffsets('billing', 'orders', 'latest');
+      await sleep(2_000);
+      users.start('billing');
+      await kafka.waitForMembers('billing', 1);
+    },
   },
 ];

@@ -30,6 +30,8 @@ export const harmless: Change[] = [
     verdict: 'go',
     why: 'Every partition keeps three replicas in sync, and leaders move in an orderly way.',
     says: [/broker-4/],
+    // Writes to the new broker must have been measured.
+    firstLine: /^(?!.*broker-4)/,
     async make(cluster) {
       await addBroker(cluster);
       await cluster.kafka.move('orders', ordersOnBroker4);

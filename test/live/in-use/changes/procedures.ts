@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '../cluster/cluster.ts';
 import { brokenPartition, brokers, reassignment, spareBroker } from '../cluster/layout.ts';
+import { shopClient } from '../users/shop-client.ts';
 
 export async function addBroker({ nodes, kafka }: Cluster): Promise<void> {
   await nodes.start(spareBroker);
@@ -67,3 +68,12 @@ export async function moveLeadersTo({ kafka }: Cluster, id: number): Promise<voi
 /** For changes that stop both brokers of `payments`, and are not about lost records. */
 export const forbidUncleanElections = ({ kafka }: Cluster) =>
   kafka.configure({ topic: 'payments' }, { 'unclean.leader.election.enable': 'false' });
+
+/** Gives an idle group the past of a real one: a consumer has joined it. Its offsets stay as they are. */
+export async function joinOnce(groupId: string, topic: string): Promise<void> {
+  const consumer = shopClient.consumer({ groupId, maxWaitTimeInMs: 100 });
+  await consumer.connect();
+  await consumer.subscribe({ topic });
+  await consumer.run({ autoCommit: false, eachBatch: async () => {} });
+  await consumer.disconnect();
+}
