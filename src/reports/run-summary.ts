@@ -30,7 +30,8 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
   const delays = run.delays.filter((delay) => isKafkajsWanted(run) || !isOfKafkajsGroup(delay));
   const hasFaultRow = change === null && (faults.length > 0 || actions === undefined);
   return [
-    ...explainReasons(run),
+    // The reasons for one verdict share its label.
+    ...explainReasons(run).map(([label, text], i): Row => [change !== null && i > 0 ? '' : label, text]),
     ...(change === null ? [] : introduceChange(run, change)),
     ...(hasFaultRow ? listFaultRows(run) : []),
     ...labelRows('Actions', actions),

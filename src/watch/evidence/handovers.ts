@@ -1,5 +1,5 @@
 /**
- * Measures how long a busy partition pauses when its leader changes in an orderly way. That differs from partition to partition by a
+ * Measures how long a busy partition pauses when it gets a new leader, or a replica joins its ISR. That differs from partition to partition by a
  * second or more, because followers fetch from the new leader at different times. So the probe cannot stand in for it, but the high
  * watermark shows it: it advances again with the first acknowledged write.
  */
@@ -37,9 +37,10 @@ export function trackHandovers(
   return {
     latest,
     add(snapshot) {
-      for (const { name, leader, leaderEpoch } of snapshot.partitions.values()) {
+      for (const { name, leader, leaderEpoch, isr } of snapshot.partitions.values()) {
         const before = previous.partitions.get(name);
-        if (leader === null || before === undefined || before.leaderEpoch === leaderEpoch) continue;
+        if (leader === null || before === undefined) continue;
+        if (before.leaderEpoch === leaderEpoch && before.isr.length >= isr.length) continue;
         const running = latest.get(name)?.isOver === false ? latest.get(name) : undefined;
         // The election happened between the two requests.
         const sinceNs = running?.sinceNs ?? (previous.askedNs + snapshot.askedNs) / 2;

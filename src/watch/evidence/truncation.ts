@@ -70,7 +70,10 @@ export function trackTruncation({
 
   return {
     ends: marks,
-    isBusy: (name) => (marks.get(name)?.growth ?? []).filter(Boolean).length >= busySamples - 2,
+    isBusy(name) {
+      const growth = marks.get(name)?.growth ?? [];
+      return growth.filter(Boolean).length >= Math.max(2, growth.length - 2);
+    },
     add({ partitions }, silent) {
       for (const before of stranded.values()) {
         const { topicId, leader = null } = partitions.get(before.name) ?? {};
@@ -120,7 +123,7 @@ export function trackTruncation({
       }
       const unchecked = unanswered.filter(({ topic }) => !isAllowed(topic)).map(({ name }) => name);
       for (const [wasSeen, names] of Map.groupBy(unchecked, (name) => marks.has(name))) {
-        const reason = wasSeen ? 'no leader answered at the end' : 'no leader before or after the change';
+        const reason = wasSeen ? 'no leader answered at the end' : 'offline since before the change';
         report({ statement, state: 'not-checked', text: `the records of ${listNames(names)}`, reason });
       }
       const skipped = new Set(unanswered.map(({ name }) => name));

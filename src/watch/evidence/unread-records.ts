@@ -3,9 +3,9 @@ import type { Finding } from '../../history/entry.ts';
 import type { GroupState } from '../../kafka/group-states.ts';
 import { listOffsets, logPositions } from '../../kafka/partition-offsets.ts';
 import { getTopic } from '../../kafka/partitions.ts';
-import { pluralize } from '../../text/words.ts';
+import { pluralize, shortenList } from '../../text/words.ts';
 import type { Expiry } from './retention.ts';
-import { type ConnectedScene, isRepartitionTopic, listNames, type Offsets, type Snapshot } from './scene.ts';
+import { type ConnectedScene, isRepartitionTopic, type Offsets, type Snapshot } from './scene.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;
 
@@ -130,7 +130,7 @@ function describeLosses(losses: readonly Loss[]): Finding {
   const byGroup = Map.groupBy(losses, ({ group }) => group);
   const counts = [...byGroup.values()].map((same) => same.reduce((sum, { count }) => sum + count, 0));
   const records = `${counts.length > 1 ? 'up to ' : ''}${pluralize(Math.max(...counts), 'unread record')} of topic ${topic}`;
-  const groups = `${counts.length > 1 ? 'groups' : 'group'} ${listNames([...byGroup.keys()].sort())}`;
+  const groups = `${counts.length > 1 ? 'groups' : 'group'} ${shortenList([...byGroup.keys()].sort().join(', '))}`;
   const findings = {
     deleted: { state: 'broken', text: `${groups} lost ${records}: they were deleted` },
     doomed: {
