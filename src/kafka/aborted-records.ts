@@ -1,20 +1,52 @@
 import { Kafka, logLevel, type Message, Partitioners } from 'kafkajs';
+import pRetry from 'p-retry';
+import { EnvironmentError } from '../base/errors.ts';
 import type { Access } from '../cluster/access.ts';
+import { kafkajsError } from './client-errors.ts';
 import { nameResources } from './own-resources.ts';
 import { kafkajsAccess } from './security.ts';
 
-/** Writes records in a transaction, and aborts it. They stay in the log, and only `read_committed` consumers skip them. */
-export async function writeAborted(
-  access: Access,
-  records: readonly (Message & { topic: string })[],
-): Promise<void> {
-  const client = { clientId: 'kafka-chaos', logLevel: logLevel.NOTHING, ...kafkajsAccess(access) };
-  const producer = new Kafka(client).producer({
-    transactionalId: nameResources().topic,
+type Records = readonly (Message & { topic: string })[];
+
+/** Kafka creates and loads its topic for transactions on the first request, which takes long on a busy machine. */
+const retries = { retries: Infinity, minTimeout: 100, maxTimeout: 1_000, maxRetryTime: 120_000 };
+const permanentError = /AUTHORIZATION_FAILED|AUTHENTICATION_FAILED|INVALID_TRANSACTION_TIMEOUT/;
+
+/**
+ * Writes records in a transaction, and aborts it. They stay in the log, and only `read_committed` consumers skip them.
+ *
+ * kafkajs retries only some requests of a transaction, and never EndTxn. So the whole transaction is retried, with the same
+ * transactional id: Kafka then aborts what the previous attempt left open.
+ * @throws EnvironmentError if Kafka refuses the transaction, or still fails after two minutes
+ */
+export async function writeAborted(access: Access, records: Records, signal: AbortSignal): Promise<void> {
+  const transactionalId = nameResources().topic;
+  const attempt = () =>
+    writeOnce(access, transactionalId, records).catch((cause: unknown) => {
+      throw new EnvironmentError(
+        `the aborted transaction cannot be written to the input: ${kafkajsError(cause).name}; --no-aborted-input leaves it out`,
+        { cause },
+      );
+    });
+  await pRetry(attempt, {
+    ...retries,
+    signal,
+    shouldRetry: ({ error }) => !permanentError.test(error.message),
+  });
+}
+
+async function writeOnce(access: Access, transactionalId: string, records: Records): Promise<void> {
+  const kafka = new Kafka({
+    clientId: 'kafka-chaos',
+    logLevel: logLevel.NOTHING,
+    connectionTimeout: 5_000,
+    retry: { retries: 3, initialRetryTime: 100 },
+    ...kafkajsAccess(access),
+  });
+  const producer = kafka.producer({
+    transactionalId,
     transactionTimeout: 10_000,
     createPartitioner: Partitioners.DefaultPartitioner,
-    // Kafka creates its topic for transactions on the first request.
-    retry: { retries: 20, initialRetryTime: 100, maxRetryTime: 1_000 },
   });
   try {
     await producer.connect();

@@ -4,6 +4,7 @@ import type { Access } from '../cluster/access.ts';
 import { connectToLeaders } from './leaders.ts';
 import { fetchPage } from './log-requests.ts';
 import { type RawRecord, readBatches, visibleBatches } from './record-batches.ts';
+import { retryRequest } from './request.ts';
 
 export interface TopicFollower {
   /** Whether all records below these offsets (by partition) were read. */
@@ -22,7 +23,9 @@ export async function followTopic(
   firstOffsets: ReadonlyMap<number, number>,
   onRecord: (record: RawRecord, partition: number) => void,
 ): Promise<TopicFollower> {
-  const leaders = await connectToLeaders({ access, topic, clientId, giveUpAfterMs, isGentle: true });
+  const leaders = await retryRequest(`the leaders of topic ${topic} cannot be found`, () =>
+    connectToLeaders({ access, topic, clientId, giveUpAfterMs, isGentle: true }),
+  );
   const next = new Map(firstOffsets);
   let isStopped = false;
   const follow = async (partition: number) => {

@@ -3,6 +3,7 @@ import { murmur2, produceV9 } from '@platformatic/kafka';
 import type { Access } from '../cluster/access.ts';
 import type { Attempt } from './attempt.ts';
 import { connectToLeaders } from './leaders.ts';
+import { retryRequest } from './request.ts';
 
 interface KeyedRecord {
   topic: string;
@@ -29,8 +30,10 @@ export async function openKeyedProducer(
   clientId: string,
   topics: ReadonlyMap<string, number>,
 ): Promise<KeyedProducer> {
-  const connect = async (topic: string) =>
-    [topic, await connectToLeaders({ access, clientId, topic, giveUpAfterMs, isGentle: true })] as const;
+  const connect = async (topic: string) => {
+    const open = () => connectToLeaders({ access, clientId, topic, giveUpAfterMs, isGentle: true });
+    return [topic, await retryRequest(`the leaders of topic ${topic} cannot be found`, open)] as const;
+  };
   const leaders = new Map(await Promise.all([...topics.keys()].map(connect)));
   return {
     choosePartition: ({ topic, key }) => partitionOfKey(key, topics.get(topic)!),

@@ -17,6 +17,8 @@ export interface FakeBroker {
   fetchReply(offset: number): Answer;
   /** Replies to the next requests to end a transaction; then 0. */
   endReplies: Reply[];
+  /** Replies to the next InitProducerId requests; then 0. */
+  initReplies: Reply[];
   /** Received requests: `produce`, `fetch`, `commit`, `abort`, `init` (InitProducerId). */
   requests: string[];
   /** How many connections are open. */
@@ -68,6 +70,7 @@ export async function fakeBroker(
     produceReplies: [],
     fetchReply: () => ({ highWatermark: 0, bytes: Buffer.of() }),
     endReplies: [],
+    initReplies: [],
     requests: [],
     connections: () => sockets.size,
     close() {
@@ -158,10 +161,12 @@ export async function fakeBroker(
           .appendString(host, false)
           .appendInt32(port);
         return send();
-      case apiKeys.init:
+      case apiKeys.init: {
         broker.requests.push('init');
-        writer.appendInt32(0).appendInt16(0).appendInt64(77n).appendInt16(0);
-        return send();
+        const reply = broker.initReplies.shift();
+        writer.appendInt32(0).appendInt16(codeOf(reply)).appendInt64(77n).appendInt16(0);
+        return send(reply);
+      }
       case apiKeys.addPartitions: {
         body.readString(false);
         body.readInt64();
