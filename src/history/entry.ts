@@ -252,8 +252,15 @@ export type EventBody =
       outcome: OperationOutcome;
       offset?: number;
     }
-  /** A committed record came out of a pipeline, for the inputs with these numbers. */
-  | { kind: 'output'; numbers: number[]; partition: number; offset: number; key: number }
+  /** A committed record came out of a pipeline, for the inputs with these numbers. With a `defect`, it is no copy of them. */
+  | {
+      kind: 'output';
+      numbers: number[];
+      partition: number;
+      offset: number;
+      key: number;
+      defect?: OutputDefect;
+    }
   | { kind: 'pipeline-began'; input: string[]; output: string; expect: Guarantee; anyOrder: boolean }
   /** An instance of the application ended by itself. */
   | { kind: 'pipeline-restarted'; instance: number; reason: string }
@@ -275,6 +282,9 @@ export const pipelineStates = ['caught-up', 'stuck', 'behind'] as const;
 /** Only `judged` inputs have to come out, and `aborted` ones must not. `trailing` ones show that the pipeline has passed all others. */
 export const inputRoles = ['warm-up', 'judged', 'left-out', 'aborted', 'trailing'] as const;
 export type InputRole = (typeof inputRoles)[number];
+/** What an output lacks that all outputs had before any fault. */
+export const outputDefects = ['empty-value', 'no-id-in-value', 'no-id-in-key'] as const;
+export type OutputDefect = (typeof outputDefects)[number];
 
 export const changeEndings = ['itself', 'limit', 'signal'] as const;
 export const brokerEvents = ['left', 'joined', 'moved', 'silent', 'answering'] as const;

@@ -10,6 +10,8 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   /** How often it came out. */
   copies: number;
   first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key'>;
+  /** Of an output that names it, and is no copy of it. */
+  defect?: Output['defect'];
 }
 
 type TrackedInput = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>>;
@@ -28,8 +30,12 @@ export function createPipelineLedger() {
         Object.assign(rowOf(event.number), { source, key, sentNs, offset, role, outcome });
         return;
       }
-      const { timeNs, partition, offset, key } = event;
+      const { timeNs, partition, offset, key, defect } = event;
       for (const row of event.numbers.map(rowOf)) {
+        if (defect !== undefined) {
+          row.defect ??= defect;
+          continue;
+        }
         row.copies++;
         row.first ??= { timeNs, partition, offset, key };
       }
@@ -40,11 +46,13 @@ export function createPipelineLedger() {
      * @param isLogRead whether all others without an acknowledgement were found there
      */
     listJudged(absent: ReadonlySet<number>, isLogRead: boolean): JudgedInput[] {
-      const exists = (number: number, { outcome, copies }: TrackedInput) =>
-        copies > 0 || (!absent.has(number) && (outcome === 'ok' || (outcome === 'unknown' && isLogRead)));
+      const exists = (number: number, { outcome, copies, defect }: TrackedInput) =>
+        copies > 0 ||
+        defect !== undefined ||
+        (!absent.has(number) && (outcome === 'ok' || (outcome === 'unknown' && isLogRead)));
       // The others need not come out, but none may come out twice.
       const isJudged = ({ role, copies }: TrackedInput) =>
-        role === 'judged' || (role === 'trailing' && copies > 1);
+        role === 'judged' || ((role === 'trailing' || role === 'left-out') && copies > 1);
       return [...rows]
         .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
         .sort((a, b) => a.sentNs - b.sentNs);

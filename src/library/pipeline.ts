@@ -10,7 +10,8 @@ import { pipelineFields } from '../runner/pipeline.ts';
 import { parseData } from '../text/parse-data.ts';
 import { formatDuration } from '../text/words.ts';
 import { startPipeline } from '../workloads/pipeline/pipeline.ts';
-import { type RecordFunctions, usualTemplate } from '../workloads/pipeline/records.ts';
+import type { RecordFunctions } from '../workloads/pipeline/records.ts';
+import { usualTemplate, validateTemplate } from '../workloads/pipeline/template.ts';
 import type { FaultScene, InjectedFault } from './inject.ts';
 
 const optionsSchema = z.strictObject({
@@ -21,9 +22,13 @@ const optionsSchema = z.strictObject({
   record: z
     .custom<string | RecordFunctions>(
       (record) =>
-        typeof record === 'string' ? record.includes('{id}') : typeof record === 'object' && record !== null,
+        typeof record === 'string' ? record.includes('id}') : typeof record === 'object' && record !== null,
       'must be a template with {id}, or an object with functions',
     )
+    .superRefine((record, context) => {
+      const message = typeof record === 'string' ? validateTemplate(record) : undefined;
+      if (message !== undefined) context.addIssue({ code: 'custom', message });
+    })
     .default(usualTemplate),
   /** Gets the output of the first instance. Those of the others end with their number. */
   logFile: z.string().optional(),
@@ -74,10 +79,12 @@ export async function startPipelineTest(
       ...{ ...scene, clock },
       signal: AbortSignal.any([scene.signal, end.signal]),
       record: (entry) => entries.push(entry),
+      say: (sentence) => process.emitWarning(`pipeline ${options.output}: ${sentence}`),
       logFileOf:
         logFile === undefined ? undefined : (number) => (number === 1 ? logFile : `${logFile}.${number}`),
     },
-    { ...options, abortedInput, command: start, input: [input].flat(), expect: 'exactly-once' },
+    // The test names its guarantee only at the end, so the warm-up must accept what the weaker one allows.
+    { ...options, abortedInput, command: start, input: [input].flat(), expect: 'at-least-once' },
   );
   let finishing: Promise<void> | undefined;
   const own: InjectedFault[] = [];

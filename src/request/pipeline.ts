@@ -1,6 +1,7 @@
 /** Options that describe a pipeline. */
 import { UsageError } from '../base/errors.ts';
-import { type Pipeline, pipelineSchema } from '../runner/pipeline.ts';
+import { maxPartitions, type Pipeline, pipelineSchema } from '../runner/pipeline.ts';
+import { describeIssue } from '../text/parse-data.ts';
 import { nameOnCommandLine } from './option.ts';
 import type { WorkloadFlags } from './shared-options.ts';
 
@@ -16,7 +17,7 @@ const optionOf: Readonly<Record<string, string>> = {
  * @throws UsageError if the options contradict each other, or describe no pipeline
  */
 export function readPipelineFlags(
-  flags: WorkloadFlags,
+  flags: WorkloadFlags & { cluster?: string | undefined },
   { mayRunAlready = false } = {},
 ): (ofExperiment: Pipeline | undefined) => { pipeline?: Pipeline } {
   const { pipeline: known, app: command, input, output, record, expect, anyOrder, instances } = flags;
@@ -49,6 +50,11 @@ export function readPipelineFlags(
       throw new UsageError(
         'this experiment tests a pipeline; name the topics of --app with --input and --output',
       );
+    // On a cluster that runs already, the topics may exist.
+    if (flags.cluster === undefined && (flags.partitions ?? 0) > maxPartitions)
+      throw new UsageError(
+        `--partitions ${flags.partitions}: the topics of a pipeline can have up to ${maxPartitions} partitions`,
+      );
     const needed = ofExperiment?.instances ?? 1;
     if (instances !== undefined && instances < needed)
       throw new UsageError(`--instances ${instances}: the experiment needs ${needed}`);
@@ -59,7 +65,10 @@ export function readPipelineFlags(
       output,
       instances: needed,
     };
-    const { data, error } = pipelineSchema.safeParse({ ...(isChosen ? chosen : ofExperiment), ...details });
+    const { data, error } = pipelineSchema.safeParse(
+      { ...(isChosen ? chosen : ofExperiment), ...details },
+      { error: describeIssue },
+    );
     if (data !== undefined) return { pipeline: data };
     const { path, message } = error.issues[0]!;
     const [field] = path as string[];

@@ -6,7 +6,18 @@ import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../cluste
 import { guarantees } from '../history/entry.ts';
 import { pipelineNames } from '../pipelines/index.ts';
 import { type FlagsOf, list, no, option, text, yes } from './option.ts';
-import { count, duration, interval, listOfModes, oneOf, partitions, seed, versions } from './values.ts';
+import {
+  count,
+  duration,
+  inputRate,
+  instances,
+  interval,
+  listOfModes,
+  oneOf,
+  partitions,
+  seed,
+  versions,
+} from './values.ts';
 
 export const ownClusters = `"${programName} attach" describes a cluster that runs already, and "run --cluster" breaks it`;
 
@@ -104,7 +115,7 @@ export const ownPipeline = {
   record: text('<template>', `such as '{"id":"{id}","amount":5}', or a file with functions`),
   expect: option('<guarantee>', 'exactly-once (default) or at-least-once', oneOf(guarantees)),
   anyOrder: yes('it may change the order of a key'),
-  inputRate: option('<n>', 'inputs a second (default: 50)', count),
+  inputRate: option('<n>', 'inputs a second (default: 50)', inputRate),
   patience: option('<duration>', 'after this time without output it is stuck (default: 2m)', duration),
 };
 export const pipeline = {
@@ -114,7 +125,7 @@ export const pipeline = {
     oneOf(pipelineNames),
   ),
   ...ownPipeline,
-  instances: option('<n>', 'start it n times, to share the work (usually 1)', count),
+  instances: option('<n>', 'start it n times, to share the work (usually 1)', instances),
   abortedInput: no('write no aborted transaction to the input'),
 };
 export type WorkloadFlags = FlagsOf<typeof clients & typeof application & typeof pipeline>;

@@ -16,6 +16,8 @@ export const count = wholeNumber(99);
 export const partitions = wholeNumber(2_000);
 /** Records a second. */
 export const rate = wholeNumber(5_000);
+export const inputRate = wholeNumber(1_000);
+export const instances = wholeNumber(10);
 export const interval = wholeNumber(10_000);
 
 export function decimal(text: string, name: string): number {

@@ -6,7 +6,7 @@ import type { ClientLibrary } from '../clients/library.ts';
 import { replicateTopics } from '../cluster/settings.ts';
 import { isPath } from '../runner/data-file.ts';
 import type { Experiment } from '../runner/experiment.ts';
-import { loadRecord } from '../runner/pipeline.ts';
+import { loadRecord } from '../runner/pipeline-record.ts';
 import { type Workload, withApplications, workloadSchema } from '../runner/workload.ts';
 import { readPipelineFlags } from './pipeline.ts';
 import type { WorkloadFlags } from './shared-options.ts';

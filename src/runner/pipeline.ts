@@ -1,14 +1,15 @@
 /** The pipeline of an experiment: a known one, or the application of the user. */
-import { resolve } from 'node:path';
 import { z } from 'zod';
-import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { guarantees } from '../history/entry.ts';
 import { findPipeline, pipelineNames } from '../pipelines/index.ts';
 import type { PipelineOptions } from '../workloads/pipeline/pipeline.ts';
-import { functionNames, type RecordFunctions, usualTemplate } from '../workloads/pipeline/records.ts';
-import { loadDefaultExport, milliseconds } from './data-file.ts';
+import { usualTemplate } from '../workloads/pipeline/template.ts';
+import { milliseconds } from './data-file.ts';
 import type { WrittenExpectation } from './expectation.ts';
+import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-record.ts';
+
+export { maxPartitions } from '../workloads/pipeline/topics.ts';
 
 const topic = z.string().regex(/^[\w.-]{1,249}$/, 'is no name of a topic');
 
@@ -38,7 +39,7 @@ export const pipelineSchema = z
     known: z.enum(pipelineNames).optional(),
     /** A command line for the shell. Missing for an application that runs already. */
     command: z.string().min(1).optional(),
-    /** A template with `{id}`, or the path of a file that exports functions (docs/pipelines.md). */
+    /** A template with `{id}`, or the path of a file that has one or exports functions (docs/pipelines.md). */
     record: z.string().default(usualTemplate),
     /** Default: exactly once, or what a known pipeline promises. */
     expect: z.enum(guarantees).optional(),
@@ -51,12 +52,10 @@ export const pipelineSchema = z
       refuse('a pipeline needs an input and an output');
     else if (output !== undefined && [input].flat().includes(output))
       refuse(`${output} is both input and output`);
-    else if (!isFile(record) && !record.includes('{id}'))
-      refuse(`a record is a template with {id}, such as ${usualTemplate}, or a .ts or .js file`);
+    const problem = validateRecord(record);
+    if (problem !== undefined) refuse(problem);
   });
 export type Pipeline = z.output<typeof pipelineSchema>;
-
-const isFile = (record: string) => /\.[mc]?[jt]s$/.test(record) && !record.includes('{id}');
 
 const getGuarantee = ({ expect, known }: Pipeline) =>
   expect ?? (known === undefined ? 'exactly-once' : findPipeline(known).promises);
@@ -68,40 +67,31 @@ export const expectGuarantee = (pipeline: Pipeline): WrittenExpectation => ({
   equals: 0,
 });
 
-/** @throws UsageError if the file cannot be loaded, or exports something else than the functions */
-export async function loadRecord(record: string): Promise<string | RecordFunctions> {
-  if (!isFile(record)) return record;
-  const hint = `write \`export default { … }\` with some of the functions ${functionNames.join(', ')}`;
-  const exported = Object.entries((await loadDefaultExport(resolve(record), hint)) as object);
-  const isKnown = ([name, value]: [string, unknown]) =>
-    (functionNames as readonly string[]).includes(name) && typeof value === 'function';
-  const wrong = exported.find((each) => !isKnown(each));
-  if (exported.length > 0 && wrong === undefined) return Object.fromEntries(exported);
-  throw new UsageError(
-    `${record} ${wrong === undefined ? 'exports no function' : `exports "${wrong[0]}"`}; ${hint}`,
-  );
-}
-
 /** Does what takes time or can fail before a cluster boots: a known pipeline may have to be built. */
 export async function preparePipeline(pipeline: Pipeline, say: Say): Promise<PipelineOptions> {
   const { known, abortedInput, input, output, command } = pipeline;
   const expect = getGuarantee(pipeline);
+  const record = await loadRecord(pipeline.record);
+  // Throws if the user's functions make no record.
+  if (input !== undefined) describeFirstRecord(pipeline.record, [input].flat());
   return {
     ...pipeline,
     ...(known === undefined
       ? { input: [input!].flat(), output: output!, command }
       : await findPipeline(known).prepare(say)),
-    record: await loadRecord(pipeline.record),
+    record,
     expect,
     abortedInput: abortedInput ?? expect === 'exactly-once',
   };
 }
 
-/** A line for a dry run. */
+/** A line for a dry run. @throws UsageError if the user's functions make no record */
 export function describePipelineLoad(pipeline: Pipeline): string {
   const { known, command, instances, rate, input = 'its input', output = 'its output' } = pipeline;
   const program = known === undefined ? command : `the pipeline ${known}`;
   const start = program === undefined ? '' : `run ${program}${instances > 1 ? ` ${instances} times` : ''}, `;
   const guarantee = getGuarantee(pipeline).replaceAll('-', ' ');
-  return `${start}write ${rate} records a second to ${[input].flat().join(', ')}, and expect each ${guarantee} in ${output}`;
+  const first = describeFirstRecord(pipeline.record, [input].flat());
+  const example = first === undefined ? '' : `; a record has ${first}`;
+  return `${start}write ${rate} records a second to ${[input].flat().join(', ')}, and expect each ${guarantee} in ${output}${example}`;
 }

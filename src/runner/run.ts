@@ -178,7 +178,7 @@ export async function runExperiment(
   if (wanted !== undefined) watcher.progress('starting the pipeline');
   const logFileOf = (instance: number) => join(logFolder, `pipeline-${instance}.log`);
   const scene = { ...base, clock, record, logFileOf, shape: watched === undefined ? shape : undefined };
-  const pipeline = wanted && cleanUp.use(await startPipeline(scene, wanted));
+  const pipeline = wanted && cleanUp.use(await startPipeline({ ...scene, say: watcher.say }, wanted));
   const [load, prometheus] = await allSettledOrThrow([
     startClients({ ...base, group, logFolder, clock, record }, experiment, plan.settings, cleanUp),
     cluster.prometheus &&

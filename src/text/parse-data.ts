@@ -20,7 +20,7 @@ export function parseData<Schema extends z.ZodType>(
   throw new UsageError(`${source}: ${field}: ${issue.message}`);
 }
 
-function describeIssue(issue: z.core.$ZodRawIssue): string | undefined {
+export function describeIssue(issue: z.core.$ZodRawIssue): string | undefined {
   switch (issue.code) {
     case 'invalid_type':
       return issue.input === undefined

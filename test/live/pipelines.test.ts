@@ -1,7 +1,10 @@
 /** Pipelines with planted errors, and one without, at the same time on one cluster. */
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { type PipelineTestOptions, type RecordFunctions, startCluster } from '../../src/index.ts';
 import { findPipeline } from '../../src/pipelines/index.ts';
 
@@ -14,17 +17,26 @@ const checkCounts: RecordFunctions['check'] = (inputs, outputs) => {
   );
 };
 
+let cluster: Awaited<ReturnType<typeof startCluster>>;
+beforeAll(async () => {
+  cluster = await startCluster({ mode: 'kraft-combined' });
+});
+afterEach(() => cluster.reset());
+afterAll(() => cluster[Symbol.asyncDispose]());
+
+const commandOf = (...words: string[]) =>
+  [process.execPath, flawed, ...words].map((word) => `"${word}"`).join(' ');
+const start = (name: string, options: Partial<PipelineTestOptions> = {}) =>
+  cluster.pipeline({
+    input: `${name}-in`,
+    output: `${name}-out`,
+    start: commandOf(name),
+    rate: 20,
+    patienceMs: 30_000,
+    ...options,
+  });
+
 test('each planted error is found, and a correct pipeline raises no alarm', async () => {
-  await using cluster = await startCluster({ mode: 'kraft-combined' });
-  const start = (name: string, options: Partial<PipelineTestOptions> = {}) =>
-    cluster.pipeline({
-      input: `${name}-in`,
-      output: `${name}-out`,
-      start: `"${process.execPath}" "${flawed}" ${name}`,
-      rate: 20,
-      patienceMs: 30_000,
-      ...options,
-    });
   const { command } = await findPipeline('kafkajs-transactions').prepare(() => {});
   const [correct, commitsFirst, outside, readsAborted, parallel, counts] = await Promise.all([
     start('correct', { start: command }),
@@ -52,4 +64,53 @@ test('each planted error is found, and a correct pipeline raises no alarm', asyn
     expect.stringMatching(/^out of order: /),
     expect.stringMatching(/^wrong output: key-[\d-]+: \d+ instead of \d+/),
   ]);
+});
+
+test('a duplicate that comes seconds after the last output is found, and so are values that become empty', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'pipelines-'));
+  const change = join(folder.path, 'change');
+  const pipelines = await Promise.all([
+    // A quarter of the patience is 10 s.
+    start('retries-late', { start: commandOf('retries-late', change, '8000'), rate: 50, patienceMs: 40_000 }),
+    start('drops-values', { start: commandOf('drops-values', change), rate: 50 }),
+  ]);
+  writeFileSync(change, '');
+  await Promise.all(pipelines.map((each) => each.untilFlowing()));
+
+  const results = await Promise.all(pipelines.map((each) => each.result()));
+  expect(results.map(({ answer }) => answer)).toEqual([
+    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs twice$/),
+    expect.stringMatching(/^wrong output: \d+ of [\d,]+ inputs came out with an empty value$/),
+  ]);
+});
+
+test('the warm-up names the function that describes an application, and that function works', async () => {
+  using warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  const quick = { rate: 40, patienceMs: 10_000 };
+  const describe = (flaw: string, record: RecordFunctions) =>
+    start(`described-${flaw}`, { ...quick, start: commandOf(flaw), record });
+
+  await Promise.all([
+    start('fans-out', quick),
+    start('envelope', quick),
+    expect(start('dead-letters', quick)).rejects.toThrow(
+      /^before any fault, \d+ of \d+ inputs did not come out .* write a function leavesOut/,
+    ),
+  ]);
+  await cluster.reset();
+  const described = await Promise.all([
+    describe('fans-out', { find: ({ value }) => /^invoice .*/.exec(String(value))?.[0] }),
+    describe('envelope', { find: ({ value }) => JSON.parse(String(value)).after.id }),
+    describe('dead-letters', { leavesOut: ({ id }) => Number(id) % 20 === 0 }),
+  ]);
+
+  const said = warnings.mock.calls
+    .map(([warning]) => String(warning))
+    .filter((text) => text.startsWith('pipeline'));
+  expect(said.sort()).toEqual([
+    expect.stringMatching(/^pipeline envelope-out: .* as in an envelope .* write a function find/),
+    expect.stringMatching(/^pipeline fans-out-out: .* had several outputs; .* write a function find/),
+  ]);
+  for (const { answer } of await Promise.all(described.map((each) => each.result())))
+    expect(answer).toMatch(/^exactly once in this run/);
 });

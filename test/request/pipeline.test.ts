@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { readPipelineFlags } from '../../src/request/pipeline.ts';
+import { pipeline as options } from '../../src/request/shared-options.ts';
 import { intact } from '../../src/runner/expectation.ts';
 import { checkExperiment } from '../../src/runner/experiment.ts';
 import { pipelineSchema } from '../../src/runner/pipeline.ts';
@@ -23,11 +24,31 @@ test.each([
   [{ ...own, output: 'orders' }, 'orders is both input and output'],
   [{ ...own, output: 'my invoices' }, '--output: is no name of a topic'],
   [{ ...own, record: '{"id":1}' }, 'a record is a template with {id}'],
-  [{ ...own, inputRate: 5_000 }, '--input-rate: '],
+  [{ ...own, record: `{"id":"$\{id}"}` }, `the template has $\{id}; write {id}`],
+  [{ ...own, record: '{"id":"{{ id }}"}' }, 'the template has {{ id }}; write {id}'],
+  [{ ...own, record: '{"id":{id},"at":{timestamp}}' }, 'has {timestamp}, but only {id}, {number} and {key}'],
+  [{ ...own, patience: 0 }, '--patience: must be more than 0, not 0'],
+  [{ ...own, partitions: 201 }, '--partitions 201: the topics of a pipeline can have up to 200 partitions'],
   [{ ...own, instances: 1 }, '--instances 1: the experiment needs 2'],
   [{ app: './billing' }, 'name the topics of --app'],
 ])('refuses %j', (flags, message) => {
   expect(() => readPipelineFlags(flags)(ofExperiment)).toThrow(message);
+});
+
+test('accepts the documented limits, and refuses more in one sentence', () => {
+  const limits = {
+    inputRate: options.inputRate.read('1000', ''),
+    instances: options.instances.read('10', ''),
+  };
+  const record = '{"order":{"id":{id}},"tags":{}}';
+  const { pipeline } = readPipelineFlags({ ...own, ...limits, record, partitions: 200 })(ofExperiment);
+  expect(pipeline).toMatchObject({ rate: 1_000, instances: 10, record });
+  expect(() => options.inputRate.read('1001', '--input-rate')).toThrow(
+    '--input-rate 1001 is not a whole number from 1 to 1000',
+  );
+  expect(() => options.instances.read('11', '--instances')).toThrow(
+    '--instances 11 is not a whole number from 1 to 10',
+  );
 });
 
 test('an experiment is refused before its run if it breaks an instance that it does not start', () => {

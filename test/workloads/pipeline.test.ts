@@ -62,6 +62,31 @@ test('a partition is not silent while the pipeline works off the backlog of anot
   expect(progress.getSilenceMs(['in-0'])).toBe(0);
 });
 
+test('inputs that were never written make no row', () => {
+  const progress = trackProgress();
+  for (const number of [0, 150]) {
+    progress.send({ number, role: 'trailing', source: 'in-0' });
+    progress.receive(number);
+  }
+  expect([progress.hasRow(0, 2), progress.hasRow(0, 3)]).toEqual([true, false]);
+});
+
+test.each([
+  ['a bulk load of others excuses silence', 50_000, 0],
+  ['steady traffic of others does not', 20, 200_000],
+])('%s', (_, recordsAhead, silenceMs) => {
+  using now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const progress = trackProgress();
+  for (const number of [0, 1]) {
+    progress.send({ number, role: 'judged', source: 'in-0' });
+    progress.acknowledge(number, number * recordsAhead);
+  }
+  progress.receive(0);
+  now.mockReturnValue(200_000);
+  for (let i = 0; i < 1_000; i++) progress.receiveForeign();
+  expect(progress.getSilenceMs(['in-0'])).toBe(silenceMs);
+});
+
 test('a fault that does not stop the output has no proof', async () => {
   const instance = supervise({ command: 'exec sleep 60', environment: {}, onExit: () => true });
   onTestFinished(instance.close);

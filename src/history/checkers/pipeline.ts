@@ -1,6 +1,6 @@
 /** Judges a pipeline by its records alone: did each input come out once, more often, or never? */
 import { z } from 'zod';
-import { type EventOf, guarantees, pipelineStates } from '../entry.ts';
+import { type EventOf, guarantees, outputDefects, pipelineStates } from '../entry.ts';
 import { trackInjection } from '../measures/faults.ts';
 import type { Fold } from '../measures/fold.ts';
 import { count, countOrNull, ms, msOrNull } from '../measures/schema.ts';
@@ -31,6 +31,10 @@ export const pipeline = z
     lost: countOrNull('Inputs that never came out; null unless the pipeline caught up'),
     lostByKafka: count('Acknowledged inputs that Kafka lost before the pipeline read them'),
     late: count('Inputs that had not come out, of a pipeline that had not caught up'),
+    malformed: count(
+      'Inputs that came out only with an empty value, or without the id where it was before any fault',
+    ).default(0),
+    defect: z.enum(outputDefects).nullable().default(null).describe('What the first of these outputs lacked'),
     duplicated: count('Inputs that came out more than once'),
     maxCopies: count('How often an input came out at most'),
     reordered: countOrNull(
@@ -84,11 +88,14 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
       // Without an ending, nobody has looked for the inputs that have no acknowledgement.
       const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
       const named = problems === null ? inputs : [];
-      const missing = named.filter(({ copies }) => copies === 0);
+      const missing = named.filter(({ copies, defect }) => copies === 0 && defect === undefined);
+      const malformed = named.filter(({ copies, defect }) => copies === 0 && defect !== undefined);
       const isCaughtUp = state === 'caught-up';
       const found = {
         lost: isCaughtUp ? missing.length : null,
         late: isCaughtUp ? 0 : missing.length,
+        malformed: malformed.length,
+        defect: malformed[0]?.defect ?? null,
         duplicated: named.filter(({ copies }) => copies > 1).length,
         maxCopies: named.reduce((most, { copies }) => Math.max(most, copies), 0),
         reordered: countReordered(named),
@@ -96,6 +103,7 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
       };
       const violations = [
         found.lost,
+        found.malformed,
         state === 'stuck' ? Math.max(1, found.late) : 0,
         expect === 'exactly-once' ? found.duplicated : 0,
         anyOrder ? 0 : found.reordered,

@@ -1,5 +1,6 @@
 /** The answer about a pipeline, in the same words for runs, tests, upgrades and changes. */
 import type { MeasuredPipeline } from '../../history/checkers/pipeline.ts';
+import type { OutputDefect } from '../../history/entry.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import type { Check } from './check.ts';
 
@@ -13,6 +14,7 @@ export function describePipeline(pipeline: MeasuredPipeline, faultAtMs?: number)
 function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefined): string {
   const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
     pipeline;
+  const { malformed, defect } = pipeline;
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
   if (inputs === 0) return 'not judged: no input was written';
   if (state === 'caught-up' && problems !== null) {
@@ -23,12 +25,17 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
   }
   const waiting =
     problems === null ? `${ofAll(late)} have not come out` : 'the output that your check expects is missing';
+  const pending =
+    (problems?.length ?? late) === 0
+      ? 'nothing is missing, but the output was not read to its end'
+      : `${waiting}, and may still come`;
   const copies = `${ofAll(duplicated)} ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
   const findings = [
     ...(state === 'stuck' ? [`stuck: its output has stopped, and ${waiting}`] : []),
-    ...(state === 'behind' ? [`not caught up: ${waiting}, and may still come`] : []),
+    ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
+    ...(defect ? [`wrong output: ${ofAll(malformed)} came out ${defectPhrases[defect]}`] : []),
     ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs)}`] : []),
-    ...(duplicated > 0 ? [lost === 0 ? `at least once: ${copies}` : copies] : []),
+    ...(duplicated > 0 ? [lost === 0 && !defect ? `at least once: ${copies}` : copies] : []),
     ...(reordered && !pipeline.anyOrder
       ? [`out of order: ${ofAll(reordered)} behind a later one of their key`]
       : []),
@@ -44,6 +51,11 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
 }
 
 const shownProblems = 3;
+const defectPhrases: Readonly<Record<OutputDefect, string>> = {
+  'empty-value': 'with an empty value',
+  'no-id-in-value': 'without their id in the value',
+  'no-id-in-key': 'without their id in the key',
+};
 
 function describePeriod(
   { fromMs, toMs }: NonNullable<MeasuredPipeline['lostSent']>,

@@ -3,37 +3,23 @@ import { isDeepStrictEqual } from 'node:util';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { BodyOf } from '../../history/entry.ts';
-import type { Inputs } from './inputs.ts';
-import type { Outputs } from './outputs.ts';
-import type { Progress } from './progress.ts';
-import type { PipelineRecord, RecordFormat } from './records.ts';
-import { type PipelineTopic, toPipelineRecord } from './topics.ts';
+import type { PipelineParts } from './parts.ts';
+import type { PipelineRecord } from './records.ts';
+import { toPipelineRecord } from './topics.ts';
 
 type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
 
-interface Scene {
-  inputs: Inputs;
-  outputs: Outputs;
-  inputTopics: readonly PipelineTopic[];
-  progress: Progress;
-  format: RecordFormat;
-  /** After this time without any output, the pipeline is stuck. */
-  patienceMs: number;
-  signal: AbortSignal;
-}
-
 /** A pipeline that still works after this many times the patience is behind. */
 const maxPatiences = 15;
-/** A retry can bring a record after later ones. It gets this share of the patience. */
+/** A retry can bring a missing record, or a duplicate, long after later records. It gets this share of the patience. */
 const shareOfStragglers = 1 / 4;
 /** So many inputs in a row take every way through a pipeline that repartitions them. */
 const inputsInRow = 100;
-/** Duplicates can come after the last first copy. */
-const settleMs = 2_000;
 
 /** Writes on, until a new input of each partition has come out: then the pipeline has passed all earlier ones. */
-export async function catchUp(scene: Scene): Promise<Ending> {
-  const { inputs, outputs, inputTopics, progress, format, patienceMs, signal } = scene;
+export async function catchUp(parts: PipelineParts): Promise<Ending> {
+  const { inputs, outputs, inputTopics, progress, format, patienceMs, signal } = parts;
+  await outputs.followNewPartitions();
   const [first, beganMs] = [progress.next(), performance.now()];
   inputs.write('trailing');
   const findState = async () => {
@@ -54,22 +40,25 @@ export async function catchUp(scene: Scene): Promise<Ending> {
   await inputs.pause();
 
   // Without an acknowledgement, and after a loss in Kafka, only the log knows whether an input exists.
+  // An open transaction of others would hide the inputs behind it from a reader of committed records.
   const absent = new Set(progress.listMissing());
   for (const topic of absent.size === 0 ? [] : inputTopics)
-    await topic.read((record) => absent.delete(format.findInInput(toPipelineRecord(record)) ?? -1));
+    await topic.read('read_uncommitted', (record) =>
+      absent.delete(format.findInInput(toPipelineRecord(record)) ?? -1),
+    );
   for (const number of absent) progress.forget(number);
   const ending = { absent: [...absent], problems: null };
   if (state !== 'caught-up') return { ...ending, state };
 
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
-  let missing = progress.listMissing().length;
+  let missing: number;
   const hasFewer = async () => progress.listMissing().length < missing;
-  while (missing > 0 && (await waitUntil(hasFewer, { atMostMs: shareOfStragglers * patienceMs, signal })))
-    missing = progress.listMissing().length;
-  await waitUntil(async () => false, { atMostMs: settleMs, signal });
-  // The application's own transactions may still be open.
-  if (!(await outputs.reachEnd(patienceMs, signal)) && missing > 0) return { ...ending, state: 'behind' };
-  if (missing > 0) await outputs.searchAgain(new Set(progress.listMissing()));
+  do missing = progress.listMissing().length;
+  while (await waitUntil(hasFewer, { atMostMs: shareOfStragglers * patienceMs, pollMs: 250, signal }));
+  // An open transaction can hide missing records, and duplicates.
+  if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
+  const stillMissing = new Set(progress.listMissing());
+  if (stillMissing.size > 0) await outputs.searchAgain(stillMissing);
   return { ...ending, state };
 }
 
@@ -77,18 +66,28 @@ export async function catchUp(scene: Scene): Promise<Ending> {
  * The same for a pipeline whose outputs a function of the user checks. They are wrong only if the same problems stay for the whole
  * patience, and the pipeline then still reacts to new inputs.
  */
-export async function catchUpWithCheck(scene: Scene): Promise<Ending> {
-  const { inputs, outputs, inputTopics, format, patienceMs, signal } = scene;
+export async function catchUpWithCheck(parts: PipelineParts): Promise<Ending> {
+  const { inputs, outputs, inputTopics, format, patienceMs, signal } = parts;
   await inputs.pause();
   const written: (PipelineRecord & { topic: string })[] = [];
   for (const { name: topic, read } of inputTopics)
-    await read((record) => written.push({ ...toPipelineRecord(record), topic }));
+    await read('read_committed', (record) => written.push({ ...toPipelineRecord(record), topic }));
   let problems: string[] = [];
   let changedMs = performance.now();
+  let seen = 0;
   const isDecided = async () => {
     const found = format.check!(written, outputs.kept);
-    if (!isDeepStrictEqual(found, problems)) [problems, changedMs] = [found, performance.now()];
-    return performance.now() - changedMs > (problems.length === 0 ? settleMs : patienceMs);
+    // The user's phrases need not change while the pipeline works off a backlog.
+    const isWorking = found.length > 0 && outputs.kept.length > seen && outputs.kept.length < written.length;
+    seen = outputs.kept.length;
+    if (isWorking || !isDeepStrictEqual(found, problems)) [problems, changedMs] = [found, performance.now()];
+    if (performance.now() - changedMs <= (problems.length === 0 ? shareOfStragglers : 1) * patienceMs)
+      return false;
+    // An open transaction can hide further outputs.
+    return (
+      (await outputs.reachEnd(patienceMs, signal)) &&
+      isDeepStrictEqual(format.check!(written, outputs.kept), problems)
+    );
   };
   const limit = { atMostMs: maxPatiences * patienceMs, pollMs: 500, signal };
   if (!(await waitUntil(isDecided, limit))) return { state: 'behind', absent: [], problems };

@@ -33,6 +33,8 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
   const inFlight = new Map<Promise<void>, string>();
   let next = 0;
   let timer: NodeJS.Timeout | undefined;
+  let hasAcknowledged = false;
+  let lastError: string | undefined;
   const prepare = (wanted: InputRole) => {
     const number = next++;
     const record = format.create(number);
@@ -48,8 +50,10 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
     const { record, input } = prepare(role);
     if ([...inFlight.values()].filter((source) => source === input.source).length >= maxInFlight) return;
     onSend(input);
-    const sending = producer.send(record).then(({ outcome, offset }) => {
+    const sending = producer.send(record).then(({ outcome, offset, error }) => {
       inFlight.delete(sending);
+      hasAcknowledged ||= outcome === 'ok';
+      lastError = error?.name;
       onResult({ ...input, outcome, ...(offset !== undefined && { offset }) });
     });
     inFlight.set(sending, input.source);
@@ -75,15 +79,18 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
       };
       timer = setInterval(sendDue, 1_000 / rate);
     },
-    async writeAborted(count: number) {
+    async writeAborted(count: number, signal: AbortSignal) {
       const all = Array.from({ length: count }, () => prepare('aborted'));
       await writeAborted(
         access,
         all.map(({ record }) => record),
+        signal,
       );
       for (const { input } of all) onResult({ ...input, outcome: 'ok' });
     },
     pause,
+    /** Kafka's last error, if it has acknowledged no input at all. */
+    findRefusal: (): string | undefined => (hasAcknowledged ? undefined : lastError),
     async close() {
       await pause();
       await producer.close();

@@ -1,20 +1,22 @@
 /** A pipeline under test: kafka-chaos writes its input, the application does its work, and kafka-chaos reads its output. */
-import { EnvironmentError } from '../../base/errors.ts';
-import { unlessAborted, waitUntil } from '../../base/promises.ts';
+import { UsageError } from '../../base/errors.ts';
+import { unlessAborted } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { PipelineControl } from '../../cluster/pipeline-control.ts';
 import { createEmit, type RunClock } from '../../history/clock.ts';
 import type { Entry, Guarantee } from '../../history/entry.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
-import { formatDuration } from '../../text/words.ts';
 import { catchUp, catchUpWithCheck } from './catch-up.ts';
 import { openInputs } from './inputs.ts';
 import { startInstances } from './instances.ts';
 import { followOutputs } from './outputs.ts';
 import { trackProgress } from './progress.ts';
 import { createRecordFormat, type RecordFunctions } from './records.ts';
+import { trackShape } from './shape.ts';
 import { openTopic, requireTopic } from './topics.ts';
+import { learnShape, requireFlowing, untilFlowing } from './warm-up.ts';
 
 export interface PipelineOptions {
   input: readonly string[];
@@ -38,6 +40,8 @@ interface PipelineScene {
   shape?: Omit<TopicSpec, 'name'> | undefined;
   logFileOf?: ((instance: number) => string) | undefined;
   record(entry: Entry): void;
+  /** Gets what the user should know before any fault. */
+  say: Say;
   signal: AbortSignal;
 }
 
@@ -48,11 +52,11 @@ export interface RunningPipeline extends PipelineControl, AsyncDisposable {
 
 /** With fewer, a partition could get none. */
 const keysPerPartition = 8;
-const usualStartMs = 60_000;
 
 /**
  * Returns when records of each input partition come out. Only later inputs are judged.
  * @throws EnvironmentError with the last output of the application if none come
+ * @throws UsageError if the application filters, or fans out although exactly once is expected, and `record` does not describe that
  */
 export async function startPipeline(
   scene: PipelineScene,
@@ -73,8 +77,10 @@ export async function startPipeline(
   const partitions = Math.max(...topics.values());
   const format = createRecordFormat(options.record, input, keysPerPartition * partitions);
   const progress = trackProgress();
+  const shape = trackShape();
   const outputs = await followOutputs({
-    ...{ access, admin, format },
+    ...{ access, format, shape },
+    onForeign: progress.receiveForeign,
     topic: await openTopic(admin, output),
     onOutput(event) {
       for (const number of event.numbers) progress.receive(number);
@@ -86,7 +92,7 @@ export async function startPipeline(
     ...{ access, topics, format, rate, onError },
     onSend: progress.send,
     onResult(event) {
-      if (event.outcome === 'ok') progress.acknowledge(event.number);
+      if (event.offset !== undefined) progress.acknowledge(event.number, event.offset);
       if (event.outcome === 'fail') progress.forget(event.number);
       emit(event);
     },
@@ -106,49 +112,27 @@ export async function startPipeline(
         });
   cleanUp.defer(async () => await app?.close());
 
-  const untilFlowing = async (atMostMs: number, check?: () => void) => {
-    const [first, hasNewOutputs] = [progress.next(), outputs.expectEverywhere()];
-    const isFlowing = async () => {
-      check?.();
-      if (format.check !== undefined) return progress.next() > format.round && (await hasNewOutputs());
-      // Before that, some partitions have had no input.
-      return progress.next() > format.round && progress.listBehind(first).length === 0;
-    };
-    return await waitUntil(isFlowing, { atMostMs, signal });
-  };
-  const startWithinMs = Math.max(patienceMs, usualStartMs) + (1_000 * format.round) / rate;
-  const requireStarting = () => {
-    app?.requireStarting();
-    if (outputs.unreadable.count > format.round && !progress.hasAny()) throw outputs.unreadable.error;
-  };
-  const warmUp = async () => {
-    if (await untilFlowing(startWithinMs, requireStarting)) return await outputs.followNewPartitions();
-    const within = `within ${formatDuration(startWithinMs)}`;
-    const problem = !outputs.hasAny()
-      ? `nothing came out in ${output} ${within}; check the topics, and that the application accepts the records`
-      : format.check === undefined && !progress.hasAny()
-        ? `${output} gets records, but none has the id of an input; keep the id in the output, or write a function find`
-        : `before any fault, new inputs of some partitions did not come out in ${output} ${within}`;
-    throw new EnvironmentError(app === undefined ? problem : `${problem}; ${app.lastOutput()}`);
-  };
+  const parts = { app, inputs, outputs, inputTopics, progress, format, shape, rate, patienceMs, signal };
   inputs.write('warm-up');
-  await warmUp();
+  await requireFlowing(parts);
   await app?.startOthers();
-  if (options.abortedInput) await unlessAborted(inputs.writeAborted(partitions), signal);
-  await warmUp();
+  if (options.abortedInput) await unlessAborted(inputs.writeAborted(partitions, signal), signal);
+  await requireFlowing(parts);
   inputs.write('judged');
-  // Otherwise a fault could hit a batch that has only inputs of the warm-up.
-  await warmUp();
+  // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
+  const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
+  if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
+  if (fanOut) scene.say(fanOut);
   emit({ kind: 'pipeline-began', input: [...input], output, expect, anyOrder });
 
   const running = cleanUp.move();
   return {
     instances: app?.instances ?? [],
     join: async (instance) => await app?.join(instance),
-    untilFlowing: (atMostMs) => untilFlowing(atMostMs),
+    untilFlowing: (atMostMs) => untilFlowing(parts, atMostMs),
     async finish() {
       const wait = format.check === undefined ? catchUp : catchUpWithCheck;
-      const ending = await wait({ inputs, outputs, inputTopics, progress, format, patienceMs, signal });
+      const ending = await wait(parts);
       emit({ kind: 'pipeline-ended', ...ending });
     },
     [Symbol.asyncDispose]: () => running.disposeAsync(),

@@ -3,61 +3,103 @@ import type { Input } from './inputs.ts';
 
 export type Progress = ReturnType<typeof trackProgress>;
 
+interface SentInput extends Pick<Input, 'role' | 'source'> {
+  sentMs: number;
+  /** Missing without an acknowledgement. */
+  offset?: number;
+}
+
+interface InputPartition {
+  /** The number of the newest input that came out. */
+  newest: number;
+  /** When any input came out last, by `performance.now()`. */
+  atMs: number;
+  /** How many outputs of others had come until then. */
+  foreignOutputs: number;
+}
+
 /** An input that takes longer has waited in a backlog. */
 const backlogMs = 10_000;
 
 export function trackProgress() {
-  const waiting = new Map<
-    number,
-    Pick<Input, 'role' | 'source'> & { sentMs: number; isAcknowledged?: true }
-  >();
-  /** By input partition: the number of the newest input that came out, and when any came out, by `performance.now()`. */
-  const sources = new Map<string, { newest: number; atMs: number }>();
+  const waiting = new Map<number, SentInput>();
+  const received = new Map<number, SentInput>();
+  const sources = new Map<string, InputPartition>();
+  /** Outputs without the id of an input. */
+  const foreign = { count: 0, atMs: -Infinity };
   let sent = 0;
-  /** When an old input came out last. */
+  /** When the pipeline last worked off a backlog. */
   let busyAtMs = -Infinity;
+  const getInput = (number: number) => waiting.get(number) ?? received.get(number);
+  const markOutput = (source: string, newest: number) =>
+    sources.set(source, { newest, atMs: performance.now(), foreignOutputs: foreign.count });
+  /** The records of others between the newest input that came out of a partition and its next input. */
+  const countForeignInputs = (source: string): number => {
+    const passed = received.get(sources.get(source)!.newest)?.offset ?? Infinity;
+    const next = waiting.values().find((input) => input.source === source && (input.offset ?? -1) > passed);
+    return next === undefined ? 0 : next.offset! - passed - 1;
+  };
   return {
     send({ number, role, source }: Pick<Input, 'number' | 'role' | 'source'>) {
       sent = number + 1;
       if (role === 'left-out') return;
       waiting.set(number, { role, source, sentMs: performance.now() });
-      if (!sources.has(source)) sources.set(source, { newest: -1, atMs: performance.now() });
+      if (!sources.has(source)) markOutput(source, -1);
     },
-    acknowledge(number: number) {
-      const input = waiting.get(number);
-      if (input !== undefined) input.isAcknowledged = true;
+    acknowledge(number: number, offset: number) {
+      const input = getInput(number);
+      if (input !== undefined) input.offset = offset;
     },
     /** Whether any of these input partitions certainly has work for the pipeline. */
     hasAcknowledged: (some: readonly string[]) =>
       waiting
         .values()
         .some(
-          ({ role, source, isAcknowledged }) => role !== 'warm-up' && isAcknowledged && some.includes(source),
+          ({ role, source, offset }) => role !== 'warm-up' && offset !== undefined && some.includes(source),
         ),
+    /** The judged inputs that Kafka has acknowledged. */
+    listAcknowledged: (): number[] =>
+      [...received, ...waiting].flatMap(([number, { role, offset }]) =>
+        role === 'judged' && offset !== undefined ? number : [],
+      ),
     /** For an input that is not in the log. */
     forget: (number: number) => void waiting.delete(number),
     receive(number: number) {
       const input = waiting.get(number);
       if (input === undefined) return;
       waiting.delete(number);
+      received.set(number, input);
       if (performance.now() - input.sentMs > backlogMs) busyAtMs = performance.now();
-      const newest = Math.max(number, sources.get(input.source)!.newest);
-      sources.set(input.source, { newest, atMs: performance.now() });
+      markOutput(input.source, Math.max(number, sources.get(input.source)!.newest));
     },
-    hasAny: () => [...sources.values()].some(({ newest }) => newest >= 0),
+    receiveForeign() {
+      foreign.count++;
+      foreign.atMs = performance.now();
+    },
+    hasAny: () => received.size > 0,
     /** The number of the next input. */
     next: () => sent,
     /** The input partitions from which no input of this number or a later one has come out. */
     listBehind: (number: number) =>
       [...sources].flatMap(([source, { newest }]) => (newest < number ? source : [])),
-    /** For how long nothing has come out of these input partitions, in ms. A backlog of others excuses that. */
-    getSilenceMs: (some: readonly string[]) =>
-      performance.now() - Math.max(busyAtMs, ...some.map((source) => sources.get(source)!.atMs)),
-    /** Whether so many inputs in a row have come out, from this number on. */
+    /**
+     * For how long nothing has come out of these input partitions, in ms. A backlog excuses that: old inputs of other partitions,
+     * or records of others. Those excuse only as many outputs as there are records ahead, because steady traffic is no backlog.
+     */
+    getSilenceMs(some: readonly string[]): number {
+      const partitions = some.map((source) => sources.get(source)!);
+      const ahead = some.reduce((sum, source) => sum + countForeignInputs(source), 0);
+      const done = foreign.count - Math.max(...partitions.map(({ foreignOutputs }) => foreignOutputs));
+      if (done < ahead) busyAtMs = Math.max(busyAtMs, foreign.atMs);
+      return performance.now() - Math.max(busyAtMs, ...partitions.map(({ atMs }) => atMs));
+    },
+    /** Whether so many inputs in a row have come out, from this number on. Inputs that were not written do not count. */
     hasRow(from: number, length: number): boolean {
       let inRow = 0;
-      for (let number = from; number < sent && inRow < length; number++)
-        inRow = waiting.has(number) ? 0 : inRow + 1;
+      for (let number = from; number < sent && inRow < length; number++) {
+        if (waiting.has(number)) inRow = 0;
+        else if (received.has(number)) inRow++;
+      }
       return inRow === length;
     },
     listMissing: () => [...waiting].flatMap(([number, { role }]) => (role === 'judged' ? number : [])),

@@ -1,6 +1,8 @@
 /** How the inputs of a pipeline look, and how they are found again in its output. */
 import { randomInt } from 'node:crypto';
+import { isAsyncFunction } from 'node:util/types';
 import { UsageError } from '../../base/errors.ts';
+import { fillTemplate, usualTemplate } from './template.ts';
 
 export interface PipelineRecord {
   key: Buffer;
@@ -17,11 +19,14 @@ export interface NumberedInput {
   key: string;
 }
 
+/** The part of an output that has the id of its input. */
+export type IdPlace = 'value' | 'key' | 'headers';
+
 type Bytes = string | Uint8Array;
 /** An id, or the number of an input. */
 type Found = string | number | bigint | { number: number };
 
-/** For inputs that a template cannot describe. All functions are optional. */
+/** For inputs that a template cannot describe. All functions are optional, and none may be async. */
 export interface RecordFunctions {
   /** Makes an input. By default it has the given key, and goes to the first input topic. */
   create?(input: NumberedInput): {
@@ -42,7 +47,6 @@ export interface RecordFunctions {
 }
 
 export const functionNames = ['create', 'find', 'leavesOut', 'check'] as const;
-export const usualTemplate = '{"id":"{id}"}';
 /** With it, teams can tell the inputs from real records. */
 const idHeader = 'kafka-chaos-id';
 const numberDigits = 8;
@@ -51,15 +55,19 @@ const inputsInRow = 2;
 
 export type RecordFormat = ReturnType<typeof createRecordFormat>;
 
-/** Its functions throw UsageError if a function of the user throws. */
+/**
+ * Its functions throw UsageError if a function of the user throws.
+ * @param prefix the first digits of all ids
+ */
 export function createRecordFormat(
   wanted: string | RecordFunctions,
   topics: readonly string[],
   keys: number,
+  prefix = String(randomInt(2e6, 9e6)),
 ) {
   const functions = typeof wanted === 'string' ? {} : wanted;
   const template = typeof wanted === 'string' ? wanted : usualTemplate;
-  const prefix = String(randomInt(2e6, 9e6));
+  refuseAsyncFunctions(functions);
   const ids = new RegExp(`${prefix}\\d{${numberDigits}}`, 'g');
   const describe = (number: number): NumberedInput => ({
     id: `${prefix}${String(number).padStart(numberDigits, '0')}`,
@@ -67,11 +75,14 @@ export function createRecordFormat(
     key: `key-${Math.floor(number / inputsInRow) % keys}-${prefix}`,
   });
   const fill = (input: NumberedInput): ReturnType<NonNullable<RecordFunctions['create']>> => ({
-    value: template.replaceAll(/\{(id|number|key)\}/g, (_, name: keyof NumberedInput) => String(input[name])),
+    value: fillTemplate(template, input),
   });
   /** The value first: a join can have the headers of another input. */
-  const search = ({ key, value, headers }: PipelineRecord) =>
-    [value, key, ...Object.values(headers)].map((bytes) => bytes.toString('latin1').match(ids)).find(Boolean);
+  const locate = ({ key, value, headers }: PipelineRecord) =>
+    [value, key, ...Object.values(headers)]
+      .map((bytes, index) => ({ index, found: bytes.toString('latin1').match(ids) }))
+      .find(({ found }) => found !== null);
+  const search = (output: PipelineRecord) => locate(output)?.found;
   const readNumber = (found: Found) => {
     if (typeof found === 'object') return [found.number];
     return (
@@ -86,31 +97,63 @@ export function createRecordFormat(
     create: (number: number) =>
       blame('create', () => {
         const input = describe(number);
-        const { value, key = input.key, headers, topic = topics[0]! } = (functions.create ?? fill)(input);
+        const made = requireSync((functions.create ?? fill)(input));
+        const { value, key = input.key, headers, topic = topics[0]! } = { ...made };
         if (!topics.includes(topic)) throw new Error(`${topic} is no input topic`);
         const all = Object.entries({ ...headers, [idHeader]: input.id });
         return {
           topic,
-          key: Buffer.from(key),
-          value: Buffer.from(value),
-          headers: Object.fromEntries(all.map(([name, bytes]) => [name, Buffer.from(bytes)])),
+          key: toBuffer('key', key),
+          value: toBuffer('value', value),
+          headers: Object.fromEntries(all.map(([name, bytes]) => [name, toBuffer(`header ${name}`, bytes)])),
         };
       }),
-    leavesOut: (number: number) => blame('leavesOut', () => functions.leavesOut?.(describe(number)) ?? false),
+    leavesOut: (number: number) =>
+      blame('leavesOut', () => requireSync(functions.leavesOut?.(describe(number))) ?? false),
     /** The numbers of the inputs for which an output stands. */
     findInOutput: (output: PipelineRecord): number[] =>
       blame('find', () => [
-        ...new Set([(functions.find ?? search)(output) ?? []].flat().flatMap(readNumber)),
+        ...new Set([requireSync((functions.find ?? search)(output)) ?? []].flat().flatMap(readNumber)),
       ]),
+    hasFind: functions.find !== undefined,
+    /** Where an output has an id, whatever the user's function says. */
+    findPlace(output: PipelineRecord): IdPlace | undefined {
+      const located = locate(output);
+      return located && ((['value', 'key'] as const)[located.index] ?? 'headers');
+    },
     findInInput: ({ headers }: PipelineRecord): number | undefined =>
       readNumber(String(headers[idHeader]))[0],
     check:
       functions.check &&
       (((...records) =>
         blame('check', () =>
-          [...functions.check!(...records)].map(String),
+          [...requireSync(functions.check!(...records))].map(String),
         )) satisfies RecordFunctions['check']),
   };
+}
+
+const syncAdvice =
+  'return the result itself, and await what it needs, such as a schema, at the top of the file';
+
+/** @throws UsageError for an async function, whose promise would be taken for its result */
+export function refuseAsyncFunctions(functions: RecordFunctions): void {
+  const name = functionNames.find((each) => isAsyncFunction(functions[each]));
+  if (name !== undefined) throw new UsageError(`your function ${name} is async; ${syncAdvice}`);
+}
+
+function requireSync<T>(result: T): T {
+  if (!(result instanceof Promise)) return result;
+  // Its rejection would end the process.
+  result.catch(() => {});
+  throw new Error(`it returns a promise; ${syncAdvice}`);
+}
+
+function toBuffer(part: string, bytes: Bytes): Buffer {
+  try {
+    return Buffer.from(bytes);
+  } catch {
+    throw new Error(`the ${part} of its record is neither a string nor bytes`);
+  }
 }
 
 function blame<T>(name: (typeof functionNames)[number], call: () => T): T {

@@ -4,8 +4,10 @@ import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import { endOffsets, readAll } from '../../kafka/final-reader.ts';
+import type { Isolation } from '../../kafka/log-requests.ts';
 import type { LogRecord } from '../../kafka/partition-reader.ts';
 import type { RawRecord } from '../../kafka/record-batches.ts';
+import { errorNamesOf, retryRequest } from '../../kafka/request.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
 import type { PipelineRecord } from './records.ts';
 
@@ -13,13 +15,17 @@ export interface PipelineTopic {
   name: string;
   /** By partition. */
   firstOffsets: ReadonlyMap<number, number>;
-  /** Reads the committed records. @throws EnvironmentError if a partition cannot be read to its end */
-  read(onRecord: (record: RawRecord, partition: number) => void): Promise<void>;
+  /** The high watermarks, by partition. @throws EnvironmentError if the brokers do not tell them */
+  findEnds(): Promise<Map<number, number>>;
+  /** @throws EnvironmentError if a partition cannot be read to its end */
+  read(isolation: Isolation, onRecord: (record: RawRecord, partition: number) => void): Promise<void>;
 }
 
 /** Each partition of the output needs a connection, and ten requests a second. */
-const maxPartitions = 200;
+export const maxPartitions = 200;
 const knownWithinMs = 30_000;
+/** Each attempt looks up the leaders again, and resumes where the previous one stopped. */
+const readAttempts = 3;
 
 /**
  * @param shape for a topic that does not exist
@@ -30,34 +36,55 @@ export async function requireTopic(
   name: string,
   shape?: Omit<TopicSpec, 'name'>,
 ): Promise<void> {
-  const { length } = (await admin.topicState(name)).partitions;
+  const { partitions } = await retryRequest(`topic ${name} cannot be described`, () =>
+    admin.topicState(name),
+  );
+  const { length } = partitions;
   if (length > maxPartitions)
     throw new UsageError(`${name} has ${length} partitions; a pipeline's topic can have ${maxPartitions}`);
   if (length > 0) return;
   if (shape === undefined) throw new UsageError(`there is no topic ${name}, or the login may not see it`);
-  await admin.createTopic({ name, ...shape });
+  try {
+    await admin.createTopic({ name, ...shape, partitions: Math.min(shape.partitions, maxPartitions) });
+  } catch (error) {
+    // The broker that was asked had not learned of the topic yet.
+    if (!errorNamesOf((error as Error).cause).includes('TOPIC_ALREADY_EXISTS')) throw error;
+  }
 }
 
 export async function openTopic(admin: Admin, name: string): Promise<PipelineTopic> {
-  const findEnds = async () => {
-    const ends = await endOffsets(admin, name);
-    return ends.size > 0 && ends;
+  /** A broker does not know a topic for a moment after its creation, or after its own start. That is no empty topic. */
+  const askUntilKnown = async <T>(ask: () => Promise<T[]>): Promise<T[]> => {
+    const findPartitions = async () => {
+      const partitions = await ask();
+      return partitions.length > 0 && partitions;
+    };
+    const partitions = await waitUntil(findPartitions, { atMostMs: knownWithinMs });
+    if (partitions === false) throw new EnvironmentError(`the brokers do not know the topic ${name}`);
+    return partitions;
   };
-  // Brokers learn of a new topic a moment after it is created.
-  const firstOffsets = await waitUntil(findEnds, { atMostMs: knownWithinMs });
-  if (firstOffsets === false) throw new EnvironmentError(`the brokers do not know the topic ${name}`);
+  const findEnds = async () => new Map(await askUntilKnown(async () => [...(await endOffsets(admin, name))]));
+  const firstOffsets = await findEnds();
   return {
     name,
     firstOffsets,
-    async read(onRecord) {
+    findEnds,
+    async read(isolation, onRecord) {
       const decode = (raw: RawRecord) => ({ value: '', corrupted: false, raw });
       const onRead = ({ raw, partition }: LogRecord) => raw && onRecord(raw, partition);
-      const partitions = await readAll(admin, name, onRead, 'read_committed', { decode, firstOffsets });
-      const unread = partitions.find(({ stopped }) => stopped !== null);
-      if (unread !== undefined)
-        throw new EnvironmentError(
-          `partition ${unread.partition} of ${name} cannot be read ${unread.stopped}`,
+      const next = new Map(firstOffsets);
+      for (let attempt = 1; ; attempt++) {
+        const partitions = await askUntilKnown(() =>
+          readAll(admin, name, onRead, isolation, { decode, firstOffsets: next }),
         );
+        const unread = partitions.find(({ stopped }) => stopped !== null);
+        if (unread === undefined) return;
+        if (attempt === readAttempts)
+          throw new EnvironmentError(
+            `partition ${unread.partition} of ${name} cannot be read ${unread.stopped}`,
+          );
+        for (const { partition, endOffset } of partitions) next.set(partition, endOffset);
+      }
     },
   };
 }

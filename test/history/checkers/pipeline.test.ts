@@ -179,6 +179,35 @@ test.each([
     false,
     'at least once: 1 of 2 inputs twice',
   ],
+  [
+    'outputs have lost their values',
+    judge(
+      3,
+      [0, { numbers: [1], defect: 'empty-value' }, { numbers: [2], defect: 'empty-value' }],
+      {},
+      atLeastOnce,
+    ),
+    false,
+    'wrong output: 2 of 3 inputs came out with an empty value',
+  ],
+  [
+    'a tombstone behind a right output is no duplicate',
+    judge(2, [0, 1, { numbers: [0], defect: 'empty-value' }]),
+    true,
+    'exactly once in this run: 2 inputs, each key in order',
+  ],
+  [
+    'an open transaction may hide duplicates',
+    judge(2, [0, 1], { state: 'behind' }),
+    null,
+    'not caught up: nothing is missing, but the output was not read to its end',
+  ],
+  [
+    'an input that may be left out comes out twice',
+    judge([{}, { role: 'left-out' }], [0, 1, 1]),
+    false,
+    'at least once: 1 of 2 inputs twice',
+  ],
   ['there is no input', judge(0, []), null, 'not judged: no input was written'],
 ])('%s', (_, { answer, passed }, isPassed, sentence) => {
   expect({ answer, passed }).toEqual({ answer: sentence, passed: isPassed });
