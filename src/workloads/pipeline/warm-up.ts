@@ -50,7 +50,7 @@ function explainSilence({ inputs, outputs, progress, format }: PipelineParts, wi
   if (refusal !== undefined) return `Kafka acknowledged no input ${within}: ${refusal}`;
   if (!outputs.hasAny())
     return `nothing came out in ${outputs.topic} ${within}; check the topics, and that the application accepts the records`;
-  const backlog = 'If the application works off a backlog, raise --patience';
+  const backlog = 'If the application works off a backlog, raise --patience or lower --input-rate';
   if (format.check === undefined && !progress.hasAny())
     return `${outputs.topic} gets records, but none has the id of an input; keep the id in the output, or write a function find. ${backlog}`;
   return `before any fault, new inputs of some partitions did not come out in ${outputs.topic} ${within}. ${backlog}; if it filters, write a function leavesOut`;
