@@ -24,6 +24,8 @@ interface World {
   isChanged: boolean;
   /** An open transaction in this topic hides all later records from readers of committed records. */
   blocked?: 'in' | 'out';
+  /** Kafka's error for all further inputs. */
+  refusal?: string;
   write(output: Partial<PipelineRecord>, afterMs?: number): void;
 }
 type Application = (input: PipelineRecord & RawRecord, world: World) => void;
@@ -39,7 +41,11 @@ async function passTime<T>(work: Promise<T>): Promise<T> {
 }
 
 /** @returns the answer after a fault of 5 s, behind what was said before the fault */
-async function judge(application: Application, options: Partial<PipelineOptions> = {}): Promise<string> {
+async function judge(
+  application: Application,
+  options: Partial<PipelineOptions> = {},
+  start: Partial<World> = {},
+): Promise<string> {
   const logs: Record<string, RawRecord[]> = { in: [], out: [] };
   const hiddenFrom: Record<string, number> = {};
   const append = (topic: string, record: Partial<PipelineRecord>) => {
@@ -52,6 +58,7 @@ async function judge(application: Application, options: Partial<PipelineOptions>
   let onOutput: (record: RawRecord, partition: number) => void;
   const world: World = {
     isChanged: false,
+    ...start,
     write: (output, afterMs = 10) =>
       setTimeout(() => {
         const raw = append('out', output);
@@ -74,6 +81,7 @@ async function judge(application: Application, options: Partial<PipelineOptions>
   vi.mocked(openKeyedProducer).mockResolvedValue({
     choosePartition: () => 0,
     async send({ key, value, headers }) {
+      if (world.refusal !== undefined) return { outcome: 'fail', error: { name: world.refusal } };
       const input = append('in', { key, value, headers });
       if (world.blocked !== 'in') application(input, world);
       return { outcome: 'ok', offset: input.offset };
@@ -211,6 +219,12 @@ test("the user's function may fail for many records of others before the first o
   };
   const record = { find: ({ value }: PipelineRecord) => JSON.parse(String(value)).id };
   expect(await judge(application, { record })).toMatch(/^exactly once/);
+});
+
+test('the application is not blamed if Kafka refuses every input', async () => {
+  await expect(judge(copy, {}, { refusal: 'MESSAGE_TOO_LARGE' })).rejects.toThrow(
+    /^Kafka acknowledged no input within .*: MESSAGE_TOO_LARGE$/,
+  );
 });
 
 const check = (inputs: readonly unknown[], outputs: readonly unknown[]) =>
