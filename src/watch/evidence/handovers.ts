@@ -4,6 +4,7 @@
  * watermark shows it: it advances again with the first acknowledged write.
  */
 import { listOffsets, logPositions } from '../../kafka/partition-offsets.ts';
+import type { Partition } from '../../kafka/partitions.ts';
 import { pause } from '../../workloads/observers/observation.ts';
 import { tickMs } from './heartbeats.ts';
 import type { ConnectedScene, Snapshot } from './scene.ts';
@@ -34,6 +35,22 @@ export function trackHandovers(
 ): Handovers {
   const latest = new Map<string, Handover>();
   let previous = first;
+  /** The leaders that owe an answer. */
+  const asked = new Set<number | null>();
+
+  const look = async (partitions: readonly Partition[]) => {
+    const leaders = { connections, brokers: previous.brokers };
+    for (const [name, { offset }] of await listOffsets(
+      leaders,
+      partitions,
+      () => logPositions.highWatermark,
+    )) {
+      const handover = latest.get(name)!;
+      handover.offset ??= offset;
+      handover.isOver ||= offset !== handover.offset;
+    }
+  };
+
   return {
     latest,
     add(snapshot) {
@@ -50,15 +67,15 @@ export function trackHandovers(
     },
     async follow() {
       for (; !signal.aborted; await pause(tickMs, signal)) {
-        const running = [...latest].filter(([, { isOver }]) => !isOver);
-        const wanted = running.flatMap(([name]) => previous.partitions.get(name) ?? []);
-        const leaders = { connections, brokers: previous.brokers };
-        const ends = await listOffsets(leaders, wanted, () => logPositions.highWatermark);
-        for (const [name, handover] of running) {
-          const offset = ends.get(name)?.offset;
-          if (offset !== undefined) handover.offset ??= offset;
-          handover.isOver = offset !== handover.offset && offset !== undefined;
-          handover.isOver ||= clock.now() - handover.sinceNs > atMostNs;
+        for (const handover of latest.values()) handover.isOver ||= clock.now() - handover.sinceNs > atMostNs;
+        const running = [...latest].flatMap(([name, { isOver }]) =>
+          isOver ? [] : (previous.partitions.get(name) ?? []),
+        );
+        // Each leader by itself, because one that has just started answers slowly.
+        for (const [leader, led] of Map.groupBy(running, ({ leader }) => leader)) {
+          if (asked.has(leader)) continue;
+          asked.add(leader);
+          void look(led).finally(() => asked.delete(leader));
         }
       }
     },

@@ -36,7 +36,7 @@ interface Pulse {
   isClosed: boolean;
 }
 
-/** @param connections must not be used for other requests, behind which a heartbeat would wait */
+/** @param connections must not be used for large requests, behind which a heartbeat would wait */
 export function trackHeartbeats(connections: BrokerConnections, clock: RunClock): Heartbeats {
   const pulses = new Map<number, Pulse>();
   const silent = new Map<number, Silence>();

@@ -73,7 +73,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     requestTimeoutMs: heartbeatTimeoutMs,
   });
   const heartbeats = trackHeartbeats(forHeartbeats, clock);
-  const handovers = trackHandovers(scene, first, truncation.isBusy);
+  const handovers = trackHandovers({ ...scene, connections: forHeartbeats }, first, truncation.isBusy);
   const findStalls = trackStalls(handovers.latest);
   const outages = trackTopicOutages(scene, first, inspect);
   const restarts = trackRestarts(scene, counts);
