@@ -7,16 +7,23 @@ import { labelRows, type Row } from './rows.ts';
 export function summarizePipeline({ pipeline, faults, actions, change }: Run): Row[] {
   if (pipeline === null) return [];
   const { silenceMs, before, during, after, restarts, state } = pipeline;
-  const what = change === null && actions.length === 0 ? 'the fault' : 'the change';
+  const isChange = change !== null || actions.length > 0;
+  const hasSeveral = !isChange && faults.length > 1;
+  const what = isChange ? 'the change' : hasSeveral ? 'the faults' : 'the fault';
   const times = [
     ...(before.medianMs === null ? [] : [`${formatDuration(before.medianMs)} before (median)`]),
     ...(during.maxMs === null ? [] : [`up to ${formatDuration(during.maxMs)} during ${what}`]),
-    ...(after.maxMs === null ? [] : [`up to ${formatDuration(after.maxMs)} after it`]),
+    ...(after.maxMs === null
+      ? []
+      : [`up to ${formatDuration(after.maxMs)} after ${hasSeveral ? 'the last one' : 'it'}`]),
   ];
   const ofAll = state === 'caught-up' ? '' : '; without those that have not come out';
   const restarted = `ended ${pluralize(restarts, 'time')} by itself, and was started again`;
   return [
-    ['Pipeline', describePipeline(pipeline, faults[0]?.injectedAtMs)],
+    [
+      'Pipeline',
+      describePipeline(pipeline, faults[0]?.injectedAtMs, faults.length > 1 ? 'fault 1' : 'the fault'),
+    ],
     ['No output', `for up to ${formatDuration(silenceMs)} from one input partition`],
     ...labelRows('Input to output', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     ...labelRows('Application', restarts === 0 ? [] : restarted),

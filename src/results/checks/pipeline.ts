@@ -5,13 +5,17 @@ import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import type { Check } from './check.ts';
 
 /** "at least once: 12 of 4,310 inputs twice". @param faultAtMs when the first fault took effect */
-export function describePipeline(pipeline: MeasuredPipeline, faultAtMs?: number): string {
+export function describePipeline(
+  pipeline: MeasuredPipeline,
+  faultAtMs?: number,
+  fault = 'the fault',
+): string {
   const { lostByKafka } = pipeline;
   const ofKafka = `Kafka lost ${pluralize(lostByKafka, 'acknowledged input')}; of the others: `;
-  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(pipeline, faultAtMs)}`;
+  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(pipeline, faultAtMs, fault)}`;
 }
 
-function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefined): string {
+function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefined, fault: string): string {
   const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
     pipeline;
   const { malformed, defect } = pipeline;
@@ -34,7 +38,7 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
     ...(state === 'stuck' ? [`stuck: its output has stopped, and ${waiting}`] : []),
     ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
     ...(defect ? [`wrong output: ${ofAll(malformed)} came out ${defectPhrases[defect]}`] : []),
-    ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs)}`] : []),
+    ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs, fault)}`] : []),
     ...(duplicated > 0 ? [lost === 0 && !defect ? `at least once: ${copies}` : copies] : []),
     ...(reordered && !pipeline.anyOrder
       ? [`out of order: ${ofAll(reordered)} behind a later one of their key`]
@@ -59,12 +63,13 @@ const defectPhrases: Readonly<Record<OutputDefect, string>> = {
 
 function describePeriod(
   { fromMs, toMs }: NonNullable<MeasuredPipeline['lostSent']>,
-  faultAtMs?: number,
+  faultAtMs: number | undefined,
+  fault: string,
 ): string {
   const [from, to] = [fromMs, toMs].map((ms) =>
     faultAtMs === undefined
       ? `${formatDuration(ms)} after the start`
-      : `${formatDuration(Math.abs(ms - faultAtMs))} ${ms < faultAtMs ? 'before' : 'after'} the fault`,
+      : `${formatDuration(Math.abs(ms - faultAtMs))} ${ms < faultAtMs ? 'before' : 'after'} ${fault}`,
   );
   return from === to ? `sent ${from}` : `all sent from ${from} to ${to}`;
 }
