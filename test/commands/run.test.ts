@@ -119,5 +119,5 @@ test.each<[string[], Flags, string]>([
 
 test('an upgrade in KRaft mode does not begin with the newest version', async () => {
   await run({ experiment: ['rolling-upgrade'], dryRun: true }, terminalOf());
-  expect(printed.stdout.match(/Kafka\s+(\d\S+)/)?.[1]).toBe(defaultKafkaVersion);
+  expect(printed.stdout.match(/links,\s+Kafka\s+(\d\S+)/)?.[1]).toBe(defaultKafkaVersion);
 });

@@ -57,7 +57,7 @@ test('reads every replica separately, also if one broker is down', async () => {
       partition: 0,
       nextOffset: 0,
       isSilent: true,
-      stopped: "broker 3 is not in the cluster's metadata",
+      stopped: "because that broker is not in the cluster's metadata",
     },
   ]);
 });

@@ -175,9 +175,13 @@ describe('a migration in an experiment file', () => {
 
   test('can change the workload', () => {
     const workload = { administer: { intervalMs: 200 } };
-    expect(migration({ ...input, workload }).workload).toEqual(workload);
+    expect(migration({ ...input, workload }).workload).toMatchObject(workload);
     const { workload: both } = migration({ ...input, workload: { intervalMs: 50 } });
-    expect(both).toEqual({ administer: { intervalMs: 1_000 }, intervalMs: 50 });
+    expect(both).toEqual({
+      administer: { intervalMs: 1_000 },
+      newClients: { intervalMs: 1_000 },
+      intervalMs: 50,
+    });
   });
 
   test('is a complete experiment without fields of the request', () => {

@@ -50,7 +50,7 @@ test('the lag of a group is compared with the one before the method', () => {
     [2_000, lag(800)],
     [3_000, lag(3)],
   );
-  expect(result?.groups).toEqual([{ group: 'billing', lagBefore: 7, longestLag: 800 }]);
+  expect(result?.groups).toEqual([{ group: 'billing', lagBefore: 7, longestLag: 800, lastLag: 3 }]);
 });
 
 test('a cluster without other topics has no result', () => {
@@ -71,7 +71,7 @@ test('names the topics that could not be written, with the longest time of a par
     [9_500, { kind: 'phase', name: 'end' }],
   );
   expect(result?.affected).toEqual([
-    { topic: 'payments', replicationFactor: 3, minIsr: 3, offlineMs: 0, refusedMs: 7_500 },
-    { topic: 'legacy', replicationFactor: 1, minIsr: 1, offlineMs: 4_000, refusedMs: 0 },
+    { topic: 'payments', replicationFactor: 3, minIsr: 3, offlineMs: 0, refusedMs: 7_500, outageMs: 7_500 },
+    { topic: 'legacy', replicationFactor: 1, minIsr: 1, offlineMs: 4_000, refusedMs: 0, outageMs: 4_000 },
   ]);
 });

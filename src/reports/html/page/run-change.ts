@@ -33,5 +33,5 @@ export function checkTable({ checklist }: NonNullable<PageRun['decision']>): HTM
     finding,
     passed === null ? 'not proved' : outcomeMark(passed ? 'passed' : 'failed'),
   ]);
-  return table({ title: 'checks', heads: ['statement', 'evidence', ''], rows });
+  return table({ title: 'statements', heads: ['statement', 'evidence', ''], rows });
 }

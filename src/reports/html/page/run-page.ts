@@ -50,14 +50,13 @@ function runSections(data: PageData, result: PageResult, signal: AbortSignal): C
       timeline !== undefined && eventTable(run, timeline),
     ),
     run.change === null ? section('Faults', ...faultDetails(run)) : changeSections(run, run.change),
+    run.decision !== undefined && section('Statements', checkTable(run.decision)),
     h(
       'div',
       { class: 'pair' },
       run.faults.length === 1 && section('Recovery', recoveryStairs(run), ...elections),
       run.faults.length > 1 && elections.length > 0 && section('Elections', ...elections),
-      run.decision === undefined
-        ? section('Expectations', ...expectationTable(run))
-        : section('Checks', checkTable(run.decision)),
+      run.decision === undefined && section('Expectations', ...expectationTable(run)),
       section('Guarantees', ...guaranteeTable(run)),
     ),
     run.alerts !== null && section('Alerts', alertTable(run.alerts)),
