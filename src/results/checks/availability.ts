@@ -88,7 +88,8 @@ export function checkOutages(
     passed: availability.ok > 0 && reasons.length === 0,
     finding: longest === null ? count : `${count}; unavailable for ${formatWindow(longest)}`,
     ...blame(run, reasons),
-    advice: outageAdvice,
+    // An outage that has not ended is no question of the limit.
+    ...(!isOngoing(availability) && { advice: outageAdvice }),
   };
 }
 

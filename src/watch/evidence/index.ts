@@ -86,7 +86,9 @@ export async function collectEvidence(
       const waitMs = isHealthy ? plan.experiment.healAtMostMs : 0;
       // The change may have replaced the password or the certificates in the file.
       const security = await readSecurity(plan.clientConfig, () => {}).catch(() => access);
-      report(await tryNewClient({ ...security, bootstrapServers: plan.cluster.addresses }, signal));
+      report(
+        await tryNewClient({ ...security, bootstrapServers: plan.cluster.addresses }, isHealthy, signal),
+      );
       if (latency.isTooSlow() && isHealthy) say('waiting until writes are as fast as before');
       await Promise.all([
         offsets.conclude(endedNs, waitMs, say),

@@ -57,7 +57,13 @@ export function trackLatency({ clock, report, isWaived }: Scene): Latency {
     conclude() {
       const statement = 'latency';
       const measured = getMedians().size;
-      if (before.size === 0 || measured === 0) return;
+      if (before.size === 0 || measured === 0)
+        return report({
+          statement,
+          state: 'not-checked',
+          text: 'latency',
+          reason: 'no write succeeded at the end',
+        });
       const slower = findSlower(noticeable);
       if (slower.length === 0) return report({ statement, state: 'proved', text: '' });
       const where =

@@ -5,24 +5,43 @@ import { nameBroker } from '../../cluster/watched.ts';
 import type { Finding } from '../../history/entry.ts';
 import { openAdmin } from '../../kafka/admin.ts';
 import { explainRefusal } from '../../kafka/explain-refusal.ts';
-import { fetchMetadata } from '../../kafka/request.ts';
+import { fetchMetadata, formatServer } from '../../kafka/request.ts';
 
 /** A load balancer may still send some connections to a broker that has just restarted. */
 const retries = { retries: 4, minTimeout: 500, maxTimeout: 2_000 };
 
-/** @param access has the addresses that the user gave, and no others */
-export async function tryNewClient(access: Access, signal: AbortSignal): Promise<Finding> {
+/** A broker has answered, and has refused the login or the certificate. */
+class RefusalError extends Error {}
+
+/**
+ * @param access has the addresses that the user gave, and no others
+ * @param isHealthy if not, a broker that does not answer says nothing new
+ */
+export async function tryNewClient(
+  access: Access,
+  isHealthy: boolean,
+  signal: AbortSignal,
+): Promise<Finding> {
   const statement = 'new-clients';
+  const verb = access.login === undefined ? 'connect' : 'log in';
   try {
-    await pRetry(() => connectToAllBrokers(access), { ...retries, signal });
-    return { statement, state: 'proved', text: `new clients can ${access.login ? 'log in' : 'connect'}` };
+    await pRetry(() => connectToAllBrokers(access), {
+      ...retries,
+      ...(!isHealthy && { retries: 0 }),
+      signal,
+    });
+    return { statement, state: 'proved', text: `new clients can ${verb}` };
   } catch (error) {
     signal.throwIfAborted();
-    return { statement, state: 'broken', text: `a new client cannot ${(error as Error).message}` };
+    const { message } = error as Error;
+    if (error instanceof RefusalError)
+      return { statement, state: 'broken', text: `a new client cannot ${verb}: ${message}` };
+    if (isHealthy) return { statement, state: 'broken', text: `a new client cannot connect: ${message}` };
+    return { statement, state: 'not-checked', text: 'new clients', reason: message };
   }
 }
 
-/** @throws Error whose message completes "a new client cannot" */
+/** @throws Error that says which broker failed, and how */
 async function connectToAllBrokers(access: Access): Promise<void> {
   const connect = async (server: string, name: string) => {
     await using admin = openAdmin(accessThrough(access, server), 'kafka-chaos-new-client');
@@ -30,16 +49,17 @@ async function connectToAllBrokers(access: Access): Promise<void> {
       .sendToAny((connection) => fetchMetadata(connection, []))
       .catch((error: Error) => {
         const refusal = explainRefusal(error, access);
-        const verb = refusal !== undefined && access.login !== undefined ? 'log in' : 'connect';
-        throw new Error(`${verb}: ${name} ${refusal ?? 'does not answer'}`);
+        throw refusal === undefined
+          ? new Error(`${name} does not answer`)
+          : new RefusalError(`${name} ${refusal}`);
       });
   };
   const { brokers } = await Promise.any(
     access.bootstrapServers.map((server) => connect(server, server)),
   ).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
   await Promise.all(
-    brokers.map(({ nodeId, host, port }) =>
-      connect(`${host}:${port}`, `${nameBroker(nodeId)} at ${host}:${port}`),
+    brokers.map((broker) =>
+      connect(formatServer(broker), `${nameBroker(broker.nodeId)} at ${formatServer(broker)}`),
     ),
   );
 }
