@@ -25,7 +25,7 @@ function toOutages(...spans: [number, number][]): Run['produce'] {
   };
 }
 
-/** Brokers are told to shut down at these times, and their processes end 2.5 s later. */
+/** The brokers begin to shut down at these times, and their processes end 2.5 s later. */
 function stopAt(...startsMs: number[]): Pick<Run, 'faults' | 'phases'> {
   return {
     phases: startsMs.map((atMs) => ({ name: 'fault', atMs })),

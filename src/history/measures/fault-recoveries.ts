@@ -83,7 +83,7 @@ function measureEach(
 
 /**
  * The first fault after this time ends the measuring. The effects of a faulty broker show until it is healed, because they name the
- * broker. The effects of other faults cannot be told from those of the next fault.
+ * broker. For other faults, the history does not show where one effect ends and the next begins.
  */
 function findEndNs(
   { kind, nodes: names, healedAtMs }: MeasuredFault,
