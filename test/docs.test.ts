@@ -12,7 +12,7 @@ const root = join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
 const pages = [
   ...['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'],
-  ...readdirSync(join(root, 'docs'))
+  ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => join('docs', name)),
 ];
@@ -74,8 +74,11 @@ test.each(withCommands)('the commands of %s exist, with their options and experi
   }
 });
 
-test('the experiments of docs/coverage.md exist', () => {
-  const cells = Array.from(read('docs/coverage.md').matchAll(/^\|[^|]+\|([^|]+)\|/gm), ([, cell]) => cell!);
+test('the experiments of docs/reference/coverage.md exist', () => {
+  const cells = Array.from(
+    read('docs/reference/coverage.md').matchAll(/^\|[^|]+\|([^|]+)\|/gm),
+    ([, cell]) => cell!,
+  );
   const named = cells.flatMap((cell) => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name]) => name!));
   expect(named).toContain('kill-leader');
   expect(named.filter((name) => !experiments.includes(name))).toEqual([]);

@@ -93,7 +93,7 @@ export function formatClusterFile(
     { aliasDuplicateObjects: false },
   );
   document.commentBefore = [
-    ' The cluster that kafka-chaos may break. docs/attached-clusters.md explains the fields.',
+    ' The cluster that kafka-chaos may break. docs/guides/attached-clusters.md explains the fields.',
     ' Remove a node, and kafka-chaos refuses the cluster. Replace a container by commands, and they act on the node:',
     '   kill: ssh kafka1 sudo systemctl kill --signal=KILL kafka',
     '   start: ssh kafka1 sudo systemctl start kafka',

@@ -46,7 +46,7 @@ export const attach: Command<'attach'> = async ({ address, out = defaultFile, cl
   const has = unreachable.length === file.nodes.length ? 'runs in a container' : 'without a container';
   say(
     wrapText(
-      `${all} ${has} that kafka-chaos can find. ${out} is written: add commands to it that kill and start the nodes (docs/attached-clusters.md)`,
+      `${all} ${has} that kafka-chaos can find. ${out} is written: add commands to it that kill and start the nodes (docs/guides/attached-clusters.md)`,
       width,
     ).join('\n'),
   );

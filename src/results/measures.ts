@@ -76,7 +76,7 @@ export function explainUnknownMeasure(text: string): string | undefined {
   const paths = measures.map(({ path }) => path);
   if (paths.some((path) => new RegExp(`^${path.replaceAll('NAME', '[\\w-]+')}$`).test(text)))
     return undefined;
-  return `there is no measure "${text}"; ${suggestNames(text, paths) || 'docs/metrics.md lists all'}`;
+  return `there is no measure "${text}"; ${suggestNames(text, paths) || 'docs/reference/metrics.md lists all'}`;
 }
 
 /** Lists every measure that the run has a value of. */

@@ -26,7 +26,7 @@ export function explainFewBrokers(experiments: readonly Experiment[], cluster: C
   );
   const wouldMoreHelp = experiments.some((each) => explainIncapable(each, cluster) === undefined);
   if (brokers >= needed || !wouldMoreHelp) return undefined;
-  return `the cluster has ${pluralize(brokers, 'broker')}, and they need ${needed}; write your own experiment with topic: { replicationFactor: ${brokers} } (docs/first-experiment.md)`;
+  return `the cluster has ${pluralize(brokers, 'broker')}, and they need ${needed}; write your own experiment with topic: { replicationFactor: ${brokers} } (docs/getting-started.md)`;
 }
 
 const countBrokers = ({ topology }: Cluster) => findNodes(topology, 'broker').length;

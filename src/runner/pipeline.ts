@@ -39,7 +39,7 @@ export const pipelineSchema = z
     known: z.enum(pipelineNames).optional(),
     /** A command line for the shell. Missing for an application that runs already. */
     command: z.string().min(1).optional(),
-    /** A template with `{id}`, or the path of a file that has one or exports functions (docs/pipelines.md). */
+    /** A template with `{id}`, or the path of a file that has one or exports functions (docs/guides/pipelines.md). */
     record: z.string().default(usualTemplate),
     /** Default: exactly once, or what a known pipeline promises. */
     expect: z.enum(guarantees).optional(),

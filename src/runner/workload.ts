@@ -100,7 +100,7 @@ export const workloadSchema = z.strictObject({
       intervalMs: milliseconds.default(100),
     })
     .optional(),
-  /** An application that reads one topic and writes another (docs/pipelines.md). */
+  /** An application that reads one topic and writes another (docs/guides/pipelines.md). */
   pipeline: pipelineSchema.optional(),
   /** Record the brokers' request log, which explains more of what clients felt. It costs the brokers processor time. */
   requestLog: z.boolean().optional(),

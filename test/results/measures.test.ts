@@ -4,7 +4,7 @@ import { explainUnknownMeasure, listValues, measures } from '../../src/results/m
 import { escapeMarkdown } from '../../src/text/markup.ts';
 import { literalRun } from './literal-results.ts';
 
-const page = new URL('../../docs/metrics.md', import.meta.url);
+const page = new URL('../../docs/reference/metrics.md', import.meta.url);
 
 /** One row for all measures with the same last name and meaning, such as `longestMs` of writes, reads and new clients. */
 function describeMeasures(): string {
@@ -22,7 +22,7 @@ function describeMeasures(): string {
   return ['| measure | meaning |', '|---|---|', ...rows].join('\n');
 }
 
-test('docs/metrics.md lists all measures (update it with npm run test:unit -- --update)', async () => {
+test('docs/reference/metrics.md lists all measures (update it with npm run test:unit -- --update)', async () => {
   const [before, after] = readFileSync(page, 'utf8').split(
     /(?<=<!-- measures -->\n)[\s\S]*(?=<!-- \/measures -->)/,
   );
@@ -58,5 +58,7 @@ test('suggests similar measures for an unknown one', () => {
   expect(explainUnknownMeasure('errors.NOT_ENOUGH_REPLICAS')).toBeUndefined();
   expect(explainUnknownMeasure('clients.java.produce.longestMs')).toBeUndefined();
   expect(explainUnknownMeasure('produce.longest')).toContain('did you mean produce.longestMs');
-  expect(explainUnknownMeasure('speed')).toBe('there is no measure "speed"; docs/metrics.md lists all');
+  expect(explainUnknownMeasure('speed')).toBe(
+    'there is no measure "speed"; docs/reference/metrics.md lists all',
+  );
 });

@@ -1,5 +1,5 @@
 question: Does it matter which client library our consumers use, if a broker dies?
-page: docs/clients.md
+page: docs/guides/clients.md
 answer:
   - "**For consumers it does.**"
 reason: Groups waited for 15.6 s with kafkajs, and not at all with Java.

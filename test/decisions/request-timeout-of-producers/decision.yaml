@@ -1,5 +1,5 @@
 question: Our producers hang for 30 s when a machine freezes. Shall we lower their request timeout?
-page: docs/clients.md
+page: docs/guides/clients.md
 answer:
   - Lower the request timeout only for idempotent producers.
   - above `replica.lag.time.max.ms` (30 s)
