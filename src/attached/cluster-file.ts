@@ -1,9 +1,11 @@
 /** `cluster.yaml`: a cluster that runs already, as `attach` writes it and as people edit it. */
+
 import { basename, dirname, relative, resolve } from 'node:path';
 import * as yaml from 'yaml';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { refuseNewer } from '../base/format-version.ts';
+import { docsPath } from '../base/installation.ts';
 import { standingModes } from '../cluster/mode.ts';
 import { linkNodes, type Node, type Service, services, type Topology } from '../cluster/topology.ts';
 import { parseData } from '../text/parse-data.ts';
@@ -93,7 +95,7 @@ export function formatClusterFile(
     { aliasDuplicateObjects: false },
   );
   document.commentBefore = [
-    ' The cluster that kafka-chaos may break. docs/guides/attached-clusters.md explains the fields.',
+    ` The cluster that kafka-chaos may break. ${docsPath('guides/attached-clusters.md')} explains the fields.`,
     ' Remove a node, and kafka-chaos refuses the cluster. Replace a container by commands, and they act on the node:',
     '   kill: ssh kafka1 sudo systemctl kill --signal=KILL kafka',
     '   start: ssh kafka1 sudo systemctl start kafka',

@@ -6,6 +6,7 @@ import { describeRunningCluster } from '../attached/attach.ts';
 import { previewCluster } from '../attached/attached-cluster.ts';
 import { type ClusterFile, formatClusterFile } from '../attached/cluster-file.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
+import { docsPath } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modeNames } from '../cluster/mode.ts';
@@ -46,7 +47,7 @@ export const attach: Command<'attach'> = async ({ address, out = defaultFile, cl
   const has = unreachable.length === file.nodes.length ? 'runs in a container' : 'without a container';
   say(
     wrapText(
-      `${all} ${has} that kafka-chaos can find. ${out} is written: add commands to it that kill and start the nodes (docs/guides/attached-clusters.md)`,
+      `${all} ${has} that kafka-chaos can find. ${out} is written: add commands to it that kill and start the nodes (${docsPath('guides/attached-clusters.md')})`,
       width,
     ).join('\n'),
   );

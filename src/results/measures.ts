@@ -2,7 +2,9 @@
  * Measures: the numbers of run.json by their path, such as `produce.longestMs`. Expectations, comparisons, trends and reports use
  * them. The schema declares them: name, unit and description.
  */
+
 import { z } from 'zod';
+import { docsPath } from '../base/installation.ts';
 import { merge, nsPerMs, type Span, toSpan } from '../history/measures/time.ts';
 import { type Availability, sumOutages } from '../history/measures/windows.ts';
 import { suggestNames } from '../text/suggest.ts';
@@ -76,7 +78,7 @@ export function explainUnknownMeasure(text: string): string | undefined {
   const paths = measures.map(({ path }) => path);
   if (paths.some((path) => new RegExp(`^${path.replaceAll('NAME', '[\\w-]+')}$`).test(text)))
     return undefined;
-  return `there is no measure "${text}"; ${suggestNames(text, paths) || 'docs/reference/metrics.md lists all'}`;
+  return `there is no measure "${text}"; ${suggestNames(text, paths) || `${docsPath('reference/metrics.md')} lists all`}`;
 }
 
 /** Lists every measure that the run has a value of. */

@@ -1,6 +1,7 @@
 /** The option `--fault-in`, which injects a fault during a phase: `dual-write=kill:active-controller:20s`. */
 
 import { UsageError } from '../base/errors.ts';
+import { docsPath } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
 import { parseTarget } from '../cluster/link-targets.ts';
 import { faults } from '../faults/index.ts';
@@ -47,6 +48,6 @@ function explain(fault: string, target: string, issues: readonly { path: readonl
     return `there is no fault "${fault}"; ${suggestNames(fault, kinds) || `"${programName} list faults" shows all`}`;
   }
   return issues.every(({ path }) => path[0] === 'with')
-    ? `${fault} needs parameters, which this option cannot have; write an experiment instead (docs/migration.md)`
+    ? `${fault} needs parameters, which this option cannot have; write an experiment instead (${docsPath('guides/experiments.md')})`
     : `${target} is no target of ${fault}; ${hint}`;
 }

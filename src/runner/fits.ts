@@ -1,4 +1,5 @@
 /** Whether an experiment can run on a cluster that runs already. */
+import { docsPath } from '../base/installation.ts';
 import { type Cluster, explainMissing } from '../cluster/cluster.ts';
 import { formatSettings } from '../cluster/settings.ts';
 import { findNodes } from '../cluster/topology.ts';
@@ -26,7 +27,7 @@ export function explainFewBrokers(experiments: readonly Experiment[], cluster: C
   );
   const wouldMoreHelp = experiments.some((each) => explainIncapable(each, cluster) === undefined);
   if (brokers >= needed || !wouldMoreHelp) return undefined;
-  return `the cluster has ${pluralize(brokers, 'broker')}, and they need ${needed}; write your own experiment with topic: { replicationFactor: ${brokers} } (docs/getting-started.md)`;
+  return `the cluster has ${pluralize(brokers, 'broker')}, and they need ${needed}; write your own experiment with topic: { replicationFactor: ${brokers} } (${docsPath('guides/experiments.md')})`;
 }
 
 const countBrokers = ({ topology }: Cluster) => findNodes(topology, 'broker').length;

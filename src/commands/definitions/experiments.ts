@@ -1,4 +1,5 @@
 /** Commands that run experiments. */
+import { docsPath } from '../../base/installation.ts';
 import { defaultKafkaVersion } from '../../cluster/mode.ts';
 import { list, no, option, text, yes } from '../../request/option.ts';
 import {
@@ -171,7 +172,7 @@ export const experimentCommands = {
       out: newFolder,
       dryRun: runOptions.dryRun,
     },
-    examples: ['alerts docs/alerts/kafka.rules.yml', 'alerts "rules/*.yml" --suite nightly --gate'],
+    examples: [`alerts ${docsPath('alerts/kafka.rules.yml')}`, 'alerts "rules/*.yml" --suite nightly --gate'],
   },
   upgrade: {
     summary: 'Rehearse an upgrade, or a migration to KRaft: go or no-go.',
