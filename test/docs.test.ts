@@ -17,7 +17,7 @@ const pages = [
     .map((name) => join('docs', name)),
 ];
 
-const withCommands = [...pages, 'docs/examples/gitlab-ci.yml'];
+const withCommands = [...pages, 'docs/examples/gitlab-ci.yml', 'docs/examples/github-nightly.yml'];
 
 const program = createProgram(async () => {});
 const experiments = (await loadAllExperiments()).map(({ name }) => name);
@@ -49,15 +49,23 @@ test('the code in the README needs no horizontal scrolling', () => {
   expect(code.flatMap((text) => text.split('\n')).filter((line) => line.length > 98)).toEqual([]);
 });
 
-/** "run kill-leader --mode kraft", without comments. The README has a table of commands without "npm run chaos --". */
+/** "run kill-leader --mode kraft", without comments: from code, and not from a sentence such as "kafka-chaos boots a cluster". */
 const commandsIn = (page: string) =>
   Array.from(
     read(page)
       .replaceAll(/\\\n\s+/g, '')
-      .replaceAll(page === 'README.md' ? /^(\| [^|]*\? \| `)/gm : /$^/g, '$1npm run chaos -- ')
-      .matchAll(/npm run chaos -- ([^`\n]+)/g),
+      .matchAll(/(?:(?:^ {4}|`|\$ |npx )kafka-chaos|npm run chaos --) ([^`\n]+)/gm),
     ([, command]) => command!.replace(/\s+#.*/, '').trim(),
-  ).filter((command) => !/^(COMMAND|…)/.test(command));
+  ).filter((command) => !/^(COMMAND|…|──|--help)/.test(command));
+
+test('the commands of a page are found', () => {
+  expect(commandsIn('README.md')).toContain('run --suite nightly --out tonight');
+  expect(commandsIn('docs/examples/github-nightly.yml')).toContain('setup');
+});
+
+test.each(pages.filter((page) => page.startsWith('docs')))('%s writes commands as "kafka-chaos"', (page) => {
+  expect(read(page)).not.toMatch(/npm run chaos -- \w/);
+});
 
 test.each(withCommands)('the commands of %s exist, with their options and experiments', (page) => {
   for (const line of commandsIn(page)) {
@@ -85,8 +93,8 @@ test('the experiments of docs/reference/coverage.md exist', () => {
 });
 
 test.each(pages)('the output of commands in %s is up to date', (page) => {
-  const current = read('test/commands/terminal.txt');
-  for (const [, shown] of read(page).matchAll(/^```\n(\$ npm run chaos .*?)\n```$/gms)) {
+  const current = read('test/commands/terminal.txt').replaceAll('npm run chaos --', 'kafka-chaos');
+  for (const [, shown] of read(page).matchAll(/^```\n(\$ kafka-chaos .*?)\n```$/gms)) {
     expect(current).toContain(`${shown}\n[exit status`);
   }
 });
@@ -103,7 +111,7 @@ test('the experiments in the documentation are valid', async () => {
   try {
     for (const [i, code] of examples.entries()) {
       const file = join(folder, `example-${i}.ts`);
-      writeFileSync(file, code.replace(/'[./]+\/src\/index\.ts'/, `'${index}'`));
+      writeFileSync(file, code.replace(/'[./]+\/src\/index\.ts'|'kafka-chaos'/, `'${index}'`));
       expect(checkExperiment(await loadExperiment(file), file)).toHaveProperty('name');
     }
   } finally {

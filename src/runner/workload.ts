@@ -19,7 +19,7 @@ const applicationSchema = z
   .strictObject({
     /** A name of `list clients`, or any name for `program`. */
     client: z.string().regex(/^[\w-]{1,40}$/, { error: 'expected letters, digits, _ or -' }),
-    /** The path of a program that joins as a client library (docs/client-programs.md). */
+    /** The path of a program that joins as a client library (docs/guides/clients.md). */
     program: z.string().min(1).optional(),
     intervalMs: milliseconds.default(100),
     acks: acks.default('all'),

@@ -2,15 +2,18 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
+  existsSync,
+  globSync,
   mkdirSync,
   mkdtempDisposableSync,
   mkdtempSync,
+  readFileSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findProgram } from '../../src/docker/engine/command.ts';
 import { listResources } from './engine.ts';
@@ -42,8 +45,34 @@ afterAll(async () => {
   expect(await listResources()).toEqual([]);
 });
 
-test('the tarball has at most 2 MB', () => {
-  expect(statSync(tarball).size).toBeLessThan(2_000_000);
+test('the tarball has at most 2 MB besides the reference runs', () => {
+  const referenceBytes = globSync(join(root, 'results/reference/**/*.gz'))
+    .map((file) => statSync(file).size)
+    .reduce((sum, size) => sum + size);
+  expect(statSync(tarball).size - referenceBytes).toBeLessThan(2_000_000);
+});
+
+test('the package has the pages that its messages name, and every file that its docs link to', () => {
+  const { stderr } = spawnSync('npx', ['kafka-chaos', 'trend', '--measure', 'speed'], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  const [page = 'no page'] = /\S+\.md/.exec(stderr) ?? [];
+  expect(existsSync(join(folder, page)), stderr).toBe(true);
+
+  const pages = globSync(join(folder, 'node_modules/kafka-chaos/{README.md,docs/**/*.md}'));
+  const linked = pages.flatMap((each) =>
+    Array.from(readFileSync(each, 'utf8').matchAll(/\]\((?!https?:)([^)#\s]+)/g), ([, link]) =>
+      join(dirname(each), link),
+    ),
+  );
+  expect(linked.length).toBeGreaterThan(50);
+  expect(linked.filter((file) => !existsSync(file))).toEqual([]);
+});
+
+test('recommend finds a stored study', () => {
+  const printed = run('npx', 'kafka-chaos', 'recommend', 'broker-session-timeout', '--longest-pause', '5s');
+  expect(printed).toContain('broker.session.timeout.ms=9000');
 });
 
 /** Programs of users, in a strict project that also checks the types of its packages. */

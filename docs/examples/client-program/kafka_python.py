@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""kafka-python as a client of kafka-chaos: see ../../client-programs.md. It needs `pip install kafka-python`."""
+"""kafka-python as a client of kafka-chaos: see ../../guides/clients.md. It needs `pip install kafka-python`."""
 import json
 import os
 import sys

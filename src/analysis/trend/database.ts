@@ -1,4 +1,4 @@
-/** The DuckDB database of `trend`. docs/trend.md describes its tables. */
+/** The DuckDB database of `trend`. docs/reference/comparisons.md describes its tables. */
 import { existsSync, realpathSync, rmSync, statSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';

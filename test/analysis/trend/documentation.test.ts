@@ -1,11 +1,11 @@
-/** Runs the examples of docs/trend.md. */
+/** Runs the examples of docs/reference/comparisons.md. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ask, ingestAll, resultsOf, writeNight } from './nights.ts';
 
-const documentation = readFileSync(join(import.meta.dirname, '../../../docs/trend.md'), 'utf8');
+const documentation = readFileSync(join(import.meta.dirname, '../../../docs/reference/comparisons.md'), 'utf8');
 let root: string;
 let file: string;
 beforeAll(async () => {
@@ -31,7 +31,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 const queries = [...documentation.matchAll(/\n```sql\n(.*?)```/gs)].map(([, sql]) => sql!);
 
-test('docs/trend.md has queries', () => {
+test('docs/reference/comparisons.md has queries', () => {
   expect(queries.length).toBeGreaterThan(3);
 });
 
@@ -40,7 +40,7 @@ test.each(queries.keys().toArray())('query %s returns rows', async (i) => {
   expect((await ask(file, sql)).length).toBeGreaterThan(0);
 });
 
-test('docs/trend.md lists the columns of every table and view', async () => {
+test('docs/reference/comparisons.md lists the columns of every table and view', async () => {
   const columns = await ask(
     file,
     "SELECT table_name, list(column_name ORDER BY column_index) FROM duckdb_columns() WHERE NOT internal AND table_name NOT IN ('suites', 'kafka_chaos') GROUP BY 1",
