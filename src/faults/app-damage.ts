@@ -7,7 +7,7 @@ import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
 
 const parameters = z.strictObject({
-  instance: z.int().positive().default(1).describe('which instance of the application, from 1'),
+  instance: z.int().positive().default(1).describe('number of the application instance, starting at 1'),
 });
 
 /** Outputs that were on their way. */
@@ -32,10 +32,10 @@ export function appFault<const Kind extends string>(options: {
     async inject({ pipeline, signal }, _, { instance: number }) {
       const instance = pipeline?.instances[number - 1];
       if (pipeline === undefined || instance === undefined)
-        throw new UsageError(`${kind} needs a pipeline with instance ${number}, started by kafka-chaos`);
+        throw new UsageError(`${kind} needs instance ${number} of a pipeline that kafka-chaos has started`);
       let pid: number | undefined;
       return await applyDamage(signal, {
-        effect: `${kind} hit instance ${number}`,
+        effect: `${kind} was applied to instance ${number}`,
         async apply() {
           pid = instance.pid();
           if (!(await apply(instance))) pid = undefined;
@@ -50,8 +50,8 @@ export function appFault<const Kind extends string>(options: {
         },
         explainMiss: () =>
           pid === undefined
-            ? `instance ${number} had ended already`
-            : 'records still come out; start the application itself, not through Docker or Gradle',
+            ? `instance ${number} had already exited`
+            : 'the pipeline still produces output, so the signal did not reach it; start the application directly, not through Docker or Gradle',
         undo: async () => (undo === undefined ? await pipeline.join(instance) : undo(instance)),
         proveHealed: async () => (instance.pid() === undefined ? undefined : { pid: instance.pid() }),
       });

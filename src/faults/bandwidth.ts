@@ -11,7 +11,7 @@ const tolerance = 1.5;
 
 export const bandwidth = linkFault({
   kind: 'bandwidth',
-  summary: 'limits the bandwidth of links; healed by removing the limit',
+  summary: 'limits the bandwidth of network links; healed by removing the limit',
   needs: 'toxics',
   parameters: z.strictObject({
     kilobytesPerSecond: z.int().positive().max(100_000).describe('bandwidth of each connection, in KB/s'),

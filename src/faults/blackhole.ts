@@ -11,17 +11,17 @@ import { defaultPing, direction, linkFault } from './link-damage.ts';
 export const blackhole = linkFault({
   kind: 'blackhole',
   summary:
-    'drops the traffic of links, but accepts connections; healed by closing these and forwarding again',
+    'accepts connections but silently drops their traffic; healed by closing those connections and forwarding traffic again',
   needs: 'links',
   parameters: z.strictObject({ direction: direction.default('both').describe(direction.description!) }),
   damage: ({ direction }) => ({
-    effect: 'connections are accepted but get no answer',
+    effect: 'connections are accepted but get no response',
     how: { does: 'silence', direction },
     ping: defaultPing,
     findEffect({ answer, connectMs }, before) {
-      if (answer === 'silent' && connectMs !== null) return 'accepts connections, no answer';
+      if (answer === 'silent' && connectMs !== null) return 'accepts connections, no response';
       // Without Toxiproxy, nobody accepts new connections.
-      return answer === 'unreachable' && before.answer !== 'unreachable' ? 'no answer' : undefined;
+      return answer === 'unreachable' && before.answer !== 'unreachable' ? 'no response' : undefined;
     },
   }),
 });

@@ -29,7 +29,8 @@ export async function damageCertificate(
   { effect, listener, certificate }: Wanted,
 ): Promise<Damage> {
   const { certificates } = cluster;
-  if (!node.roles.includes('broker')) throw new UsageError(`${node.name} has no clients: it is not a broker`);
+  if (!node.roles.includes('broker'))
+    throw new UsageError(`${node.name} is not a broker, and this fault works only on brokers`);
   await requireRunning(cluster, node, 'given another certificate');
   const isGood = async () => {
     const { expiresAt, isTrusted } = await certificates.read(node, listener);

@@ -32,8 +32,9 @@ import { waitForSessionEnd } from './session-end.ts';
 
 const descriptions = {
   'metadata-log': 'the last segment of the metadata log, or the newest transaction log of a ZooKeeper server',
-  partition: "the last segment of the broker's first partition of the topic",
-  checkpoint: 'replication-offset-checkpoint, from which a broker reads the high watermarks at its start',
+  partition: 'the last log segment of the first partition of the topic on this broker',
+  checkpoint:
+    'the file replication-offset-checkpoint, from which a broker reads the high watermarks at startup',
 } as const;
 
 type File = keyof typeof descriptions;
@@ -46,7 +47,8 @@ const exitTimeoutMs = 120_000;
 
 export const corrupt = nodeFault({
   kind: 'corrupt',
-  summary: 'damages a file while the process is dead; healed by Kafka itself, or by repairing the file',
+  summary:
+    "corrupts a file while the process is stopped; healed by Kafka's own recovery, or by repairing the file",
   leavesTraces: true,
   needs: ['processes', 'files'],
   parameters: z.strictObject({
@@ -58,13 +60,21 @@ export const corrupt = nodeFault({
     how: z
       .enum(['flip', 'truncate'])
       .default('flip')
-      .describe('flip: inverts bytes in the middle of the newest data; truncate: removes bytes at its end'),
-    bytes: z.int().positive().default(16).describe('number of bytes; flip is limited to the newest data'),
+      .describe(
+        'flip: inverts bytes in the middle of the newest data; truncate: removes bytes from the end of that data',
+      ),
+    bytes: z
+      .int()
+      .positive()
+      .default(16)
+      .describe(
+        'number of bytes to corrupt; flip changes only the newest data, even if this number is larger',
+      ),
     after: z
       .enum(['crash', 'clean-stop'])
       .default('crash')
       .describe(
-        'how the process stops first: SIGKILL, or SIGTERM, after which Kafka does not check its files',
+        'signal that stops the process first: SIGKILL, or SIGTERM (Kafka does not check its files after a clean shutdown)',
       ),
   }),
   async damage(context, node, { file, how, bytes, after }) {
@@ -89,7 +99,7 @@ export const corrupt = nodeFault({
     };
 
     return {
-      effect: `${node.name} was started with a damaged ${file}`,
+      effect: `${node.name} was started with a corrupted ${file} file`,
       timeoutMs: 60_000,
       async apply() {
         await processes.signal(node, after === 'crash' ? 'SIGKILL' : 'SIGTERM');
@@ -104,7 +114,7 @@ export const corrupt = nodeFault({
         await files.write(node, { ...original, content: damage.content });
         const written = await files.read(node, damage.path);
         if (!written?.content.equals(damage.content)) {
-          throw new EnvironmentError(`the damage to ${damage.path} of ${node.name} was not written`);
+          throw new EnvironmentError(`could not write the corrupted file ${damage.path} on ${node.name}`);
         }
         await processes.start(node);
       },
@@ -149,12 +159,13 @@ async function createFinder(
   const isZooKeeper = node.roles.includes('zookeeper');
   const hasIt =
     file === 'metadata-log' ? isZooKeeper || cluster.topology.mode !== 'zk' : node.roles.includes('broker');
-  if (!hasIt) throw new UsageError(`${node.name} has no ${file} that could be damaged`);
+  if (!hasIt) throw new UsageError(`${node.name} has no ${file} file to corrupt`);
 
   const find = async (path: string | undefined, findRange: (content: Buffer) => ByteRange | undefined) => {
     const original = path === undefined ? undefined : await cluster.files.read(node, path);
     const range = original && findRange(original.content);
-    if (range === undefined) throw new EnvironmentError(`the ${file} of ${node.name} has no data to damage`);
+    if (range === undefined)
+      throw new EnvironmentError(`the ${file} file of ${node.name} contains no data to corrupt`);
     return { original: original!, range };
   };
   const findNewestFile = async (folder: string, name: RegExp) =>

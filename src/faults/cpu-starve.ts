@@ -19,7 +19,7 @@ export const cpuStarve = nodeFault({
   }),
   async damage({ cluster }, node, { cpus }) {
     const { cpus: control, pings } = cluster;
-    await requireRunning(cluster, node, 'starved');
+    await requireRunning(cluster, node, 'throttled');
     const [periodsBefore, limit] = [await control.countThrottledPeriods(node), await control.getLimit(node)];
     return {
       effect: `the kernel throttles ${node.name}`,

@@ -9,7 +9,7 @@ import { defineFault } from './fault.ts';
 
 export const cutConsumer = defineFault({
   kind: 'cut-consumer',
-  summary: "closes the running consumer's connections and refuses new ones; healed by accepting them again",
+  summary: "closes the consumer's connections and refuses new ones; healed by accepting connections again",
   target: 'cluster',
   needs: [],
   parameters: z.strictObject({}),

@@ -7,7 +7,7 @@ import { defaultPing, linkFault } from './link-damage.ts';
 
 export const cut = linkFault({
   kind: 'cut',
-  summary: 'closes the connections of links and refuses new ones; healed by accepting them again',
+  summary: 'closes existing connections and refuses new ones; healed by accepting connections again',
   needs: 'links',
   parameters: z.strictObject({}),
   damage: () => ({
@@ -17,7 +17,7 @@ export const cut = linkFault({
     findEffect({ answer }, before) {
       if (answer === 'refused') return 'refused';
       // A proxy in front of the node, such as that of Docker's published ports, accepts the connection and closes it.
-      return answer === 'closed' && before.answer === 'bytes' ? 'closed at once' : undefined;
+      return answer === 'closed' && before.answer === 'bytes' ? 'closed immediately' : undefined;
     },
   }),
 });

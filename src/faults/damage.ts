@@ -71,7 +71,7 @@ export async function applyDamage(signal: AbortSignal, damage: Damage): Promise<
   const undo = once(async () => void (await pRetry(() => damage.undo(), undoRetries)));
   let atMostMs = healTimeoutMs;
   const awaitHealed = once(() => {
-    const message = `not healed within ${atMostMs / 1000} s: ${effect}`;
+    const message = `the fault was not healed within ${atMostMs / 1000} s (fault: ${effect})`;
     const failure = () => message;
     const proof = waitForProof(() => proveHealed(damage), { timeoutMs: atMostMs, failure, signal });
     atMostMs = recheckTimeoutMs;
@@ -83,7 +83,7 @@ export async function applyDamage(signal: AbortSignal, damage: Damage): Promise<
     const evidence = await waitForProof(() => damage.proveEffect(), {
       timeoutMs,
       failure: () =>
-        `no effect within ${timeoutMs / 1000} s; ${damage.explainMiss?.() ?? `expected: ${effect}`}`,
+        `the fault had no effect within ${timeoutMs / 1000} s; ${damage.explainMiss?.() ?? `expected: ${effect}`}`,
       signal,
     });
     return { evidence, undo, awaitHealed };
@@ -125,7 +125,7 @@ async function undoAfterFailure(
     // An aborted run does not wait for the healing.
     if (error === cause) return cause;
     const reason = (error as Error).message;
-    return new EnvironmentError(`${cause.message}; and undoing the damage failed: ${reason}`, { cause });
+    return new EnvironmentError(`${cause.message}; undoing the fault also failed: ${reason}`, { cause });
   }
 }
 

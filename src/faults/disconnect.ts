@@ -11,7 +11,7 @@ import { nodeFault } from './damage.ts';
 
 export const disconnect = nodeFault({
   kind: 'disconnect',
-  summary: 'disconnects the node from its network, but not its process; healed by connecting it again',
+  summary: 'disconnects the running node from the network; healed by reconnecting it',
   needs: ['processes', 'network', 'pings'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

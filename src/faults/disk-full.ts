@@ -11,7 +11,8 @@ import { nodeFault } from './damage.ts';
 
 export const diskFull = nodeFault({
   kind: 'disk-full',
-  summary: 'fills the disk completely; healed by freeing the space and starting a halted process',
+  summary:
+    'fills the disk completely; healed by freeing the space and restarting the process if it has exited',
   needs: ['processes', 'disks'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

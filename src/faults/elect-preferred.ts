@@ -20,7 +20,7 @@ export const electPreferred = defineFault({
     const preferred = before.replicas[0]!;
     if (before.leader === preferred) {
       throw new EnvironmentError(
-        `partition ${partition} is led by its preferred replica, broker ${preferred}, already: there is nothing to elect`,
+        `there is nothing to elect: the preferred replica, broker ${preferred}, is already the leader of partition ${partition}`,
       );
     }
     return applyDamage(signal, {

@@ -7,25 +7,25 @@ import { nodeFault } from './damage.ts';
 
 export const expireCertificate = nodeFault({
   kind: 'expire-certificate',
-  summary: 'lets the certificate of a broker expire; healed by a new certificate',
+  summary: "lets a broker's TLS certificate expire; healed by installing a new certificate",
   leavesTraces: true,
   needs: ['certificates', 'processes'],
   parameters: z.strictObject({
     listener: z
       .enum(listeners)
       .default('clients')
-      .describe('whom the certificate is for: clients or brokers'),
+      .describe('the listener whose certificate expires: clients or brokers'),
     afterMs: z
       .int()
       .min(2_000)
       .max(60_000)
       .default(3_000)
-      .describe('how long the certificate is still valid, in ms'),
+      .describe('time until the certificate expires, in ms'),
   }),
   async damage({ cluster, signal }, node, { listener, afterMs }) {
     const certificate = { expiresInMs: afterMs };
     const damage = await damageCertificate(cluster, node, {
-      effect: 'shows an expired certificate',
+      effect: 'presents an expired certificate',
       listener,
       certificate,
     });

@@ -24,16 +24,16 @@ const linkFaults = z.discriminatedUnion('fault', [
 
 export const flap = defineFault({
   kind: 'flap',
-  summary: 'switches a fault of links on and off repeatedly; healed by switching it off',
+  summary: 'switches a network fault on and off repeatedly; healed by switching it off',
   target: 'links',
   needs: ['links', 'pings'],
   needsFor: ({ of }) => repeatable[of.fault].needs,
   parameters: z.strictObject({
     of: linkFaults
       .prefault({ fault: 'cut' })
-      .describe("the repeated fault, such as { fault: 'latency', with: { latencyMs: 200 } }"),
-    onMs: duration.default(1_000).describe('duration of the fault, in ms'),
-    offMs: duration.default(1_000).describe('pause between two faults, in ms'),
+      .describe("the fault to repeat, such as { fault: 'latency', with: { latencyMs: 200 } }"),
+    onMs: duration.default(1_000).describe('how long the fault stays on each time, in ms'),
+    offMs: duration.default(1_000).describe('how long the fault stays off each time, in ms'),
   }),
   async inject(context, links, { of, onMs, offMs }) {
     // The schema has checked that the parameters belong to the fault.

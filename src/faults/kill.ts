@@ -22,7 +22,7 @@ export const kill = nodeFault({
         const { running, exitCode, finishedAt, ...now } = await processes.state(node);
         if (now.startedAt !== startedAt)
           throw new EnvironmentError(
-            `${node.name} was killed, but the healing of another fault started it again`,
+            `${node.name} was killed, but it was started again when another fault was healed`,
           );
         const wasKilled = !running && (exitCode ?? sigkillExitCode) === sigkillExitCode;
         return wasKilled ? { pid, exitCode, finishedAt } : undefined;

@@ -7,11 +7,11 @@ import { defaultPing, direction, getAnswerMs, hasBytes, linkFault } from './link
 
 export const latency = linkFault({
   kind: 'latency',
-  summary: 'adds latency to links; healed by removing it',
+  summary: 'adds latency to network links; healed by removing the latency',
   needs: 'toxics',
   parameters: z.strictObject({
-    latencyMs: z.int().positive().max(60_000).describe('latency of each packet, in ms'),
-    jitterMs: z.int().nonnegative().default(0).describe('random deviation from the latency, in ms'),
+    latencyMs: z.int().positive().max(60_000).describe('latency added to each packet, in ms'),
+    jitterMs: z.int().nonnegative().default(0).describe('random variation of the latency, in ms'),
     direction,
   }),
   damage({ latencyMs, jitterMs, direction }) {
@@ -28,7 +28,7 @@ export const latency = linkFault({
       findEffect(result, before) {
         const answerMs = getAnswerMs(result);
         return answerMs !== null && answerMs >= roundTripMs
-          ? `answers after ${answerMs} ms (before: ${getAnswerMs(before)} ms)`
+          ? `responds after ${answerMs} ms (before: ${getAnswerMs(before)} ms)`
           : undefined;
       },
     };

@@ -5,7 +5,7 @@ import { linkFault } from './link-damage.ts';
 
 export const limitData = linkFault({
   kind: 'limit-data',
-  summary: 'closes each connection over links after a number of bytes; healed by removing the limit',
+  summary: 'closes each connection after a given number of bytes; healed by removing the limit',
   needs: 'toxics',
   parameters: z.strictObject({
     bytes: z

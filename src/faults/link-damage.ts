@@ -14,7 +14,9 @@ import { type ActiveFault, defineFault, type Fault, type FaultContext } from './
 export const direction = z
   .enum(['requests', 'answers', 'both'])
   .default('answers')
-  .describe('the damaged traffic: requests (from the source), answers (to the source) or both');
+  .describe(
+    'which traffic is affected: requests (from the source of the link), answers (the responses to the source) or both',
+  );
 
 export interface LinkDamage {
   /** The effect on each link as a sentence for error messages, such as "connections are refused". */

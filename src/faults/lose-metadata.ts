@@ -28,15 +28,15 @@ export const loseMetadata = defineFault({
       .enum(['copy', 'backup'])
       .default('copy')
       .describe(
-        "source of the restored log: copy (the newest log of the other controllers) or backup (the node's own earlier log)",
+        "where the restored log comes from: copy (the most recent log among the other controllers) or backup (an earlier copy of the node's own log)",
       ),
     backupAgeMs: z
       .int()
       .nonnegative()
       .default(5_000)
-      .describe('age of the backup when the log is lost, in ms'),
+      .describe('age of the backup at the time the log is lost, in ms'),
   }),
-  validateTopology: ({ mode }) => (mode === 'zk' ? 'only KRaft has metadata logs' : undefined),
+  validateTopology: ({ mode }) => (mode === 'zk' ? 'metadata logs exist only in KRaft mode' : undefined),
   async inject(context, nodes, { healedBy, backupAgeMs }) {
     const others = findNodes(context.cluster.topology, 'controller').filter((each) => !nodes.includes(each));
     if (healedBy === 'copy' && others.length === 0) {
@@ -50,7 +50,7 @@ export const loseMetadata = defineFault({
       let endOffset: number | undefined;
       let restored: { from: string; log: readonly FileEntry[] } | undefined;
       return applyDamage(signal, {
-        effect: `${node.name} is dead and has no metadata log`,
+        effect: `${node.name} is down and has no metadata log`,
         async apply() {
           if (backup !== undefined) await sleep(backupAgeMs, undefined, { signal });
           await killProcess(cluster, node);

@@ -13,12 +13,12 @@ const marginBytes = 32 * 1024 ** 2;
 export const outOfMemory = nodeFault({
   kind: 'out-of-memory',
   summary:
-    "makes the kernel's out-of-memory killer end the process; healed by starting it again without the limit",
+    "limits the node's memory and exhausts it, so that the kernel's OOM killer kills the process; healed by starting it again without the limit",
   needs: ['processes', 'memory'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {
     const { processes, memory } = cluster;
-    const { pid } = await requireRunning(cluster, node, 'left without memory');
+    const { pid } = await requireRunning(cluster, node, 'given a memory limit');
     const { usedBytes, limitBytes: limitBefore } = await memory.getUse(node);
     const limitBytes = usedBytes + marginBytes;
     return {

@@ -12,11 +12,11 @@ const ping = { timeoutMs: 500, idleMs: 20 };
 
 export const packetLoss = defineFault({
   kind: 'packet-loss',
-  summary: 'loses packets of links at random; healed by delivering them again',
+  summary: 'drops packets on network links at random; healed by delivering all packets again',
   target: 'links',
   needs: ['packets', 'pings'],
   parameters: z.strictObject({
-    percent: z.number().min(0.1).max(100).default(10).describe('how many of the packets are lost, in %'),
+    percent: z.number().min(0.1).max(100).default(10).describe('percentage of packets to drop'),
     direction: direction.default('both').describe(direction.description!),
   }),
   async inject({ cluster, signal, onDamage }, links, { percent, direction }) {

@@ -12,18 +12,18 @@ const damages = {
   silence: () => blackhole.damage({ direction: 'both' }),
   refusal: () => cut.damage({}),
   'lost-packets': (): LinkDamage => ({
-    effect: 'no packet arrives',
+    effect: 'no packets arrive',
     how: { does: 'lose packets', percent: 100, direction: 'both' },
     ping: defaultPing,
     // A ping of a client may stay within one machine.
     canProve: () => false,
-    findEffect: ({ answer }) => (answer === 'unreachable' ? 'no answer' : undefined),
+    findEffect: ({ answer }) => (answer === 'unreachable' ? 'no response' : undefined),
   }),
 };
 
 export const partition = defineFault({
   kind: 'partition',
-  summary: 'partitions the network at the links of the target; healed by connecting both sides again',
+  summary: 'creates a network partition by blocking the target links; healed by reconnecting both sides',
   target: 'links',
   needs: ['links', 'pings'],
   needsFor: ({ as }) => (as === 'lost-packets' ? ['packets'] : []),
@@ -32,7 +32,7 @@ export const partition = defineFault({
       .enum(['silence', 'refusal', 'lost-packets'])
       .default('silence')
       .describe(
-        'how each side sees the other: silence (no answer), refusal (refused connections) or lost-packets (like silence, but no connection is ever closed)',
+        'how the partition appears to each side: silence (no response), refusal (connections are refused) or lost-packets (like silence, but connections are never closed)',
       ),
   }),
   inject: (context, links, { as }) => damageLinks(context, links, damages[as]()),

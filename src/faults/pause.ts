@@ -11,7 +11,7 @@ const silenceMs = 200;
 
 export const pause = nodeFault({
   kind: 'pause',
-  summary: 'freezes the process, which keeps its connections but does not answer; healed by resuming it',
+  summary: 'freezes the process but leaves its connections open; healed by resuming it',
   needs: ['processes', 'pausing', 'pings'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

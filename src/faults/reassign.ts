@@ -18,7 +18,7 @@ const timeoutMs = 60_000;
 export const reassign = defineFault({
   kind: 'reassign',
   summary:
-    'reassigns the replicas of the partition, or changes their order; healed by restoring the earlier replicas',
+    'reassigns the replicas of the partition, or changes their order; healed by restoring the original assignment',
   target: 'partition',
   needs: [],
   parameters: z.strictObject({
@@ -26,7 +26,9 @@ export const reassign = defineFault({
       .array(z.int())
       .nonempty()
       .optional()
-      .describe('broker ids, preferred leader first; by default the present replicas, rotated by one'),
+      .describe(
+        'broker ids, preferred leader first (default: the current replicas, rotated by one position)',
+      ),
   }),
   async inject({ cluster, admin, topic, signal }, partition, parameters) {
     const { replicas: before } = await partitionState(admin, topic, partition);
@@ -45,7 +47,7 @@ export const reassign = defineFault({
       requestReassignment(admin, topic, partition, after),
     );
     return applyDamage(signal, {
-      effect: `partition ${partition} moved to the replicas ${formatIds(after)}`,
+      effect: `partition ${partition} was reassigned to brokers ${formatIds(after)}`,
       timeoutMs,
       apply,
       async proveEffect() {

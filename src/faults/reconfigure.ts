@@ -23,17 +23,17 @@ const notSet = 'not set';
 
 export const reconfigure = defineFault({
   kind: 'reconfigure',
-  summary: 'changes the dynamic configuration; healed by restoring the earlier values',
+  summary: 'changes dynamic topic or broker settings; healed by restoring the previous values',
   leavesTraces: true,
   target: 'cluster',
   needs: [],
   parameters: z
     .strictObject({
-      topic: values.optional().describe('configuration of the topic under test; empty by default'),
-      brokers: values.optional().describe('configuration of all brokers; empty by default'),
+      topic: values.optional().describe('settings to change on the topic under test (default: none)'),
+      brokers: values.optional().describe('settings to change on all brokers (default: none)'),
     })
     .refine(({ topic, brokers }) => Object.keys({ ...topic, ...brokers }).length > 0, {
-      error: 'needs at least one key of "topic" or of "brokers"',
+      error: 'needs at least one setting in "topic" or "brokers"',
     }),
   async inject({ cluster, admin, topic, signal }, _, parameters) {
     const changes = [
@@ -41,7 +41,9 @@ export const reconfigure = defineFault({
       ...(await planChanges(admin, 'brokers', 'all-brokers', parameters.brokers)),
     ];
     if (changes.every(({ before, wanted }) => before === wanted)) {
-      throw new EnvironmentError(`the configuration is so already: ${changes.map(formatChange).join(', ')}`);
+      throw new EnvironmentError(
+        `there is nothing to change, because the cluster already has these values: ${changes.map(formatChange).join(', ')}`,
+      );
     }
     const repairs = [...Map.groupBy(changes, ({ resource }) => resource)].map(([resource, own]) => ({
       do: 'configure' as const,
@@ -49,7 +51,7 @@ export const reconfigure = defineFault({
       values: Object.fromEntries(own.map(({ key, override }) => [key, override])),
     }));
     return applyDamage(signal, {
-      effect: `every broker has ${changes.map(formatChange).join(', ')}`,
+      effect: `every broker reports ${changes.map(formatChange).join(', ')}`,
       ...storedChange({ cluster, admin }, repairs, () => applyChanges(admin, changes)),
       async proveEffect() {
         const facts: Evidence = {};
@@ -97,7 +99,9 @@ async function planChanges(
     const before = await readValue(admin, resource, key);
     // Kafka accepts unknown keys of brokers and ignores them.
     if (before === notSet && !(resource === 'all-brokers' && (await isListedOnlyWhileSet(admin, key)))) {
-      throw new UsageError(`Kafka has no configuration "${key}" of ${of}`);
+      throw new UsageError(
+        `Kafka has no ${resource === 'all-brokers' ? 'broker' : 'topic'} setting "${key}"`,
+      );
     }
     return { of, resource, key, wanted: value, before, override: await readOverride(admin, resource, key) };
   });

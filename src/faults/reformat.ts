@@ -13,12 +13,13 @@ import { defineFault } from './fault.ts';
 
 export const reformat = defineFault({
   kind: 'reformat',
-  summary: 'formats the disks of all nodes for a new cluster; healed when all nodes serve, with empty disks',
+  summary:
+    'formats the disks of all nodes as a new cluster; healed when all nodes are running again, with empty disks',
   leavesTraces: true,
   target: 'cluster',
   needs: ['processes', 'files', 'replacement'],
   parameters: z.strictObject({}),
-  validateTopology: ({ mode }) => (mode === 'zk' ? 'only KRaft formats its disks' : undefined),
+  validateTopology: ({ mode }) => (mode === 'zk' ? 'disks are formatted only in KRaft mode' : undefined),
   async inject({ cluster, signal }) {
     const { processes, files, replacement } = cluster;
     const { nodes } = cluster.topology;

@@ -22,57 +22,59 @@ const withDelay: readonly string[] = ['delay-request', 'delay-answer', 'repeat-r
 const fields = z.strictObject({
   api: z
     .union([api, z.array(api).nonempty()], {
-      error: `must be one or several of ${Object.keys(apiKeys).join(', ')}`,
+      error: `must be one or more of ${Object.keys(apiKeys).join(', ')}`,
     })
-    .describe("Kafka's name of the request, such as Produce; or a list of them"),
-  do: z.enum(requestActions).describe(`what happens: ${requestActions.join(', ')}`),
+    .describe('name of the Kafka API, such as Produce, or a list of names'),
+  do: z.enum(requestActions).describe(`what to do with matching requests: ${requestActions.join(', ')}`),
   times: z
     .int()
     .positive()
     .max(1_000)
     .optional()
-    .describe('how many requests are hit; by default all, until the fault is healed'),
+    .describe('number of requests to affect (default: all, until the fault is healed)'),
   client: z
     .string()
     .min(1)
     .optional()
     .describe(
-      `a client id, a library of the run, probe, transactions, ${eachLibrary}, or pipeline for all but those of kafka-chaos`,
+      `whose requests to affect: a client id, the name of a client library in the run, probe, transactions, ${eachLibrary}, or pipeline (all clients that do not belong to kafka-chaos)`,
     ),
-  topic: z.string().min(1).max(249).optional().describe('only requests about this topic'),
+  topic: z.string().min(1).max(249).optional().describe('affect only requests for this topic'),
   group: z
     .string()
     .min(1)
     .max(1_000)
     .optional()
-    .describe('only requests about this group or transactional id'),
+    .describe('affect only requests for this consumer group or transactional id'),
   delayMs: z
     .int()
     .positive()
     .max(120_000)
     .optional()
-    .describe('how late a request, its copy or its answer comes, in ms'),
+    .describe('delay of the request, the repeated request or the response, in ms'),
   error: namesOf(errorCodes)
     .optional()
-    .describe("for do: 'error', Kafka's name of it, such as NOT_COORDINATOR"),
+    .describe("with do: 'error', the Kafka error to return, such as NOT_COORDINATOR"),
   connection: z
     .enum(['closes', 'hangs'])
     .optional()
-    .describe('after a loss: closes (default), or hangs until the client gives up'),
+    .describe(
+      'what the connection does after a request or response is dropped: closes (default), or hangs until the client gives up',
+    ),
   withoutPartition: z
     .int()
     .nonnegative()
     .optional()
-    .describe("for do: 'old-answer', a partition that the metadata lacks"),
+    .describe("with do: 'old-answer', a partition to leave out of the stale metadata"),
   mayMiss: z
     .boolean()
     .optional()
-    .describe('whether the run counts even if no request was hit; for waits: false'),
+    .describe('with waits: false, whether the run is valid even if no request matched'),
   waits: z
     .boolean()
     .optional()
     .describe(
-      'whether the next step waits for the requests to be hit (default: true, except for old-answer)',
+      'whether the next step waits until the fault has affected the requests (default: true, except for old-answer)',
     ),
 });
 type RequestParameters = z.output<typeof fields>;
@@ -90,14 +92,15 @@ function findContradiction({ api, do: action, ...others }: RequestParameters): s
     withoutPartition: action === 'old-answer',
   };
   for (const [name, isMeant] of Object.entries(belongs) as [keyof typeof belongs, boolean][]) {
-    if (!isMeant && others[name] !== undefined) return `${action} has no ${name}`;
+    if (!isMeant && others[name] !== undefined) return `${action} does not accept ${name}`;
     if (isMeant && others[name] === undefined && (name === 'delayMs' || name === 'error'))
       return `${action} needs ${name}`;
   }
   const apis = [api].flat();
-  if (action === 'old-answer' && apis.join() !== 'Metadata') return 'old-answer works only for Metadata';
+  if (action === 'old-answer' && apis.join() !== 'Metadata')
+    return 'old-answer works only for Metadata requests';
   if (action !== 'error' || apis.every((each) => refusableApis.includes(each))) return undefined;
-  return `error works only for ${refusableApis.join(', ')}`;
+  return `error works only for these requests: ${refusableApis.join(', ')}`;
 }
 
 /** The connections with which kafka-chaos itself observes and administers. */
@@ -125,7 +128,9 @@ export async function createRule(
   const apis = [api].flat();
   const clients = client === eachLibrary ? listSenders(apis, libraries) : [client ?? 'any client'];
   if (clients.length === 0)
-    throw new UsageError(`no client library of this run sends ${apis.join(' or ')}; add --client`);
+    throw new UsageError(
+      `no client library in this run sends ${apis.join(' or ')} requests; add one with --client`,
+    );
   const topicId = topic === undefined ? '' : (await admin.topicState(topic)).topicId.replaceAll('-', '');
   const rule: RequestRule = {
     apis: apis.map((name) => apiKeys[name]),

@@ -13,8 +13,7 @@ const hitWithinMs = 30_000;
 
 const fault = defineFault({
   kind: 'request',
-  summary:
-    'loses, delays, repeats or refuses single requests or their answers; healed by forwarding all again',
+  summary: 'drops, delays, repeats or rejects requests or responses; healed by forwarding all requests again',
   target: 'links',
   needs: ['requests'],
   parameters: requestParameters,
@@ -22,7 +21,10 @@ const fault = defineFault({
     const { cluster, signal, onDamage } = context;
     const { api, do: action, times, delayMs = 0, waits = action !== 'old-answer' } = parameters;
     const links = allLinks.filter(({ service }) => !service.startsWith('zookeeper'));
-    if (links.length === 0) throw new UsageError('request: links to ZooKeeper have no requests of Kafka');
+    if (links.length === 0)
+      throw new UsageError(
+        'request: links to ZooKeeper carry no Kafka requests; choose links to brokers or controllers',
+      );
     const { rule, clients } = await createRule(context, parameters);
     const switches = cluster.requests.add(links, rule);
     const what = `${parameters.error ?? action} for ${[api].flat().join(', ')}`;
@@ -42,8 +44,8 @@ const fault = defineFault({
     const isHit = ({ matched, done }: Tally) => (times === undefined || !waits ? matched > 0 : done >= times);
     const explainMiss = () => {
       const missed = tallies.filter((tally) => !isHit(tally));
-      const counts = missed.map(({ client, done }) => `${done} of ${client}`).join(', ');
-      return `${what} hit ${counts}; these requests passed: ${listPassed(reports)}`;
+      const counts = missed.map(({ client, done }) => `${done} from ${client}`).join(', ');
+      return `${what} affected too few requests (${counts}); the proxy forwarded these requests: ${listPassed(reports)}`;
     };
 
     const active = await applyDamage(signal, {
@@ -88,18 +90,18 @@ const addUp = (client: string, tallies: RequestReport['tallies']): Tally => ({
   first: tallies.flatMap(({ first }) => first ?? []).sort((a, b) => a.atMs - b.atMs)[0] ?? null,
 });
 
-/** "java": "2 times, first Produce v11 of kafka-chaos-java at 12:00:01.250 UTC". */
+/** "java": "2 times, first Produce v11 from kafka-chaos-java at 12:00:01.250 UTC". */
 const describe = (tallies: readonly Tally[]): Facts =>
   Object.fromEntries(
     tallies.map(({ client, matched, first }) => {
       if (first === null) return [client, 'never'];
       const time = new Date(first.atMs).toISOString().slice(11, 23);
       const count = matched === 1 ? 'once:' : `${matched} times, first`;
-      return [client, `${count} ${nameApi(first.api)} v${first.version} of ${first.client} at ${time} UTC`];
+      return [client, `${count} ${nameApi(first.api)} v${first.version} from ${first.client} at ${time} UTC`];
     }),
   );
 
-/** "Produce, Metadata of kafka-chaos-java; Fetch of billing". */
+/** "Produce, Metadata from kafka-chaos-java; Fetch from billing". */
 function listPassed(reports: readonly RequestReport[]): string {
   const byClient = Map.groupBy(
     reports.flatMap(({ passed }) => Object.entries(passed)),
@@ -107,7 +109,7 @@ function listPassed(reports: readonly RequestReport[]): string {
   );
   const lists = Array.from(byClient, ([client, all]) => {
     const apis = new Set(all.flatMap(([, counts]) => Object.keys(counts).map((key) => nameApi(Number(key)))));
-    return `${[...apis].join(', ')} of ${client || 'a client without an id'}`;
+    return `${[...apis].join(', ')} from ${client || 'a client without an id'}`;
   });
   return lists.join('; ') || 'none';
 }

@@ -9,7 +9,7 @@ import { defaultPing, hasBytes, linkFault } from './link-damage.ts';
 
 export const reset = linkFault({
   kind: 'reset',
-  summary: 'drops the first answer on a connection and resets it; healed by forwarding again',
+  summary: "drops a connection's first response and resets it; healed by forwarding traffic again",
   needs: 'toxics',
   parameters: z.strictObject({
     afterMs: z
@@ -17,7 +17,7 @@ export const reset = linkFault({
       .nonnegative()
       .max(60_000)
       .default(0)
-      .describe('time from the dropped answer to the reset, in ms'),
+      .describe('time between the dropped response and the reset, in ms'),
   }),
   damage: ({ afterMs }) => {
     const timeoutMs = afterMs + defaultPing.timeoutMs;
@@ -33,7 +33,7 @@ export const reset = linkFault({
         if (reset) return `reset after ${closedMs} ms`;
         // Docker's published ports pass a reset on as an ordinary end.
         return answer === 'closed' && hasBytes(before)
-          ? `closed without an answer after ${closedMs} ms`
+          ? `closed without a response after ${closedMs} ms`
           : undefined;
       },
     };

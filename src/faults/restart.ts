@@ -9,18 +9,22 @@ import { nodeFault } from './damage.ts';
 
 export const restart = nodeFault({
   kind: 'restart',
-  summary: 'stops the process and starts it again at once; nothing to heal',
+  summary: 'stops the process and starts it again immediately; nothing to heal',
   needs: ['processes'],
   parameters: z.strictObject({
     by: z.enum(['SIGTERM', 'SIGKILL']).default('SIGTERM').describe('the signal that stops the process'),
-    withinMs: z.int().positive().default(180_000).describe('maximum time until the node serves again, in ms'),
+    withinMs: z
+      .int()
+      .positive()
+      .default(180_000)
+      .describe('maximum time to wait until the node is ready again, in ms'),
   }),
   async damage({ cluster, signal }, node, { by, withinMs }) {
     const { processes } = cluster;
     const before = await requireRunning(cluster, node, 'restarted');
     let wasSignalled = false;
     return {
-      effect: `${node.name} serves again after its restart`,
+      effect: `${node.name} is ready again after its restart`,
       timeoutMs: withinMs,
       async apply() {
         wasSignalled = true;

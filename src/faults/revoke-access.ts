@@ -10,7 +10,7 @@ import { storedChange } from './stored-change.ts';
 
 export const revokeAccess = defineFault({
   kind: 'revoke-access',
-  summary: 'forbids the clients to read or write the topic under test; healed by allowing it again',
+  summary: 'denies the clients access to the topic under test; healed by removing the ACL that denies it',
   leavesTraces: true,
   target: 'cluster',
   needs: ['acls'],
@@ -18,7 +18,7 @@ export const revokeAccess = defineFault({
     operation: z
       .enum(['READ', 'WRITE', 'ALL'])
       .default('ALL')
-      .describe('the forbidden operation, as Kafka names it: READ, WRITE or ALL'),
+      .describe('the ACL operation to deny: READ, WRITE or ALL'),
   }),
   async inject({ cluster, admin, topic, signal }, _, { operation }) {
     const { clientAccess, acls } = cluster;
@@ -41,9 +41,9 @@ export const revokeAccess = defineFault({
       };
     };
     return applyDamage(signal, {
-      effect: `${user} may not ${operation} the topic`,
+      effect: `${user} is denied the operation ${operation} on the topic`,
       ...storedChange({ cluster, admin }, [repair], async () => {
-        if (!(await createAcls(admin, [rule]))) throw refuse('it has no authorizer, so nothing is forbidden');
+        if (!(await createAcls(admin, [rule]))) throw refuse('it has no authorizer, so ACLs have no effect');
       }),
       async proveEffect() {
         // Brokers do not tell the value of super.users.
@@ -51,7 +51,7 @@ export const revokeAccess = defineFault({
         const { answering, allowing } = await ask();
         if (isKnown && answering > 0 && allowing === answering) {
           throw refuse(
-            `${user} is a super user, whom Kafka forbids nothing; use a login that has its permissions from ACLs`,
+            `${user} is a super user, so ACLs do not apply to it; use a login that gets its permissions from ACLs`,
           );
         }
         return answering > 0 && allowing === 0

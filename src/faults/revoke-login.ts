@@ -10,7 +10,7 @@ const refused = 'SASL_AUTHENTICATION_FAILED';
 
 export const revokeLogin = defineFault({
   kind: 'revoke-login',
-  summary: 'changes the password of the clients (SCRAM); healed by the old password',
+  summary: "changes the clients' SCRAM password on the brokers; healed by restoring the old password",
   leavesTraces: true,
   target: 'cluster',
   needs: ['logins'],

@@ -8,15 +8,16 @@ const pieces = 20;
 
 export const slice = linkFault({
   kind: 'slice',
-  summary: 'delivers the data of links in small pieces; healed by delivering it whole',
+  summary:
+    'splits the data on network links into small chunks; healed by forwarding the data unchanged again',
   needs: 'toxics',
   parameters: z.strictObject({
-    bytes: z.int().min(2).max(10_000).default(100).describe('size of a piece, in bytes'),
-    delayMs: z.int().positive().max(1_000).default(5).describe('pause before each piece, in ms'),
+    bytes: z.int().min(2).max(10_000).default(100).describe('size of each chunk, in bytes'),
+    delayMs: z.int().positive().max(1_000).default(5).describe('delay before each chunk, in ms'),
     direction,
   }),
   damage: ({ bytes, delayMs, direction }) => ({
-    effect: `data arrives in pieces of ${bytes} bytes, ${delayMs} ms apart`,
+    effect: `data arrives in chunks of ${bytes} bytes, ${delayMs} ms apart`,
     how: {
       does: 'add toxic',
       toxic: {
@@ -35,7 +36,7 @@ export const slice = linkFault({
       if (lastMs === null || connectMs === null) return undefined;
       const durationMs = lastMs - connectMs;
       return durationMs >= (delayMs * pieces) / 4 && (direction === 'requests' || reads > before.reads)
-        ? `${reads} pieces in ${durationMs.toFixed(0)} ms (before: ${before.reads})`
+        ? `${reads} chunks in ${durationMs.toFixed(0)} ms (before: ${before.reads})`
         : undefined;
     },
   }),

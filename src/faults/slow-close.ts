@@ -8,10 +8,14 @@ import { defaultPing, linkFault } from './link-damage.ts';
 
 export const slowClose = linkFault({
   kind: 'slow-close',
-  summary: 'delays the end of connections over links; healed by removing the delay',
+  summary: 'delays the closing of connections; healed by removing the delay',
   needs: 'toxics',
   parameters: z.strictObject({
-    delayMs: z.int().positive().max(60_000).describe('delay of the end of a connection, in ms'),
+    delayMs: z
+      .int()
+      .positive()
+      .max(60_000)
+      .describe('how long the closing of a connection is delayed, in ms'),
   }),
   damage: ({ delayMs }) => {
     const timeoutMs = delayMs + defaultPing.timeoutMs;

@@ -14,24 +14,28 @@ const stalledForMs = 1_000;
 
 export const slowDisk = nodeFault({
   kind: 'slow-disk',
-  summary: 'delays writes and flushes of a disk, or stalls them; healed when the disk is fast again',
+  summary: 'slows down or stalls disk writes and flushes; healed by removing the delay',
   needs: ['processes', 'slowDisks'],
   parameters: z.strictObject({
     delayMs: z
       .union([z.int().positive().max(60_000), z.literal('stall')], {
-        error: 'must be a number of ms up to 60000, or stall',
+        error: 'must be a number of milliseconds up to 60000, or "stall"',
       })
       .default('stall')
-      .describe('how long each write and each flush takes, in ms, or "stall": until the fault is healed'),
+      .describe(
+        'how long each write and each flush takes, in ms, or "stall" to block them until the fault is healed',
+      ),
     operations: z
       .enum([...diskOperations, 'both'])
       .default('both')
-      .describe('what is slow: writes, flushes or both'),
+      .describe('which operations are slow: writes, flushes or both'),
     folder: z
       .string()
-      .regex(/^(?!\/)(?!.*\.\.)[^\n]+$/, 'is no folder in the data directory')
+      .regex(/^(?!\/)(?!.*\.\.)[^\n]+$/, 'must be a relative path inside the data directory')
       .default('.')
-      .describe('a folder in the data directory, such as one of several log directories'),
+      .describe(
+        'slow down only this folder inside the data directory, such as one of several log directories',
+      ),
   }),
   async damage({ cluster }, node, { delayMs, operations, folder }) {
     const { slowDisks } = cluster;

@@ -32,7 +32,8 @@ export const stop = nodeFault({
       async proveEffect() {
         const { running, exitCode, finishedAt } = await cluster.processes.state(node);
         if (running) return undefined;
-        if (exitCode === sigkillExitCode) throw new EnvironmentError(`${node.name} was killed instead`);
+        if (exitCode === sigkillExitCode)
+          throw new EnvironmentError(`${node.name} was killed before it could shut down cleanly`);
         return { pid, exitCode, finishedAt, shutdownMs: Math.round(performance.now() - startMs) };
       },
       // The process may still be shutting down.

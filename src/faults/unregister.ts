@@ -16,13 +16,14 @@ import { nodeFault } from './damage.ts';
 
 export const unregister = nodeFault({
   kind: 'unregister',
-  summary: 'unregisters a live broker; healed by a restart, after which it registers again',
+  summary:
+    'unregisters a running broker from the cluster; healed by restarting the broker, which then registers again',
   leavesTraces: true,
   needs: ['processes'],
   parameters: z.strictObject({}),
   validateTopology: ({ mode }) =>
     mode === 'zk'
-      ? 'only KRaft knows registration without a live session; in ZooKeeper mode, a broker is registered until its session ends'
+      ? 'brokers can be unregistered only in KRaft mode; in ZooKeeper mode, a broker stays registered until its session ends'
       : undefined,
   async damage({ cluster, admin }, node) {
     if (!node.roles.includes('broker'))

@@ -12,7 +12,7 @@ import { waitForSessionEnd } from './session-end.ts';
 
 export const wipe = nodeFault({
   kind: 'wipe',
-  summary: 'replaces the process by a new one with an empty disk; healed when the new process serves',
+  summary: 'replaces the node with a new one that has an empty disk; healed when the new node is ready',
   leavesTraces: true,
   needs: ['processes', 'files', 'replacement'],
   parameters: z.strictObject({}),

@@ -5,13 +5,14 @@ import { nodeFault } from './damage.ts';
 
 export const wrongCertificate = nodeFault({
   kind: 'wrong-certificate',
-  summary: 'gives a broker a certificate that its clients do not trust; healed by a trusted one',
+  summary:
+    'gives a broker a certificate that its clients do not trust; healed by installing a trusted certificate',
   leavesTraces: true,
   needs: ['certificates', 'processes'],
   parameters: z.strictObject({}),
   damage: ({ cluster }, node) =>
     damageCertificate(cluster, node, {
-      effect: 'shows a certificate of an unknown authority',
+      effect: 'presents a certificate signed by an unknown CA',
       // Kafka refuses such a certificate for the connections between brokers.
       listener: 'clients',
       certificate: { isTrusted: false },

@@ -35,7 +35,7 @@ describe('a failed injection does not undo another fault:', () => {
 });
 
 test.each<[FaultKind, RegExp | undefined]>([
-  ['kill', /broker-1 was killed, but the healing of another fault started it again/],
+  ['kill', /broker-1 was killed, but it was started again when another fault was healed/],
   ['restart', undefined],
 ])('%s does not wait for a process that is started again at once', async (kind, problem) => {
   const simulation = new SimulatedCluster('kraft');

@@ -81,7 +81,7 @@ describe.each(titled)('%s', (_, each) => {
     simulation.hideChanges();
     const shown: boolean[] = [];
     simulation.failure = () => void shown.push(shows());
-    await expect(inject()).rejects.toThrow(/^no effect within/);
+    await expect(inject()).rejects.toThrow(/^the fault had no effect within/);
     shown.push(shows());
     simulation.showChanges();
     await vi.advanceTimersByTimeAsync(10_000);
@@ -154,7 +154,7 @@ describe('rejects a target in the wrong state, and does not change it:', () => {
     ['kill', dead, 'broker-1 cannot be killed: it is not running'],
     ['stop', dead, 'broker-1 cannot be stopped: it is not running'],
     ['restart', dead, 'broker-1 cannot be restarted: it is not running'],
-    ['out-of-memory', dead, 'broker-1 cannot be left without memory: it is not running'],
+    ['out-of-memory', dead, 'broker-1 cannot be given a memory limit: it is not running'],
     ['corrupt', dead, 'broker-1 cannot be stopped: it is not running', { file: 'partition' }],
     ['lose-metadata', dead, 'broker-1 cannot be killed: it is not running'],
     ['reformat', dead, 'broker-1 cannot be formatted: it is not running'],
@@ -162,14 +162,18 @@ describe('rejects a target in the wrong state, and does not change it:', () => {
     ['latency', refusing, 'broker-1->broker-2 already refuses connections', { latencyMs: 9 }],
     ['cut', refusing, 'broker-1->broker-2 already refuses connections'],
     ['flap', refusing, 'broker-1->broker-2 already refuses connections'],
-    ['elect-preferred', undefined, 'partition 0 is led by its preferred replica, broker 1, already'],
+    [
+      'elect-preferred',
+      undefined,
+      'there is nothing to elect: the preferred replica, broker 1, is already the leader of partition 0',
+    ],
     ['reassign', undefined, 'the replicas of partition 0 are already 1,2,3', { replicas: [1, 2, 3] }],
     [
-      ...(['reconfigure', undefined, 'the configuration is so already: min.insync.replicas=2'] as const),
+      ...(['reconfigure', undefined, 'the cluster already has these values: min.insync.replicas=2'] as const),
       { topic: { 'min.insync.replicas': '2' } },
     ],
     [
-      ...(['reconfigure', undefined, 'Kafka has no configuration "no.such.key" of brokers'] as const),
+      ...(['reconfigure', undefined, 'Kafka has no broker setting "no.such.key"'] as const),
       { brokers: { 'no.such.key': '1' } },
     ],
   ])('%s', async (kind, first, message, parameters = {}) => {

@@ -30,9 +30,9 @@ test('without a target, it is for the links of clients', () => {
 
 test.each([
   [{ api: 'Produce', do: 'delay-answer' }, 'delay-answer needs delayMs'],
-  [{ api: 'Produce', do: 'lose-answer', delayMs: 5 }, 'lose-answer has no delayMs'],
+  [{ api: 'Produce', do: 'lose-answer', delayMs: 5 }, 'lose-answer does not accept delayMs'],
   [{ api: 'Heartbeat', do: 'error' }, 'error needs error'],
-  [{ api: 'Fetch', do: 'error', error: 'NOT_COORDINATOR' }, 'error works only for Produce, '],
+  [{ api: 'Fetch', do: 'error', error: 'NOT_COORDINATOR' }, 'error works only for these requests: Produce, '],
   [{ api: 'Produce', do: 'old-answer' }, 'old-answer works only for Metadata'],
 ])('refuses %j', (parameters, message) => {
   expect(requestParameters.safeParse(parameters).error?.issues[0]?.message).toContain(message);

@@ -69,7 +69,7 @@ describe('corrupt', () => {
   ] as const)('rejects missing files: in %s mode, %s has no %s', async (mode, name, file) => {
     const simulation = new SimulatedCluster(mode);
     const injected = inject(simulation, { kind: 'corrupt', with: { file }, names: [name] });
-    await expect(injected).rejects.toThrow(new UsageError(`${name} has no ${file} that could be damaged`));
+    await expect(injected).rejects.toThrow(new UsageError(`${name} has no ${file} file to corrupt`));
     expect(simulation.operations).toEqual([]);
   });
 
@@ -161,7 +161,7 @@ describe('lose-metadata', () => {
 });
 
 test.each([
-  ['ignored', /^not possible in this cluster: application is a super user, whom Kafka forbids nothing/],
+  ['ignored', /^not possible in this cluster: application is a super user, so ACLs do not apply to it/],
   ['missing', /^not possible in this cluster: it has no authorizer/],
 ] as const)('revoke-access says at once why ACLs are %s', async (acls, reason) => {
   const simulation = new SimulatedCluster('kraft');
@@ -209,7 +209,7 @@ describe('in ZooKeeper mode', () => {
   });
 
   test('unregister is not supported; in KRaft it accepts only brokers', async () => {
-    expect(unregister.validateTopology?.(new SimulatedCluster('zk').topology)).toMatch(/^only KRaft/);
+    expect(unregister.validateTopology?.(new SimulatedCluster('zk').topology)).toMatch(/only in KRaft mode/);
     expect(unregister.validateTopology?.(new SimulatedCluster('kraft').topology)).toBeUndefined();
     const injected = inject(new SimulatedCluster('kraft'), { kind: 'unregister', names: ['controller-1'] });
     await expect(injected).rejects.toThrow(UsageError);
@@ -246,7 +246,7 @@ describe('the partition of a ZooKeeper leader', () => {
   test('is not healed while Toxiproxy still damages the link', async () => {
     const { simulation, fault } = await parted();
     simulation.zookeeperLeader = 'zookeeper-2';
-    await expect(fault.awaitHealed()).rejects.toThrow(/^not healed within 120 s/);
+    await expect(fault.awaitHealed()).rejects.toThrow(/^the fault was not healed within 120 s/);
   });
 });
 
