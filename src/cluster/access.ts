@@ -1,24 +1,27 @@
 /** How clients get into a cluster: its servers, TLS, and a login. Every client library gets this one value. */
 
 export interface Access {
-  /** `host:port` of each broker, in the order of the topology. The list of a watched cluster grows when brokers join. */
+  /** `host:port` of each broker, in the order of the nodes. For a watched cluster, the list grows when brokers join. */
   bootstrapServers: readonly string[];
-  /** Missing: plain text. */
+  /** Undefined if connections are not encrypted. */
   tls?: Tls;
   login?: Login;
 }
 
-/** Certificates and keys are PEM. */
+/** TLS settings. Certificates and keys are in PEM format. */
 export interface Tls {
-  /** The authorities that are trusted. */
+  /** The trusted CA certificates. */
   ca: string;
-  /** The client's own certificate with its chain, for brokers that demand one. */
+  /** The client certificate with its chain, for brokers that require one. */
   certificate?: string;
-  /** The key of the certificate, not encrypted. */
+  /** The unencrypted private key of the client certificate. */
   key?: string;
-  /** Whether a broker's certificate has to name the broker's address. */
+  /** Whether the client verifies that a broker's certificate matches the broker's host name. */
   checksHostName: boolean;
-  /** Accepts any certificate: because the user wants it, or to repair a broker whose certificate is the problem. */
+  /**
+   * Accepts any certificate, either because the user asked for that or to repair a broker that has an invalid
+   * certificate.
+   */
   trustsAnybody?: boolean;
 }
 

@@ -24,8 +24,10 @@ export function listLogDirectories({ cluster }: ClusterSettings): string[] {
 export function checkClusterSettings(settings: ClusterSettings): void {
   for (const [key, value] of Object.entries(settings.cluster ?? {})) {
     const names = Object.keys(allowed).join(', ');
-    if (!(key in allowed)) throw new UsageError(`the cluster has no setting "${key}", only ${names}`);
-    if (!allowed[key]!.test(value)) throw new UsageError(`cluster:${key} cannot be "${value}"`);
+    if (!(key in allowed))
+      throw new UsageError(`there is no cluster setting "${key}"; the cluster settings are ${names}`);
+    if (!allowed[key]!.test(value))
+      throw new UsageError(`"${value}" is not a valid value for cluster:${key}`);
   }
   getSecurity(settings);
 }
@@ -35,6 +37,6 @@ export function rejectUnsupportedCluster(mode: Mode, kafkaVersion: string, setti
   checkClusterSettings(settings);
   rejectUnsupportedSecurity(mode, kafkaVersion, settings);
   if (hasDynamicQuorum(settings) && (mode !== 'kraft' || compareVersions(kafkaVersion, '3.9') < 0)) {
-    throw new UsageError('a dynamic quorum needs mode kraft, and Kafka 3.9 or newer');
+    throw new UsageError('a dynamic quorum needs --mode kraft and Kafka 3.9 or newer');
   }
 }

@@ -53,7 +53,7 @@ export type ClusterWith<Names extends AbilityName> = Cluster & Pick<Abilities, N
 /** @returns why the cluster does not have all of these abilities, as the end of a sentence; undefined if it has */
 export function explainMissing(cluster: Cluster, names: readonly AbilityName[]): string | undefined {
   const missing = names.find((name) => cluster[name] === undefined);
-  return missing && (cluster.explainMissing?.(missing) ?? `this cluster has no ability "${missing}"`);
+  return missing && (cluster.explainMissing?.(missing) ?? `this cluster does not support "${missing}"`);
 }
 
 /** @throws UsageError if the cluster does not have all of these abilities */

@@ -27,6 +27,6 @@ export async function readMetric({ java }: ClusterWith<'java'>, node: Node, name
     ...['--one-time', '--report-format', 'properties'],
   ]);
   const value = /:Value=(-?\d+(?:\.\d+)?)\s*$/m.exec(printed)?.[1];
-  if (value === undefined) throw new EnvironmentError(`${node.name} has no metric ${name}`);
+  if (value === undefined) throw new EnvironmentError(`${node.name} does not report the metric ${name}`);
   return Number(value);
 }

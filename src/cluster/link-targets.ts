@@ -19,7 +19,7 @@ import { clients, clientsIn, isClients, type Link, type Node, services, type Top
 /** `others` are the nodes that are not at the other end. `everyone` also includes the clients. */
 const endNames = [clients, 'others', 'everyone'] as const;
 const end = z.union([z.enum(endNames), nodeTarget], {
-  error: `is no end of links; "${programName} list targets" shows all targets`,
+  error: `is not a valid end of a link; "${programName} list targets" shows all targets`,
 });
 const service = z.enum(services).optional();
 
@@ -28,38 +28,40 @@ export const linkTargetForms = [
   {
     form: '{ from: END, to: END }',
     summary:
-      "links in one direction; an END is a target of nodes, 'clients', 'others' (all other nodes) or 'everyone' (with clients)",
+      "links in one direction; END is a node target, 'clients', 'others' (all other nodes) or 'everyone' (all other nodes and the clients)",
     schema: z.strictObject({ from: end, to: end, service }),
   },
   {
     form: '{ between: END, and: END }',
     summary:
-      'links in both directions; between two nodes this is a partial partition, because the others still reach both',
+      'links in both directions; between two nodes this is a partial partition, because the other nodes can still reach both',
     schema: z.strictObject({ between: end, and: end, service }),
   },
   {
     form: '{ isolate: NODES }',
-    summary: 'all links between these nodes and the other nodes; `clients: true` adds the links of clients',
+    summary:
+      'all links between these nodes and the other nodes; `clients: true` also includes the links from clients',
     schema: z.strictObject({ isolate: nodeTarget, clients: z.boolean().default(false), service }),
   },
   {
     form: "{ zone: 'NAME' }",
-    summary: 'all links into the zone and out of it, also those of clients',
+    summary: 'all links into and out of the zone, including the links from clients',
     schema: z.strictObject({ zone: z.string(), service }),
   },
   {
     form: '{ bridge: ROLE }',
-    summary: 'two halves of the role that only one node, chosen by the seed, can still reach',
+    summary:
+      'splits the nodes with this role into two halves; only one node, chosen at random (see --seed), can still reach both halves',
     schema: z.strictObject({ bridge: z.enum(targetRoles), service }),
   },
   {
     form: '{ ring: ROLE }',
-    summary: 'each node of the role reaches only its two neighbours; needs at least four nodes',
+    summary: 'each node with this role can reach only its two neighbours; needs at least four nodes',
     schema: z.strictObject({ ring: z.enum(targetRoles), service }),
   },
   {
     form: "{ link: 'SOURCE->DESTINATION' }",
-    summary: `the link of this name; all other targets accept \`service\`: ${services.join(', ')}`,
+    summary: `the link with this name; the other link targets can be limited to one \`service\`: ${services.join(', ')}`,
     schema: z.strictObject({ link: z.string() }),
   },
 ] as const;
@@ -159,7 +161,7 @@ export function validateLinkTarget(
   const { mode, links } = topology;
   if ('link' in target) {
     if (links.some(({ name }) => name === target.link)) return undefined;
-    return `there is no link "${target.link}" in mode ${mode}; links are named like ${links[0]!.name}`;
+    return `there is no link "${target.link}" in ${mode} mode; link names look like ${links[0]!.name}`;
   }
   for (const each of getNodeTargets(target)) {
     const reason = validateNodeTarget(each, topology, partitions);
@@ -167,7 +169,7 @@ export function validateLinkTarget(
   }
   return listSelectors(target, topology).some((select) => findLinks(target, topology, select).length > 0)
     ? undefined
-    : `${describeLinkTarget(target)}: there is no such link in mode ${mode}`;
+    : `${describeLinkTarget(target)}: there is no such link in ${mode} mode`;
 }
 
 /** Lists possible selections of nodes: each selection for one end with each selection for the other end. */
@@ -203,12 +205,13 @@ export function describeLinkTarget(target: LinkTarget): string {
   if ('between' in target) {
     return `links between ${describe(target.between)} and ${describe(target.and)}${only}`;
   }
-  if ('zone' in target) return `links into zone ${target.zone} and out of it${only}`;
+  if ('zone' in target) return `links into and out of zone ${target.zone}${only}`;
   if ('isolate' in target) {
     return `links between ${describe(target.isolate)} and ${target.clients ? 'everyone' : 'all other nodes'}${only}`;
   }
-  if ('bridge' in target) return `links between two halves of role ${target.bridge}, except one node${only}`;
-  return `links within role ${target.ring}, except those between neighbours${only}`;
+  if ('bridge' in target)
+    return `links between two halves of the ${target.bridge} nodes, except the links of one bridge node${only}`;
+  return `links between ${target.ring} nodes that are not neighbours in a ring${only}`;
 }
 
 /**
@@ -216,7 +219,7 @@ export function describeLinkTarget(target: LinkTarget): string {
  * are chosen.
  */
 export function describeLinkSelection(target: LinkTarget, topology: Topology): string {
-  if ('bridge' in target) return 'the node and the halves are chosen by the seed';
+  if ('bridge' in target) return 'the bridge node and the two halves are chosen at random (see --seed)';
   const open = getNodeTargets(target).filter((each) => !hasFixedNodes(each));
   if (open.length > 0) {
     return open
@@ -229,7 +232,7 @@ export function describeLinkSelection(target: LinkTarget, topology: Topology): s
 
 export const linkTarget = z.union(
   linkTargetForms.map(({ schema }) => schema) as unknown as readonly [z.ZodType<LinkTarget>],
-  { error: `must name links; "${programName} list targets" shows how` },
+  { error: `must be a link target; "${programName} list targets" shows all targets` },
 );
 
 /**

@@ -71,13 +71,13 @@ export function explainUnsupported(mode: Mode, kafkaVersion: string): string | u
   // "3.2" is a release without a patch here, and too old.
   const isOldRelease = /^\d+\.\d+$/.test(kafkaVersion) && compareVersions(kafkaVersion, '3.3') < 0;
   if (!isOldRelease && !/^\d+\.\d+\.\d+$/.test(kafkaVersion)) {
-    return `"${kafkaVersion}" is not a Kafka version such as ${defaultKafkaVersion}`;
+    return `"${kafkaVersion}" is not a valid Kafka version; specify a full version such as ${defaultKafkaVersion}`;
   }
   if ((mode === 'zk' || mode === 'zk-to-kraft') && compareVersions(kafkaVersion, '4.0') >= 0) {
     return `Kafka ${kafkaVersion} has no ZooKeeper mode: it was removed in Kafka 4.0; use --kafka ${defaultKafkaVersion} or --mode kraft`;
   }
   if (compareVersions(kafkaVersion, '3.3') < 0) {
-    return `Kafka ${kafkaVersion} is too old: kafka-chaos runs Kafka 3.3 and newer`;
+    return `Kafka ${kafkaVersion} is too old: kafka-chaos supports Kafka 3.3 and newer`;
   }
   return undefined;
 }

@@ -40,7 +40,7 @@ export async function waitUntilServing(
   if (timeout.aborted) {
     throw new EnvironmentError(`${node.name} was not ready within ${startTimeoutMs / 1000} s${reason}`);
   }
-  throw new NodeStoppedError(`${node.name} stopped before it was ready${reason}`);
+  throw new NodeStoppedError(`${node.name} exited before it was ready${reason}`);
 }
 
 export class NodeStoppedError extends EnvironmentError {}

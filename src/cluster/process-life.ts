@@ -30,7 +30,7 @@ export async function requireRunning(
   if (state && isUp(state)) return state;
   const reason = state
     ? `it is ${state.paused ? 'frozen' : 'not running'}`
-    : `it has not answered at its address for ${answersWithinMs / 1_000} s`;
+    : `it has not responded at its address for ${answersWithinMs / 1_000} s`;
   throw new EnvironmentError(`${node.name} cannot be ${action}: ${reason}`);
 }
 

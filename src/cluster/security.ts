@@ -21,7 +21,7 @@ export function parseSecurity(text: string): Security {
   if (protocol !== undefined && (needsLogin ? mechanism !== undefined : login === undefined))
     return { protocol, ...(mechanism !== undefined && { mechanism }) };
   throw new UsageError(
-    `"${text}" is no security such as SASL_SSL:SCRAM-SHA-512; use ${protocols.slice(0, 2).join(', ')}, or SASL_SSL or SASL_PLAINTEXT with ${mechanisms.join(', ')}`,
+    `"${text}" is not a valid security setting; use ${protocols.slice(0, 2).join(', ')}, or SASL_SSL or SASL_PLAINTEXT with a mechanism (${mechanisms.join(', ')}), for example SASL_SSL:SCRAM-SHA-512`,
   );
 }
 
@@ -40,17 +40,17 @@ export function rejectUnsupportedSecurity(mode: Mode, kafkaVersion: string, sett
   const hasScram = mode === 'zk' || mode === 'zk-to-kraft' || compareVersions(kafkaVersion, '3.5') >= 0;
   if (mechanism?.startsWith('SCRAM') && !hasScram) {
     throw new UsageError(
-      `Kafka ${kafkaVersion} has no ${mechanism} in KRaft mode; use 3.5 or newer, or SASL_SSL:PLAIN`,
+      `Kafka ${kafkaVersion} does not support ${mechanism} in KRaft mode; use Kafka 3.5 or newer, or SASL_SSL:PLAIN`,
     );
   }
 }
 
 /** Why a cluster lacks the abilities that depend on its security. */
 export const missingForSecurity = {
-  requests: 'TLS hides its requests',
-  acls: 'everybody may do everything; use --security SSL',
+  requests: 'its requests are encrypted with TLS, so the proxy cannot read them',
+  acls: 'it does not authenticate clients, so ACLs do not apply; use --security SSL',
   certificates: 'its brokers have no certificates; use --security SSL',
-  logins: 'its clients have no SCRAM login; use --security SASL_SSL:SCRAM-SHA-512',
+  logins: 'its clients do not use SCRAM; use --security SASL_SSL:SCRAM-SHA-512',
 } as const;
 
 /** @returns why a cluster that boots with these settings will lack one of the abilities; undefined if security is no obstacle */

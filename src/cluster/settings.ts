@@ -74,12 +74,12 @@ export function rejectUnknownSettings(
 ): void {
   rejectReservedSettings(settings);
   rejectKeys(settings, (role, key, value) => {
-    if (role === 'zookeeper' && !isZooKeeperKey(key)) return `ZooKeeper knows no setting "${key}"`;
+    if (role === 'zookeeper' && !isZooKeeperKey(key)) return `ZooKeeper has no setting "${key}"`;
     if (findNodes(topology, role).length === 0) return `a cluster in ${topology.mode} mode has no ${role}`;
     if (role === 'zookeeper' || kafkaKeys === undefined) return undefined;
     const documented = kafkaKeys.get(key);
     if (authorizerKeys.has(key)) return undefined;
-    if (documented === undefined) return `Kafka ${kafkaVersion} knows no setting "${key}"`;
+    if (documented === undefined) return `Kafka ${kafkaVersion} has no setting "${key}"`;
     const rule = findBrokenRule(value, documented);
     return rule && `${value} ${rule}`;
   });
@@ -138,7 +138,7 @@ export function rejectUnreadSettings(mode: Mode, settings: Settings): void {
     const effective = effectiveOn[key] ?? role;
     if (role === 'zookeeper' || effective === role || settings[effective]?.[key] !== undefined)
       return undefined;
-    return `in ${mode} mode it takes effect on ${effective}s; say ${effective}:${key}`;
+    return `in ${mode} mode, only ${effective}s use this setting; set ${effective}:${key} instead`;
   });
 }
 
@@ -200,11 +200,11 @@ const wholeNumbers = new Set(['short', 'int', 'long']);
 /** @returns why Kafka refuses a value, such as "is not a whole number"; undefined if the documentation allows it */
 export function findBrokenRule(value: string, { type, validValues }: DocumentedSetting): string | undefined {
   const text = value.trim();
-  if (type === 'boolean') return /^(true|false)$/i.test(text) ? undefined : 'is not true or false';
+  if (type === 'boolean') return /^(true|false)$/i.test(text) ? undefined : 'is neither true nor false';
   if (wholeNumbers.has(type) && !/^[+-]?\d+$/.test(text)) return 'is not a whole number';
   if (type === 'double' && (text === '' || Number.isNaN(Number(text)))) return 'is not a number';
   const [range, least, most = Infinity] = /^\[(-?[\d.]+),\.\.\.(?:,([\d.]+))?\]$/.exec(validValues) ?? [];
   if (range === undefined) return undefined;
   if (Number(text) < Number(least)) return `is less than ${least}`;
-  return Number(text) > Number(most) ? `is more than ${most}` : undefined;
+  return Number(text) > Number(most) ? `is greater than ${most}` : undefined;
 }

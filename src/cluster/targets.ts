@@ -23,7 +23,7 @@ export const nodeTargetForms = [
   },
   {
     form: '{ followerOf: PARTITION }',
-    summary: 'one follower of the partition, chosen by the seed',
+    summary: 'one follower of the partition, chosen at random (see --seed)',
     schema: z.strictObject({ followerOf: partition }),
   },
   {
@@ -43,7 +43,7 @@ export const nodeTargetForms = [
   },
   {
     form: "'standby-controller'",
-    summary: 'a controller that is not active, chosen by the seed',
+    summary: 'a standby controller, chosen at random (see --seed)',
     schema: z.literal('standby-controller'),
   },
   {
@@ -53,52 +53,53 @@ export const nodeTargetForms = [
   },
   {
     form: "'zookeeper-follower'",
-    summary: 'a follower in the ZooKeeper ensemble, chosen by the seed',
+    summary: 'a follower in the ZooKeeper ensemble, chosen at random (see --seed)',
     schema: z.literal('zookeeper-follower'),
   },
   {
     form: "'group-coordinator'",
-    summary: 'the coordinator of the consumer group of kafka-chaos',
+    summary: 'the coordinator of the consumer group that kafka-chaos uses',
     schema: z.literal('group-coordinator'),
   },
   {
     form: "'transaction-coordinator'",
-    summary: 'the coordinator of the transactional id of kafka-chaos',
+    summary: 'the coordinator of the transactional id that kafka-chaos uses',
     schema: z.literal('transaction-coordinator'),
   },
   {
     form: "'pipeline-coordinator'",
-    summary: "the coordinator of the pipeline's transactions, or else of its consumer group",
+    summary: "the pipeline's transaction coordinator, or its group coordinator if it uses no transactions",
     schema: z.literal('pipeline-coordinator'),
   },
   {
     form: '{ any: COUNT, of: ROLE }',
-    summary: 'this number of nodes of the role, chosen by the seed',
+    summary: 'this many nodes with the role, chosen at random (see --seed)',
     schema: z.strictObject({ any: z.int().positive(), of: role }),
   },
   {
     form: '{ minorityOf: ROLE }',
-    summary: 'the largest minority of the role, chosen by the seed',
+    summary: 'the largest possible minority of the nodes with this role, chosen at random (see --seed)',
     schema: z.strictObject({ minorityOf: role }),
   },
   {
     form: '{ majorityOf: ROLE }',
-    summary: 'the smallest majority of the role, chosen by the seed',
+    summary: 'the smallest possible majority of the nodes with this role, chosen at random (see --seed)',
     schema: z.strictObject({ majorityOf: role }),
   },
   {
     form: '{ allOf: ROLE }',
-    summary: `every node of the role; a ROLE is one of ${targetRoles.join(', ')}`,
+    summary: `every node with this role; ROLE is one of ${targetRoles.join(', ')}`,
     schema: z.strictObject({ allOf: role }),
   },
   {
     form: "{ zone: 'NAME' }",
-    summary: 'every node in the zone, which is its `broker.rack`; for links, the clients in the zone too',
+    summary:
+      'every node in the zone (its `broker.rack`); network faults also include the clients in the zone',
     schema: z.strictObject({ zone: z.string() }),
   },
   {
     form: "{ node: 'NAME' }",
-    summary: 'the node of this name, such as broker-1',
+    summary: 'the node with this name, such as broker-1',
     schema: z.strictObject({ node: z.string() }),
   },
 ] as const;
@@ -176,25 +177,25 @@ export function validateNodeTarget(
 ): string | undefined {
   const partition = getPartition(target);
   if (partition !== undefined && partition >= partitions) {
-    return `partition ${partition} is a target, but the topic has only ${partitions} partitions`;
+    return `the target is partition ${partition}, but the topic has only ${partitions} partitions`;
   }
   const { length } = findCandidates(target, topology);
   if (length === 0 && typeof target === 'object' && 'node' in target) {
     const names = topology.nodes.map(({ name }) => name).join(', ');
-    return `there is no node "${target.node}" in mode ${topology.mode}, only ${names}`;
+    return `there is no node "${target.node}" in ${topology.mode} mode; the nodes are ${names}`;
   }
   if (length === 0 && typeof target === 'object' && 'zone' in target) {
     const zones = listZones(topology).join(', ');
     return zones === ''
-      ? `zone ${target.zone} is a target, but the cluster has no zones; use --zones 3`
-      : `there is no zone "${target.zone}", only ${zones}`;
+      ? `the target is zone ${target.zone}, but the cluster has no zones; use --zones 3`
+      : `there is no zone "${target.zone}"; the zones are ${zones}`;
   }
   const refusal = `${describeNodeTarget(target)} cannot be a target`;
-  if (length === 0) return `${refusal}: mode ${topology.mode} has no such node`;
+  if (length === 0) return `${refusal}: there is no such node in ${topology.mode} mode`;
   const count = countTargets(target, topology);
-  if (count === 0 || count > length) return `${refusal}: the cluster has only ${length}`;
+  if (count === 0 || count > length) return `${refusal}: the cluster has only ${length} of these nodes`;
   if ((target === 'standby-controller' || target === 'zookeeper-follower') && length < 2) {
-    return `${refusal}: the cluster has only one node of that role`;
+    return `${refusal}: the cluster has only one node with that role`;
   }
   return undefined;
 }
@@ -206,10 +207,10 @@ export function describeNodeTarget(target: NodeTarget): string {
   if ('followerOf' in target) return `a follower of partition ${target.followerOf}`;
   if ('followersOf' in target) return `all followers of partition ${target.followersOf}`;
   if ('isrOf' in target) return `every in-sync replica of partition ${target.isrOf}`;
-  if ('any' in target) return `${target.any} of role ${target.of}`;
-  if ('minorityOf' in target) return `a minority of role ${target.minorityOf}`;
-  if ('majorityOf' in target) return `a majority of role ${target.majorityOf}`;
-  if ('allOf' in target) return `all of role ${target.allOf}`;
+  if ('any' in target) return `${target.any} of the ${target.of} nodes`;
+  if ('minorityOf' in target) return `a minority of the ${target.minorityOf} nodes`;
+  if ('majorityOf' in target) return `a majority of the ${target.majorityOf} nodes`;
+  if ('allOf' in target) return `all ${target.allOf} nodes`;
   if ('zone' in target) return `zone ${target.zone}`;
   return target.node;
 }
@@ -221,8 +222,8 @@ export function describeNodeSelection(target: NodeTarget, topology: Topology): s
     .join(', ');
   if (hasFixedNodes(target)) return names;
   return typeof target === 'object' && getPartition(target) === undefined
-    ? `${countTargets(target, topology)} of ${names}, by the seed`
-    : `among ${names}`;
+    ? `${countTargets(target, topology)} of ${names}, chosen at random (see --seed)`
+    : `chosen during the run from ${names}`;
 }
 
 /** Whether a target always selects the same nodes of a topology. */
@@ -232,5 +233,5 @@ export function hasFixedNodes(target: NodeTarget): boolean {
 
 export const nodeTarget = z.union(
   nodeTargetForms.map(({ schema }) => schema) as unknown as readonly [z.ZodType<NodeTarget>],
-  { error: `must name nodes; "${programName} list targets" shows how` },
+  { error: `must be a node target; "${programName} list targets" shows all targets` },
 );

@@ -169,7 +169,9 @@ export function takeOverId(spare: Node, dead: Node): void {
 export function findNode(topology: Topology, name: string): Node {
   const node = topology.nodes.find((candidate) => candidate.name === name);
   if (node === undefined) {
-    throw new Error(`there is no node "${name}", only ${topology.nodes.map((n) => n.name).join(', ')}`);
+    throw new Error(
+      `there is no node "${name}"; the nodes are ${topology.nodes.map((n) => n.name).join(', ')}`,
+    );
   }
   return node;
 }

@@ -26,16 +26,22 @@ const count = z.int().min(1).max(99).optional();
 export const clusterOptions = {
   /** `zk`, `kraft` (default) or `kraft-combined`. */
   mode: z.enum(standingModes).default('kraft'),
-  /** The version of Kafka. Default: the newest that has the mode. */
+  /** The Kafka version. Default: the newest version that supports the mode. */
   kafka: z.string().optional(),
   /** A Kafka image to use instead of one that kafka-chaos finds or builds. */
   image: z.string().optional(),
   brokers: count,
   controllers: count,
   zookeepers: count,
-  /** Spreads the nodes over this number of zones, or as you say: `{ brokers: 'aabc', controllers: 'aab' }`. */
+  /**
+   * The number of zones to spread the nodes over, or one zone letter per node:
+   * `{ brokers: 'aabc', controllers: 'aab' }`.
+   */
   zones: zonesSchema.optional(),
-  /** Kafka's name of a security protocol, and of its login: `SSL`, `SASL_SSL:SCRAM-SHA-512`. Default: `PLAINTEXT`. */
+  /**
+   * The security protocol, with the SASL mechanism if it has one: `SSL`, `SASL_SSL:SCRAM-SHA-512`.
+   * Default: `PLAINTEXT`.
+   */
   security: z.string().optional(),
 };
 

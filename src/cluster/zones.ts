@@ -6,7 +6,7 @@ import { z } from 'zod';
 
 const letters = 'abcdefghi';
 export const maxZones = letters.length;
-const zoneOfEach = z.string().regex(/^[a-i]+$/, 'is not one letter from a to i for each node');
+const zoneOfEach = z.string().regex(/^[a-i]+$/, 'must have one zone letter (a to i) per node, such as aab');
 
 /** A number spreads the nodes of every role evenly. A text has one letter for each node, its zone, and is repeated: `aab`. */
 export const zonesSchema = z.union([

@@ -37,7 +37,7 @@ async function runZooKeeperShell(cluster: ClusterWith<'java'>, command: readonly
   if (exitCode === 0 || /Node does not exist/.test(printed)) return printed;
   const lastLines = printed.trim().split('\n').slice(-3).join(' ');
   throw new EnvironmentError(
-    `"${command.join(' ')}" in ZooKeeper's shell on ${node.name} failed with status ${exitCode}: ${lastLines}`,
+    `the ZooKeeper shell command "${command.join(' ')}" failed on ${node.name} with exit code ${exitCode}: ${lastLines}`,
   );
 }
 

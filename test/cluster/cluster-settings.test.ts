@@ -6,10 +6,13 @@ import {
 } from '../../src/cluster/cluster-settings.ts';
 
 test.each([
-  [{ name: 'x' }, 'the cluster has no setting "name", only security, quorum, logDirectories'],
-  [{ quorum: 'big' }, 'cluster:quorum cannot be "big"'],
-  [{ logDirectories: '0' }, 'cluster:logDirectories cannot be "0"'],
-  [{ security: 'TLS' }, '"TLS" is no security'],
+  [
+    { name: 'x' },
+    'there is no cluster setting "name"; the cluster settings are security, quorum, logDirectories',
+  ],
+  [{ quorum: 'big' }, '"big" is not a valid value for cluster:quorum'],
+  [{ logDirectories: '0' }, '"0" is not a valid value for cluster:logDirectories'],
+  [{ security: 'TLS' }, '"TLS" is not a valid security setting'],
 ])('refuses %j', (cluster, message) => {
   expect(() => checkClusterSettings({ cluster })).toThrow(message);
 });
@@ -18,9 +21,9 @@ test('only KRaft has a dynamic quorum, since Kafka 3.9', () => {
   const settings = { cluster: { quorum: 'dynamic' } };
   expect(() => rejectUnsupportedCluster('kraft', '3.9.2', settings)).not.toThrow();
   expect(() => rejectUnsupportedCluster('kraft', '3.8.1', settings)).toThrow(
-    'needs mode kraft, and Kafka 3.9',
+    'needs --mode kraft and Kafka 3.9',
   );
-  expect(() => rejectUnsupportedCluster('zk', '3.9.2', settings)).toThrow('needs mode kraft');
+  expect(() => rejectUnsupportedCluster('zk', '3.9.2', settings)).toThrow('needs --mode kraft');
 });
 
 test('lists the log directories of a broker', () => {

@@ -153,41 +153,41 @@ describe('validateLinkTarget rejects', () => {
   test.each<[LinkTarget, Topology, string]>([
     [
       ...([{ link: 'broker-1->controller-1' }, zk] as const),
-      'there is no link "broker-1->controller-1" in mode zk; links are named like clients->broker-1',
+      'there is no link "broker-1->controller-1" in zk mode; link names look like clients->broker-1',
     ],
     [
       { isolate: { leaderOf: 3 }, clients: false },
       zk,
-      'partition 3 is a target, but the topic has only 3 partitions',
+      'the target is partition 3, but the topic has only 3 partitions',
     ],
     [
       ...([{ between: clients, and: node('broker-9') }, kraft] as const),
-      'there is no node "broker-9" in mode kraft, only controller-1, controller-2, controller-3, broker-1, broker-2, broker-3',
+      'there is no node "broker-9" in kraft mode; the nodes are controller-1, controller-2, controller-3, broker-1, broker-2, broker-3',
     ],
     [
       ...([{ from: 'others', to: 'zookeeper-leader' }, kraft] as const),
-      'the ZooKeeper leader cannot be a target: mode kraft has no such node',
+      'the ZooKeeper leader cannot be a target: there is no such node in kraft mode',
     ],
     [
       ...([{ ring: 'broker' }, kraft] as const),
-      'links within role broker, except those between neighbours: there is no such link in mode kraft',
+      'links between broker nodes that are not neighbours in a ring: there is no such link in kraft mode',
     ],
-    [{ ring: 'controller' }, zk, 'all of role controller cannot be a target: mode zk has no such node'],
+    [{ ring: 'controller' }, zk, 'all controller nodes cannot be a target: there is no such node in zk mode'],
     [
       ...([{ from: clients, to: { allOf: 'controller' } }, kraft] as const),
-      'links from clients to all of role controller: there is no such link in mode kraft',
+      'links from clients to all controller nodes: there is no such link in kraft mode',
     ],
     [
       ...([{ between: clients, and: clients }, zk] as const),
-      'links between clients and clients: there is no such link in mode zk',
+      'links between clients and clients: there is no such link in zk mode',
     ],
     [
       ...([{ isolate: { allOf: 'broker' }, clients: false }, combined] as const),
-      'links between all of role broker and all other nodes: there is no such link in mode kraft-combined',
+      'links between all broker nodes and all other nodes: there is no such link in kraft-combined mode',
     ],
     [
       ...([{ from: node('broker-1'), to: 'others', service: 'zookeeper' }, kraft] as const),
-      'links from broker-1 to others (zookeeper only): there is no such link in mode kraft',
+      'links from broker-1 to others (zookeeper only): there is no such link in kraft mode',
     ],
   ])('%j', (target, topology, sentence) => {
     expect(validateLinkTarget(target, topology, 3)).toBe(sentence);
@@ -223,10 +223,10 @@ describe('validateLinkTarget rejects', () => {
   test('describeLinkSelection names the links if they are fixed', () => {
     expect(describeLinkSelection({ from: clients, to: node('broker-1') }, zk)).toBe('clients->broker-1');
     expect(describeLinkSelection({ bridge: 'broker' }, zk)).toBe(
-      'the node and the halves are chosen by the seed',
+      'the bridge node and the two halves are chosen at random (see --seed)',
     );
     expect(describeLinkSelection({ isolate: { any: 1, of: 'broker' }, clients: false }, zk)).toBe(
-      '1 of role broker: 1 of broker-1, broker-2, broker-3, by the seed',
+      '1 of the broker nodes: 1 of broker-1, broker-2, broker-3, chosen at random (see --seed)',
     );
   });
 

@@ -25,6 +25,6 @@ test.each([
 test('names the last error of a node that stops', async () => {
   const log = () => logOf('[…] ERROR first', '[…] ERROR disk', '[…] INFO bye');
   await expect(waitUntilServing(broker, log, { signal })).rejects.toThrow(
-    new NodeStoppedError('broker-1 stopped before it was ready; last error in its log: […] ERROR disk'),
+    new NodeStoppedError('broker-1 exited before it was ready; last error in its log: […] ERROR disk'),
   );
 });

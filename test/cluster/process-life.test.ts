@@ -31,6 +31,6 @@ test.each(['unreachable', 'refused', 'silent'] as const)(
 
 test('of a node that never answers, the error says only what the pings have shown', async () => {
   expect(await check('refused')).toBe(
-    'broker-1 cannot be frozen: it has not answered at its address for 10 s',
+    'broker-1 cannot be frozen: it has not responded at its address for 10 s',
   );
 });

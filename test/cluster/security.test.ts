@@ -13,7 +13,7 @@ describe('parseSecurity', () => {
   });
 
   test.each(['', 'TLS', 'SASL_SSL', 'SASL_SSL:GSSAPI', 'SSL:PLAIN', 'SASL_SSL:'])('refuses "%s"', (text) => {
-    expect(() => parseSecurity(text)).toThrow(`"${text}" is no security such as SASL_SSL:SCRAM-SHA-512`);
+    expect(() => parseSecurity(text)).toThrow(`"${text}" is not a valid security setting`);
   });
 });
 
@@ -24,7 +24,9 @@ test('a cluster is open by default', () => {
 test('KRaft has SCRAM users since Kafka 3.5', () => {
   const check = (mode: Mode, version: string, security: string) => () =>
     rejectUnsupportedSecurity(mode, version, { cluster: { security } });
-  expect(check('kraft', '3.4.1', 'SASL_SSL:SCRAM-SHA-512')).toThrow('Kafka 3.4.1 has no SCRAM-SHA-512');
+  expect(check('kraft', '3.4.1', 'SASL_SSL:SCRAM-SHA-512')).toThrow(
+    'Kafka 3.4.1 does not support SCRAM-SHA-512',
+  );
   expect(check('kraft', '3.5.2', 'SASL_SSL:SCRAM-SHA-512')).not.toThrow();
   expect(check('zk', '3.3.2', 'SASL_SSL:SCRAM-SHA-512')).not.toThrow();
   expect(check('kraft', '3.3.2', 'SASL_SSL:PLAIN')).not.toThrow();

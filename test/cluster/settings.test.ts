@@ -75,9 +75,9 @@ describe('values that Kafka refuses', () => {
     ['three', documented('int'), 'is not a whole number'],
     ['1.5', documented('long'), 'is not a whole number'],
     ['', documented('double'), 'is not a number'],
-    ['yes', documented('boolean'), 'is not true or false'],
+    ['yes', documented('boolean'), 'is neither true nor false'],
     ['524288', documented('int', '[1048576,...]'), 'is less than 1048576'],
-    ['2', documented('double', '[0,...,1]'), 'is more than 1'],
+    ['2', documented('double', '[0,...,1]'), 'is greater than 1'],
     [' 10 ', documented('int', '[1,...]'), undefined],
     ['-1', documented('int', '[1,...,9] or -1'), undefined],
     ['TRUE', documented('boolean'), undefined],
@@ -98,7 +98,7 @@ describe('values that Kafka refuses', () => {
 describe('settings without effect', () => {
   test('of the other role are rejected, unless the right role has them too', () => {
     const broker = { 'broker.session.timeout.ms': '4000' };
-    expect(() => rejectUnreadSettings('kraft', { broker })).toThrow(/say controller:broker.session/);
+    expect(() => rejectUnreadSettings('kraft', { broker })).toThrow(/set controller:broker.session/);
     rejectUnreadSettings('kraft', { broker, controller: broker });
   });
 });

@@ -83,47 +83,62 @@ describe('findCandidates', () => {
 
 describe('validateNodeTarget rejects', () => {
   test.each<[NodeTarget, Mode, string, Partial<typeof defaultSizes>?]>([
-    ['zookeeper-leader', 'kraft', 'the ZooKeeper leader cannot be a target: mode kraft has no such node'],
+    [
+      'zookeeper-leader',
+      'kraft',
+      'the ZooKeeper leader cannot be a target: there is no such node in kraft mode',
+    ],
     [
       ...(['zookeeper-follower', 'kraft-combined'] as const),
-      'the ZooKeeper follower cannot be a target: mode kraft-combined has no such node',
+      'the ZooKeeper follower cannot be a target: there is no such node in kraft-combined mode',
     ],
     [
       { allOf: 'zookeeper' },
       'kraft',
-      'all of role zookeeper cannot be a target: mode kraft has no such node',
+      'all zookeeper nodes cannot be a target: there is no such node in kraft mode',
     ],
-    [{ any: 1, of: 'controller' }, 'zk', '1 of role controller cannot be a target: mode zk has no such node'],
-    [{ any: 4, of: 'broker' }, 'zk', '4 of role broker cannot be a target: the cluster has only 3'],
+    [
+      { any: 1, of: 'controller' },
+      'zk',
+      '1 of the controller nodes cannot be a target: there is no such node in zk mode',
+    ],
+    [
+      { any: 4, of: 'broker' },
+      'zk',
+      '4 of the broker nodes cannot be a target: the cluster has only 3 of these nodes',
+    ],
     [
       ...([{ minorityOf: 'quorum' }, 'kraft'] as const),
       ...([
-        'a minority of role quorum cannot be a target: the cluster has only 1',
+        'a minority of the quorum nodes cannot be a target: the cluster has only 1 of these nodes',
         { controllers: 1 },
       ] as const),
     ],
     [
       ...([{ minorityOf: 'broker' }, 'kraft'] as const),
-      ...(['a minority of role broker cannot be a target: the cluster has only 2', { brokers: 2 }] as const),
+      ...([
+        'a minority of the broker nodes cannot be a target: the cluster has only 2 of these nodes',
+        { brokers: 2 },
+      ] as const),
     ],
     [
       ...(['standby-controller', 'kraft'] as const),
-      'the standby controller cannot be a target: the cluster has only one node of that role',
+      'the standby controller cannot be a target: the cluster has only one node with that role',
       { controllers: 1 },
     ],
     [
       ...(['zookeeper-follower', 'zk'] as const),
-      'the ZooKeeper follower cannot be a target: the cluster has only one node of that role',
+      'the ZooKeeper follower cannot be a target: the cluster has only one node with that role',
       { zookeepers: 1 },
     ],
     [
       ...([{ node: 'node-4' }, 'kraft-combined'] as const),
-      'there is no node "node-4" in mode kraft-combined, only node-1, node-2, node-3',
+      'there is no node "node-4" in kraft-combined mode; the nodes are node-1, node-2, node-3',
     ],
-    [{ leaderOf: 3 }, 'zk', 'partition 3 is a target, but the topic has only 3 partitions'],
-    [{ followerOf: 7 }, 'kraft', 'partition 7 is a target, but the topic has only 3 partitions'],
-    [{ followersOf: 3 }, 'kraft', 'partition 3 is a target, but the topic has only 3 partitions'],
-    [{ isrOf: 3 }, 'kraft', 'partition 3 is a target, but the topic has only 3 partitions'],
+    [{ leaderOf: 3 }, 'zk', 'the target is partition 3, but the topic has only 3 partitions'],
+    [{ followerOf: 7 }, 'kraft', 'the target is partition 7, but the topic has only 3 partitions'],
+    [{ followersOf: 3 }, 'kraft', 'the target is partition 3, but the topic has only 3 partitions'],
+    [{ isrOf: 3 }, 'kraft', 'the target is partition 3, but the topic has only 3 partitions'],
   ])('%j in %s', (target, mode, sentence, sizes = {}) => {
     expect(validateNodeTarget(target, topologyOf(mode, sizes), 3)).toBe(sentence);
   });
@@ -145,9 +160,11 @@ describe('node targets', () => {
   test('describe for a dry run how the nodes are selected', () => {
     const kraft = topologyOf('kraft');
     expect(describeNodeSelection({ minorityOf: 'quorum' }, kraft)).toBe(
-      '1 of controller-1, controller-2, controller-3, by the seed',
+      '1 of controller-1, controller-2, controller-3, chosen at random (see --seed)',
     );
-    expect(describeNodeSelection({ leaderOf: 0 }, kraft)).toBe('among broker-1, broker-2, broker-3');
+    expect(describeNodeSelection({ leaderOf: 0 }, kraft)).toBe(
+      'chosen during the run from broker-1, broker-2, broker-3',
+    );
     expect(describeNodeSelection({ allOf: 'broker' }, kraft)).toBe('broker-1, broker-2, broker-3');
   });
 

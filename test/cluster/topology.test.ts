@@ -81,7 +81,7 @@ describe('versions', () => {
   });
 
   test('rejects invalid and old versions', () => {
-    expect(explainUnsupported('kraft', 'latest')).toContain('not a Kafka version');
+    expect(explainUnsupported('kraft', 'latest')).toContain('not a valid Kafka version');
     expect(explainUnsupported('kraft', '2.8.0')).toContain('too old');
   });
 });

@@ -25,7 +25,7 @@ test.each([1, 10, 2.5, { brokers: 'a b' }, { broker: 'ab' }])('refuses %j as zon
 });
 
 test('a zone that does not exist cannot be a target', () => {
-  expect(validateNodeTarget({ zone: 'd' }, three, 3)).toBe('there is no zone "d", only a, b, c');
+  expect(validateNodeTarget({ zone: 'd' }, three, 3)).toBe('there is no zone "d"; the zones are a, b, c');
   expect(validateNodeTarget({ zone: 'a' }, createTopology('kraft', defaultSizes), 3)).toMatch('has no zones');
 });
 
