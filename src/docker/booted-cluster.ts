@@ -39,7 +39,7 @@ interface BootedParts extends BootOptions {
 
 const missing: Partial<Record<AbilityName, string>> = {
   ...missingForSecurity,
-  slowDisks: 'its disks cannot be slow; start it with --slow-disks',
+  slowDisks: 'it was started without support for slow disks; start it with --slow-disks',
 };
 
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {

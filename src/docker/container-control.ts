@@ -137,7 +137,9 @@ export function controlCpus(containerOf: FindContainer): Cpus {
     async getLimit(node) {
       const { HostConfig } = await containerOf(node).inspect();
       if (HostConfig.NanoCpus) {
-        throw new EnvironmentError(`${node.name} was started with a limit of CPUs, which stays as it is`);
+        throw new EnvironmentError(
+          `${node.name} was started with its own CPU limit, and kafka-chaos does not change that limit`,
+        );
       }
       return HostConfig.CpuQuota ? HostConfig.CpuQuota / (HostConfig.CpuPeriod || cpuPeriod) : -1;
     },

@@ -47,7 +47,7 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
       const nodes = topology.nodes.filter((node) => isInitialNode(topology, node));
       progress(`booting ${nodes.length} nodes`);
       const cluster = await bootCluster(await reconnect(), newClusterId(), options, signal);
-      progress(`all ${nodes.length} nodes serve after ${(cluster.bootMs / 1000).toFixed(1)} s`);
+      progress(`all ${nodes.length} nodes are ready after ${(cluster.bootMs / 1000).toFixed(1)} s`);
       return {
         ...cluster,
         async release(how) {

@@ -53,7 +53,7 @@ export interface Removal {
 
 /** Removes the clusters of processes that no longer run. */
 export async function removeLeftovers(docker: Docker, say: Say): Promise<Removal> {
-  return await removeClusters(docker, await findLeftovers(docker), say, ' of an interrupted run');
+  return await removeClusters(docker, await findLeftovers(docker), say, ' left by an interrupted run');
 }
 
 /**

@@ -84,7 +84,7 @@ async function createNetwork(docker: Docker, cluster: string, name: string) {
     }
   }
   throw new EnvironmentError(
-    `no free subnet for a node: ${networkAttempts} subnets of ${addressRange}.0.0/16 are in use; "${programName} clean" removes the networks of interrupted runs`,
+    `there is no free subnet for a node: ${networkAttempts} subnets in ${addressRange}.0.0/16 are already in use; run "${programName} clean" to remove networks left by interrupted runs`,
   );
 }
 

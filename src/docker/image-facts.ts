@@ -88,7 +88,9 @@ export async function readDocumentedSettings(
   );
   const settings = parseDocumentedSettings(html.toString());
   if (settings.size === 0) {
-    throw new EnvironmentError(`the image ${image.reference} does not list Kafka's settings`);
+    throw new EnvironmentError(
+      `could not read the list of Kafka's settings from the image ${image.reference}`,
+    );
   }
   return settings;
 }
@@ -119,7 +121,7 @@ function runJava(
   return runOnce(docker, { image: image.reference, command, files }, (ended) => {
     if (ended.status === 0) return read(ended);
     throw new EnvironmentError(
-      `${args[0]} in the image ${image.reference} failed with status ${ended.status}: ${ended.lines.slice(-3).join(' ')}`,
+      `${args[0]} in the image ${image.reference} failed with exit code ${ended.status}: ${ended.lines.slice(-3).join(' ')}`,
     );
   });
 }

@@ -31,7 +31,7 @@ async function startJavaClient(
   { name, kafkaVersion, mainClass, access, args, settings, onLine }: JavaProgram,
 ): ReturnType<JavaClients['start']> {
   const image = images.get(kafkaVersion);
-  if (image === undefined) throw new EnvironmentError(`there is no image of Kafka ${kafkaVersion}`);
+  if (image === undefined) throw new EnvironmentError(`there is no image for Kafka ${kafkaVersion}`);
   const logging = loggingFor(kafkaVersion);
   const servers = ['--bootstrap-server', access.bootstrapServers.join(',')];
   const create = {

@@ -47,7 +47,7 @@ export function controlPackets(docker: Docker, { id, image }: { id: string; imag
       if (/^{"lost"/.test(line)) return holder;
     }
     await release(holder);
-    throw new EnvironmentError(`packets cannot be lost in the network of ${container}: ${last}`);
+    throw new EnvironmentError(`could not set up packet loss in the network of ${container}: ${last}`);
   };
   const release = (holder: Docker.Container) => holder.remove({ force: true, v: true });
 

@@ -53,7 +53,7 @@ export function createProcesses(
 
   const findImage = (version = options.image.kafkaVersion): KafkaImage => {
     const image = version === options.image.kafkaVersion ? options.image : options.images?.get(version);
-    if (image === undefined) throw new EnvironmentError(`there is no image of Kafka ${version}`);
+    if (image === undefined) throw new EnvironmentError(`there is no image for Kafka ${version}`);
     return image;
   };
 
@@ -97,7 +97,8 @@ export function createProcesses(
 
   const containerOf: FindContainer = ({ name }) => {
     const container = containers.get(findNode(topology, name).name);
-    if (container === undefined) throw new EnvironmentError(`${name} is not a member of the cluster now`);
+    if (container === undefined)
+      throw new EnvironmentError(`${name} is not currently a member of the cluster`);
     return container;
   };
 

@@ -154,7 +154,7 @@ export async function startPrometheus(
   await pRetry(async () => {
     const { result } = await request<{ result: unknown[] }>('query', { query: 'up' });
     if (result.length < cluster.topology.nodes.length)
-      throw new EnvironmentError('Prometheus does not read all nodes');
+      throw new EnvironmentError('Prometheus is not scraping all nodes');
   }, startRetries);
   return { address, request, query };
 }
@@ -198,5 +198,5 @@ export async function checkRules(
 /** A complaint begins with the path of a file. Errors of YAML are on the next lines. */
 export function findComplaint(lines: readonly string[]): string {
   const complaint = new RegExp(`^${rulesFolder}/\\d+-(.*(\n  line .*)*)`, 'm').exec(lines.join('\n'))?.[1];
-  return (complaint ?? `promtool refuses the rules: ${lines.join(' ')}`).replaceAll(/\s+/g, ' ').trim();
+  return (complaint ?? `promtool rejected the rules: ${lines.join(' ')}`).replaceAll(/\s+/g, ' ').trim();
 }

@@ -56,7 +56,7 @@ export async function startProxies(
   const api = new Toxiproxy(`http://127.0.0.1:${publishedPort(apiPort)}`);
   await pRetry(() => api.getVersion(), startRetries).catch((cause) => {
     throw new EnvironmentError(
-      `nothing answers at ${api.host}, where Docker published Toxiproxy; run kafka-chaos on the machine of the engine, or in a container with --network host`,
+      `cannot reach Toxiproxy at ${api.host}, where Docker published its port; run kafka-chaos on the Docker host, or in a container with --network host`,
       { cause },
     );
   });

@@ -67,7 +67,7 @@ export function controlSlowDisks(containerOf: FindContainer): SlowDisks {
       const command = [program, 'write', posix.join(dataDirectory, folder)];
       const { exitCode, stdout, stderr } = await executeIn(containerOf(node), command);
       if (exitCode === 0) return JSON.parse(stdout);
-      throw new EnvironmentError(`the disk of ${node.name} cannot be written: ${stderr.trim()}`);
+      throw new EnvironmentError(`could not write to the disk of ${node.name}: ${stderr.trim()}`);
     },
   };
 }

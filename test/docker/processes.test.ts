@@ -206,7 +206,7 @@ describe('end', () => {
     ]);
     expect(processes.isMember(node('zookeeper-1'))).toBe(false);
     expect(() => processes.containerOf(node('zookeeper-1'))).toThrow(
-      'zookeeper-1 is not a member of the cluster now',
+      'zookeeper-1 is not currently a member of the cluster',
     );
   });
 

@@ -33,14 +33,14 @@ export function findEngineAddresses(): EngineAddress[] {
   const context = findCurrentContext();
   if (context !== undefined) return [context];
   if (process.platform === 'win32') {
-    return [{ uri: 'npipe:////./pipe/docker_engine', how: 'the default pipe', chosen: false }];
+    return [{ uri: 'npipe:////./pipe/docker_engine', how: 'the default named pipe', chosen: false }];
   }
   const rootless = XDG_RUNTIME_DIR || `/run/user/${process.getuid!()}`;
   const sockets = [
-    { path: '/var/run/docker.sock', how: "the system's socket" },
+    { path: '/var/run/docker.sock', how: 'the system socket' },
     { path: join(homedir(), '.docker/run/docker.sock'), how: "Docker Desktop's socket" },
     { path: join(homedir(), '.docker/desktop/docker.sock'), how: "Docker Desktop's socket" },
-    { path: join(rootless, 'docker.sock'), how: 'a rootless socket' },
+    { path: join(rootless, 'docker.sock'), how: 'the rootless Docker socket' },
   ];
   return sockets.map(({ path, how }) => ({ uri: `unix://${path}`, how: `${how} ${path}`, chosen: false }));
 }

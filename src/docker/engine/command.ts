@@ -54,7 +54,7 @@ export async function ended(child: ChildProcess, program: string, complaint: () 
     throw new EnvironmentError(`${program} cannot be started: ${message}`);
   });
   if (status === 0) return;
-  const how = signal === null ? `failed with status ${status}` : `was ended by ${signal}`;
+  const how = signal === null ? `failed with exit code ${status}` : `was terminated by ${signal}`;
   throw new EnvironmentError(`${program} ${how}: ${complaint()}`);
 }
 

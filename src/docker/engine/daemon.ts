@@ -43,7 +43,7 @@ export async function startDaemon(ping: () => Promise<unknown>, say: (line: stri
   const child = spawnDaemon();
   await waitForAnswer(ping, {
     hasExited: () => child.exitCode !== null || child.signalCode !== null,
-    hint: () => `${logFile} ends: ${lastLines(readIfExists(logFile) ?? '')}`,
+    hint: () => `last lines of ${logFile}: ${lastLines(readIfExists(logFile) ?? '')}`,
   });
 }
 
@@ -69,7 +69,7 @@ async function waitForAnswer(
   { hasExited, hint }: { hasExited(): boolean; hint(): string },
 ): Promise<void> {
   const attempt = async () => {
-    if (hasExited()) throw new AbortError('it exited at once');
+    if (hasExited()) throw new AbortError('it exited immediately');
     await ping();
   };
   await pRetry(attempt, {
@@ -78,7 +78,7 @@ async function waitForAnswer(
     maxTimeout: 500,
     maxRetryTime: startTimeoutMs,
   }).catch((error: Error) => {
-    throw new EnvironmentError(`the Docker engine does not start: ${error.message}; ${hint()}`);
+    throw new EnvironmentError(`the Docker engine did not start: ${error.message}; ${hint()}`);
   });
 }
 

@@ -26,7 +26,7 @@ export interface EngineConnection {
 export async function connectEngine({ install, say }: { install: boolean; say: Say }): Promise<Docker> {
   const running = await reachEngine();
   if (running !== undefined) return use(running);
-  if (!install) throw new EnvironmentError(`no Docker engine answers; ${adviseInstall()}`);
+  if (!install) throw new EnvironmentError(`cannot connect to Docker; ${adviseInstall()}`);
   return withLock('engine', async () => use((await reachEngine()) ?? (await provideEngine(say))));
 }
 
@@ -40,21 +40,21 @@ export async function reachEngine(): Promise<EngineConnection | undefined> {
   for (const address of findEngineAddresses()) {
     if (address.uri.startsWith('ssh:')) {
       throw new EnvironmentError(
-        `${address.how} names ${address.uri}, but kafka-chaos cannot use an engine over ssh, because clients must reach its ports`,
+        `${address.how} points to ${address.uri}, but kafka-chaos cannot use Docker over ssh, because its clients must reach the published ports`,
       );
     }
     try {
       const docker = dockerAt(address.uri);
       if (!/podman/i.test(await ping(docker))) return { docker, address };
-      obstacle ??= `the engine at ${address.uri} is Podman, whose API reports the ports of containers differently; kafka-chaos needs Docker`;
+      obstacle ??= `the engine at ${address.uri} is Podman, which is not supported because its API reports container ports differently; kafka-chaos needs Docker`;
       if (address.chosen) break;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EACCES') {
-        obstacle ??= `you may not use the Docker engine at ${address.uri}: run "sudo usermod -aG docker $USER", and log in again`;
+        obstacle ??= `you do not have permission to use Docker at ${address.uri}; run "sudo usermod -aG docker $USER" and log in again`;
       }
       if (!address.chosen) continue;
       throw new EnvironmentError(
-        `no Docker engine answers at ${address.uri}, which ${address.how} names: ${(error as Error).message || 'no connection'}`,
+        `cannot connect to Docker at ${address.uri} (set by ${address.how}): ${(error as Error).message || 'no connection'}`,
       );
     }
   }
@@ -67,12 +67,12 @@ export function adviseInstall(machine = thisMachine()): string {
   if (machine.platform !== 'linux') return 'install Docker Desktop and start it';
   if (findProgram('dockerd') !== undefined) {
     return machine.isRoot
-      ? 'it is installed but does not run: "setup" or "run" starts it'
-      : 'it is installed: start it (systemctl start docker), or run kafka-chaos as root';
+      ? 'Docker is installed but not running; the command "setup" or "run" starts it'
+      : 'Docker is installed but not running; start it (systemctl start docker), or run kafka-chaos as root';
   }
   const reason = findInstallObstacle(machine);
   return reason === undefined
-    ? '"setup" or "run" installs and starts it'
+    ? 'the command "setup" or "run" installs and starts Docker'
     : `install Docker Engine and start it (${reason})`;
 }
 
@@ -82,7 +82,7 @@ async function provideEngine(say: Say): Promise<EngineConnection> {
   const canProvide = isInstalled
     ? machine.platform === 'linux' && machine.isRoot
     : findInstallObstacle(machine) === undefined;
-  if (!canProvide) throw new EnvironmentError(`no Docker engine answers; ${adviseInstall(machine)}`);
+  if (!canProvide) throw new EnvironmentError(`cannot connect to Docker; ${adviseInstall(machine)}`);
   if (!isInstalled) {
     const packages = [
       { program: 'dockerd', package: 'docker.io' },

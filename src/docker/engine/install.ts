@@ -36,7 +36,7 @@ export function findInstallObstacle(machine: Machine): string | undefined {
   if (machine.platform !== 'linux' || !isDebianLike(machine.osRelease)) {
     return 'kafka-chaos can install it only on Debian and Ubuntu';
   }
-  if (machine.installForbidden) return `${noInstallVariable} forbids kafka-chaos to install it`;
+  if (machine.installForbidden) return `${noInstallVariable} is set, so kafka-chaos does not install it`;
   if (!machine.isRoot) return 'kafka-chaos can install it only as root';
   return undefined;
 }

@@ -61,7 +61,7 @@ export async function findOtherClusters(
   const kept = new Set((marks ?? []).map(({ Labels }) => Labels?.[clusterLabel]));
   const own = getOwnLabel();
   const others = running.filter(({ Labels }) => Labels[ownerLabel] !== own || kept.has(Labels[clusterLabel]));
-  return [...new Set(others.map(({ Labels }) => Labels[clusterLabel] ?? 'without a name'))].sort();
+  return [...new Set(others.map(({ Labels }) => Labels[clusterLabel] ?? '(unnamed)'))].sort();
 }
 
 /**
@@ -80,7 +80,7 @@ export async function removeClusterResources(
   ];
   if (failures.length === 0) return;
   throw new EnvironmentError(
-    `Docker could not remove everything: ${[...new Set(failures)].join('; ')}; "${programName} clean" removes the rest`,
+    `Docker could not remove everything: ${[...new Set(failures)].join('; ')}; run "${programName} clean" to remove the rest`,
   );
 }
 

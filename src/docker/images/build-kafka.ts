@@ -38,7 +38,7 @@ export async function buildKafkaImage(
   const { reference, hash } = definition;
   await buildOnce(docker, definition, async (folder) => {
     await ensurePrograms([{ program: 'mvn', package: 'maven' }], 'to build images', say);
-    say(`building ${reference} (once, about a minute)`);
+    say(`building ${reference} (first time only, takes about a minute)`);
     const context = join(folder, 'context');
     const libs = join(context, 'libs');
     mkdirSync(libs, { recursive: true });
@@ -87,6 +87,6 @@ async function copyDependencies(
   try {
     await runMaven(['--file', pom, ...goal, ...options], folder);
   } catch (error) {
-    throw new EnvironmentError(`the jars cannot be fetched: ${(error as Error).message}`);
+    throw new EnvironmentError(`could not download the Kafka jars: ${(error as Error).message}`);
   }
 }

@@ -89,7 +89,7 @@ export async function buildImage(docker: Docker, request: BuildRequest): Promise
       output.push(line);
       layer = /^---> ([0-9a-f]{12,})$/.exec(line)?.[1] ?? layer;
     });
-    if (id === undefined) throw new Error('the engine reports no id of the new image');
+    if (id === undefined) throw new Error('Docker did not report the id of the new image');
     await nameImage(docker, id, request.reference);
   } catch (error) {
     // The engine keeps an image for each completed step. Removing the last one removes them all.

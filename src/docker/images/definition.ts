@@ -47,7 +47,7 @@ export async function findImage(
   } catch (error) {
     const { statusCode } = error as { statusCode?: number };
     if (statusCode === 404) return undefined;
-    if (statusCode === 400) throw new UsageError(`"${reference}" is not a valid name of an image`);
+    if (statusCode === 400) throw new UsageError(`"${reference}" is not a valid image name`);
     throw error;
   }
 }

@@ -26,7 +26,7 @@ export async function importPackages(
   const { osRelease } = thisMachine();
   if (!isDebianLike(osRelease)) {
     throw new EnvironmentError(
-      'images can be built only on Debian and Ubuntu, from their packages; on other systems, use a registry or --image',
+      'kafka-chaos can build images only on Debian and Ubuntu, because it uses their packages; on other systems, pull the images from a registry or use --image',
     );
   }
   await ensurePrograms([{ program: 'mmdebstrap', package: 'mmdebstrap' }], 'to build images', say);
@@ -58,7 +58,7 @@ export async function importPackages(
       if (status?.startsWith('sha256:')) id = status;
     });
     await end;
-    if (id === undefined) throw new Error('the engine reports no id of the new image');
+    if (id === undefined) throw new Error('Docker did not report the id of the new image');
     await nameImage(docker, id, definition.reference);
   } catch (error) {
     const wasRunning = child.exitCode === null;

@@ -87,16 +87,20 @@ async function findGivenImage(
   let image = await findImage(docker, reference);
   if (image === undefined) {
     if (sources.join() === 'local') {
-      throw new EnvironmentError(`no image ${reference}: ${imageSourceVariable}=local forbids to pull it`);
+      throw new EnvironmentError(
+        `the image ${reference} is not on this machine, and ${imageSourceVariable}=local does not allow pulling it`,
+      );
     }
     image = await pullImage(docker, reference, say).catch((error: Error) => {
-      throw new EnvironmentError(`no image ${reference}: ${error.message}`);
+      throw new EnvironmentError(`could not get the image ${reference}: ${error.message}`);
     });
   }
   const found = await readKafkaVersion(docker, image);
-  if (found !== version && isVersionOpen) say(`the image ${reference} has Kafka ${found}`);
+  if (found !== version && isVersionOpen) say(`the image ${reference} contains Kafka ${found}`);
   else if (found !== version) {
-    throw new UsageError(`the image ${reference} has Kafka ${found}, not ${version}; say --kafka ${found}`);
+    throw new UsageError(
+      `the image ${reference} contains Kafka ${found}, not ${version}; use --kafka ${found}`,
+    );
   }
   return describeImage(image, reference, found, 'given');
 }
@@ -144,7 +148,7 @@ async function findVersionInJars(docker: Docker, image: Docker.ImageInspectInfo)
       }
       entry.resume();
     }
-    throw new EnvironmentError(`the image ${name} has no Kafka jar in ${libraryFolder}`);
+    throw new EnvironmentError(`the image ${name} contains no Kafka jar in ${libraryFolder}`);
   } catch (error) {
     if ((error as { statusCode?: number }).statusCode !== 404) throw error;
     throw new EnvironmentError(`the image ${name} is not a Kafka image: it has no folder ${libraryFolder}`);

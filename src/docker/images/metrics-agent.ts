@@ -13,14 +13,14 @@ const artifact = 'jmx_prometheus_javaagent';
 /** @throws EnvironmentError with the reason if it cannot be fetched */
 export function findMetricsAgent(say: (line: string) => void): Promise<Buffer> {
   return cached(`${artifact}-${version}.jar`, async () => {
-    await ensurePrograms([{ program: 'mvn', package: 'maven' }], 'to fetch the metrics agent', say);
+    await ensurePrograms([{ program: 'mvn', package: 'maven' }], 'to download the metrics agent', say);
     const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-agent-'));
     try {
       const options = [`-Dartifact=io.prometheus.jmx:${artifact}:${version}`, `-DoutputDirectory=${folder}`];
       await runMaven(['dependency:copy', ...options], folder);
       return readFileSync(join(folder, `${artifact}-${version}.jar`));
     } catch (error) {
-      throw new EnvironmentError(`the metrics agent cannot be fetched: ${(error as Error).message}`);
+      throw new EnvironmentError(`could not download the metrics agent: ${(error as Error).message}`);
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -21,7 +21,7 @@ export async function findPrometheusImage(docker: Docker, say: (line: string) =>
   };
   const build = async () => {
     await buildOnce(docker, fromDebian, async () => {
-      say(`building ${fromDebian.reference} (once, about half a minute)`);
+      say(`building ${fromDebian.reference} (first time only, takes about half a minute)`);
       const content = {
         packages: ['prometheus', 'base-files'],
         path: '/usr/bin:/bin',

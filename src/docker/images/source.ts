@@ -18,7 +18,9 @@ export function readImageSources(): readonly ImageSource[] {
   if (!value) return imageSources;
   const source = imageSources.find((each) => each === value);
   if (source === undefined) {
-    throw new UsageError(`${imageSourceVariable} is "${value}", but can only be ${imageSources.join(', ')}`);
+    throw new UsageError(
+      `${imageSourceVariable} is "${value}", but must be one of ${imageSources.join(', ')}`,
+    );
   }
   return [source];
 }
@@ -43,8 +45,8 @@ export async function tryInTurn<T>(
     }
   }
   if (attempts.length === 0) reasons.add('not found on this machine');
-  if (sources.length === 1) reasons.add(`${imageSourceVariable}=${sources[0]} forbids other sources`);
-  throw new EnvironmentError(`no image of ${image}: ${[...reasons].join('; ')}`);
+  if (sources.length === 1) reasons.add(`${imageSourceVariable}=${sources[0]} does not allow other sources`);
+  throw new EnvironmentError(`could not get an image for ${image}: ${[...reasons].join('; ')}`);
 }
 
 /**

@@ -56,7 +56,7 @@ export async function findToxiproxyImage(docker: Docker, { say }: { say: Say }):
 
 async function buildWithLocalGo(docker: Docker, folder: string, say: Say): Promise<void> {
   await ensurePrograms([{ program: 'go', package: 'golang-go' }], 'to build images', say);
-  say(`building ${toxiproxyReference} (once, about half a minute)`);
+  say(`building ${toxiproxyReference} (first time only, takes about half a minute)`);
   // Meanwhile the Kafka image is built, which takes longer.
   const env = { ...process.env, CGO_ENABLED: '0' };
   const options = { cwd: folder, env, hasLowPriority: true };
@@ -77,7 +77,7 @@ async function buildWithLocalGo(docker: Docker, folder: string, say: Say): Promi
 async function buildWithGoImage(docker: Docker, say: Say): Promise<void> {
   // The build would pull it too, but pullImage reports a missing registry in one clause.
   await pullImage(docker, 'golang:latest', say);
-  say(`building ${toxiproxyReference} (once, about half a minute)`);
+  say(`building ${toxiproxyReference} (first time only, takes about half a minute)`);
   await buildFrom(docker, definitionFolder('toxiproxy'));
 }
 

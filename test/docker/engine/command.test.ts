@@ -11,7 +11,9 @@ it('runCommand returns the standard output', async () => {
 
 it('runCommand reports the last lines of a failed program', async () => {
   const failing = runCommand(node, ['-e', 'console.error("first\\nsecond"); process.exit(3)']);
-  await expect(failing).rejects.toThrow(new EnvironmentError(`${node} failed with status 3: first | second`));
+  await expect(failing).rejects.toThrow(
+    new EnvironmentError(`${node} failed with exit code 3: first | second`),
+  );
 });
 
 it('a missing program is an EnvironmentError', async () => {

@@ -12,7 +12,7 @@ test.each([
   for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
   const error = await reachEngine().catch((error) => error);
   expect(error).toBeInstanceOf(EnvironmentError);
-  expect(error.message).toMatch(/^no Docker engine answers at tcp:.*, which DOCKER_HOST names: /);
+  expect(error.message).toMatch(/^cannot connect to Docker at tcp:.* \(set by DOCKER_HOST\): /);
   expect(error.message).toMatch(why);
 });
 

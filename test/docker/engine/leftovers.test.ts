@@ -49,7 +49,7 @@ test('removes everything else after a failure, and reports the reasons', async (
   const removal = removeClusterResources(docker, resources);
   const error = expect(removal).rejects.toThrow(
     new EnvironmentError(
-      'Docker could not remove everything: device or resource busy; (HTTP code 403) network n has active endpoints; "npm run chaos -- clean" removes the rest',
+      'Docker could not remove everything: device or resource busy; (HTTP code 403) network n has active endpoints; run "npm run chaos -- clean" to remove the rest',
     ),
   );
   await vi.runAllTimersAsync();

@@ -73,7 +73,7 @@ describe('the source of images', () => {
   test('is refused if it is unknown', () => {
     vi.stubEnv('KAFKA_CHAOS_IMAGES', 'docker');
     expect(() => readImageSources()).toThrow(
-      new UsageError('KAFKA_CHAOS_IMAGES is "docker", but can only be local, pull, build'),
+      new UsageError('KAFKA_CHAOS_IMAGES is "docker", but must be one of local, pull, build'),
     );
   });
 
@@ -81,7 +81,7 @@ describe('the source of images', () => {
     vi.stubEnv('KAFKA_CHAOS_IMAGES', 'local');
     await expect(findKafkaImage(engineWith(404), { version: '3.9.2', say: () => {} })).rejects.toThrow(
       new EnvironmentError(
-        'no image of Kafka 3.9.2: not found on this machine; KAFKA_CHAOS_IMAGES=local forbids other sources',
+        'could not get an image for Kafka 3.9.2: not found on this machine; KAFKA_CHAOS_IMAGES=local does not allow other sources',
       ),
     );
   });
@@ -130,10 +130,10 @@ describe('an image definition', () => {
   });
 });
 
-test('refuses an invalid name of an image', async () => {
+test('refuses an invalid image name', async () => {
   expect(await findImage(engineWith(404), 'apache/kafka:1')).toBeUndefined();
   await expect(findImage(engineWith(400), 'Apache/kafka:3.9.2')).rejects.toThrow(
-    new UsageError('"Apache/kafka:3.9.2" is not a valid name of an image'),
+    new UsageError('"Apache/kafka:3.9.2" is not a valid image name'),
   );
 });
 
@@ -155,7 +155,7 @@ test('an image has the version that it contains, unless another one was requeste
   const { kafkaVersion } = await findKafkaImage(docker, { ...request, isVersionOpen: true });
   expect(kafkaVersion).toBe('3.9.2');
   await expect(findKafkaImage(docker, request)).rejects.toThrow(
-    /has Kafka 3\.9\.2, not .+; say --kafka 3\.9\.2/,
+    /contains Kafka 3\.9\.2, not .+; use --kafka 3\.9\.2/,
   );
   expect(chooseKafkaVersion(['kraft'], 'apache/kafka:3.9.2')).toBe('3.9.2');
   expect(chooseKafkaVersion(['kraft'], 'my-kafka:1.0.3')).toBe(newestKafkaVersion);
