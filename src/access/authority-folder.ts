@@ -20,7 +20,7 @@ export function readAuthorityFolder(folder: string, name: string): KeyStore {
     .filter((file) => existsSync(file));
   if (files.length === 0) {
     throw new UsageError(
-      `${name}: librdkafka finds no certificate in this folder, because no file has a hash as its name; run: openssl rehash ${folder}`,
+      `${name}: librdkafka cannot find any certificate in this folder, because it only reads files that are named by their hash; run: openssl rehash ${folder}`,
     );
   }
   const read = (file: string) =>

@@ -27,7 +27,7 @@ export async function readClientConfig(path: string, say: Say): Promise<Pick<Acc
     if (sasl !== undefined && settings.get(jaas) !== settings.getAsJava(jaas)) {
       // The example is always the same: the real characters are perhaps those of the password.
       say(
-        `${path}: kafka-chaos reads ${jaas} as Kafka's Java clients do, so a letter such as ä in UTF-8 becomes Ã¤; if the broker refuses the login, write \\u00e4 for ä`,
+        `${path}: kafka-chaos reads ${jaas} as ISO-8859-1, like Kafka's Java clients, so a UTF-8 character such as ä becomes Ã¤; if the broker rejects the login, write \\u00e4 instead of ä`,
       );
     }
     return {

@@ -29,9 +29,9 @@ export async function readKeyStore(
   const file = findFile(name);
   const keyPassword = get('ssl.key.password');
   const bytes = readBytes(file, name);
-  const convert = `convert it: keytool -importkeystore -srckeystore ${file} -destkeystore new.p12 -deststoretype PKCS12`;
+  const convert = `convert it with: keytool -importkeystore -srckeystore ${file} -destkeystore new.p12 -deststoretype PKCS12`;
   if (startOf(bytes) === 'cececece')
-    throw new UsageError(`${name}: kafka-chaos does not read JCEKS; ${convert}`);
+    throw new UsageError(`${name}: kafka-chaos cannot read JCEKS key stores; ${convert}`);
   const open = findFormat(bytes);
   if (open === undefined) return readPem(readTextFile(file, { name, allowLatin1: true }), name, keyPassword);
 
@@ -42,13 +42,15 @@ export async function readKeyStore(
     if (/password|recover key/i.test(message)) return refusal;
     if (oid === secretBag) {
       return new UsageError(
-        `${name}: the file has a secret key, which kafka-chaos does not read; name a store that has only certificates and their private keys`,
+        `${name}: the file contains a secret key, which kafka-chaos cannot read; use a key store that contains only certificates and their private keys`,
       );
     }
     if (/with algorithm/.test(message)) {
-      return new UsageError(`${name}: kafka-chaos reads only RSA, EC and DSA keys from JKS; ${convert}`);
+      return new UsageError(
+        `${name}: kafka-chaos can read only RSA, EC and DSA keys from a JKS file; ${convert}`,
+      );
     }
-    return new UsageError(`${name}: the file is damaged, or it is not JKS, PKCS12 or PEM`);
+    return new UsageError(`${name}: the file is corrupt, or it is not in JKS, PKCS12 or PEM format`);
   };
   const store = await open(bytes, password).catch((error) => {
     throw refuse(error, refusePassword(passwordName, password));
@@ -70,7 +72,7 @@ function readBytes(file: string, name: string): Buffer {
     return readFileSync(file);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new UsageError(`${name}: ${code === 'EISDIR' ? 'this is a folder' : message}`);
+    throw new UsageError(`${name}: ${code === 'EISDIR' ? 'this is a folder, not a file' : message}`);
   }
 }
 

@@ -21,7 +21,7 @@ export function readLogin({ get, getAsJava }: PropertiesFile): Login {
   const missing = username ? 'password' : 'username';
   if (jaas) {
     throw new UsageError(
-      `sasl.jaas.config has no ${missing}="…"; end each of its lines but the last with \\`,
+      `sasl.jaas.config has no ${missing}="…"; if the value spans several lines, end every line except the last with \\`,
     );
   }
   throw new UsageError(`${username || password ? `sasl.${missing}` : 'sasl.jaas.config'} is missing`);
@@ -32,8 +32,8 @@ function readMechanism(name: string | undefined): Mechanism {
   if (supported !== undefined) return supported;
   const problem = name
     ? `sasl.mechanism is ${otherMechanisms.test(name) ? name : 'unknown'}`
-    : 'sasl.mechanism is missing, so it is GSSAPI';
-  throw new UsageError(`${problem}; kafka-chaos supports ${mechanisms.join(', ')}`);
+    : 'sasl.mechanism is not set, so it defaults to GSSAPI';
+  throw new UsageError(`${problem}; kafka-chaos supports only ${mechanisms.join(', ')}`);
 }
 
 /** Up to the first semicolon outside of quotes: comments may follow, with an earlier password. */

@@ -20,7 +20,7 @@ export function readPem(text: string, name: string, password?: string): KeyStore
   const certificates = find('CERTIFICATE');
   const keys = find('PRIVATE KEY');
   if (certificates.length + keys.length === 0) {
-    throw new UsageError(`${name} has no certificate and no key: it is not JKS, PKCS12 or PEM`);
+    throw new UsageError(`${name} contains no certificate or key: it is not in JKS, PKCS12 or PEM format`);
   }
   return {
     certificates: certificates.map((pem) => readCertificate(pem, name)),
@@ -41,7 +41,7 @@ export function readCertificate(data: string | Buffer, name: string): X509Certif
   try {
     return new X509Certificate(data);
   } catch {
-    throw new UsageError(`${name} has a damaged certificate`);
+    throw new UsageError(`${name} contains a corrupt certificate`);
   }
 }
 
@@ -52,7 +52,7 @@ function readKey(pem: string, name: string, password: string | undefined): KeyOb
     return createPrivateKey({ key: pem, ...(isEncrypted && { passphrase: password }) });
   } catch {
     if (isEncrypted) throw refusePassword('ssl.key.password', password);
-    throw new UsageError(`${name} has a damaged private key`);
+    throw new UsageError(`${name} contains a corrupt private key`);
   }
 }
 

@@ -43,7 +43,9 @@ export function readPropertiesFile(path: string): PropertiesFile {
   const values = parseSettings(text);
   const valuesOfJava = isUnmarkedUtf8 ? parseSettings(Buffer.from(text).toString('latin1')) : values;
   if (!Object.keys(values).some((key) => /^[a-z]+(\.[a-z\d]+)+$/.test(key))) {
-    throw new UsageError(`${path}: the file has no setting of a Kafka client, such as security.protocol=SSL`);
+    throw new UsageError(
+      `${path}: the file contains no Kafka client settings, such as security.protocol=SSL`,
+    );
   }
   const find = (name: string, among: Record<string, string>) => {
     // A client that only writes or only reads has its login under its own prefix.
@@ -51,7 +53,9 @@ export function readPropertiesFile(path: string): PropertiesFile {
     // Kafka trims values, too.
     const value = found?.trim();
     if (value !== undefined && reference.test(value)) {
-      throw new UsageError(`${name} has a reference such as \${file:…}; write the value itself`);
+      throw new UsageError(
+        `${name} uses a placeholder such as \${file:…}, which kafka-chaos cannot resolve; replace it with the actual value`,
+      );
     }
     return value;
   };

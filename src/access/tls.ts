@@ -74,7 +74,7 @@ const nameOf = ({ subject }: X509Certificate) => subject?.split('\n').at(-1);
 
 function expired(owner: string, certificate: X509Certificate): UsageError {
   const date = certificate.validToDate.toISOString().slice(0, 10);
-  return new UsageError(`the certificate of ${owner}, ${nameOf(certificate)}, expired on ${date}`);
+  return new UsageError(`the ${owner} certificate (${nameOf(certificate)}) expired on ${date}`);
 }
 
 /** Each entry of a store repeats the authorities of its certificate. */
@@ -87,8 +87,8 @@ const collectCertificates = (stores: KeyStore[]): X509Certificate[] => [
 /** A trust store often has old authorities besides the current one. */
 function findAuthorities(stores: KeyStore[], { canBeExpired }: { canBeExpired: boolean }): X509Certificate[] {
   const authorities = collectCertificates(stores);
-  if (authorities.length === 0) throw new UsageError('the trust store has no certificate');
-  if (!canBeExpired && authorities.every(isExpired)) throw expired('the authority', authorities[0]!);
+  if (authorities.length === 0) throw new UsageError('the trust store contains no certificate');
+  if (!canBeExpired && authorities.every(isExpired)) throw expired('CA', authorities[0]!);
   return authorities;
 }
 
@@ -103,16 +103,16 @@ function findIdentity(
 ): Required<Pick<Tls, 'certificate' | 'key'>> {
   const certificates = collectCertificates(stores);
   const keys = stores.flatMap((store) => store.readKeys());
-  if (keys.length === 0) throw new UsageError("the client's certificate has no private key");
+  if (keys.length === 0) throw new UsageError('the client certificate has no private key');
   const pairs = certificates.flatMap((certificate) =>
     keys
       .filter((key) => certificate.checkPrivateKey(key))
       .map((key) => ({ certificate, key, chain: findChain(certificate, certificates) })),
   );
   const [first] = pairs;
-  if (first === undefined) throw new UsageError("the client's private key has no certificate");
+  if (first === undefined) throw new UsageError("the client's private key has no matching certificate");
   const valid = pairs.filter(({ certificate }) => !isExpired(certificate));
-  if (valid.length === 0) throw expired('the client', first.certificate);
+  if (valid.length === 0) throw expired('client', first.certificate);
   const accepted = valid.filter(({ chain }) =>
     chain.some((each) => authorities.some((authority) => each.checkIssued(authority))),
   );
@@ -120,7 +120,7 @@ function findIdentity(
   const { certificate, key, chain } = candidates[0]!;
   if (new Set(candidates.map(({ certificate }) => nameOf(certificate))).size > 1) {
     say(
-      `the key store has several certificates, and kafka-chaos uses that of ${nameOf(certificate)}; for another one, name a store that has only that`,
+      `the key store contains several certificates, and kafka-chaos uses the one for ${nameOf(certificate)}; to use a different one, specify a key store that contains only that certificate`,
     );
   }
   return { certificate: formatPem(chain), key: key.export({ type: 'pkcs8', format: 'pem' }) as string };

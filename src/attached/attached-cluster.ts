@@ -5,6 +5,7 @@ import type { Access } from '../cluster/access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { getInitialCoordination } from '../cluster/migration.ts';
 import type { Journal } from '../cluster/repairs.ts';
+import { missingForSecurity } from '../cluster/security.ts';
 import type { Node } from '../cluster/topology.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { javaClients } from '../docker/java-clients.ts';
@@ -93,22 +94,22 @@ export function createAttachedCluster(
       },
     }),
   };
-  const withoutContainer = `${uncontained} has no container`;
+  const withoutContainer = `${uncontained} does not run in a container`;
   const reasons: Partial<Record<AbilityName, string>> = {
     processes:
       unkillable === undefined
-        ? `Docker deletes the container of ${temporary} with its data when the process ends; start it without --rm`
-        : `${unkillable} has neither a container nor the commands kill and start`,
-    pausing: `${unpausable} has neither a container nor the commands pause and resume`,
+        ? `Docker deletes the container of ${temporary} and its data when the process exits; start the container without --rm`
+        : `${unkillable} has no container and no "kill" and "start" commands in cluster.yaml`,
+    pausing: `${unpausable} has no container and no "pause" and "resume" commands in cluster.yaml`,
     cpus: withoutContainer,
     links: withoutContainer,
     packets: withoutContainer,
     network: withoutContainer,
-    javaClients: 'Java clients run in containers, and no node does',
+    javaClients: 'Java clients can be used only if the nodes run in containers',
     toxics: withoutContainer,
-    requests: uncontained === undefined ? 'TLS hides its requests' : withoutContainer,
-    acls: 'the clients have no login',
-    prometheus: 'Prometheus can read only the nodes that kafka-chaos has started',
+    requests: uncontained === undefined ? missingForSecurity.requests : withoutContainer,
+    acls: 'the clients do not authenticate',
+    prometheus: 'Prometheus can scrape only nodes that kafka-chaos has started',
   };
   return {
     id,
@@ -123,7 +124,7 @@ export function createAttachedCluster(
     release: async () => {},
     openProxies: async () => await proxies?.open(),
     coordinatedBy: (node) => getInitialCoordination(topology, node),
-    explainMissing: (ability) => reasons[ability] ?? 'kafka-chaos has not started its nodes',
+    explainMissing: (ability) => reasons[ability] ?? 'its nodes were not started by kafka-chaos',
     ...abilities,
     ...(engine && {
       javaClients: javaClients(engine.docker, { id, images: engine.kafkaImages }),

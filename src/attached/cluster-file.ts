@@ -11,7 +11,7 @@ import { linkNodes, type Node, type Service, services, type Topology } from '../
 import { parseData } from '../text/parse-data.ts';
 import { readTextFile } from '../text/read-text-file.ts';
 
-const address = z.string().regex(/^\S+:\d+$/, 'is not an address such as localhost:9092');
+const address = z.string().regex(/^\S+:\d+$/, 'must be host:port, such as localhost:9092');
 const command = z.string().min(1).optional();
 
 /** Commands of the shell that act on the process of a node. `logs` prints its log, and goes on as the log grows. */
@@ -19,7 +19,7 @@ const commandNames = ['kill', 'stop', 'start', 'pause', 'resume', 'logs'] as con
 export type CommandName = (typeof commandNames)[number];
 
 const nodeSchema = z.strictObject({
-  name: z.string().regex(/^[\w.-]+$/, 'has characters other than letters, digits, ".", "_" and "-"'),
+  name: z.string().regex(/^[\w.-]+$/, 'may contain only letters, digits, ".", "_" and "-"'),
   id: z.int().nonnegative(),
   roles: z.array(z.enum(['broker', 'controller', 'zookeeper'])).nonempty(),
   rack: z.string().optional(),
@@ -49,7 +49,7 @@ const schema = z
     nodes: z.array(nodeSchema).nonempty(),
   })
   .refine(({ nodes }) => new Set(nodes.map(({ name }) => name)).size === nodes.length, {
-    error: 'has two nodes of the same name',
+    error: 'has two nodes with the same name',
   })
   .refine(({ nodes }) => nodes.every(({ roles, address }) => !roles.includes('broker') || address), {
     error: 'has a broker without an address',
@@ -66,7 +66,9 @@ export function readClusterFile(path: string): ClusterFile {
     throw new UsageError(`${path} is not valid YAML: ${(error as Error).message.split('\n')[0]}`);
   }
   if (typeof data !== 'object' || data === null || !('nodes' in data)) {
-    throw new UsageError(`${path} describes no cluster; "attach" writes such a file`);
+    throw new UsageError(
+      `${path} does not describe a cluster; use the command "attach" to generate a cluster file`,
+    );
   }
   refuseNewer(path, (data as { schema?: unknown }).schema, version);
   const { schema: _, clientConfig, ...file } = parseData(schema, data, basename(path), 'cluster');
@@ -95,8 +97,9 @@ export function formatClusterFile(
     { aliasDuplicateObjects: false },
   );
   document.commentBefore = [
-    ` The cluster that kafka-chaos may break. ${docsPath('guides/attached-clusters.md')} explains the fields.`,
-    ' Remove a node, and kafka-chaos refuses the cluster. Replace a container by commands, and they act on the node:',
+    ` This file describes the cluster that kafka-chaos is allowed to break. ${docsPath('guides/attached-clusters.md')} explains the fields.`,
+    ' Keep every node in the list: kafka-chaos refuses to run if the cluster has a broker that is not listed here.',
+    ' To control a node with shell commands instead of Docker, replace its "container" field with commands such as:',
     '   kill: ssh kafka1 sudo systemctl kill --signal=KILL kafka',
     '   start: ssh kafka1 sudo systemctl start kafka',
   ].join('\n');

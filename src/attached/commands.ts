@@ -28,20 +28,20 @@ type FindNode = (node: Node) => AttachedNode;
 async function run(node: AttachedNode, name: CommandName): Promise<void> {
   const command = node[name];
   if (command === undefined) {
-    throw new RefusedError(`cluster.yaml has no command "${name}" for ${node.name}`);
+    throw new RefusedError(`cluster.yaml has no "${name}" command for ${node.name}`);
   }
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-command-'));
   const path = join(folder, 'output');
   const output = openSync(path, 'w');
   const child = spawn('sh', ['-c', command], { stdio: ['ignore', output, output], detached: true });
   closeSync(output);
-  const what = `the command "${name}" of ${node.name}`;
+  const what = `the "${name}" command for ${node.name}`;
   const limit = setTimeout(() => process.kill(-child.pid!, 'SIGKILL'), endsWithinMs);
   try {
     await ended(child, what, () => lastLines(readFileSync(path, 'utf8')) || 'it printed nothing');
   } catch (error) {
     if (child.signalCode !== 'SIGKILL') throw error;
-    throw new EnvironmentError(`${what} did not end within ${endsWithinMs / 1_000} s: ${command}`);
+    throw new EnvironmentError(`${what} did not finish within ${endsWithinMs / 1_000} s: ${command}`);
   } finally {
     clearTimeout(limit);
     rmSync(folder, { recursive: true, force: true });
@@ -68,7 +68,8 @@ export function commandProcesses(find: FindNode, ping: Pings['node']): Processes
     state,
     async signal(node, signal) {
       const name = ({ SIGKILL: 'kill', SIGTERM: 'stop', SIGQUIT: undefined } as const)[signal];
-      if (name === undefined) throw new RefusedError(`no command sends ${signal} to ${node.name}`);
+      if (name === undefined)
+        throw new RefusedError(`cluster.yaml has no command that sends ${signal} to ${node.name}`);
       starting.delete(node.name);
       await run(find(node), name);
     },
@@ -100,7 +101,7 @@ export async function* followCommand(
   const stop = () => child.kill();
   signal?.addEventListener('abort', stop, { once: true });
   if (signal?.aborted) stop();
-  const end = ended(child, `the command "logs" of ${name}`, () => '').catch(() => {});
+  const end = ended(child, `the "logs" command for ${name}`, () => '').catch(() => {});
   try {
     for await (const line of createInterface({ input: child.stdout })) yield `[${timestamp()}] ${line}`;
     await end;

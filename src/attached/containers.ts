@@ -71,7 +71,9 @@ export function containersOf(
     const { HostConfig } = await of(node).inspect();
     const mode = HostConfig.NetworkMode ?? '';
     if (mode !== 'host' && !mode.startsWith('container:')) return find(node).container!;
-    throw new EnvironmentError(`${node.name} has no network of its own, but network_mode: ${mode}`);
+    throw new EnvironmentError(
+      `${node.name} has no network of its own, because its container uses network_mode: ${mode}`,
+    );
   };
   /** By node. Nodes may share several networks, and any of them can have the connection. */
   const listAddresses = async (nodes: readonly Node[]): Promise<Addresses> =>

@@ -47,7 +47,7 @@ export async function discoverCluster(
     const [refusal] = errorNamesOf(error);
     if (!refusal?.endsWith('AUTHORIZATION_FAILED')) throw error;
     throw new UsageError(
-      `${access.login?.username ?? 'the client'} may not administer the cluster (${refusal}), as kafka-chaos does; use another login`,
+      `${access.login?.username ?? 'the client'} does not have the admin permissions that kafka-chaos needs on this cluster (${refusal}); use a different login`,
       { cause: error },
     );
   }
@@ -74,7 +74,10 @@ async function readCluster(admin: Admin, access: Access): Promise<FoundCluster> 
     throw new NotReadyError('no broker is registered', { missing: 'the brokers' });
   const requests = await connections.sendToAny(fetchKnownRequests);
   const kafka = findRelease(requests);
-  if (kafka === undefined) throw new UsageError(`${address} runs a Kafka that is older than 3.3`);
+  if (kafka === undefined)
+    throw new UsageError(
+      `${address} runs a Kafka version older than 3.3, which kafka-chaos does not support`,
+    );
   const quorum = hasQuorum(requests) ? await fetchQuorum(connections) : undefined;
   const unknown = (quorum?.voters ?? []).filter(({ isKnown }) => !isKnown);
   if (unknown.length > 0)
@@ -86,7 +89,7 @@ async function readCluster(admin: Admin, access: Access): Promise<FoundCluster> 
     metadata.brokers.map(
       async ({ nodeId: id, host, port, rack }): Promise<[FoundNode, Config, Service[]]> => {
         const own = `${host.includes(':') ? `[${host}]` : host}:${port}`;
-        const silence = `broker ${id} does not answer at ${own}, the address that it gives to clients of ${address}`;
+        const silence = `broker ${id} is not responding at ${own}, the address that it advertises to clients that connect through ${address}`;
         const { answer } = await ask(own, pingOf(access), { timeoutMs: 3_000, idleMs: 20 });
         if (answer === 'unreachable') throw new EnvironmentError(silence);
         if (answer !== 'bytes') throw new NotReadyError(silence, { missing: `broker ${id} at ${own}` });

@@ -69,7 +69,9 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
           await deleteOwnResources(admin);
           journal.close();
         } catch (error) {
-          say(`the next command tries it again: ${(error as Error).message}`);
+          say(
+            `the cleanup failed, and the next kafka-chaos command will retry it: ${(error as Error).message}`,
+          );
         }
       },
     };

@@ -21,7 +21,9 @@ const forgottenWithinMs = 15_000;
 /** @throws UsageError if this is not the cluster of the file, or has more nodes, or another run uses it */
 export async function requireExpected(admin: Admin, file: ClusterFile): Promise<void> {
   const id = await admin.clusterId().catch((cause) => {
-    throw new EnvironmentError(`no broker of the cluster answers: ${(cause as Error).message}`, { cause });
+    throw new EnvironmentError(`no broker in the cluster is responding: ${(cause as Error).message}`, {
+      cause,
+    });
   });
   if (id !== file.id) {
     throw new UsageError(`the brokers belong to cluster ${id}, not to ${file.id}; run "attach" again`);
@@ -30,13 +32,13 @@ export async function requireExpected(admin: Admin, file: ClusterFile): Promise<
   const stranger = brokers.find((each) => !file.nodes.some((node) => node.id === each.id));
   if (stranger !== undefined) {
     throw new UsageError(
-      `the cluster has broker ${stranger.id} (${stranger.server}), which cluster.yaml does not name; kafka-chaos breaks only clusters that it may break as a whole`,
+      `broker ${stranger.id} (${stranger.server}) is part of the cluster but is not listed in cluster.yaml; kafka-chaos injects faults only if the file lists every broker`,
     );
   }
   const topic = await waitUntilForgotten(admin, forgottenWithinMs);
   if (topic !== undefined) {
     throw new UsageError(
-      `the cluster has a topic "${topic}": another run uses the cluster, or delete the topic`,
+      `the cluster already has a topic "${topic}", so another run may be using it; wait for that run to finish, or delete the topic`,
     );
   }
 }
@@ -54,7 +56,7 @@ export async function requireHealthy(
     const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
     const down = nodes.filter((_, index) => !serving[index]).map(({ name }) => name);
     if (down.length > 0) {
-      wrong = `${down.join(', ')} ${down.length === 1 ? 'does' : 'do'} not serve`;
+      wrong = `${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} not ready`;
       return false;
     }
     const outOfSync = await admin.outOfSync(findNodes(cluster.topology, 'broker').length);
@@ -62,7 +64,7 @@ export async function requireHealthy(
     return outOfSync.length === 0;
   };
   if (await waitUntil(isHealthy, { atMostMs, signal })) return;
-  throw new EnvironmentError(`the cluster is not healthy, so nothing was broken: ${wrong}`);
+  throw new EnvironmentError(`the cluster is not healthy, so no fault was injected: ${wrong}`);
 }
 
 /**
@@ -101,16 +103,16 @@ async function checkContainers(docker: Docker, file: ClusterFile, access: Access
     const own = running.find((each) => each.name === container || each.id.startsWith(container));
     if (own === undefined) {
       throw new NotReadyError(
-        `container ${container} of ${name} does not run; start it, or run "attach" again`,
+        `container ${container} of ${name} is not running; start it, or run "attach" again`,
       );
     }
-    if (silent.includes(own)) throw new NotReadyError(`${name} does not listen on its port yet`);
+    if (silent.includes(own)) throw new NotReadyError(`${name} is not listening on its port yet`);
     // Kafka does not know the ids of ZooKeeper servers.
     const isIts = (node: FoundNode) =>
       node.roles.some((role) => roles.includes(role)) && (node.id === id || roles.includes('zookeeper'));
     if ([...containers].some(([node, found]) => found === own && isIts(node))) continue;
     throw new UsageError(
-      `${name} does not run in container ${container}, so nothing was broken; run "attach" again, or replace the container in cluster.yaml by commands`,
+      `${name} is not running in container ${container}, so no fault was injected; run "attach" again, or replace the container with commands in cluster.yaml`,
     );
   }
 }

@@ -49,7 +49,7 @@ export async function startInterceptor(
   });
   const [output, errors] = [new PassThrough(), new PassThrough()];
   docker.modem.demuxStream(stream, output, errors);
-  let lastError = 'its container has ended';
+  let lastError = 'its container has exited';
   createInterface({ input: errors }).on('line', (line) => {
     lastError = line;
   });
@@ -79,7 +79,7 @@ export async function startInterceptor(
       stream.write(`${JSON.stringify({ id: lastId, method, path, body })}\n`);
       const limit = AbortSignal.timeout(answersWithinMs);
       return await unlessAborted(answer.promise, limit).catch((error: unknown) => {
-        throw limit.aborted ? createError(`no answer within ${answersWithinMs / 1_000} s`) : error;
+        throw limit.aborted ? createError(`no response within ${answersWithinMs / 1_000} s`) : error;
       });
     },
     hasEnded: () => hasEnded,

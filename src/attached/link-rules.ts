@@ -21,7 +21,7 @@ export function matchLink(
   port: number,
   addresses: Addresses,
 ): string[] {
-  if (port === 0) throw new UsageError(`cluster.yaml has no port "${service}" for ${destination}`);
+  if (port === 0) throw new UsageError(`cluster.yaml has no "${service}" port for ${destination}`);
   const from =
     source === clients
       ? [

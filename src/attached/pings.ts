@@ -33,7 +33,7 @@ export function createPings(
       const port = ports[service];
       if (port === undefined) {
         throw new EnvironmentError(
-          `${node.name} cannot be pinged: add its port "${service}" to cluster.yaml`,
+          `${node.name} cannot be pinged: add its "${service}" port to cluster.yaml`,
         );
       }
       // A dead container has no address, and no network to ping from.

@@ -23,7 +23,7 @@ export const pingOf = ({ tls }: Pick<Access, 'tls'>) =>
 const connectWithinMs = 3_000;
 const chooseConfig = (access: Access) =>
   access.tls === undefined && access.login === undefined
-    ? 'name the client.properties of one of your clients with --client-config'
+    ? 'use --client-config to specify the client.properties file of one of your clients'
     : `the client configuration has security.protocol=${getProtocol(access)}`;
 
 /**
@@ -33,17 +33,19 @@ const chooseConfig = (access: Access) =>
 export async function requireReachable(access: Access): Promise<void> {
   const [address = ''] = access.bootstrapServers;
   if (!/^\S+:\d+$/.test(address))
-    throw new UsageError(`"${address}" is not an address such as localhost:9092`);
+    throw new UsageError(`"${address}" is not a valid address; use host:port, such as localhost:9092`);
   const answer = await ask(splitAddress(address), pingOf(access), (reason) => {
-    if (access.tls === undefined || reason !== closed) return `no broker answers at ${address}: ${reason}`;
-    return `${address} does not speak TLS, and the client configuration has security.protocol=${getProtocol(access)}`;
+    if (access.tls === undefined || reason !== closed)
+      return `cannot reach a broker at ${address}: ${reason}`;
+    return `${address} does not use TLS, but the client configuration has security.protocol=${getProtocol(access)}`;
   });
   // A record of TLS begins with its type (0x15 is an alert), and the major version 3.
   const isTls = (answer[0] === 0x15 || answer[0] === 0x16) && answer[1] === 0x03;
   if (isTls && access.tls === undefined)
-    throw new UsageError(`${address} needs TLS; ${chooseConfig(access)}`);
+    throw new UsageError(`${address} requires TLS; ${chooseConfig(access)}`);
   const isKafka = isTls || (answer.length >= 8 && answer.readInt32BE(4) === 1);
-  if (!isKafka) throw new UsageError(`${address} is no Kafka broker: it answers in another protocol`);
+  if (!isKafka)
+    throw new UsageError(`${address} is not a Kafka broker: it responds with a different protocol`);
   await using admin = openAdmin(access, 'kafka-chaos-attach');
   try {
     await admin.clusterId();
@@ -53,14 +55,15 @@ export async function requireReachable(access: Access): Promise<void> {
     // A broker closes the connection of a client that requests anything before it has logged in.
     if (access.login === undefined) {
       const orCertificate = access.tls !== undefined && access.tls.certificate === undefined;
-      const wanted = `a login (SASL)${orCertificate ? ', or a certificate of the client' : ''}`;
-      throw new UsageError(`${address} needs ${wanted}; ${chooseConfig(access)}`, { cause });
+      const wanted = `a login (SASL)${orCertificate ? ' or a client certificate' : ''}`;
+      throw new UsageError(`${address} requires ${wanted}; ${chooseConfig(access)}`, { cause });
     }
     throw cause;
   }
 }
 
-const closed = 'the connection is closed at once: the broker has not started yet, or the port needs TLS';
+const closed =
+  'the connection was closed immediately: either the broker has not started yet, or the port requires TLS';
 
 /** @param describe makes the message of an error out of its reason */
 async function ask(
@@ -79,7 +82,7 @@ async function ask(
       socket.destroy();
       resolve(data);
     });
-    socket.once('timeout', () => fail(`nothing arrived within ${connectWithinMs / 1_000} s`));
+    socket.once('timeout', () => fail(`no response within ${connectWithinMs / 1_000} s`));
     socket.once('error', (error: NodeJS.ErrnoException) =>
       fail(describeNetworkError(error), ['ECONNREFUSED', 'ECONNRESET'].includes(error.code ?? '')),
     );
@@ -88,8 +91,8 @@ async function ask(
 }
 
 function describeNetworkError({ code, message }: NodeJS.ErrnoException): string {
-  if (code === 'ECONNREFUSED') return 'the connection is refused';
+  if (code === 'ECONNREFUSED') return 'the connection was refused';
   if (code === 'ECONNRESET') return closed;
-  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return 'there is no such host';
+  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return 'the host name could not be resolved';
   return message || String(code);
 }

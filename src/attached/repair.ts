@@ -32,7 +32,7 @@ export async function repairInterrupted(say: Say): Promise<number> {
       continue;
     }
     await repair(entries, say).then(close, ({ message }: Error) =>
-      failures.push(new EnvironmentError(`${message} (to give up, delete ${path})`)),
+      failures.push(new EnvironmentError(`${message} (to skip this repair, delete ${path})`)),
     );
   }
   if (failures.length > 0) throw failures[0];
@@ -44,7 +44,7 @@ function setAside(path: string, say: Say): void {
   const aside = `${path}.damaged`;
   renameSync(path, aside);
   say(
-    `${aside} cannot be read: an interrupted run wrote there what it broke in a cluster of yours; check that all nodes of that cluster run`,
+    `${aside} cannot be read: it lists the faults that an interrupted run left in one of your clusters; check that all nodes of that cluster are running`,
   );
 }
 
@@ -73,7 +73,9 @@ async function repair(
   for (const each of ofNodes) {
     const serves = () => isServing(cluster, nodeOf(each));
     if (!(await waitUntil(serves, { atMostMs: servesWithinMs }))) {
-      throw new EnvironmentError(`${each.node}, which an interrupted run had left broken, does not serve`);
+      throw new EnvironmentError(
+        `${each.node} is still not ready after kafka-chaos tried to heal a fault left by an interrupted run`,
+      );
     }
     if (each.do !== 'register') healed(each.node);
   }

@@ -44,7 +44,7 @@ export async function waitUntilComplete<T>(
       if (found instanceof Error) throw found;
       if (doubtful !== '') {
         say(
-          `treating ${doubtful} as controller only. If that is wrong, attach again when all brokers are up`,
+          `assuming that ${doubtful} ${possibleBrokers.length > 1 ? 'have' : 'has'} only the controller role. If that is wrong, attach again when all brokers are up`,
         );
       }
       return found;
@@ -52,7 +52,7 @@ export async function waitUntilComplete<T>(
     const names = missing.join(', ');
     if (nowMs >= deadlineMs) {
       throw new EnvironmentError(
-        `${names || 'the cluster'} did not start within ${startsWithinMs / 1_000} s; read the logs of the nodes, and run "attach" again`,
+        `${names || 'the cluster'} did not start within ${startsWithinMs / 1_000} s; check the node logs, then run "attach" again`,
       );
     }
     const awaited = names || (doubtful && `${doubtful} to register as a broker`);

@@ -69,7 +69,7 @@ describe('a password with other letters than those of ASCII', () => {
     const warnings: string[] = [];
     expect(await readPassword(jaas(options), warnings)).toBe(password);
     expect(warnings).toEqual([
-      `${join(folder, 'client.properties')}: kafka-chaos reads sasl.jaas.config as Kafka's Java clients do, so a letter such as ä in UTF-8 becomes Ã¤; if the broker refuses the login, write \\u00e4 for ä`,
+      `${join(folder, 'client.properties')}: kafka-chaos reads sasl.jaas.config as ISO-8859-1, like Kafka's Java clients, so a UTF-8 character such as ä becomes Ã¤; if the broker rejects the login, write \\u00e4 instead of ä`,
     ]);
   });
 
@@ -101,13 +101,13 @@ test('reads the settings of Spring Boot', async () => {
   expect(await read(inSpring)).toEqual({ login: { mechanism: 'PLAIN', username: 'k', password: 's' } });
 });
 
-const supported = 'kafka-chaos supports PLAIN, SCRAM-SHA-256, SCRAM-SHA-512';
+const supported = 'kafka-chaos supports only PLAIN, SCRAM-SHA-256, SCRAM-SHA-512';
 test.each([
   [
     'security.protocol=SASL_SSL2 s3cret',
     'security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, without quotes',
   ],
-  ['security.protocol=SASL_PLAINTEXT', `sasl.mechanism is missing, so it is GSSAPI; ${supported}`],
+  ['security.protocol=SASL_PLAINTEXT', `sasl.mechanism is not set, so it defaults to GSSAPI; ${supported}`],
   [
     'security.protocol=SASL_PLAINTEXT\nsasl.mechanism=OAUTHBEARER',
     `sasl.mechanism is OAUTHBEARER; ${supported}`,
@@ -120,21 +120,21 @@ test.each([
   [`${plain}sasl.password=s3cret`, 'sasl.username is missing'],
   [
     `${plain}sasl.jaas.config=${module} required username="alice";`,
-    'sasl.jaas.config has no password="…"; end each of its lines but the last with \\',
+    'sasl.jaas.config has no password="…"; if the value spans several lines, end every line except the last with \\',
   ],
   [
     `${plain}sasl.jaas.config=${module} required\n  username="alice"\n  password="s3cret";`,
-    'sasl.jaas.config has no username="…"; end each of its lines but the last with \\',
+    'sasl.jaas.config has no username="…"; if the value spans several lines, end every line except the last with \\',
   ],
   [
     `${plain}sasl.jaas.config=${module} required username="alice" password="\${file:/s3cret:password}";`,
-    `sasl.jaas.config has a reference such as \${file:…}; write the value itself`,
+    `sasl.jaas.config uses a placeholder such as \${file:…}, which kafka-chaos cannot resolve; replace it with the actual value`,
   ],
   [
     `${plain}sasl.username=alice\nsasl.password=\${KAFKA_PASSWORD}`,
-    `sasl.password has a reference such as \${file:…}; write the value itself`,
+    `sasl.password uses a placeholder such as \${file:…}, which kafka-chaos cannot resolve; replace it with the actual value`,
   ],
-  ['s3cret', 'the file has no setting of a Kafka client, such as security.protocol=SSL'],
+  ['s3cret', 'the file contains no Kafka client settings, such as security.protocol=SSL'],
 ])('explains a wrong login without its secrets: case %#', async (content, message) => {
   expect(await readError(content)).toBe(message);
 });

@@ -36,6 +36,6 @@ test('without a trust store, the authorities of the system are trusted', async (
     return (await promisify(execFile)(process.execPath, args, { env })).stdout;
   };
   const stranger = await createAuthority();
-  expect(await connect(stranger.certificate)).toMatch(/authority that the trust store does not have/);
+  expect(await connect(stranger.certificate)).toMatch(/CA that is not in the trust store/);
   expect(await connect(authority.certificate)).toMatch(/Connection closed/);
 });

@@ -69,7 +69,7 @@ describe('of several keys', () => {
     const { tls } = await read(twoKeys, warnings);
     expect(new X509Certificate(tls!.certificate!).subject).toBe('CN=billing');
     expect(warnings).toEqual([
-      `${join(folder, 'client.properties')}: the key store has several certificates, and kafka-chaos uses that of CN=billing; for another one, name a store that has only that`,
+      `${join(folder, 'client.properties')}: the key store contains several certificates, and kafka-chaos uses the one for CN=billing; to use a different one, specify a key store that contains only that certificate`,
     ]);
   });
 });
@@ -87,7 +87,7 @@ describe('the settings of librdkafka', () => {
     write('authorities/README', 'no certificate');
     write('authorities/ca.pem', tls!.certificate!);
     expect(await readError(`${ssl}ssl.ca.location=authorities`)).toBe(
-      `ssl.ca.location: librdkafka finds no certificate in this folder, because no file has a hash as its name; run: openssl rehash ${join(folder, 'authorities')}`,
+      `ssl.ca.location: librdkafka cannot find any certificate in this folder, because it only reads files that are named by their hash; run: openssl rehash ${join(folder, 'authorities')}`,
     );
     write('authorities/0a1b2c3d.0', authority!);
     symlinkSync('removed.pem', join(folder, 'authorities/0a1b2c3d.1'));
@@ -153,28 +153,31 @@ describe('PEM', () => {
     expect(await readError(pem)).toBe('ssl.key.password is missing');
     expect(await readError(`${pem}ssl.key.password=wrong-s3cret`)).toBe('ssl.key.password is wrong');
     expect(await readError(`${ssl}ssl.certificate.location=client.crt`)).toBe(
-      "the client's certificate has no private key",
+      'the client certificate has no private key',
     );
     expect(await readError(`${ssl}ssl.key.location=client.key`)).toBe(
-      "the client's private key has no certificate",
+      "the client's private key has no matching certificate",
     );
     expect(await readError(`${ssl}ssl.keystore.key=${inline(identity.key.replace(/\n.{20}/, '\n'))}`)).toBe(
-      'ssl.keystore.key has a damaged private key',
+      'ssl.keystore.key contains a corrupt private key',
     );
     expect(await readError(`${ssl}ssl.ca.pem=${inline(identity.certificate.replace(/\n.{20}/, '\n'))}`)).toBe(
-      'ssl.ca.pem has a damaged certificate',
+      'ssl.ca.pem contains a corrupt certificate',
     );
   });
 });
 
 const convert = (file: string) =>
-  `convert it: keytool -importkeystore -srckeystore ${join(folder, file)} -destkeystore new.p12 -deststoretype PKCS12`;
+  `convert it with: keytool -importkeystore -srckeystore ${join(folder, file)} -destkeystore new.p12 -deststoretype PKCS12`;
 test.each([
-  ['client.jceks', `kafka-chaos does not read JCEKS; ${convert('client.jceks')}`],
-  ['ed25519.jks', `kafka-chaos reads only RSA, EC and DSA keys from JKS; ${convert('ed25519.jks')}`],
+  ['client.jceks', `kafka-chaos cannot read JCEKS key stores; ${convert('client.jceks')}`],
+  [
+    'ed25519.jks',
+    `kafka-chaos can read only RSA, EC and DSA keys from a JKS file; ${convert('ed25519.jks')}`,
+  ],
   [
     'secret-key.p12',
-    'the file has a secret key, which kafka-chaos does not read; name a store that has only certificates and their private keys',
+    'the file contains a secret key, which kafka-chaos cannot read; use a key store that contains only certificates and their private keys',
   ],
 ])('says what is not supported in %s, and what to do', async (file, message) => {
   const content = `${ssl}ssl.keystore.location=${file}\nssl.keystore.password=store-s3cret`;
@@ -205,22 +208,22 @@ test.each([
     'ssl.keystore.location=client.jks\nssl.keystore.password=store-s3cret\nssl.key.password=wrong-s3cret',
     'ssl.key.password is wrong',
   ],
-  ['ssl.keystore.location=trust.jks', "the client's certificate has no private key"],
+  ['ssl.keystore.location=trust.jks', 'the client certificate has no private key'],
   [
     'ssl.keystore.location=old.jks\nssl.keystore.password=store-s3cret',
-    'the certificate of the client, CN=old, expired on 2020-01-31',
+    'the client certificate (CN=old) expired on 2020-01-31',
   ],
-  ['ssl.truststore.location=old.jks', 'the certificate of the authority, CN=old, expired on 2020-01-31'],
+  ['ssl.truststore.location=old.jks', 'the CA certificate (CN=old) expired on 2020-01-31'],
   [
     'ssl.truststore.location=cut.p12',
-    'ssl.truststore.location: the file is damaged, or it is not JKS, PKCS12 or PEM',
+    'ssl.truststore.location: the file is corrupt, or it is not in JKS, PKCS12 or PEM format',
   ],
-  ['ssl.truststore.location=cut.jks', 'ssl.truststore.location has a damaged certificate'],
+  ['ssl.truststore.location=cut.jks', 'ssl.truststore.location contains a corrupt certificate'],
   [
     'ssl.truststore.location=client.properties',
-    'ssl.truststore.location has no certificate and no key: it is not JKS, PKCS12 or PEM',
+    'ssl.truststore.location contains no certificate or key: it is not in JKS, PKCS12 or PEM format',
   ],
-  ['ssl.truststore.location=folder', 'ssl.truststore.location: this is a folder'],
+  ['ssl.truststore.location=folder', 'ssl.truststore.location: this is a folder, not a file'],
 ])('explains a wrong store without its secrets: case %#', async (content, message) => {
   write('cut.p12', stores['trust.p12'].subarray(0, 300));
   write('cut.jks', stores['trust.jks'].subarray(0, 200));

@@ -40,7 +40,7 @@ async function attachTo(removed?: string) {
 test('no process is ended whose container Docker would delete', async () => {
   const { processes, explainMissing } = await attachTo('2');
   expect(processes).toBeUndefined();
-  expect(explainMissing!('processes')).toMatch(/deletes the container of node-2 with its data/);
+  expect(explainMissing!('processes')).toMatch(/deletes the container of node-2 and its data/);
   expect((await attachTo()).processes).toBeDefined();
 });
 

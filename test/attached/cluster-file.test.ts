@@ -53,12 +53,15 @@ test('the file has what was found, and reads back the same', () => {
 test.each([
   ['', /is empty/],
   ['nodes: [', /is not valid YAML/],
-  ['services:\n  kafka:\n    image: apache/kafka\n', /describes no cluster; "attach" writes such a file/],
+  ['services:\n  kafka:\n    image: apache/kafka\n', /does not describe a cluster; use the command "attach"/],
   [formatClusterFile(file).replace('id: 2\n', 'id: two\n'), /nodes\.1\.id: must be a number, not "two"/],
-  [formatClusterFile(file).replace('node-2', 'node-1'), /has two nodes of the same name/],
+  [formatClusterFile(file).replace('node-2', 'node-1'), /has two nodes with the same name/],
   [formatClusterFile(file).replace('    address: localhost:29092\n', ''), /has a broker without an address/],
   [formatClusterFile(file).replace('container:', 'contaner:'), /has no field "contaner"/],
-  [formatClusterFile(file).replace('cluster/1', 'cluster/2'), /was written by a newer kafka-chaos/],
+  [
+    formatClusterFile(file).replace('cluster/1', 'cluster/2'),
+    /was written by a newer version of kafka-chaos/,
+  ],
 ])('refuses a wrong file in one sentence: %#', (text, message) => {
   expect(() => readClusterFile(write(text))).toThrow(message);
 });
@@ -82,9 +85,9 @@ describe('what is possible', () => {
       expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss']),
     );
     expect(Object.fromEntries(impossible)).toEqual({
-      'kafka-chaos has not started its nodes':
+      'its nodes were not started by kafka-chaos':
         'out-of-memory, disk-full, slow-disk, corrupt, wipe, lose-metadata, reformat, expire-certificate, wrong-certificate, revoke-login',
-      'the clients have no login': 'revoke-access',
+      'the clients do not authenticate': 'revoke-access',
     });
   });
 
@@ -94,9 +97,9 @@ describe('what is possible', () => {
     );
     expect(possible).toEqual(expect.arrayContaining(['kill', 'stop', 'restart']));
     expect(possible).not.toContain('pause');
-    expect(new Map(impossible).get('node-1 has neither a container nor the commands pause and resume')).toBe(
-      'pause',
-    );
+    expect(
+      new Map(impossible).get('node-1 has no container and no "pause" and "resume" commands in cluster.yaml'),
+    ).toBe('pause');
   });
 
   test('without containers and commands: only what Kafka does itself', async () => {

@@ -98,11 +98,11 @@ test('names the command that is missing or fails', async () => {
   const { attached, processes } = await service();
   delete attached.stop;
   await expect(processes.signal(node, 'SIGTERM')).rejects.toThrow(
-    new RefusedError('cluster.yaml has no command "stop" for broker-1'),
+    new RefusedError('cluster.yaml has no "stop" command for broker-1'),
   );
   attached.kill = 'echo "no such host" >&2; exit 255';
   await expect(processes.signal(node, 'SIGKILL')).rejects.toThrow(
-    'the command "kill" of broker-1 failed with status 255: no such host',
+    'the "kill" command for broker-1 failed with exit code 255: no such host',
   );
 });
 

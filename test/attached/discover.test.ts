@@ -21,17 +21,17 @@ test.each<[string, (socket: Socket) => void, RegExp]>([
   [
     'TLS',
     (socket) => socket.once('data', () => socket.end(Buffer.from('15030300020246', 'hex'))),
-    /needs TLS; name the client.properties of one of your clients with --client-config$/,
+    /requires TLS; use --client-config to specify the client.properties file of one of your clients$/,
   ],
   [
     'a web server',
     (socket) => socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')),
-    /is no Kafka broker: it answers in another protocol$/,
+    /is not a Kafka broker: it responds with a different protocol$/,
   ],
   [
     'a port without a broker behind it',
     (socket) => socket.end(),
-    /^no broker answers at .*: the connection is closed at once: the broker has not started yet, or the port needs TLS$/,
+    /^cannot reach a broker at .*: the connection was closed immediately: either the broker has not started yet, or the port requires TLS$/,
   ],
   [
     'a login',
@@ -42,7 +42,7 @@ test.each<[string, (socket: Socket) => void, RegExp]>([
         socket.once('data', () => socket.destroy());
       });
     },
-    /needs a login \(SASL\); name the client.properties of one of your clients with --client-config$/,
+    /requires a login \(SASL\); use --client-config to specify the client.properties file of one of your clients$/,
   ],
 ])('says in one sentence that the address has %s', async (_, answers, message) => {
   await expect(discoverCluster(await serverThat(answers))).rejects.toThrow(message);
@@ -50,9 +50,11 @@ test.each<[string, (socket: Socket) => void, RegExp]>([
 
 test('says in one sentence that nothing listens, or that it is no address', async () => {
   await expect(discoverCluster('127.0.0.1:1')).rejects.toThrow(
-    'no broker answers at 127.0.0.1:1: the connection is refused',
+    'cannot reach a broker at 127.0.0.1:1: the connection was refused',
   );
-  await expect(discoverCluster('kafka')).rejects.toThrow('"kafka" is not an address such as localhost:9092');
+  await expect(discoverCluster('kafka')).rejects.toThrow(
+    '"kafka" is not a valid address; use host:port, such as localhost:9092',
+  );
 });
 
 test('reads the listeners of a broker', () => {

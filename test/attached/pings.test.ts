@@ -28,6 +28,6 @@ test('a dead controller has no address, and is unreachable without a ping', asyn
 });
 
 test('a controller without a port is not pinged', async () => {
-  await expect(ping('172.18.0.2', {})).rejects.toThrow('add its port "quorum" to cluster.yaml');
+  await expect(ping('172.18.0.2', {})).rejects.toThrow('add its "quorum" port to cluster.yaml');
   expect(pingFrom).not.toHaveBeenCalled();
 });

@@ -43,7 +43,7 @@ test('a young cluster has to stay the same, and what is missing is said once', a
 test('gives up with the names of the nodes that did not come', async () => {
   const ended = await wait([{ found: 'one broker', missing: ['kafka2'], isYoung: true }]);
   expect(ended).toMatchObject({
-    message: 'kafka2 did not start within 120 s; read the logs of the nodes, and run "attach" again',
+    message: 'kafka2 did not start within 120 s; check the node logs, then run "attach" again',
     seconds: 120,
   });
 });
@@ -60,7 +60,7 @@ test('waits for a controller that may be a combined node', async () => {
 });
 
 test('accepts a dedicated controller beside combined nodes, and says so', async () => {
-  const doubt = expect.stringMatching(/^treating node 3 as controller only\./);
+  const doubt = expect.stringMatching(/^assuming that node 3 has only the controller role\./);
   expect(await wait([halfCombined])).toMatchObject({ seconds: 30, said: [expect.any(String), doubt] });
   expect(await wait([{ ...halfCombined, isYoung: false }])).toMatchObject({ seconds: 0, said: [doubt] });
 });
