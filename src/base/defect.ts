@@ -16,7 +16,7 @@ function reportDefect(error: Error): string {
   const details = `kafka-chaos ${version}, Node ${process.version}, ${process.platform}\n\n${error.stack ?? error}\n`;
   try {
     writeFileSync(file, details);
-    return `this is a defect of kafka-chaos: ${error.message}. Please open an issue, and attach ${file}`;
+    return `this is a bug in kafka-chaos: ${error.message}. Please open an issue and attach ${file}`;
   } catch {
     return details;
   }

@@ -4,7 +4,9 @@ import { UsageError } from './errors.ts';
 /** @throws UsageError if the file has a newer version of its format than this program knows */
 export function refuseNewer(path: string, found: unknown, known: string): void {
   if (readNumber(found) > readNumber(known))
-    throw new UsageError(`${path} was written by a newer kafka-chaos: update this one to read it`);
+    throw new UsageError(
+      `${path} was written by a newer version of kafka-chaos; update kafka-chaos to read it`,
+    );
 }
 
 /** NaN if the file has no version. */

@@ -14,7 +14,9 @@ function requireSetting(role: ClientRole, name: string, libraries: readonly Clie
     const others = listSettings === undefined ? '' : ' and others';
     return `${name} supports ${listOwnNames(settings[role]).join(', ')}${others}`;
   });
-  throw new UsageError(`--set ${role}:${name}: no chosen client has this setting; ${supported.join('; ')}`);
+  throw new UsageError(
+    `--set ${role}:${name}: none of the selected clients supports this setting; ${supported.join('; ')}`,
+  );
 }
 
 /**
@@ -30,7 +32,9 @@ export function checkClientSettings(
 ): void {
   const writers = libraries.filter(({ write }) => write !== undefined);
   if (Object.keys(settings.producer ?? {}).length > 0 && writers.length === 0) {
-    throw new UsageError('--set producer:…: no application uses it; add one with --client');
+    throw new UsageError(
+      '--set producer:… has no effect, because no client library in this run produces records; add one with --client',
+    );
   }
   const users = { producer: writers, consumer: [...new Set([ofEveryRun, ...libraries])] };
   for (const role of clientRoles) {

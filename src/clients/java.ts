@@ -40,7 +40,7 @@ const inNewestVersion = { ...ofBothVersions, javaVersion: () => newestKafkaVersi
 
 const java: JavaLibrary = {
   name: 'java',
-  summary: "Kafka's Java client, in the version of the cluster",
+  summary: "Kafka's Java client, in the same version as the cluster",
   ...inClusterVersion,
   settings: { producer: common, consumer: { ...common, ...ofGroup } },
   write: (options) => writeWith('java', options, java),

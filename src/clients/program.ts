@@ -38,7 +38,7 @@ const isScript = (path: string) => /\.[cm]?[jt]s$/.test(path);
 function requireProgram(path: string): void {
   const file = statSync(path, { throwIfNoEntry: false });
   if (file === undefined) throw new UsageError(`--client ${path}: there is no such file`);
-  if (!file.isFile()) throw new UsageError(`--client ${path} is no program, but a folder`);
+  if (!file.isFile()) throw new UsageError(`--client ${path} is a folder, not a program`);
   try {
     if (!isScript(path)) accessSync(path, constants.X_OK);
   } catch {
@@ -113,7 +113,7 @@ async function start(
     // Python's and Java's error is in the last line. Node prints it first, and then a stack and its version.
     const error = last.find((line) => /^(\w+\.)*\w*(Error|Exception)\b.*:/.test(line.trim())) ?? last.at(-1);
     const output = error === undefined ? '' : `: ${error.trim()}`;
-    ready.reject(new EnvironmentError(`${path} ${task} ended (${reason}) before it was ready${output}`));
+    ready.reject(new EnvironmentError(`${path} ${task} exited (${reason}) before it was ready${output}`));
   });
   try {
     await ready.promise;
@@ -147,7 +147,7 @@ async function openProducer(
   let isClosing = false;
   void program.ended.then((reason) => {
     isRunning = false;
-    options.log(`the program ended (${reason})`);
+    options.log(`the program exited (${reason})`);
     for (const payload of pending.keys()) complete(payload, isClosing ? unanswered : ended);
   });
   return {
@@ -181,8 +181,8 @@ async function readInGroup(path: string, options: ReadOptions): Promise<Reading>
     onPosition(line.delivery.partition, line.delivery.offset + 1);
   });
   void program.ended.then((reason) => {
-    options.log(`the program ended (${reason})`);
-    reading.reject(new EnvironmentError(`${path} consume ended (${reason}) before it delivered a record`));
+    options.log(`the program exited (${reason})`);
+    reading.reject(new EnvironmentError(`${path} consume exited (${reason}) before it delivered a record`));
   });
   try {
     await unlessAborted(reading.promise, signal);

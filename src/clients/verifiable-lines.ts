@@ -59,7 +59,7 @@ export function parseClientLine(line: string): ClientLine | undefined {
   const checked = required[read.name]?.safeParse(read);
   if (checked?.success === false) {
     const [field] = checked.error.issues[0]!.path;
-    throw new UsageError(`the line ${line} has no valid "${String(field)}"`);
+    throw new UsageError(`the output line ${line} has no valid "${String(field)}" field`);
   }
   const printed = (checked?.data ?? read) as unknown as Printed;
   const { name, timestamp: systemMs } = printed;

@@ -68,13 +68,13 @@ export const renameGroupMeasure = (measure: string) => measure.replace(/^consume
  */
 export const explainReads = (measure: string | undefined, bound: string) =>
   measure === 'consume.longestMs' && bound.startsWith('≥')
-    ? '; this measures plain reads, and groups.kafkajs.longestMs the consumer group'
+    ? '; this metric covers reads without a consumer group; for the consumer group, use groups.kafkajs.longestMs'
     : '';
 
 /** Early experiments counted on a write every 20 ms. */
 export const explainWrites = (measure: string | undefined, bound: string) =>
   measure === 'produce.ok' && bound.startsWith('≥')
-    ? '; the probe chooses its rate, unless --interval-ms sets one'
+    ? '; the probe chooses its own write rate unless you set --interval-ms'
     : '';
 
 /** Fields whose values are names. */

@@ -72,11 +72,11 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
   );
   const at = (ms: number | null) => (ms === null ? 'never' : formatDuration(ms));
   return [
-    '# A guarantee did not hold',
+    '# A guarantee was violated',
     experiment.shows,
     broken === 0
-      ? `It happened once, but not again in ${pluralize(repeats, 'run')}, each on another cluster.`
-      : `It happened in ${broken} of ${pluralize(repeats, 'run')}, each on another cluster.`,
+      ? `It happened once, but could not be reproduced in ${pluralize(repeats, 'run')}, each on a different cluster.`
+      : `It was reproduced in ${broken} of ${pluralize(repeats, 'run')}, each on a different cluster.`,
     '## Cluster',
     [
       `- Kafka ${kafkaVersion}, mode ${mode}, nodes: ${cluster.nodes.map(({ name }) => name).join(', ')}`,
@@ -92,9 +92,9 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
           `- after ${formatDuration(each.atMs)}, for ${formatDuration(each.forMs)}: ${describeUse(each, topology)}`,
       )
       .join('\n'),
-    '## A run in which it happened',
+    '## A run that shows the violation',
     [
-      `Began at ${run.startedAt}. Times since then:`,
+      `The run started at ${run.startedAt}. The following times are relative to its start:`,
       '',
       ...faults.map(
         ({ kind, nodes, links, injectedAtMs, healedAtMs }) =>

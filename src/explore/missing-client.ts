@@ -44,7 +44,8 @@ export function findMissingClient(run: Run): MissingClient | undefined {
     if (absentMs < noticeableMs) return [];
     const disturbance = explainDisturbance(run, availability);
     const doubt = disturbance !== undefined ? 'disturbed' : absentMs < backWithinMs ? 'early' : 'none';
-    const reason = doubt === 'none' ? '' : `; inconclusive: ${disturbance ?? 'it may need longer'}`;
+    const reason =
+      doubt === 'none' ? '' : `; inconclusive: ${disturbance ?? 'it may need more time to recover'}`;
     const what = `${who} did not ${does} for ${formatDuration(absentMs)}, although the cluster was healthy${reason}`;
     return [{ service: { name: `${who} can ${does} again`, measure }, what, doubt }];
   });
@@ -96,9 +97,9 @@ function measureAbsence({ healed, harness }: Run, { partitions }: Run['produce']
 /** Why a client may be missing for another reason than the faults. */
 function explainDisturbance(run: Run, { ok }: Run['produce']): string | undefined {
   const { faults, harness, produce, consume } = run;
-  if (faults.length === 0) return 'there was no fault';
+  if (faults.length === 0) return 'no fault was injected';
   if (ok === 0) return 'it did not work before the faults either';
   if (isOverloaded(run) || harness.noiseBeforeFault.length > 0) return 'the test machine was too busy';
-  if (isOngoing(produce) || (consume !== null && isOngoing(consume))) return 'the probe was unavailable, too';
+  if (isOngoing(produce) || (consume !== null && isOngoing(consume))) return 'the probe was also unavailable';
   return undefined;
 }

@@ -69,7 +69,7 @@ export function readSearch(folder: string, request: string): Search {
   const found = readStored(file, search, schemaVersion);
   if (found.request !== request) {
     throw new UsageError(
-      `${folder} has a search with other options (${found.request}); repeat them to continue it, or choose a new folder`,
+      `${folder} contains a search that was started with different options (${found.request}); use the same options to continue it, or choose a new folder`,
     );
   }
   return found;

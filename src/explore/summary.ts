@@ -19,16 +19,16 @@ export function summarizeSearch(search: Search, choices: readonly CheckedUse[]):
     describeFindings(search),
     [
       `${pluralize(runs.length, 'schedule')} in ${formatLongDuration(spentMs)} on Kafka ${kafkaVersion}, seed ${seed}` +
-        `${unknown === 0 ? '' : `; ${unknown} gave no result, because the run was disturbed`}.`,
-      `Pairs of targets seen: ${percent(seen.targets)}. Pairs of faults with their targets: ${percent(seen.faults)}.`,
-      `Different situations in which a fault began: ${formatCount(seen.situations)}.`,
+        `${unknown === 0 ? '' : `; ${unknown} had no result because the run was disturbed`}.`,
+      `Coverage: ${percent(seen.targets)} pairs of targets, and ${percent(seen.faults)} pairs of faults with their targets.`,
+      `Distinct cluster states in which a fault was injected: ${formatCount(seen.situations)}.`,
     ].join('\n'),
   ].join('\n\n');
 }
 
 function describeFindings({ runs, findings }: Search): string {
   if (findings.length > 0) return findings.map(describeFinding).join('\n\n');
-  return runs.length === 0 ? 'No schedule has run yet.' : 'No guarantee was broken.';
+  return runs.length === 0 ? 'No schedule has run yet.' : 'No guarantee was violated.';
 }
 
 function describeFinding({ what, shortest, faults, repeats }: Finding, index: number): string {
@@ -39,9 +39,9 @@ function describeFinding({ what, shortest, faults, repeats }: Finding, index: nu
   const runs = pluralize(repeats.length, 'run');
   const how =
     repeats.length === 0
-      ? 'not taken apart yet'
+      ? 'not minimized yet'
       : broken === 0
-        ? `did not happen again in ${runs}; found-${number}-first has the run in which it did`
-        : `happened again in ${broken} of ${runs}; repeat it with found-${number}.ts`;
+        ? `not reproduced in ${runs}; the original run is in found-${number}-first`
+        : `reproduced in ${broken} of ${runs}; to reproduce it yourself, run found-${number}.ts`;
   return `${number}. ${what}\n   ${(shortest?.faults ?? faults).map(nameOf).join(', then ')}: ${how}`;
 }

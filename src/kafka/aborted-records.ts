@@ -24,7 +24,7 @@ export async function writeAborted(access: Access, records: Records, signal: Abo
   const attempt = () =>
     writeOnce(access, transactionalId, records).catch((cause: unknown) => {
       throw new EnvironmentError(
-        `the aborted transaction cannot be written to the input: ${kafkajsError(cause).name}; --no-aborted-input leaves it out`,
+        `could not write an aborted transaction to the input topic: ${kafkajsError(cause).name}; use --no-aborted-input to skip it`,
         { cause },
       );
     });

@@ -31,7 +31,7 @@ export function countInventory(inventory: Inventory): string {
     ...(scramUsers === 0 ? [] : [pluralize(scramUsers, 'SCRAM user')]),
     ...(inventory.permissions === undefined
       ? []
-      : [`${pluralize(entriesWithin(inventory.permissions), 'permission')} tried`]),
+      : [`${pluralize(entriesWithin(inventory.permissions), 'permission')} checked`]),
   ].join(', ');
 }
 
@@ -61,7 +61,7 @@ function comparePermissions(
   const changes = Object.entries(before).flatMap(([user, was]) =>
     findDifferences(was, after[user] ?? {}).map(([operation, old, now]) => ({
       user,
-      text: `${operation} is ${formatValue(now)}, was ${formatValue(old)}`,
+      text: `permission to ${operation} changed from ${formatValue(old)} to ${formatValue(now)}`,
     })),
   );
   return [...Map.groupBy(changes, ({ text }) => text)].map(

@@ -120,7 +120,7 @@ function toWire(resource: ConfigResource) {
   if ('loggersOf' in resource) {
     const { loggersOf: id } = resource;
     const wire = { resourceType: 8, resourceName: String(id), dynamicSource: 6 } as const;
-    return { ...wire, name: `the log of broker ${id}`, receiver: id } as const;
+    return { ...wire, name: `the logger configuration of broker ${id}`, receiver: id } as const;
   }
   const { broker } = resource;
   const wire = { resourceType: 4, resourceName: String(broker), dynamicSource: 2 } as const;

@@ -6,20 +6,20 @@ import { platformaticError } from './client-errors.ts';
 type Explain = (access: Access, error: Error) => string;
 
 const untrusted: Explain = () =>
-  'has a certificate of an authority that the trust store does not have (ssl.truststore.location)';
+  'has a certificate signed by a CA that is not in the trust store (ssl.truststore.location)';
 const needsCertificate: Explain = ({ tls }) =>
   tls?.certificate === undefined
-    ? 'demands a certificate, and the client has none (ssl.keystore.location)'
-    : 'refuses the certificate of the client (ssl.keystore.location)';
+    ? 'requires a client certificate, but none is configured (ssl.keystore.location)'
+    : 'rejected the client certificate (ssl.keystore.location)';
 
 /** By Node's and Kafka's names of the errors. */
 const explanations: Readonly<Record<string, Explain>> = {
-  CERT_HAS_EXPIRED: () => 'has a certificate that has expired',
-  CERT_NOT_YET_VALID: () => 'has a certificate that is not valid yet; compare the clocks',
+  CERT_HAS_EXPIRED: () => 'has an expired certificate',
+  CERT_NOT_YET_VALID: () => 'has a certificate that is not valid yet; check the clocks of both machines',
   ERR_TLS_CERT_ALTNAME_INVALID: (_, error) => {
     const { cert } = findRoot(error) as { cert?: PeerCertificate };
     const names = cert?.subjectaltname?.replaceAll(/DNS:|IP Address:/g, '');
-    return `has a certificate for ${names ?? 'nobody'}, not for this address; use one of these, or ssl.endpoint.identification.algorithm= without a value`;
+    return `has a certificate that is valid for ${names ?? 'no host name'}, not for this address; connect to a name in the certificate, or set ssl.endpoint.identification.algorithm to an empty value`;
   },
   SELF_SIGNED_CERT_IN_CHAIN: untrusted,
   DEPTH_ZERO_SELF_SIGNED_CERT: untrusted,
@@ -32,9 +32,10 @@ const explanations: Readonly<Record<string, Explain>> = {
   'ERR_SSL_SSL/TLS_ALERT_HANDSHAKE_FAILURE': needsCertificate,
   'ERR_SSL_SSL/TLS_ALERT_BAD_CERTIFICATE': needsCertificate,
   UNSUPPORTED_SASL_MECHANISM: ({ login }) =>
-    `does not offer the mechanism ${login?.mechanism} (sasl.mechanism)`,
-  SASL_AUTHENTICATION_FAILED: ({ login }) => `refuses the password of ${login?.username}`,
-  ILLEGAL_SASL_STATE: (access) => `expects no login, and the client has ${getProtocol(access)}`,
+    `does not have the SASL mechanism ${login?.mechanism} enabled (sasl.mechanism)`,
+  SASL_AUTHENTICATION_FAILED: ({ login }) => `rejected the password for ${login?.username}`,
+  ILLEGAL_SASL_STATE: (access) =>
+    `does not use SASL, but the client is configured for ${getProtocol(access)}`,
 };
 
 /** The error that the others wrap. */

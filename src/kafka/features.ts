@@ -73,5 +73,5 @@ export async function upgradeFeatures(
   };
   const after = await waitUntil(findUpgraded, { atMostMs: upgradedWithinMs });
   if (after !== false) return after;
-  throw new EnvironmentError(`the features are not upgraded after ${upgradedWithinMs / 1_000} s`);
+  throw new EnvironmentError(`the features were not upgraded within ${upgradedWithinMs / 1_000} s`);
 }

@@ -76,7 +76,7 @@ async function findEnds(admin: Admin, topic: string, isolation: Isolation) {
       sources.map(async (source) => ({ source, ...(await findStableEnd(admin, source, isolation)) })),
     );
   };
-  return await retryRequest(`the end of topic ${topic} cannot be found`, findAll, afterElection);
+  return await retryRequest(`the end offsets of topic ${topic} cannot be found`, findAll, afterElection);
 }
 
 async function findStableEnd(

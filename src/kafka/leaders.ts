@@ -159,7 +159,7 @@ async function leaderTable({ access, topic, clientId, isGentle }: LeaderOptions)
 
   const update = async () => {
     const answer = await admins.askNext(topic);
-    if (answer === undefined) throw new Error('no broker names the leaders');
+    if (answer === undefined) throw new Error('no broker returned the partition leaders');
     const { state } = answer;
     for (const { id, server } of state.brokers) servers.set(id, server);
     for (const { partition, leader } of findChanges(answer.server, state))

@@ -63,7 +63,7 @@ export async function tryPermissions(
 ): Promise<ByName<Properties>> {
   const found: [string, Properties][] = [];
   for (const [user, access] of users) {
-    const failure = `the permissions of ${user} cannot be tried`;
+    const failure = `the permissions of ${user} cannot be checked`;
     const answers = await retryRequest(failure, async () => {
       const [leader] = await findLeaders(admin, triedTopic.name);
       await using own = openAdmin(accessThrough(access, leader!.server), 'kafka-chaos-permissions');

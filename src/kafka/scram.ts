@@ -24,7 +24,7 @@ export async function setScramPassword(admin: Admin, login: Login): Promise<void
   await sendWithRetries(
     admin.connections,
     'controller',
-    `the login of ${user.name} cannot be changed`,
+    `the SCRAM credentials of ${user.name} cannot be changed`,
     (connection) => alterUserScramCredentialsV0.api.async(connection, [], [user]),
   );
 }

@@ -104,7 +104,7 @@ export async function seedCluster(
   for (const { name, replicationFactor } of wanted) {
     if (replicationFactor <= brokers.length) continue;
     throw new UsageError(
-      `topic ${name}: ${replicationFactor} replicas need as many brokers, and the cluster has ${brokers.length}`,
+      `topic ${name}: the replication factor is ${replicationFactor}, but the cluster has only ${pluralize(brokers.length, 'broker')}`,
     );
   }
   for (const topic of wanted) await createTopic(admin.connections, topic);
@@ -166,7 +166,7 @@ export async function commitOffsets(
 
 /** Brokers learn of changes shortly after the controller has confirmed them. */
 async function waitForBrokers(admin: Admin, expected: readonly string[]): Promise<void> {
-  await retryRequest('not every broker knows the seeded data', async () => {
+  await retryRequest('the seeded data has not reached every broker', async () => {
     const { topics, ...found } = await takeInventory(admin);
     const known = new Set([
       ...Object.entries(topics).map(([name, topic]) => topicText(name, countPartitions(topic))),

@@ -83,7 +83,7 @@ export async function addPartitions(
   const request = acceptOnRetry('INVALID_PARTITIONS', (connection) =>
     createPartitionsV3.api.async(connection, [topic], requestTimeoutMs, false),
   );
-  await sendWithRetries(connections, 'controller', `topic ${name} cannot get more partitions`, request);
+  await sendWithRetries(connections, 'controller', `partitions cannot be added to topic ${name}`, request);
 }
 
 async function create(
@@ -148,7 +148,12 @@ export async function createTopics(
   for (let at = 0; at < count; at += topicsPerRequest, requests++) {
     signal.throwIfAborted();
     const some = topics.slice(at, at + topicsPerRequest);
-    await create(connections, some, bulkTimeoutMs, `topics from ${some[0]!.name} on cannot be created`);
+    await create(
+      connections,
+      some,
+      bulkTimeoutMs,
+      `the batch of topics that starts with ${some[0]!.name} cannot be created`,
+    );
   }
   const acceptedMs = performance.now() - beganMs;
   await waitForLeaders(connections, topics, signal);

@@ -11,7 +11,7 @@ const nameMirrored = (input: string) => `kafka-chaos-mirror.${input}`;
 export const pipelines = [
   definePipeline({
     name: 'streams',
-    summary: 'Kafka Streams with its default, at_least_once',
+    summary: 'Kafka Streams with its default guarantee, at_least_once',
     promises: 'at-least-once',
     findProgram: javaProgram('Streams', 'at_least_once'),
   }),
@@ -24,39 +24,39 @@ export const pipelines = [
   // Kafka's only connector from a topic to a topic is that of MirrorMaker 2, which here mirrors within one cluster.
   definePipeline({
     name: 'connect',
-    summary: 'a Connect worker with exactly.once.source.support, and a source connector',
+    summary: 'a Kafka Connect worker with exactly.once.source.support, running a source connector',
     promises: 'exactly-once',
     findProgram: javaProgram('Connect', 'worker'),
     nameOutput: nameMirrored,
   }),
   definePipeline({
     name: 'mirror-maker',
-    summary: 'MirrorMaker 2 as a process of its own, without transactions',
+    summary: 'MirrorMaker 2 as a dedicated process, without transactions',
     promises: 'at-least-once',
     findProgram: javaProgram('Connect', 'mirror-maker'),
     nameOutput: nameMirrored,
   }),
   definePipeline({
     name: 'java-loop',
-    summary: 'the Java client: poll, send, flush, commit',
+    summary: 'a loop with the Java client: poll, send, flush, commit',
     promises: 'at-least-once',
     findProgram: javaProgram('Loop', 'plain'),
   }),
   definePipeline({
     name: 'java-transactions',
-    summary: 'the Java client, with outputs and offsets in one transaction',
+    summary: 'a loop with the Java client that commits output records and offsets in one transaction',
     promises: 'exactly-once',
     findProgram: javaProgram('Loop', 'transactions'),
   }),
   definePipeline({
     name: 'kafkajs-loop',
-    summary: 'kafkajs: eachBatch, send, and its automatic commit',
+    summary: 'a loop with kafkajs: eachBatch, send, and automatic offset commits',
     promises: 'at-least-once',
     findProgram: async () => [process.execPath, kafkajsProgram, 'plain'],
   }),
   definePipeline({
     name: 'kafkajs-transactions',
-    summary: 'kafkajs, with outputs and offsets in one transaction',
+    summary: 'a loop with kafkajs that commits output records and offsets in one transaction',
     promises: 'exactly-once',
     findProgram: async () => [process.execPath, kafkajsProgram, 'transactions'],
   }),

@@ -29,13 +29,13 @@ export const javaProgram =
 
 async function build(source: string, built: string, say: Say): Promise<void> {
   await ensurePrograms(needs, 'to build the Java pipelines', say);
-  say('building the Java pipelines (once, about a minute)');
+  say('building the Java pipelines (first time only, takes about a minute)');
   const folder = `${built}.part`;
   rmSync(folder, { recursive: true, force: true });
   cpSync(source, folder, { recursive: true });
   await runMaven(['compile', 'dependency:copy-dependencies'], folder).catch(({ message }: Error) => {
     throw new EnvironmentError(
-      `the Java pipelines cannot be built, which needs Java 17 or newer: ${message}`,
+      `could not build the Java pipelines (the build needs Java 17 or newer): ${message}`,
     );
   });
   renameSync(folder, built);

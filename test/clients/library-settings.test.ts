@@ -128,13 +128,13 @@ describe('checkClientSettings', () => {
       'a setting that kafkajs does not have',
       { producer: { 'delivery.timeout.ms': '1' } },
       ['kafkajs'],
-      /--set producer:delivery.timeout.ms: no chosen client has this setting; kafkajs supports requestTimeout/,
+      /--set producer:delivery.timeout.ms: none of the selected clients supports this setting; kafkajs supports requestTimeout/,
     ],
     [
       'a setting that neither library has',
       { producer: { 'socket.timeout.ms': '1' } },
       ['kafkajs', 'platformatic'],
-      /producer:socket.timeout.ms: no chosen client .*; kafkajs supports .*; platformatic supports /,
+      /producer:socket.timeout.ms: none of the selected clients .*; kafkajs supports .*; platformatic supports /,
     ],
     [
       'text instead of a number',
@@ -147,13 +147,13 @@ describe('checkClientSettings', () => {
       'producer settings without an application',
       { producer: { retries: '1' } },
       [],
-      /no application uses it/,
+      /no client library in this run produces records/,
     ],
     [
       'producer settings if the applications only read',
       { producer: { retries: '1' } },
       ['java-share'],
-      /no application uses it/,
+      /no client library in this run produces records/,
     ],
   ] as const)('rejects %s', (_, settings, clients, sentence) => {
     expect(() => check(settings, clients)).toThrow(UsageError);

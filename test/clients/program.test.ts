@@ -70,7 +70,7 @@ describe('a program as a client library', () => {
     const refused: Attempt = { outcome: 'unknown', error: { name: 'NOT_ENOUGH_REPLICAS' } };
     expect(await producer.send(9, 'a/1')).toEqual(refused);
     await producer.close();
-    expect(lines).toEqual(['a line of a library', 'the program ended (exit code 0)']);
+    expect(lines).toEqual(['a line of a library', 'the program exited (exit code 0)']);
   });
 
   test('that ends leaves its records unknown, and refuses further ones', async () => {
@@ -118,13 +118,13 @@ describe('a program as a client library', () => {
       ...options(),
       groupId: 'g',
     } as unknown as ReadOptions);
-    await expect(reading).rejects.toThrow(/the line .*record_data.* has no valid "value"/);
+    await expect(reading).rejects.toThrow(/the output line .*record_data.* has no valid "value"/);
   });
 
   test('that does not start is an error with its last output', async () => {
     writeFileSync(path, 'console.error("no such module"); process.exit(1)');
     await expect(open()).rejects.toThrow(EnvironmentError);
-    await expect(open()).rejects.toThrow(/ended \(exit code 1\) before it was ready: no such module/);
+    await expect(open()).rejects.toThrow(/exited \(exit code 1\) before it was ready: no such module/);
   });
 
   test('is refused before a run if it cannot start', () => {

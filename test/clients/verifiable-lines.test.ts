@@ -39,7 +39,9 @@ describe('parseClientLine', () => {
     const sent = '{"name":"producer_send_success","partition":0,"offset":"7","value":"x"}';
     expect(parseClientLine(sent)).toMatchObject({ attempt: { outcome: 'ok', offset: 7 } });
     const incomplete = '{"name":"record_data","partition":0,"offset":0}';
-    expect(() => parseClientLine(incomplete)).toThrow(`the line ${incomplete} has no valid "value"`);
+    expect(() => parseClientLine(incomplete)).toThrow(
+      `the output line ${incomplete} has no valid "value" field`,
+    );
   });
 
   test.each([

@@ -149,7 +149,7 @@ describe('a file of a newer version is called newer:', () => {
     const text = readFileSync(path, 'utf8');
     expect(read(join(root, folder))).toBeDefined();
     writeFileSync(path, JSON.stringify({ ...JSON.parse(text), schema }));
-    const newer = `${path} was written by a newer kafka-chaos: update this one to read it`;
+    const newer = `${path} was written by a newer version of kafka-chaos; update kafka-chaos to read it`;
     expect(() => read(join(root, folder))).toThrow(new UsageError(newer));
     writeFileSync(path, text);
   });

@@ -11,9 +11,9 @@ function summarize(repeats: Finding['repeats']) {
 }
 
 test.each<[Finding['repeats'], string]>([
-  [[], 'not taken apart yet'],
-  [['intact', 'broken'], 'happened again in 1 of 2 runs; repeat it with found-1.ts'],
-  [['intact', 'intact'], 'did not happen again in 2 runs; found-1-first has the run in which it did'],
+  [[], 'not minimized yet'],
+  [['intact', 'broken'], 'reproduced in 1 of 2 runs; to reproduce it yourself, run found-1.ts'],
+  [['intact', 'intact'], 'not reproduced in 2 runs; the original run is in found-1-first'],
 ])('a finding whose repetitions were %j', (repeats, how) => {
   expect(summarize(repeats)).toBe(`   kill {"leaderOf":0}: ${how}`);
 });

@@ -37,6 +37,6 @@ test('a missing permission is no defect, and is not retried', async () => {
   broker.initReplies = [notAuthorized];
   await expect(write()).rejects.toMatchObject({
     name: EnvironmentError.name,
-    message: expect.stringMatching(/TRANSACTIONAL_ID_AUTHORIZATION_FAILED; --no-aborted-input/),
+    message: expect.stringMatching(/TRANSACTIONAL_ID_AUTHORIZATION_FAILED; use --no-aborted-input/),
   });
 });

@@ -41,21 +41,19 @@ async function reasonWith({
 }
 
 test('an expired certificate', async () => {
-  expect(await reasonWith({ expiresInMs: -1_000 })).toBe('has a certificate that has expired');
+  expect(await reasonWith({ expiresInMs: -1_000 })).toBe('has an expired certificate');
 });
 
 test('a certificate for another address names those that it is for', async () => {
   expect(await reasonWith({ hosts: ['kafka1', 'kafka2'] })).toMatch(
-    /^has a certificate for kafka1, kafka2, not for this address; /,
+    /^has a certificate that is valid for kafka1, kafka2, not for this address; /,
   );
 });
 
 test('a certificate of a stranger', async () => {
-  expect(await reasonWith({ by: await createAuthority() })).toMatch(
-    /authority that the trust store does not have/,
-  );
+  expect(await reasonWith({ by: await createAuthority() })).toMatch(/CA that is not in the trust store/);
 });
 
 test('a broker that demands a certificate', async () => {
-  expect(await reasonWith({ demandsCertificate: true })).toMatch(/demands a certificate/);
+  expect(await reasonWith({ demandsCertificate: true })).toMatch(/requires a client certificate/);
 });

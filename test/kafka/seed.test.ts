@@ -79,7 +79,7 @@ describe('seedCluster', () => {
     const { admin, contents } = clusterOf(emptyCluster());
     const wide = { ...own, name: 'wide', replicationFactor: 4 };
     await expect(seedCluster(admin, [own, wide])).rejects.toThrow(
-      new UsageError('topic wide: 4 replicas need as many brokers, and the cluster has 3'),
+      new UsageError('topic wide: the replication factor is 4, but the cluster has only 3 brokers'),
     );
     expect(contents.topics).toEqual({});
   });
@@ -118,7 +118,7 @@ describe('seedCluster', () => {
       intercept: (apiKey) => (apiKey === apiKeys.describeQuotas ? { entries: [] } : undefined),
     });
     await expect(seedCluster(admin)).rejects.toThrow(
-      'not every broker knows the seeded data: the quota of user CN=seeded,OU=orders & returns is missing',
+      'the seeded data has not reached every broker: the quota of user CN=seeded,OU=orders & returns is missing',
     );
   });
 

@@ -115,7 +115,7 @@ describe('createTopics', () => {
   test('throws the reason of a refusal, without a retry', async () => {
     const cluster = clusterOf({ create: () => errors(38), topics: () => topicsWithLeader(0) });
     await expect(create(cluster, { count: 2 })).rejects.toThrow(
-      'topics from t-0 on cannot be created: INVALID_REPLICATION_FACTOR',
+      'the batch of topics that starts with t-0 cannot be created: INVALID_REPLICATION_FACTOR',
     );
     expect(cluster.requests.create).toBe(1);
   });
