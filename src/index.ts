@@ -35,7 +35,7 @@ export {
 } from './runner/upgrade-experiment.ts';
 export type { NumberedInput, PipelineRecord, RecordFunctions } from './workloads/pipeline/records.ts';
 
-/** Measures a history, and checks its records: the numbers of run.json, without Docker. */
+/** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(
   entries: AsyncIterable<Entry> | Iterable<Entry>,
   options: MeasureOptions & EarlierOptions,
@@ -45,12 +45,12 @@ export async function measureHistory(
 export type Measured = Awaited<ReturnType<typeof measureHistory>>;
 
 /**
- * Boots a cluster, and returns when every node serves. If this process is killed, the next start of kafka-chaos removes the
- * cluster.
+ * Starts a cluster, and waits until every node is ready. If this process is killed, the cluster is removed the next time
+ * kafka-chaos starts.
  *
  *     await using cluster = await startCluster({ mode: 'kraft', brokers: 3 });
  *
- * @throws Error in one sentence, for an invalid option, or if the machine is not ready
+ * @throws Error if an option is invalid, or if the machine is not ready
  */
 export async function startCluster(options?: ClusterOptions): Promise<ChaosCluster> {
   // Experiments import this file too, and need neither Docker nor Kafka clients.
@@ -58,25 +58,25 @@ export async function startCluster(options?: ClusterOptions): Promise<ChaosClust
 }
 
 /**
- * Attaches to a cluster that runs already: your own compose project, Testcontainers' Kafka module, or the machines of a `cluster.yaml`.
+ * Attaches to an existing cluster: your own compose project, Testcontainers' Kafka module, or the machines listed in a `cluster.yaml`.
  *
  *     await using cluster = await attachCluster('localhost:9092');
  *
- * @throws Error in one sentence if no broker answers, or the cluster is not healthy
+ * @throws Error if no broker responds, or the cluster is not healthy
  */
 export async function attachCluster(addressOrFile: string, options?: AttachOptions): Promise<ChaosCluster> {
   return await (await import('./library/attach-cluster.ts')).attachCluster(addressOrFile, options);
 }
 
 /**
- * Runs experiments on clusters of their own, and writes the same files as `kafka-chaos run`. It prints nothing.
+ * Runs experiments on clusters that it starts for them, and writes the same files as `kafka-chaos run`. It prints nothing.
  *
  *     const [result] = await runExperiments(['kill-leader'], { mode: 'kraft' });
  *     console.log(result.outcome, result.run?.produce?.longestMs);
  *
- * @param experiments names, paths of files, or what `defineExperiment` returns
- * @returns a result for each run, also for those that failed
- * @throws Error in one sentence, for an invalid option or experiment, or if the machine is not ready
+ * @param experiments experiment names, file paths, or objects returned by `defineExperiment`
+ * @returns a result for each run, including failed runs
+ * @throws Error if an option or experiment is invalid, or if the machine is not ready
  */
 export async function runExperiments(
   experiments: readonly (string | ExperimentInput)[],
@@ -86,13 +86,13 @@ export async function runExperiments(
 }
 
 /**
- * Measures what clients feel while your program changes a cluster. It needs only an address, and breaks nothing.
+ * Measures how clients are affected while your program changes a cluster. It needs only an address, and injects no faults.
  *
  *     await using change = await watchCluster('localhost:9092');
  *     await upgradeKafka();
  *     const { verdict, reasons } = await change.result();
  *
- * @throws Error in one sentence if no broker answers, a permission is missing, or writes are slow already
+ * @throws Error if no broker responds, a permission is missing, or writes are already slow before the change
  */
 export async function watchCluster(address: string, options?: WatchClusterOptions): Promise<WatchedChange> {
   return await (await import('./library/watch-cluster.ts')).watchCluster(address, options);

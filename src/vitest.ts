@@ -14,7 +14,7 @@ import type { Watch } from './library/watch.ts';
 // Booting a cluster takes longer than vitest's five seconds. This applies to the file that imports the fixture.
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
 
-/** `test.override({ clusterOptions: { mode: 'zk' } })` changes the cluster of a file. */
+/** `test.override({ clusterOptions: { mode: 'zk' } })` changes the cluster options for a test file. */
 export const test = base
   .extend('clusterOptions', { scope: 'file' }, (): ClusterOptions => ({}))
   .extend('fileCluster', { scope: 'file' }, async ({ clusterOptions }, { onCleanup }) => {
@@ -56,14 +56,17 @@ expect.extend({
 
 declare module 'vitest' {
   interface Matchers<R extends void | Promise<void> = void | Promise<void>, T = unknown> {
-    /** No outage of the watch was longer than this, in ms. */
+    /** Passes if the watch saw no outage longer than `limitMs`. */
     toRecoverWithin(limitMs: number): Promise<void>;
-    /** When the pipeline has caught up, each input has come out once, in the order of its key. Heal the faults before. */
+    /**
+     * Waits until the pipeline has caught up. Passes if each input record appears in the output exactly once, and records
+     * with the same key are in order. Heal all faults first.
+     */
     toProcessExactlyOnce(): Promise<void>;
-    /** The same, but inputs may have come out more often. */
+    /** Like `toProcessExactlyOnce`, but duplicates in the output are allowed. */
     toProcessAtLeastOnce(): Promise<void>;
     /**
-     * Every string that the watch acknowledged is found: as an element, or as the key or in the value of a record.
+     * Passes if every string that the watch acknowledged is in `found`: as an element, as a record's key, or inside its value.
      * @param found such as `await cluster.records('orders')`, or the rows of a database
      */
     toLoseNothing(found: Parameters<typeof describeLosses>[1]): void;

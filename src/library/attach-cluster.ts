@@ -7,19 +7,22 @@ import { type ChaosCluster, operateCluster } from './cluster.ts';
 import { sayOnStandardError } from './start-cluster.ts';
 
 export interface AttachOptions {
-  /** The path of a `client.properties`, if clients need certificates or a login. A `cluster.yaml` names its own. */
+  /**
+   * Path of a `client.properties` file, if clients need certificates or a login. A `cluster.yaml` specifies its
+   * own.
+   */
   clientConfig?: string;
-  /** Seed of random choices, such as "one follower". */
+  /** Seed for random choices, such as which follower gets a fault. */
   seed?: number;
-  /** Gets progress that takes long. Default: standard error. */
+  /** Receives progress messages during slow steps. Default: writes them to standard error. */
   say?: (line: string) => void;
-  /** Aborts the wait for a healthy cluster. */
+  /** Cancels waiting for the cluster to become healthy. */
   signal?: AbortSignal;
 }
 
 /**
  * @param addressOrFile `host:port` of any broker, or the path of a `cluster.yaml`
- * @throws UsageError or EnvironmentError in one sentence if the cluster cannot be attached, or is not healthy
+ * @throws UsageError or EnvironmentError if the cluster cannot be attached, or is not healthy
  */
 export async function attachCluster(
   addressOrFile: string,

@@ -77,7 +77,7 @@ async function serve(cluster: ChaosCluster, files: ClientFiles): Promise<void> {
         const active = cluster.faults().reverse();
         const newest = active.find((each) => each.fault === fault);
         if (fault !== undefined && newest === undefined)
-          throw new UsageError(`there is no active fault "${fault}"`);
+          throw new UsageError(`there is no active "${fault}" fault`);
         if (newest === undefined) await cluster.heal();
         const healed = newest === undefined ? active : [newest];
         // What is healed already returns the same proof.

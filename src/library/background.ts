@@ -90,7 +90,7 @@ async function waitUntilReady(child: ChildProcess, say: (line: string) => void):
   child.once('error', reject);
   once(child, 'exit').then(([status]) =>
     reject(
-      new EnvironmentError(`the background process ended with status ${status} before the cluster was ready`),
+      new EnvironmentError(`the background process exited with code ${status} before the cluster was ready`),
     ),
   );
   return await promise;
@@ -109,7 +109,7 @@ export async function ask<Command extends keyof Requests>(
     [response] = (await once(sent, 'response')) as [IncomingMessage];
   } catch (error) {
     throw new EnvironmentError(
-      `the background process of cluster ${cluster} does not run any more; remove the cluster: ${programName} down ${cluster}`,
+      `the background process of cluster ${cluster} is no longer running; remove the cluster with: ${programName} down ${cluster}`,
       { cause: error },
     );
   }

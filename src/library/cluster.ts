@@ -37,9 +37,12 @@ export interface TopicRecord {
   value: string;
 }
 
-/** `await using` removes the cluster at the end of the block. An attached one stays, healed and without the topics of kafka-chaos. */
+/**
+ * A running Kafka cluster. `await using` removes it at the end of the block. An attached cluster is not removed:
+ * its faults are healed, and the topics of kafka-chaos are deleted.
+ */
 export interface ChaosCluster extends AsyncDisposable {
-  /** The names of its containers begin with `kafka-chaos-` and this id. */
+  /** The cluster's container names start with `kafka-chaos-`, followed by this id. */
   id: string;
   mode: Mode;
   kafkaVersion: string;
@@ -47,43 +50,52 @@ export interface ChaosCluster extends AsyncDisposable {
   bootstrapServers: string[];
   /** The same addresses, with certificates and a login if the cluster needs them. */
   access: Access;
-  /** How clients in a zone get in, by zone; empty without `zones`. */
+  /** The connection settings for clients in each zone. Empty if the cluster was started without `zones`. */
   zones: Record<string, Access>;
-  /** The address of Toxiproxy's API, through which all links go; empty for an attached cluster. */
+  /** The address of the Toxiproxy API. All network links go through Toxiproxy. Empty for an attached cluster. */
   toxiproxy: string;
   /** The names of the nodes, such as `broker-1`. */
   nodes: string[];
-  /** Creates a topic unless it exists. Without an active fault, it returns when every replica of the cluster is in sync. */
+  /**
+   * Creates a topic if it does not exist. If no fault is active, it also waits until every replica in the cluster
+   * is in sync.
+   */
   createTopic(name: string, options?: TopicOptions): Promise<void>;
   /**
-   * Injects a fault, and returns when its effect is proved.
-   * @param kind as `kafka-chaos list faults` shows them
+   * Injects a fault, and waits until it has verified that the fault took effect.
+   * @param kind the name of a fault, as shown by `kafka-chaos list faults`
    * @throws Error if the target does not exist, or the fault has no effect
    */
   inject<Kind extends FaultKind>(kind: Kind, ...fault: FaultArguments<Kind>): Promise<InjectedFault>;
-  /** The faults that are not healed yet, the oldest first. */
+  /** Returns the faults that have not been healed yet, oldest first. */
   faults(): InjectedFault[];
   /** Heals all faults. */
   heal(): Promise<void>;
-  /** Calls a function again and again, and measures how long it was unavailable. */
+  /**
+   * Calls a function repeatedly, such as a request to your service, and measures how long the calls did not
+   * succeed.
+   */
   watch(name: string, call: (signal: AbortSignal) => unknown, options?: WatchOptions): Watch;
   /**
-   * Starts a program with the addresses of the brokers in `KAFKA_BOOTSTRAP_SERVERS` and the login in similar variables, and returns when it serves. If it ends, it is
-   * started again. `await using` ends it at the end of the block; otherwise it ends with the vitest test, or with the cluster.
-   * @param command for the shell, such as `node service.js`
-   * @param health an address that answers with a success status while users are served
-   * @param logFile gets its output
-   * @throws Error with its last output if it does not serve within a minute
+   * Starts a program and waits until its health check succeeds. The program gets the broker addresses in
+   * `KAFKA_BOOTSTRAP_SERVERS`, and the login in similar environment variables. If it exits, it is restarted. `await
+   * using` stops it at the end of the block; otherwise it is stopped when the vitest test ends or the cluster is
+   * removed.
+   * @param command a shell command, such as `node service.js`
+   * @param health a URL that returns a success status while the program is healthy
+   * @param logFile a file that receives the program's output
+   * @throws Error with the program's last output if it is not healthy within a minute
    */
   startProgram(command: string, health: string, logFile?: string): Promise<AsyncDisposable>;
   /**
-   * Writes numbered records to the input of an application, and follows its output. Returns when they come out.
-   * @throws Error with its last output if nothing comes out
+   * Writes numbered records to an application's input topic, and reads its output topic. Returns when the first
+   * records appear in the output.
+   * @throws Error with the application's last log output if no record appears
    */
   pipeline(options: PipelineTestOptions): Promise<PipelineTest>;
-  /** Reads all committed records of a topic, by partition and offset. */
+  /** Reads all committed records of a topic, sorted by partition and offset. */
   records(topic: string): Promise<TopicRecord[]>;
-  /** Stops the watches and pipelines, heals all faults, and waits until every replica is in sync. Topics stay. */
+  /** Stops the watches and pipelines, heals all faults, and waits until every replica is in sync. Topics are kept. */
   reset(): Promise<void>;
 }
 
@@ -106,12 +118,14 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
   const untilInSync = async () => {
     let outOfSync: string[] = [];
     const isInSync = async () => {
-      outOfSync = await admin.outOfSync(brokers).catch(() => ['no broker answers']);
+      outOfSync = await admin.outOfSync(brokers).catch(() => ['no broker is responding']);
       return outOfSync.length === 0;
     };
     if (await waitUntil(isInSync, { atMostMs: healthyWithinMs, signal: end.signal })) return;
     const examples = outOfSync.slice(0, 3).join(', ');
-    throw new EnvironmentError(`replicas are not in sync after ${healthyWithinMs / 1000} s: ${examples}`);
+    throw new EnvironmentError(
+      `replicas are still not in sync after ${healthyWithinMs / 1000} s: ${examples}`,
+    );
   };
   const heal = async () => {
     await Promise.allSettled(injecting);

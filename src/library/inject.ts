@@ -18,13 +18,13 @@ import { readTarget } from './target.ts';
 /** A fault that has taken effect. `await using` heals it at the end of the block. */
 export interface InjectedFault extends AsyncDisposable {
   fault: FaultKind;
-  /** The names of the damaged nodes and links. */
+  /** The names of the affected nodes and links. */
   nodes: string[];
   links: string[];
-  /** Facts that prove the effect. */
+  /** Measured facts that prove that the fault took effect. */
   evidence: Evidence;
   /**
-   * Undoes the damage, and waits until the nodes serve again. Further calls return the same proof.
+   * Undoes the fault, and waits until the nodes are ready again. Later calls return the same evidence.
    * @throws EnvironmentError if the target is not healed in time
    */
   heal(): Promise<Evidence>;
@@ -68,7 +68,9 @@ export async function injectFault(
   // Without a topic, no broker has to answer: all of them may be unreachable.
   const partitions = topic === '' ? [] : (await admin.topicState(topic)).partitions;
   if (topic !== '' && partitions.length === 0) {
-    throw new UsageError(`inject ${kind}: there is no topic "${topic}"; create it before the fault`);
+    throw new UsageError(
+      `inject ${kind}: there is no topic "${topic}"; create it before you inject the fault`,
+    );
   }
   const problem = validateUse(use, topology, partitions.length);
   if (problem !== undefined) throw new UsageError(problem);

@@ -22,7 +22,9 @@ export function describeAvailability(result: WatchResult, limitMs: number): Matc
   const longest = windows.find(({ atMostMs }) => atMostMs === longestMs);
   const limit = formatDuration(limitMs);
   if (windows.some(({ ongoing, atMostMs }) => ongoing && atMostMs <= mostMs)) {
-    return fail(`${name} was still unavailable when the watch ended; wait with untilAvailable()`);
+    return fail(
+      `${name} was still unavailable when the watch ended; call untilAvailable() first to wait for it to recover`,
+    );
   }
   if (longest !== undefined && longest.atLeastMs > mostMs) {
     return fail(
@@ -32,7 +34,7 @@ export function describeAvailability(result: WatchResult, limitMs: number): Matc
   if (longest !== undefined && longestMs > mostMs) {
     const [least, most] = [longest.atLeastMs, longestMs].map(formatDuration);
     throw new Error(
-      `inconclusive: ${name} was unavailable for ${least} to ${most}, and the limit is ${limit}`,
+      `inconclusive: ${name} was unavailable for between ${least} and ${most}, so it may or may not have exceeded the limit of ${limit}`,
     );
   }
   if (longestMaskedMs > mostMs) {
@@ -42,7 +44,7 @@ export function describeAvailability(result: WatchResult, limitMs: number): Matc
     );
   }
   const took = longestMs === 0 ? 'was always available' : `was unavailable for ${formatDuration(longestMs)}`;
-  return { pass: true, message: () => `${name} ${took}, not longer than ${limit}` };
+  return { pass: true, message: () => `${name} ${took}, which is within the limit of ${limit}` };
 }
 
 /**
@@ -55,7 +57,7 @@ export function describeLosses(
 ): MatcherResult {
   if (acknowledged.length === 0) {
     throw new Error(
-      'nothing was acknowledged, so losses cannot be checked; the watched function must return an id of what it wrote',
+      'nothing was acknowledged, so data loss cannot be checked; the watched function must return the id of the item that it wrote',
     );
   }
   const whole = new Set<string>();
@@ -76,7 +78,9 @@ export function describeLosses(
   if (example === undefined) {
     return { pass: true, message: () => `all ${acknowledged.length} acknowledged items were found` };
   }
-  return fail(`${lost.length} of ${acknowledged.length} acknowledged items are lost, for example ${example}`);
+  return fail(
+    `${lost.length} of ${acknowledged.length} acknowledged items were lost, for example ${example}`,
+  );
 }
 
 /** In a binary format, such as Avro, another letter can stand directly before an id. A long id is unique all the same. */
@@ -93,7 +97,7 @@ function fail(message: string): MatcherResult {
 
 function listErrors(errors: WatchResult['errors']): string {
   const sorted = Object.entries(errors).sort(([, a], [, b]) => b - a);
-  return sorted.map(([message, times]) => `${message} (${times} times)`).join(', ') || 'no call ended';
+  return sorted.map(([message, times]) => `${message} (${times} times)`).join(', ') || 'no call completed';
 }
 
 /**

@@ -16,40 +16,46 @@ import type { FaultScene, InjectedFault } from './inject.ts';
 
 const optionsSchema = z.strictObject({
   ...pipelineFields,
-  /** A command line for the shell. Missing for an application that runs already. */
+  /** The shell command that starts the application. Omit it if the application is already running. */
   start: z.string().min(1).optional(),
-  /** A template with `{id}`, or functions. */
+  /** The format of the records: a template that contains `{id}`, or functions that create and identify records. */
   record: z
     .custom<string | RecordFunctions>(
       (record) =>
         typeof record === 'string' ? record.includes('id}') : typeof record === 'object' && record !== null,
-      'must be a template with {id}, or an object with functions',
+      'must be a template that contains {id}, or an object with functions',
     )
     .superRefine((record, context) => {
       const message = typeof record === 'string' ? validateTemplate(record) : undefined;
       if (message !== undefined) context.addIssue({ code: 'custom', message });
     })
     .default(usualTemplate),
-  /** Gets the output of the first instance. Those of the others end with their number. */
+  /** A file that receives the output of the first instance. Other instances append their number to the file name. */
   logFile: z.string().optional(),
 });
 export type PipelineTestOptions = z.input<typeof optionsSchema>;
 
 /** Times are milliseconds since the pipeline was started. */
 export interface PipelineResult extends MeasuredPipeline {
-  /** Such as "at least once: 12 of 4,310 inputs twice". */
+  /** The result as a sentence, with the guarantee that held and the number of lost or duplicated inputs. */
   answer: string;
 }
 
 type AppFault = Extract<FaultKind, `${string}-app`>;
 
-/** `await using` ends the application at the end of the block; otherwise it ends with the vitest test, or with the cluster. */
+/**
+ * A pipeline under test. `await using` stops the application at the end of the block; otherwise it is stopped when
+ * the vitest test ends or the cluster is removed.
+ */
 export interface PipelineTest extends AsyncDisposable {
-  /** Like `cluster.inject`, for the faults of the application. */
+  /** Like `cluster.inject`, but injects a fault into the application. */
   inject(kind: AppFault, parameters?: ParametersOf<AppFault>): Promise<InjectedFault>;
-  /** Waits until a new input of each partition has come out. @throws Error after `patienceMs` */
+  /**
+   * Waits until a new record from each input partition has appeared in the output.
+   * @throws Error if that takes longer than `patienceMs`
+   */
   untilFlowing(): Promise<void>;
-  /** Ends the input, waits until the pipeline has caught up, and judges it. */
+  /** Stops writing input, waits until the pipeline has caught up, and checks the output against the guarantee. */
   result(expect?: Guarantee): Promise<PipelineResult>;
 }
 
@@ -98,7 +104,7 @@ export async function startPipelineTest(
     async untilFlowing() {
       if (await pipeline.untilFlowing(options.patienceMs)) return;
       throw new Error(
-        `no new input has come out in ${options.output} after ${formatDuration(options.patienceMs)}`,
+        `no new input record appeared in the output topic ${options.output} within ${formatDuration(options.patienceMs)}`,
       );
     },
     async result(expect = 'exactly-once') {

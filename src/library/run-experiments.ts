@@ -25,38 +25,38 @@ const optionsSchema = z.strictObject({
   ...clusterOptions,
   /** Configuration by role, such as `{ controller: { 'broker.session.timeout.ms': '6000' } }`. */
   settings: z.partialRecord(z.enum(roles), values).default({}),
-  /** How often each experiment runs. */
+  /** How many times each experiment runs. */
   repeat: z.int().min(1).max(99).default(1),
   /** Whether an inconclusive run is retried once. */
   retry: z.boolean().default(true),
-  /** Seed of random choices, such as "one follower". */
+  /** Seed for random choices, such as which follower gets a fault. */
   seed: z.int().nonnegative().default(1),
   /** A new folder for the results. Default: `results/TIME-NAME`. */
   out: z.string().optional(),
 });
 
 export type RunOptions = z.input<typeof optionsSchema> & {
-  /** Gets a line for each step of a run, such as a fault. */
+  /** Receives a progress message for each step of a run, such as an injected fault. */
   onProgress?: (line: string) => void;
-  /** Ends the runs: clusters are removed, and the remaining experiments have the outcome `not run`. */
+  /** Cancels the runs. Clusters are removed, and the remaining experiments get the outcome `not run`. */
   signal?: AbortSignal;
 };
 
 export interface ExperimentResult {
   experiment: string;
-  /** `not run` if the cluster did not boot, or the signal came. */
+  /** `not run` if the cluster did not start, or if the runs were cancelled through `signal`. */
   outcome: Result['outcome'];
-  /** Why it did not pass, in a sentence; empty if it did. */
+  /** Why the run did not pass. Empty if it passed. */
   reason: string;
-  /** All numbers, as in run.json. Missing if it was not run. */
+  /** All measurements, as in run.json. Undefined if the experiment was not run. */
   run: Run | undefined;
   /** The folder with run.json, the history and the logs. */
   folder: string;
 }
 
 /**
- * @param experiments names, paths of files, or what `defineExperiment` returns
- * @returns a result for each run, also for those that failed. Of a run that was retried, it is the last one.
+ * @param experiments experiment names, file paths, or objects returned by `defineExperiment`
+ * @returns a result for each run, including failed runs; for a retried run, the result of the last attempt
  * @throws UsageError if an experiment or an option is invalid
  * @throws EnvironmentError if the machine is not ready
  */

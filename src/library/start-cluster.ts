@@ -22,29 +22,32 @@ const optionsSchema = z.strictObject({
   settings: z
     .strictObject({ broker: values, controller: values, zookeeper: values, cluster: values })
     .default({}),
-  /** The size of each node's disk, which is in memory. Default: 512 MiB. A node with a full disk stops. */
+  /** The size of each node's disk, which is kept in memory. Default: 512 MiB. A node stops when its disk is full. */
   diskBytes: z.int().positive().default(defaultDiskBytes),
-  /** Whether disks can be slow, for the fault `slow-disk`. The containers of the nodes may mount file systems then. */
+  /** Enables the `slow-disk` fault. This gives the node containers permission to mount file systems. */
   slowDisks: z.boolean().default(false),
-  /** Seed of random choices, such as "one follower". */
+  /** Seed for random choices, such as which follower gets a fault. */
   seed: z.int().nonnegative().default(1),
-  /** Whether the cluster outlives this process. `kafka-chaos down` removes it then. */
+  /** Keeps the cluster running after this process exits. Remove it with `kafka-chaos down`. */
   keep: z.boolean().default(false),
 });
 
 export type ClusterOptions = z.input<typeof optionsSchema> & {
-  /** Gets progress that takes long, such as the building of an image. Default: standard error. */
+  /**
+   * Receives progress messages during slow steps, such as building an image. Default: writes them to standard
+   * error.
+   */
   say?: (line: string) => void;
-  /** Aborts the boot. */
+  /** Cancels the start of the cluster. */
   signal?: AbortSignal;
 };
 
 export const sayOnStandardError = (line: string) => process.stderr.write(`kafka-chaos: ${line}\n`);
 
 /**
- * Boots a cluster, and returns when every node serves. If this process ends before the cluster is removed, such as after Ctrl-C in vitest,
- * another process removes it.
- * @throws UsageError for invalid options, such as a version without the mode
+ * Starts a cluster, and waits until every node is ready. If this process exits before the cluster is removed, for
+ * example after Ctrl-C in vitest, a separate process removes it.
+ * @throws UsageError for invalid options, such as a Kafka version that does not support the mode
  * @throws EnvironmentError if there is no Docker engine, or a node does not start
  */
 export async function startCluster({

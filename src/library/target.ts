@@ -37,9 +37,9 @@ interface TargetOf {
   cluster: 'cluster';
 }
 
-/** What follows the kind of a fault: its target, and its parameters if it has some. */
+/** The arguments of `inject` after the fault's name: its target, and its parameters if it has any. */
 export type FaultArguments<Kind extends FaultKind> = [
-  // For a fault with a default target, `cluster` stands for that one.
+  // For a fault with a default target, `cluster` selects the default target.
   target:
     | TargetOf[Extract<Catalogue, { kind: Kind }>['target']]
     | (Extract<Catalogue, { kind: Kind }> extends { defaultTarget: object } ? 'cluster' : never),
@@ -68,9 +68,12 @@ export function readTarget(written: unknown): ReadTarget {
     return partition;
   };
   const read = (value: unknown): unknown => {
-    if (value === 'group-coordinator') throw new UsageError("write { groupCoordinator: 'your-group' }");
+    if (value === 'group-coordinator')
+      throw new UsageError("specify the consumer group: { groupCoordinator: 'your-group' }");
     if (value === 'transaction-coordinator') {
-      throw new UsageError("write { transactionCoordinator: 'your-transactional-id' }");
+      throw new UsageError(
+        "specify the transactional id: { transactionCoordinator: 'your-transactional-id' }",
+      );
     }
     if (typeof value !== 'object' || value === null) return value;
     if ('groupCoordinator' in value) {
@@ -93,7 +96,7 @@ export function readTarget(written: unknown): ReadTarget {
   const [topic = '', ...others] = topics;
   if (others.length > 0) {
     throw new UsageError(
-      `a target can name partitions of one topic, not of ${[topic, ...others].join(' and ')}`,
+      `all partitions in a target must belong to one topic, but this target uses ${[topic, ...others].join(' and ')}`,
     );
   }
   return { target, topic, names };

@@ -1,4 +1,4 @@
-/** `watch` for programs: measures what clients feel while the program changes a cluster. */
+/** `watch` for programs: measures how clients are affected while the program changes a cluster. */
 import { join } from 'node:path';
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
@@ -11,15 +11,15 @@ import { announceWatch, planWatch, usualMaxOutageMs } from '../watch/plan.ts';
 import { type Changer, type Ending, watchChange } from '../watch/watch-change.ts';
 
 const optionsSchema = z.strictObject({
-  /** The path of a `client.properties`, if clients need certificates or a login. */
+  /** Path of a `client.properties` file, if clients need certificates or a login. */
   clientConfig: z.string().optional(),
-  /** An empty topic that exists, instead of a new one. It stays. */
+  /** An existing, empty topic to use instead of creating one. It is not deleted afterwards. */
   topic: z.string().optional(),
-  /** Records a second, over all partitions. Usually 30. */
+  /** Records per second, across all partitions. Default: 30. */
   rate: z.int().positive().optional(),
-  /** The longest outage that is a go. Default: 10 s. */
+  /** The longest outage that still gets the verdict Go. Default: 10 s. */
   maxOutageMs: z.number().positive().default(usualMaxOutageMs),
-  /** Topics, groups and settings that may change or stop: names, or patterns such as `ci-*`. */
+  /** Topics, groups and settings that are allowed to change or become idle: names, or patterns such as `ci-*`. */
   allow: z.array(z.string()).optional(),
   /** How long `result` waits for a healthy cluster. Default: 5 minutes. */
   recoverWithinMs: z.int().positive().optional(),
@@ -28,35 +28,35 @@ const optionsSchema = z.strictObject({
 });
 
 export type WatchClusterOptions = z.input<typeof optionsSchema> & {
-  /** Gets a line for each thing that happens. */
+  /** Receives a progress message for each event. */
   onProgress?: (line: string) => void;
 };
 
 export interface ChangeResult {
-  /** `no change` if Kafka showed nothing of a change. */
+  /** The verdict. It is `no change` if no change was observed in the cluster. */
   verdict: NonNullable<Run['decision']>['verdict'];
-  /** Why it is a no-go, or inconclusive. */
+  /** The reasons for a No-go or an inconclusive verdict. */
   reasons: string[];
-  /** What the verdict does not cover, such as topics that the login may not describe. */
+  /** What the verdict does not cover, such as topics that the login has no permission to describe. */
   notChecked: NonNullable<Run['decision']>['notChecked'];
-  /** All numbers, as in run.json. */
+  /** All measurements, as in run.json. */
   run: Run;
   /** The path of report.html. */
   report: string;
 }
 
 export interface WatchedChange extends AsyncDisposable {
-  /** The topic that is written and read. */
+  /** The topic that kafka-chaos writes to and reads from. */
   topic: string;
-  /** Adds a line to the time line. */
+  /** Adds a labelled mark to the timeline. */
   mark(text: string): void;
-  /** Says that the change is over. Waits until the cluster is healthy, and judges the change. */
+  /** Call this when the change is complete. Waits until the cluster is healthy, and returns the verdict. */
   result(): Promise<ChangeResult>;
 }
 
 /**
- * Returns when all is measured. Disposing it without `result` ends it at once.
- * @throws UsageError or EnvironmentError in one sentence if the cluster cannot be watched
+ * Returns when the measurement has started. Disposing of the watch without calling `result` stops it immediately.
+ * @throws UsageError or EnvironmentError if the cluster cannot be watched
  */
 export async function watchCluster(
   address: string,
@@ -83,7 +83,8 @@ export async function watchCluster(
   const signal = new AbortController().signal;
   const judged = watchChange(plan, request, changer, { say, signal, begin }).then(({ suite, folder }) => {
     const { run, reason } = suite.results[0]!;
-    if (run?.decision === undefined) throw new EnvironmentError(reason ?? 'the watch ended before it began');
+    if (run?.decision === undefined)
+      throw new EnvironmentError(reason ?? 'the watch stopped before it could start measuring');
     const { verdict, reasons, notChecked } = run.decision;
     return { verdict, reasons, notChecked, run, report: join(folder, 'report.html') };
   });
@@ -97,7 +98,7 @@ export async function watchCluster(
       return judged;
     },
     async [Symbol.asyncDispose]() {
-      cutShort.abort(new EnvironmentError('the program ended the watch without waiting for its result'));
+      cutShort.abort(new EnvironmentError('the program stopped the watch without waiting for its result'));
       over.resolve({ by: 'signal', exitStatus: null });
       await judged.catch(() => {});
     },

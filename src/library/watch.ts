@@ -16,9 +16,9 @@ import { startCalls } from '../workloads/calls.ts';
 import { watchTestMachine } from '../workloads/observers/test-machine.ts';
 
 export interface WatchOptions {
-  /** How often the function is called, whether or not earlier calls have ended. Default: 100 ms. */
+  /** Time between calls. A new call starts even if earlier calls have not completed. Default: 100 ms. */
   intervalMs?: number;
-  /** A call that takes longer has failed. Its signal aborts then. Default: 10 s. */
+  /** A call that takes longer than this counts as failed, and its signal is aborted. Default: 10 s. */
   timeoutMs?: number;
 }
 
@@ -29,32 +29,32 @@ export interface WatchResult {
   failed: number;
   /** How long the slowest successful call took. */
   slowestMs: number;
-  /** The number of failed calls, by message. */
+  /** The number of failed calls, by error message. */
   errors: Record<string, number>;
-  /** The outages: times without a successful call that are longer than `thresholdMs`. */
+  /** The outages: periods longer than `thresholdMs` without a successful call. */
   windows: Window[];
-  /** The length of the longest outage, by its upper bound; 0 if there was none. */
+  /** The upper bound of the longest outage; 0 if there was no outage. */
   longestMs: number;
-  /** The length of all outages together. */
+  /** The total duration of all outages. */
   unavailableMs: number;
-  /** Shorter pauses are not noticed: five intervals, and at least 250 ms. */
+  /** Gaps shorter than this do not count as outages. It is five times `intervalMs`, and at least 250 ms. */
   thresholdMs: number;
-  /** The longest pause that is no outage, because the test machine itself stalled. */
+  /** The longest gap that was not counted as an outage because the test machine itself stalled. */
   longestMaskedMs: number;
 }
 
 export interface Watch extends AsyncDisposable {
   name: string;
-  /** The strings that successful calls returned, such as the ids of orders. For HTTP responses, their texts. */
+  /** The strings that successful calls returned, such as order ids. For an HTTP response, this is its body. */
   acknowledged: readonly string[];
   /**
    * Waits until calls have succeeded for three seconds without an outage.
    * @throws Error after `timeoutMs` (default: 60 s)
    */
   untilAvailable(options?: { timeoutMs?: number }): Promise<void>;
-  /** The result until now. */
+  /** Returns the result so far. */
   result(): Promise<WatchResult>;
-  /** Ends the calls, and returns the final result. */
+  /** Stops calling the function, and returns the final result. */
   stop(): Promise<WatchResult>;
 }
 
@@ -112,8 +112,8 @@ export function startWatch(
       const pulse = { intervalMs: () => intervalMs, status: () => [{ lastOkNs }] };
       if (await waitUntilWritable(pulse, clock, atMostMs, end.signal)) return;
       const lastError = listErrors(entries).at(-1);
-      const why = lastError === undefined ? 'no call has ended' : `the last failed call: ${lastError}`;
-      throw new Error(`${name} is not available after ${formatDuration(atMostMs)}; ${why}`);
+      const why = lastError === undefined ? 'no call has completed' : `last error: ${lastError}`;
+      throw new Error(`${name} is still unavailable after ${formatDuration(atMostMs)}; ${why}`);
     },
     [Symbol.asyncDispose]: stop,
   };

@@ -78,11 +78,16 @@ describe('inject', () => {
       'cut',
       { from: { leaderOf: { topic: 'a', partition: 0 } }, to: { leaderOf: { topic: 'b', partition: 0 } } },
       undefined,
-      /of one topic, not of a and b/,
+      /one topic, but this target uses a and b/,
     ],
-    ['kill', 'group-coordinator', undefined, /write { groupCoordinator: 'your-group' }/],
+    [
+      'kill',
+      'group-coordinator',
+      undefined,
+      /specify the consumer group: { groupCoordinator: 'your-group' }/,
+    ],
     ['kill', { node: 'broker-1' }, { after: 1 }, /inject kill: with: has no field "after"/],
-    ['kill', 'zookeeper-leader', undefined, /mode kraft has no such node/],
+    ['kill', 'zookeeper-leader', undefined, /there is no such node in kraft mode/],
   ])('%s of %j (%j) says in a sentence what is wrong', async (kind, target, parameters, message) => {
     await expect(sceneOf().inject(kind as FaultKind, target, parameters)).rejects.toThrow(message);
   });

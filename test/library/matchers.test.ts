@@ -27,12 +27,12 @@ const outage = (atLeastMs: number, atMostMs: number, ongoing = false): WatchResu
 
 describe('availability', () => {
   test.each<[string, WatchResult, boolean, string]>([
-    ['no outage', steady, true, 'checkout was always available, not longer than 5.0 s'],
+    ['no outage', steady, true, 'checkout was always available, which is within the limit of 5.0 s'],
     [
       'a shorter outage',
       outage(3_800, 4_000),
       true,
-      'checkout was unavailable for 4.0 s, not longer than 5.0 s',
+      'checkout was unavailable for 4.0 s, which is within the limit of 5.0 s',
     ],
     [
       'a longer outage',
@@ -58,7 +58,7 @@ describe('availability', () => {
     [
       'bounds around the limit',
       outage(4_900, 5_100),
-      'inconclusive: checkout was unavailable for 4.9 s to 5.1 s',
+      'inconclusive: checkout was unavailable for between 4.9 s and 5.1 s',
     ],
     [
       'a stall that may hide an outage',
@@ -89,10 +89,10 @@ describe('losses', () => {
   test('names a lost id; order 7 is not order 17', () => {
     const verdict = describeLosses(['17', '7'], records);
     expect(verdict.pass).toBe(false);
-    expect(verdict.message()).toBe('1 of 2 acknowledged items are lost, for example 7');
+    expect(verdict.message()).toBe('1 of 2 acknowledged items were lost, for example 7');
   });
 
   test('nothing acknowledged proves nothing, also with "not"', () => {
-    expect(() => describeLosses([], records)).toThrow('losses cannot be checked');
+    expect(() => describeLosses([], records)).toThrow('data loss cannot be checked');
   });
 });

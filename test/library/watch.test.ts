@@ -105,7 +105,7 @@ describe('watch', () => {
     expect(performance.now() - beganMs).toBeGreaterThan(3_300);
     await using broken = startWatch('checkout', () => Promise.reject(new Error('no leader')), options);
     await expect(broken.untilAvailable({ timeoutMs: 200 })).rejects.toThrow(
-      'checkout is not available after 200 ms; the last failed call: no leader',
+      'checkout is still unavailable after 200 ms; last error: no leader',
     );
   });
 });
