@@ -38,7 +38,7 @@ test('uses the image of --image', async () => {
 test.each<[string, Request<'compose'>, RegExp]>([
   ['a Kafka version without the mode', { mode: ['zk'], kafka: '4.3.1' }, /no ZooKeeper mode/],
   ['two modes in one file', { mode: ['zk', 'kraft'] }, /--out names one file/],
-  ['an unknown ZooKeeper setting', { mode: ['zk'], set: ['zookeeper:ticktime=1'] }, /knows no setting/],
+  ['an unknown ZooKeeper setting', { mode: ['zk'], set: ['zookeeper:ticktime=1'] }, /has no setting/],
   [
     'a role that the mode does not have',
     { mode: ['kraft'], set: ['zookeeper:tickTime=1'] },

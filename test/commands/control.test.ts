@@ -40,5 +40,5 @@ test('parameters are JSON, or else text', () => {
 });
 
 test('a cluster whose background process has ended can only be removed', async () => {
-  await expect(ask('0badc0de', 'status', {})).rejects.toThrow(/does not run any more.*down 0badc0de$/);
+  await expect(ask('0badc0de', 'status', {})).rejects.toThrow(/is no longer running.*down 0badc0de$/);
 });

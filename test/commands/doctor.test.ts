@@ -12,6 +12,6 @@ it('shows each check in one line, and how to fix a problem', () => {
 it('ends with status 2 if no engine answers, and says how to fix it', async () => {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   expect(await doctor({}, terminalOf())).toBe(2);
-  expect(write.mock.calls.join('')).toMatch(/^FIX {2}engine +no Docker engine answers/m);
+  expect(write.mock.calls.join('')).toMatch(/^FIX {2}engine +cannot connect to Docker/m);
   write.mockRestore();
 });

@@ -50,12 +50,12 @@ test.each<[string, string[], RegExp]>([
   [
     'a setting of a role that does not read it',
     ['run', 'none', '--mode', 'kraft', '--set', 'broker:broker.session.timeout.ms=4000'],
-    /takes effect on controllers; say controller:broker\.session\.timeout\.ms/,
+    /only controllers use this setting; set controller:broker\.session\.timeout\.ms/,
   ],
   [
     'a sweep over a setting of a role that does not read it',
     ['sweep', 'none', '--set', 'controller:replica.lag.time.max.ms=4000,5000'],
-    /takes effect on brokers; say broker:replica\.lag\.time\.max\.ms/,
+    /only brokers use this setting; set broker:replica\.lag\.time\.max\.ms/,
   ],
   [
     'an experiment file that does not find the library',
@@ -136,7 +136,7 @@ test.each<[string, string[], RegExp]>([
   [
     'a target that does not exist',
     ['run', step('moon', "{ do: 'inject', fault: 'kill', target: 'moon' }")],
-    /method\.0\.target: must name nodes; "npm run chaos -- list targets"/,
+    /method\.0\.target: must be a node target; "npm run chaos -- list targets"/,
   ],
   [
     'a node that does not exist',
@@ -146,17 +146,17 @@ test.each<[string, string[], RegExp]>([
   [
     'a ZooKeeper fault in KRaft',
     ['run', step('keeper', "{ do: 'inject', fault: 'kill', target: 'zookeeper-leader' }"), '--mode', 'kraft'],
-    /the ZooKeeper leader cannot be a target: mode kraft has no such node/,
+    /the ZooKeeper leader cannot be a target: there is no such node in kraft mode/,
   ],
   [
     'a KRaft fault with ZooKeeper',
     ['run', step('strike', "{ do: 'inject', fault: 'unregister', target: { leaderOf: 0 } }"), '--mode', 'zk'],
-    /unregister: only KRaft knows registration/,
+    /unregister: brokers can be unregistered only in KRaft/,
   ],
   [
     'a target with more nodes than the cluster has',
     ['run', step('many', "{ do: 'inject', fault: 'pause', target: { any: 4, of: 'broker' } }")],
-    /4 of role broker cannot be a target: the cluster has only 3/,
+    /4 of the broker nodes cannot be a target: the cluster has only 3 of these nodes/,
   ],
   [
     'links that do not exist',
@@ -164,7 +164,7 @@ test.each<[string, string[], RegExp]>([
       'run',
       step('shut', "{ do: 'inject', fault: 'cut', target: { from: 'clients', to: { allOf: 'quorum' } } }"),
     ],
-    /there is no such link in mode/,
+    /there is no such link in \S+ mode/,
   ],
   [
     'an unknown client library',
@@ -179,12 +179,12 @@ test.each<[string, string[], RegExp]>([
   [
     'in a dry run, a setting that no client has',
     ['run', 'none', '--client', 'kafkajs', '--set', 'producer:linger.ms=5', '--dry-run'],
-    /--set producer:linger\.ms: no chosen client has this setting/,
+    /--set producer:linger\.ms: none of the selected clients supports this setting/,
   ],
   [
     'in a dry run of a sweep, settings that no client reads',
     ['sweep', 'none', '--set', 'producer:linger.ms=5,50', '--dry-run'],
-    /no application uses it; add one with --client/,
+    /no client library in this run produces records; add one with --client/,
   ],
   ['unknown acks', ['run', 'none', '--acks', '2'], /--acks 2 is unknown; there are all, 1, 0/],
   ['a sweep without experiments', ['sweep'], /which experiment, or which --study/],
@@ -252,7 +252,7 @@ test('a dry run names the runs that would be refused, if others can start', asyn
   const args = ['run', 'none', 'safe-producers', '--mode', 'kraft', '--set', 'producer:linger.ms=5'];
   const { status, stdout } = await execute([...args, '--dry-run']);
   expect(status).toBe(0);
-  expect(stdout).toMatch(/^none kraft at .*\n\n {2}cannot start: --set producer:…: no application uses it/ms);
+  expect(stdout).toMatch(/^none kraft at .*\n\n {2}cannot start: --set producer:… has no effect/ms);
   expect(stdout).toMatch(/^safe-producers kraft at .*\n\n {2}boot /ms);
 });
 

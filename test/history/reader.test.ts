@@ -97,7 +97,9 @@ describe('reading a history', () => {
   it('rejects another version of the format, and calls a newer one newer', async () => {
     const text = readFileSync(journal(), 'utf8');
     const withVersion = (version: number) => file(text.replace('"version":3', `"version":${version}`));
-    expect(await readError(withVersion(7))).toMatch(/was written by a newer kafka-chaos: update this one/);
+    expect(await readError(withVersion(7))).toMatch(
+      /was written by a newer version of kafka-chaos; update kafka-chaos/,
+    );
     expect(await readError(withVersion(1))).toMatch(/version 1 .*line 1, byte 0.* version 3/);
   });
 

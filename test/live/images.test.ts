@@ -86,7 +86,7 @@ describe.each(usualKafkaVersions)('the image of Kafka %s', (version) => {
 it('an image with another Kafka than was asked for is refused', async () => {
   const reference = await buildOfficialLike(docker, '4.4.0');
   await expect(findKafkaImage(docker, { version: '3.9.2', image: reference, say })).rejects.toThrow(
-    new UsageError(`the image ${reference} has Kafka 4.4.0, not 3.9.2; say --kafka 4.4.0`),
+    new UsageError(`the image ${reference} contains Kafka 4.4.0, not 3.9.2; use --kafka 4.4.0`),
   );
 });
 
@@ -94,7 +94,9 @@ it('a Kafka version that does not exist leaves nothing behind, and says what fai
   const before = (await docker.listImages({ all: true })).length;
   vi.stubEnv('KAFKA_CHAOS_IMAGES', 'build');
   const request = findKafkaImage(docker, { version: '4.3.999', say });
-  await expect(request).rejects.toThrow(/no image of Kafka 4\.3\.999: the jars cannot be fetched.*4\.3\.999/);
+  await expect(request).rejects.toThrow(
+    /could not get an image for Kafka 4\.3\.999: could not download the Kafka jars.*4\.3\.999/,
+  );
   expect((await docker.listImages({ all: true })).length).toBe(before);
 });
 

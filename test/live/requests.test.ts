@@ -55,7 +55,7 @@ test.each([
   await expect(write(topic, 'hit')).rejects.toThrow();
   await write(topic, 'next');
   expect(await read(topic)).toEqual(written);
-  expect((await fault.heal()).shop).toMatch(/^once: Produce v9 of shop at \d\d:/);
+  expect((await fault.heal()).shop).toMatch(/^once: Produce v9 from shop at \d\d:/);
 });
 
 test('a connection that hangs lets its client time out', async () => {
@@ -144,7 +144,7 @@ test('a fault that hits nothing says which requests passed', async () => {
   const fault = await inject({ api: 'EndTxn', do: 'lose-answer' });
   await write(topic, 'passes');
   await expect(fault.heal()).rejects.toThrow(
-    /lose-answer for EndTxn hit 0 of shop; these requests passed: .*Produce of shop/,
+    /lose-answer for EndTxn affected too few requests \(0 from shop\); the proxy forwarded these requests: .*Produce from shop/,
   );
   expect(cluster.faults()).toEqual([]);
 });

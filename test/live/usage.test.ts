@@ -19,22 +19,22 @@ test.concurrent.each<[string, string[], RegExp]>([
   [
     'a setting that Kafka does not know',
     ['run', 'none', '--set', 'broker:no.such.key=1'],
-    /knows no setting "no\.such\.key"/,
+    /has no setting "no\.such\.key"/,
   ],
   [
     'a setting that ZooKeeper does not know',
     ['run', 'none', '--mode', 'zk', '--set', 'zookeeper:ticktime=1'],
-    /ZooKeeper knows no setting "ticktime"/,
+    /ZooKeeper has no setting "ticktime"/,
   ],
   [
     'a producer setting that kafkajs does not have',
     ['run', 'none', '--client', 'kafkajs', '--set', 'producer:delivery.timeout.ms=1'],
-    /no chosen client has this setting/,
+    /none of the selected clients supports this setting/,
   ],
   [
     'a sweep over a setting that Kafka does not know',
     ['sweep', 'none', '--set', 'broker:no.such.key=1,2'],
-    /knows no setting "no.such.key"/,
+    /has no setting "no.such.key"/,
   ],
   [
     'an upgrade with a removed setting',

@@ -70,7 +70,7 @@ test('an earlier experiment that expects its consumer group to wait names the me
     outcome: 'failed' as const,
   };
   expect(describeExpectation({ ...stopped, bound: '≥ 34000' })).toBe(
-    'reads stop: measured 0 ms, expected ≥ 34.0 s; this measures plain reads, and groups.kafkajs.longestMs the consumer group',
+    'reads stop: measured 0 ms, expected ≥ 34.0 s; this metric covers reads without a consumer group; for the consumer group, use groups.kafkajs.longestMs',
   );
   expect(describeExpectation({ ...stopped, bound: '≤ 2000' })).not.toContain('groups');
 });

@@ -31,8 +31,8 @@ function complaint(...method: unknown[]): string {
 const use = (fault: unknown, rest: object = {}) => ({ do: 'inject', fault, ...rest });
 const leader = { target: { leaderOf: 0 } };
 const link = { target: { from: 'clients', to: { node: 'broker-1' } } };
-const noTarget = 'must name nodes; "npm run chaos -- list targets" shows how';
-const noLinks = 'must name links; "npm run chaos -- list targets" shows how';
+const noTarget = 'must be a node target; "npm run chaos -- list targets" shows all targets';
+const noLinks = 'must be a link target; "npm run chaos -- list targets" shows all targets';
 
 describe('names the field and the problem:', () => {
   test.each<[string, unknown, string | RegExp]>([
@@ -65,7 +65,7 @@ describe('names the field and the problem:', () => {
     [
       'nothing to reconfigure',
       use('reconfigure'),
-      '.with: needs at least one key of "topic" or of "brokers"',
+      '.with: needs at least one setting in "topic" or "brokers"',
     ],
     [
       'a flap of what cannot flap',
@@ -120,12 +120,12 @@ describe('names the field and the problem:', () => {
     [
       'a ring of three',
       use('cut', { target: { ring: 'broker' } }),
-      'cut: links within role broker, except those between neighbours: there is no such link in mode zk',
+      'cut: links between broker nodes that are not neighbours in a ring: there is no such link in zk mode',
     ],
     [
       'too many in a repetition',
       { do: 'repeat', times: 1, steps: [use('kill', { target: { any: 4, of: 'broker' } })] },
-      'kill: 4 of role broker cannot be a target: the cluster has only 3',
+      'kill: 4 of the broker nodes cannot be a target: the cluster has only 3 of these nodes',
     ],
     [
       'more replicas than brokers',
@@ -148,7 +148,7 @@ describe('names the field and the problem:', () => {
     [
       'too many in a choice',
       { do: 'random', choices: [{ fault: 'kill', target: { any: 9, of: 'broker' } }] },
-      'kill: 9 of role broker cannot be a target: the cluster has only 3',
+      'kill: 9 of the broker nodes cannot be a target: the cluster has only 3 of these nodes',
     ],
   ])('%s', (_, step, expected) => {
     expect(complaint({ do: 'heal' }, step)).toBe(`x.ts: ${expected}`);
@@ -160,7 +160,7 @@ describe('names the field and the problem:', () => {
     );
     const [zk, kraft] = modes.map((mode) => createTopology(mode, defaultSizes));
     const method = stepsOf(use('unregister', leader));
-    expect(validateMethod(method, zk!, 3)).toMatch(/^unregister: only KRaft/);
+    expect(validateMethod(method, zk!, 3)).toMatch(/^unregister: brokers can be unregistered only in KRaft/);
     expect(validateMethod(method, kraft!, 3)).toBeUndefined();
   });
 });
@@ -272,7 +272,7 @@ describe('migration steps', () => {
     [
       'targets of faults in `meanwhile`',
       { do: 'migrate', phase: 'copied', meanwhile: [kill('broker-1'), kill('broker-4')] },
-      'kill: there is no node "broker-4" in mode zk-to-kraft, only ',
+      'kill: there is no node "broker-4" in zk-to-kraft mode; the nodes are ',
     ],
   ])('check %s', (_, step, reason) => {
     expect(validateMethod([parse(step)], migrating, 3)).toContain(reason);

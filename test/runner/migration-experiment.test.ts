@@ -130,18 +130,22 @@ describe('a migration', () => {
     ['a version without ZooKeeper', { kafka: '4.3.1' }, /^Kafka 4\.3\.1 has no ZooKeeper mode/],
     ['a release before 3.9', { kafka: '3.8.1' }, /needs Kafka 3\.9, .* not 3\.8\.1/],
     ['3.90, which is not 3.9', { kafka: '3.90.0' }, /not 3\.90\.0/],
-    ['an invalid version', { kafka: '3.9' }, /"3\.9" is not a Kafka version/],
+    ['an invalid version', { kafka: '3.9' }, /"3\.9" is not a valid Kafka version/],
     [
       'an upgrade to a version with ZooKeeper',
       { thenUpgradeTo: '3.9.3' },
       /--then 3\.9\.3: .* only an upgrade to 4\.x/,
     ],
     ['an upgrade to a version that is too old', { thenUpgradeTo: '3.2.0' }, /Kafka 3\.2\.0 is too old/],
-    ['an upgrade to an invalid version', { thenUpgradeTo: 'newest' }, /"newest" is not a Kafka version/],
+    [
+      'an upgrade to an invalid version',
+      { thenUpgradeTo: 'newest' },
+      /"newest" is not a valid Kafka version/,
+    ],
     [
       'a fault of an unknown node',
       { meanwhile: { copied: [{ do: 'inject', fault: 'kill', target: node }] } },
-      /^upgrade: kill: there is no node "broker-9" in mode zk-to-kraft/,
+      /^upgrade: kill: there is no node "broker-9" in zk-to-kraft mode/,
     ],
     [
       'an unknown fault',

@@ -36,6 +36,8 @@ describe('a setting of clients', () => {
     await expect(check(settings, 'java', 'kafkajs')).rejects.toThrow(
       '--set producer:socket.timeout.ms: the Java producer of Kafka 4.4.0 has no such setting',
     );
-    await expect(check(settings, 'kafkajs')).rejects.toThrow(/producer:socket.timeout.ms: no chosen client/);
+    await expect(check(settings, 'kafkajs')).rejects.toThrow(
+      /producer:socket.timeout.ms: none of the selected clients/,
+    );
   });
 });

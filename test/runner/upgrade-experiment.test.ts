@@ -86,7 +86,7 @@ describe('a rolling upgrade', () => {
       { mode: 'kraft-combined', rollbackAfter: 'controllers' },
       /use brokers/,
     ],
-    ['an invalid version', { from: '3.9' }, /"3\.9" is not a Kafka version/],
+    ['an invalid version', { from: '3.9' }, /"3\.9" is not a valid Kafka version/],
   ])('refuses %s', (_, changes, sentence) => {
     expect(() => steps(changes)).toThrow(UsageError);
     expect(() => steps(changes)).toThrow(sentence);

@@ -40,7 +40,7 @@ test.each([
 test('does not ask for more brokers if they would not help', async () => {
   const { selectAll, said } = await select('disks', 1);
   expect(selectAll).toThrow('no experiment of disks runs here, for the reasons above');
-  expect(said.join('\n')).toContain('left out, because kafka-chaos has not started its nodes: ');
+  expect(said.join('\n')).toContain('left out, because its nodes were not started by kafka-chaos:');
 });
 
 test('an experiment that was named is refused with its own reason', async () => {

@@ -42,7 +42,7 @@ test('breaks the cluster of a compose project, which is whole afterwards', async
   );
   const mistaken = await execute(['run', quickKill, '--yes', '--cluster', stale, '--out', resultsFolder()]);
   expect(mistaken.stderr.replaceAll(/\s+/g, ' ')).toContain(
-    'node-1 does not run in container shop-kafka2-1, so nothing was broken',
+    'node-1 is not running in container shop-kafka2-1, so no fault was injected',
   );
   expect(mistaken.status).toBe(64);
 

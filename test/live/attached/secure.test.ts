@@ -40,7 +40,7 @@ test('breaks a cluster with TLS, a login and permissions, and keeps its secrets'
 
   const file = join(folder, 'cluster.yaml');
   const withoutConfig = await execute(['attach', server, '--out', file]);
-  expect(withoutConfig.stderr).toMatch(/needs TLS; name the client.properties/);
+  expect(withoutConfig.stderr).toMatch(/requires TLS; use --client-config/);
   const attached = await execute(['attach', server, '--client-config', clientConfig, '--out', file]);
   expect(attached.status, attached.stderr).toBe(0);
 
@@ -54,7 +54,7 @@ test('breaks a cluster with TLS, a login and permissions, and keeps its secrets'
   const revoke = ['run', fixture('revoke-access'), '--cluster', file, '--yes', '--no-retry'];
   const refused = await execute([...revoke, '--out', resultsFolder()]);
   expect(refused.stderr.replaceAll(/\s+/g, ' ')).toContain(
-    'chaos is a super user, whom Kafka forbids nothing',
+    'chaos is a super user, so ACLs do not apply to it',
   );
   expect(refused.status).toBe(64);
 

@@ -18,7 +18,7 @@ test('no fault ends a process whose container would be deleted', async () => {
   });
 
   const file = join(folder, 'cluster.yaml');
-  const reason = /Docker deletes the container of node-1 with its data/;
+  const reason = /Docker deletes the container of node-1 and its data/;
   const plain = (text: string) => text.replaceAll(/\s+/g, ' ');
   const attached = await execute(['attach', `localhost:${port}`, '--out', file]);
   expect(attached.status, attached.stderr).toBe(0);

@@ -98,7 +98,7 @@ describe.each(standingModes)('%s', (mode) => {
 
     await expect(inject(electPreferred, 0, {})).rejects.toThrow(
       new EnvironmentError(
-        `partition 0 is led by its preferred replica, broker ${second}, already: there is nothing to elect`,
+        `there is nothing to elect: the preferred replica, broker ${second}, is already the leader of partition 0`,
       ),
     );
     expect(await heal(elected)).toMatchObject({ leader: second });
@@ -198,7 +198,9 @@ describe.each(standingModes)('%s', (mode) => {
       expect([config.get(minIsr)?.value, config.get(unclean)?.value]).toEqual(['3', 'true']);
     }
 
-    await expect(inject(reconfigure, null, { brokers: { [minIsr]: '3' } })).rejects.toThrow(/so already/);
+    await expect(inject(reconfigure, null, { brokers: { [minIsr]: '3' } })).rejects.toThrow(
+      /already has these values/,
+    );
     await expect(inject(reconfigure, null, { brokers: { 'no.such.key': '1' } })).rejects.toThrow(UsageError);
     expect(reconfigure.parameters.safeParse({ topic: {} }).success).toBe(false);
 
@@ -243,7 +245,7 @@ describe.each(standingModes)('%s', (mode) => {
 
   test('only KRaft can unregister a broker', () => {
     const why = unregister.validateTopology?.(scene.cluster.topology);
-    if (mode === 'zk') expect(why).toMatch(/^only KRaft/);
+    if (mode === 'zk') expect(why).toMatch(/only in KRaft mode/);
     else expect(why).toBeUndefined();
   });
 });

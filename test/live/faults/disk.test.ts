@@ -256,7 +256,7 @@ describe("with both roles in a node, Kafka 4, and the machine's own disks", () =
     const node = findNode(scene.cluster.topology, 'node-1');
     const filling = diskFull.inject(scene, [node], {});
     await expect(filling).rejects.toThrow(EnvironmentError);
-    await expect(filling).rejects.toThrow(/booted without limited disks/);
+    await expect(filling).rejects.toThrow(/started without size-limited disks/);
     expect(await isServing(scene.cluster, node)).toBe(true);
   });
 

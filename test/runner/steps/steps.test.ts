@@ -56,7 +56,7 @@ describe('inject', () => {
     expect(await step({ ...another, optional: true })).toBe(true);
     expect(events.at(-1)).toMatchObject({
       kind: 'note',
-      what: expect.stringMatching(/^skipped: 1 of role broker/),
+      what: expect.stringMatching(/^skipped: 1 of the broker nodes/),
     });
     expect(await step(another)).toBe(false);
     expect(events.at(-1)).toMatchObject({ kind: 'trouble' });
@@ -159,7 +159,7 @@ describe('roll', () => {
     expect(await stage.step(step)).toBe(false);
     expect(stage.events.at(-1)).toMatchObject({
       kind: 'trouble',
-      what: 'roll: broker-2 stopped before it was ready',
+      what: 'roll: broker-2 exited before it was ready',
     });
   });
 });

@@ -97,8 +97,12 @@ describe('a plan', () => {
   });
 
   test.each([
-    ['SSL', 'lost-answer', 'TLS hides its requests'],
-    ['SASL_SSL:PLAIN', 'app-dies-before-commit', 'TLS hides its requests'],
+    ['SSL', 'lost-answer', 'its requests are encrypted with TLS, so the proxy cannot read them'],
+    [
+      'SASL_SSL:PLAIN',
+      'app-dies-before-commit',
+      'its requests are encrypted with TLS, so the proxy cannot read them',
+    ],
   ])(
     'with %s, refuses %s before a cluster boots, or leaves it out of a suite',
     async (security, name, reason) => {
