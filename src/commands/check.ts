@@ -72,9 +72,14 @@ function compareWithStored(path: string, run: Run): string[] | undefined {
   return [...found.slice(0, maxLines).map((line) => `run.json differs: ${line}`), ...more];
 }
 
+/** The sentences that are computed from a history. Another version may say the same in other words. */
+const sentencePaths =
+  /^decision\.(?!verdict$)|\.finding$|^predicted\.because$|^harness\.troubles\.\d+\.what$/;
+
 function* findDifferences(stored: unknown, now: unknown, path: string): Generator<string> {
   // Earlier versions did not write every field.
   if (stored === undefined || isDeepStrictEqual(stored, now)) return;
+  if (typeof stored === 'string' && typeof now === 'string' && sentencePaths.test(path)) return;
   const isObject = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null;
   if (!isObject(stored) || !isObject(now)) {

@@ -138,7 +138,7 @@ describe('evaluate', () => {
     const run = await evaluate(history(whole));
     expect(run.outcome).toBe('inconclusive');
     expect(run.harness.troubles).toEqual([
-      { atMs: 6_100, what: 'the run was interrupted: its history is incomplete' },
+      { atMs: 6_100, what: 'the run was interrupted, so its history is incomplete' },
     ]);
   });
 
@@ -218,6 +218,16 @@ describe('"check"', () => {
     const lines = printed();
     writeFileSync(join(folder, 'run.json'), serializeRun(await evaluate(history([...whole, ...ending]))));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
+    expect(lines.join('')).toMatch(/its run\.json has the same numbers/);
+  });
+
+  test('accepts a run.json in which an earlier version has worded a finding differently', async () => {
+    const lines = printed();
+    const stored = serializeRun(await evaluate(history([...whole, ...ending])));
+    const reworded = stored.replaceAll(/"finding": ?"/g, '$&in other words: ');
+    expect(reworded).not.toBe(stored);
+    writeFileSync(join(folder, 'run.json'), reworded);
+    await check({ dir: folder }, terminalOf());
     expect(lines.join('')).toMatch(/its run\.json has the same numbers/);
   });
 
