@@ -23,7 +23,7 @@ export function activeFaults(emit: (event: EventBody) => void, signal: AbortSign
     for (const each of faults.toReversed()) {
       await work(each).catch((error) => {
         const hasMissed = error instanceof NoEffectError;
-        const what = `${each.use.fault} ${hasMissed ? 'had no effect' : 'cannot be healed'}: ${(error as Error).message}`;
+        const what = `${each.use.fault} ${hasMissed ? 'had no effect' : 'could not be healed'}: ${(error as Error).message}`;
         if (!signal.aborted) emit({ kind: 'trouble', what, ...(hasMissed && { task: 'effect' }) });
       });
     }

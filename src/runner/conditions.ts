@@ -91,8 +91,8 @@ export async function waitForHealth(
   ]);
   const damaged = (await cluster.links?.damaged()) ?? new Map<string, string>();
   const wrong = [
-    ...(allServe ? [] : [`${(await findSilent()).join(', ')} not serving`]),
-    ...[...damaged].map(([link, damage]) => `${link} is damaged (${damage})`),
+    ...(allServe ? [] : [`${(await findSilent()).join(', ')} not responding`]),
+    ...[...damaged].map(([link, damage]) => `the link ${link} still has a fault (${damage})`),
     ...(found === undefined ? [`not all replicas are in sync (${missing})`] : []),
   ];
   if (wrong.length > 0) return describeUnhealthy(wrong, atMostMs);
@@ -103,8 +103,8 @@ export async function waitForHealth(
 type Health = BodyOf<'healed' | 'trouble'>;
 
 function describeUnhealthy(wrong: readonly string[], afterMs: number): Health {
-  const error = `after ${afterMs / 1000} s ${wrong.join(', ')}`;
-  return { kind: 'trouble', what: `not healed: ${error}`, task: 'recovery', error };
+  const error = `after ${afterMs / 1000} s, ${wrong.join(', ')}`;
+  return { kind: 'trouble', what: `the cluster did not recover: ${error}`, task: 'recovery', error };
 }
 
 /** An operator may be between two restarts. */
@@ -144,7 +144,7 @@ export async function confirmHealth(
   if (await waitUntil(isHealthy, { atMostMs: calmForMs, pollMs: 1_000, signal })) return undefined;
   return {
     kind: 'trouble',
-    what: `the cluster was healthy after the change, but is not any more: ${problems.join(', ')}`,
+    what: `the cluster was healthy after the change, but is no longer healthy: ${problems.join(', ')}`,
   };
 }
 
@@ -172,8 +172,8 @@ async function waitForTopic(
 }
 
 function describeGaps(topology: Topology, state: TopicState | undefined): string {
-  if (state === undefined) return 'no broker answers';
-  if (state.partitions.length === 0) return 'the brokers do not know the topic';
+  if (state === undefined) return 'no broker responds';
+  if (state.partitions.length === 0) return 'the topic is missing from the metadata of the brokers';
   const { partitions } = state;
   const leaderless = partitions.filter(({ leader }) => leader === null);
   const behind = partitions.flatMap(({ replicas, isr }) => replicas.filter((id) => !isr.includes(id)));
@@ -181,7 +181,8 @@ function describeGaps(topology: Topology, state: TopicState | undefined): string
     ...(leaderless.length > 0 ? [`${pluralize(leaderless.length, 'partition')} without a leader`] : []),
     ...Array.from(
       Map.groupBy(behind, (id) => id),
-      ([id, { length }]) => `${findBroker(topology, id).name} behind on ${pluralize(length, 'partition')}`,
+      ([id, { length }]) =>
+        `${findBroker(topology, id).name} out of sync for ${pluralize(length, 'partition')}`,
     ),
   ].join(', ');
 }

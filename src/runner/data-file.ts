@@ -10,7 +10,9 @@ import { suggestNames } from '../text/suggest.ts';
 import { importFile } from './import-file.ts';
 
 export const milliseconds = z.int().positive().describe('in ms');
-export const kebabCase = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'is not in kebab-case');
+export const kebabCase = z
+  .string()
+  .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'must be in kebab-case, such as kill-leader');
 
 export function isPath(nameOrPath: string): boolean {
   return /[/\\]|\.[mc]?[jt]s$/.test(nameOrPath);
@@ -34,7 +36,7 @@ export function findByName<T extends { name: string }>(items: readonly T[], name
 export async function loadDefaultExport(path: string, hint: string): Promise<unknown> {
   const file = basename(path);
   if (!existsSync(path)) throw new UsageError(`there is no file ${path}`);
-  if (statSync(path).isDirectory()) throw new UsageError(`${path} is a folder; name a file in it`);
+  if (statSync(path).isDirectory()) throw new UsageError(`${path} is a folder; specify a file in it`);
   // Node would take other encodings for UTF-8, and change the letters in names.
   if (!isUtf8(readFileSync(path))) throw new UsageError(`${file} is not UTF-8; save the file as UTF-8`);
   let module: { default?: unknown };

@@ -11,7 +11,7 @@ const bound = z.union([z.number(), z.literal('predicted')], {
   error: 'must be a number, in ms if it is a duration, or "predicted"',
 });
 
-const release = z.string().regex(/^\d+\.\d+$/, 'is not a release of Kafka such as 4.1');
+const release = z.string().regex(/^\d+\.\d+$/, 'must be a Kafka release such as 4.1');
 
 export const expectationSchema = z.strictObject(
   {
@@ -29,7 +29,7 @@ export const expectationSchema = z.strictObject(
   {
     error: ({ code, keys }) =>
       code === 'unrecognized_keys'
-        ? `has no field "${(keys as string[])[0]}"; a bound is atMost, atLeast or equals`
+        ? `has an unknown field "${(keys as string[])[0]}"; set the limit with atMost, atLeast or equals`
         : undefined,
   },
 );

@@ -8,7 +8,7 @@ import { faults } from '../faults/index.ts';
 import { suggestNames } from '../text/suggest.ts';
 import { type StepInput, stepSchema } from './method.ts';
 
-const hint = 'write PHASE=FAULT:TARGET[:DURATION], such as brokers=kill:active-controller:20s';
+const hint = 'use the format PHASE=FAULT:TARGET[:DURATION], such as brokers=kill:active-controller:20s';
 
 /**
  * TARGET is a node such as `broker-1` or `active-controller`, or a role, which stands for one random node.
@@ -29,7 +29,7 @@ export function readFaultIn<Phase extends string>(
   const phase = phases.find((each) => each === phaseText);
   if (phase === undefined) {
     throw new UsageError(
-      `--fault-in ${text}: there is no phase "${phaseText}"; there are ${phases.join(', ')}`,
+      `--fault-in ${text}: there is no phase "${phaseText}"; the phases are ${phases.join(', ')}`,
     );
   }
   const target = parseTarget(targetText);
@@ -45,9 +45,9 @@ export function readFaultIn<Phase extends string>(
 function explain(fault: string, target: string, issues: readonly { path: readonly PropertyKey[] }[]): string {
   if (!faults.some(({ kind }) => kind === fault)) {
     const kinds = faults.map(({ kind }) => kind);
-    return `there is no fault "${fault}"; ${suggestNames(fault, kinds) || `"${programName} list faults" shows all`}`;
+    return `there is no fault "${fault}"; ${suggestNames(fault, kinds) || `"${programName} list faults" shows all faults`}`;
   }
   return issues.every(({ path }) => path[0] === 'with')
-    ? `${fault} needs parameters, which this option cannot have; write an experiment instead (${docsPath('guides/experiments.md')})`
-    : `${target} is no target of ${fault}; ${hint}`;
+    ? `${fault} needs parameters, which you cannot set with this option; write an experiment instead (${docsPath('guides/experiments.md')})`
+    : `${target} is not a valid target for ${fault}; ${hint}`;
 }

@@ -95,7 +95,7 @@ export function useSchema<Fields extends z.ZodRawShape>(
     error({ input }) {
       const name = String((input as { fault?: unknown } | null)?.fault);
       const kinds = faults.map(({ kind }) => kind);
-      return `"${name}" is no fault; ${suggestNames(name, kinds) || `"${programName} list faults" shows all`}`;
+      return `"${name}" is not a known fault; ${suggestNames(name, kinds) || `"${programName} list faults" shows all faults`}`;
     },
   }) as never;
 }

@@ -27,7 +27,7 @@ export function explainFewBrokers(experiments: readonly Experiment[], cluster: C
   );
   const wouldMoreHelp = experiments.some((each) => explainIncapable(each, cluster) === undefined);
   if (brokers >= needed || !wouldMoreHelp) return undefined;
-  return `the cluster has ${pluralize(brokers, 'broker')}, and they need ${needed}; write your own experiment with topic: { replicationFactor: ${brokers} } (${docsPath('guides/experiments.md')})`;
+  return `the cluster has ${pluralize(brokers, 'broker')}, but these experiments need ${needed}; write your own experiment with topic: { replicationFactor: ${brokers} } (${docsPath('guides/experiments.md')})`;
 }
 
 const countBrokers = ({ topology }: Cluster) => findNodes(topology, 'broker').length;
@@ -38,10 +38,10 @@ function explainIncapable(
   cluster: Cluster,
 ): string | undefined {
   const { topology } = cluster;
-  if (!modes.includes(topology.mode)) return `it is only for ${modes.join(', ')}`;
+  if (!modes.includes(topology.mode)) return `it runs only in ${modes.join(', ')} mode`;
   const [setting] = formatSettings(settings);
   if (setting !== undefined) return `it needs nodes with the setting ${setting}`;
-  if (workload.requestLog) return 'it changes the log of all brokers';
+  if (workload.requestLog) return 'it changes the logging configuration of all brokers';
   const changesBrokers = listFaults(method).some(
     ({ fault, with: parameters }) => fault === 'reconfigure' && 'brokers' in parameters,
   );

@@ -22,7 +22,7 @@ export async function watchHelpers(
   const fail: Fail = (what, cause) => {
     if (end.signal.aborted || failure.signal.aborted) return;
     const afterS = ((performance.now() - beganMs) / 1000).toFixed(1);
-    const message = `${what} ${afterS} s after the run began; the run cannot go on`;
+    const message = `${what} ${afterS} s after the run began; the run cannot continue`;
     failure.abort(new EnvironmentError(message, { cause }));
   };
   const watching = await helpers?.watch(fail);

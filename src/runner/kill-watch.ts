@@ -36,7 +36,7 @@ export function watchKills(
         return;
       const ending = endings.get(entry.exitCode ?? 0);
       if (ending !== undefined)
-        foreign.abort(new EnvironmentError(`${entry.node} was ${ending}, and not by this run`));
+        foreign.abort(new EnvironmentError(`${entry.node} was ${ending} by something other than this run`));
     },
     noticed: foreign.signal,
   };

@@ -41,7 +41,7 @@ const bridgeRelease = '3.9';
 export function migrationExperiment({ kafka, ...request }: MigrationOptions): Experiment {
   refuseUnsupported(kafka, request.thenUpgradeTo);
   const shows =
-    'Migrates a cluster under load from ZooKeeper to KRaft, as an operator does, and checks that it keeps its data.';
+    'Migrates a cluster under load from ZooKeeper to KRaft, as an operator would, and checks that no data is lost.';
   return checkExperiment(
     migration({ name: 'rehearsed-migration', shows, suites: [], ...request }),
     'upgrade',
@@ -103,7 +103,7 @@ function refuseUnsupported(kafka: string, thenUpgradeTo: string | undefined): vo
   if (reason !== undefined) throw new UsageError(reason);
   if (!kafka.startsWith(`${bridgeRelease}.`)) {
     throw new UsageError(
-      `a migration needs Kafka ${bridgeRelease}, the last release with ZooKeeper, not ${kafka}; upgrade the brokers to it first, as its upgrade notes say`,
+      `a migration needs Kafka ${bridgeRelease}, the last release with ZooKeeper, not ${kafka}; first upgrade the brokers to that release, following its upgrade notes`,
     );
   }
   if (thenUpgradeTo !== undefined && !/^4\./.test(thenUpgradeTo)) {

@@ -14,7 +14,7 @@ export function watchOtherClusters(
   return async () => {
     const found = await driver.findOtherClusters().catch(() => []);
     const hasStarted = known !== undefined;
-    const does = hasStarted ? 'started on this machine meanwhile' : 'runs on this machine';
+    const does = hasStarted ? 'was started on this machine during the run' : 'is running on this machine';
     for (const cluster of found.filter((each) => !known?.has(each)))
       report(`another cluster (${cluster}) ${does} and may disturb the measurement`, hasStarted);
     known = new Set([...(known ?? []), ...found]);

@@ -40,7 +40,9 @@ export async function startOptionalClients(
   if (workload.transactions !== undefined) {
     const { oneSend, version } = workload.transactions;
     if (version === 2 && compareVersions(cluster.kafkaVersion, '4.0') < 0)
-      throw new UsageError(`transactions of version 2 need Kafka 4.0 or newer, not ${cluster.kafkaVersion}`);
+      throw new UsageError(
+        `transaction protocol version 2 needs Kafka 4.0 or newer, not ${cluster.kafkaVersion}`,
+      );
     const connect = () =>
       (version === 2 ? transactionsV2 : kafkajsTransactions)({ access, topic, transactionalId, oneSend });
     addWriter(await startTransactions(clock, { ...perPartition, ...workload.transactions, connect }));

@@ -29,7 +29,7 @@ export const validateRecord = (record: string): string | undefined =>
 /** @throws UsageError if the file cannot be loaded, or has neither a template nor the functions */
 export async function loadRecord(record: string): Promise<string | RecordFunctions> {
   if (!isModule(record)) return readTemplate(record);
-  const hint = `write \`export default { … }\` with some of the functions ${functionNames.join(', ')}`;
+  const hint = `write \`export default { … }\` with one or more of the functions ${functionNames.join(', ')}`;
   const exported = Object.entries((await loadDefaultExport(resolve(record), hint)) as object);
   const isKnown = ([name, value]: [string, unknown]) =>
     (functionNames as readonly string[]).includes(name) && typeof value === 'function';
@@ -49,9 +49,14 @@ function readTemplate(record: string): string {
   if (!statSync(record, { throwIfNoEntry: false })?.isFile())
     throw new UsageError(`there is no file ${resolve(record)}`);
   const bytes = readFileSync(record);
-  if (!isUtf8(bytes)) throw new UsageError(`${record} is not UTF-8; for bytes, write a function create`);
+  if (!isUtf8(bytes))
+    throw new UsageError(
+      `${record} is not UTF-8; to send binary records, export a "create" function from a --record file`,
+    );
   const template = bytes.toString().trim();
-  const problem = template.includes('id}') ? validateTemplate(template) : 'write {id} where the id belongs';
+  const problem = template.includes('id}')
+    ? validateTemplate(template)
+    : "put {id} where the record's id belongs";
   if (problem !== undefined) throw new UsageError(`${record}: ${problem}`);
   return template;
 }

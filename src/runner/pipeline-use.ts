@@ -14,7 +14,7 @@ export function validatePipelineUse(
   for (const { fault, with: parameters } of faults) {
     const { instance = 1 } = parameters as { instance?: number };
     if (instance > started)
-      return `${fault} needs instance ${instance} of the pipeline, and the run starts ${started}`;
+      return `${fault} needs instance ${instance} of the pipeline, but the number of instances that the run starts is ${started}`;
   }
   return undefined;
 }

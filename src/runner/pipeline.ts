@@ -11,12 +11,12 @@ import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-reco
 
 export { maxPartitions } from '../workloads/pipeline/topics.ts';
 
-const topic = z.string().regex(/^[\w.-]{1,249}$/, 'is no name of a topic');
+const topic = z.string().regex(/^[\w.-]{1,249}$/, 'is not a valid topic name');
 
 /** What experiments, the command line and `cluster.pipeline` have in common. */
 export const pipelineFields = {
   /** Several for a join. */
-  input: z.union([topic, z.array(topic).nonempty()], { error: 'is no name of a topic' }),
+  input: z.union([topic, z.array(topic).nonempty()], { error: 'is not a valid topic name' }),
   output: topic,
   /** How many processes of the application share the work. */
   instances: z.int().min(1).max(10).default(1),
@@ -47,11 +47,11 @@ export const pipelineSchema = z
   .superRefine(({ known, command, input, output, record }, context) => {
     const refuse = (message: string) => context.addIssue({ code: 'custom', message });
     if (known !== undefined && (command ?? input ?? output) !== undefined)
-      refuse('a known pipeline has its own command and topics');
+      refuse('a built-in pipeline has its own command and topics, so you cannot set them');
     else if (known === undefined && (input === undefined || output === undefined))
-      refuse('a pipeline needs an input and an output');
+      refuse('a pipeline needs an input topic and an output topic');
     else if (output !== undefined && [input].flat().includes(output))
-      refuse(`${output} is both input and output`);
+      refuse(`${output} cannot be both an input topic and the output topic`);
     const problem = validateRecord(record);
     if (problem !== undefined) refuse(problem);
   });
@@ -87,11 +87,18 @@ export async function preparePipeline(pipeline: Pipeline, say: Say): Promise<Pip
 
 /** A line for a dry run. @throws UsageError if the user's functions make no record */
 export function describePipelineLoad(pipeline: Pipeline): string {
-  const { known, command, instances, rate, input = 'its input', output = 'its output' } = pipeline;
+  const {
+    known,
+    command,
+    instances,
+    rate,
+    input = 'its input topic',
+    output = 'its output topic',
+  } = pipeline;
   const program = known === undefined ? command : `the pipeline ${known}`;
   const start = program === undefined ? '' : `run ${program}${instances > 1 ? ` ${instances} times` : ''}, `;
   const guarantee = getGuarantee(pipeline).replaceAll('-', ' ');
   const first = describeFirstRecord(pipeline.record, [input].flat());
-  const example = first === undefined ? '' : `; a record has ${first}`;
-  return `${start}write ${rate} records a second to ${[input].flat().join(', ')}, and expect each ${guarantee} in ${output}${example}`;
+  const example = first === undefined ? '' : `; a sample record has ${first}`;
+  return `${start}write ${rate} records per second to ${[input].flat().join(', ')}, and expect each record ${guarantee} in ${output}${example}`;
 }

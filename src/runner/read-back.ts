@@ -29,7 +29,7 @@ export async function readBack(context: Context, { isolation }: Workload): Promi
     if (stopped !== null) {
       emit({ kind: 'trouble', what: `partition ${partition} could not be read from its leader ${stopped}` });
     } else if (hasHangingTransaction) {
-      const what = `partition ${partition} could be read only to offset ${endOffset}, because of a hanging transaction`;
+      const what = `partition ${partition} could be read only up to offset ${endOffset}, because of a hanging transaction`;
       emit({ kind: 'trouble', what });
     }
   }

@@ -71,7 +71,7 @@ async function resolveNodes(target: NodeTarget, context: TargetContext): Promise
     const known = nodes.filter((node) => node !== undefined);
     if (known.length >= Math.max(1, count)) return known;
     throw new NoTargetError(
-      `${describeNodeTarget(target)} cannot be a target: there is no such node at this moment`,
+      `${describeNodeTarget(target)} cannot be targeted: no node matches it at the moment`,
     );
   };
   const anyOf = (nodes: readonly Node[], count = 1) =>
@@ -127,7 +127,9 @@ async function resolveLinks(
     (nodes) => random.shuffle(nodes),
   ).filter(isUndamaged);
   if (links.length === 0) {
-    throw new NoTargetError(`${describeLinkTarget(target)}: there is no undamaged link at this moment`);
+    throw new NoTargetError(
+      `${describeLinkTarget(target)}: no matching link is free of faults at the moment`,
+    );
   }
   const facts = [...ends].map(([each, nodes]) => [
     describeNodeTarget(each),

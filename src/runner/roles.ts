@@ -77,7 +77,7 @@ export async function separateRoles(
   const from = findBroker(topology, leader).name;
   const successor = replicas.find((id) => otherRoles(id) === '');
   if (successor === undefined) {
-    return `${from} leads partition ${partition} and is also ${otherRoles(leader)}; every other replica also has another role`;
+    return `${from} leads partition ${partition} and is also ${otherRoles(leader)}; the leadership was not moved, because every other replica also has a second role`;
   }
   await reassign(admin, topic, partition, [successor, ...replicas.filter((id) => id !== successor)]);
   const leadsNow = async () => {

@@ -74,7 +74,7 @@ export interface RunWatcher extends Report {
 const phaseMessages: Partial<Record<PhaseName, string>> = {
   'warm-up': 'warming up',
   healing: 'healing the faults',
-  recovery: 'watching the healthy cluster',
+  recovery: 'measuring after the recovery',
   'final-read': 'reading all records',
 };
 const inSyncWithinMs = 120_000;
@@ -112,7 +112,7 @@ export async function runExperiment(
     const keep = plan.keep && !interruption.aborted;
     await cluster.release({ keep, isHealthy });
     const login = keep ? writeClientFiles(cluster.clientAccess, cluster.id).properties : null;
-    if (login !== null) watcher.say(`the login of the cluster is in ${login}`);
+    if (login !== null) watcher.say(`the credentials for the cluster are in ${login}`);
   });
   const helpers = cleanUp.use(await watchHelpers(cluster, folder));
   const disturbed = AbortSignal.any([helpers.failed, kills.noticed, ...(change ? [change.cutShort] : [])]);
@@ -212,7 +212,7 @@ export async function runExperiment(
     experiment: experiment.name,
     facts: runFacts(cluster, effectiveConfig, intervalMs, plan, { ...shape, minIsr }),
   });
-  watcher.progress(`probing every ${intervalMs} ms on each partition`);
+  watcher.progress(`probing each partition every ${intervalMs} ms`);
   enter('steady');
 
   try {
@@ -252,7 +252,7 @@ export async function runExperiment(
     // Client libraries can need longer than the cluster.
     await waitUntil(async () => load.areApplicationsServed(), { atMostMs: clientsRecoverWithinMs, signal });
     if (health.kind === 'healed' && !load.isAppServed()) {
-      const what = 'your application is still unavailable, a minute after the cluster was healthy again';
+      const what = 'your application is still unavailable one minute after the cluster recovered';
       emit({ kind: 'trouble', what });
     }
     await witness?.conclude(health.kind === 'healed', watcher.progress);
@@ -272,7 +272,7 @@ export async function runExperiment(
       if (pipeline !== undefined) watcher.progress('waiting until the pipeline has caught up');
       await pipeline?.finish().catch(({ message }: Error) => {
         signal.throwIfAborted();
-        emit({ kind: 'trouble', what: `the pipeline cannot be judged: ${message}` });
+        emit({ kind: 'trouble', what: `the pipeline could not be checked: ${message}` });
       });
       if (change !== undefined) emit(await unlessAborted(change.compare(), signal));
       const { workload } = experiment;

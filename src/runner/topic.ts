@@ -61,6 +61,6 @@ export function rejectUnusedDefaults(requested: RequestedTopic, settings: Settin
   const [first] = findUnusedDefaults(requested, settings);
   if (first === undefined) return;
   throw new UsageError(
-    `setting broker:${first.name}: it has no effect here, because the topic has its own value; ${first.instead}`,
+    `broker:${first.name} has no effect here, because the test topic overrides it; ${first.instead}`,
   );
 }

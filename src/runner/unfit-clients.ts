@@ -28,7 +28,7 @@ export function leaveOutUnfitClients(planned: readonly Planned[], kafkaVersion: 
     const { reason } = found[0]!;
     if (used.size === 0) throw new UsageError(`the client ${client} ${reason}`);
     const names = [...new Set(found.map(({ mode }) => modeNames[mode]))].join(' and ');
-    say(`${client} ${reason}, so it is left out of the runs with ${names}`);
+    say(`${client} ${reason}, so it is skipped in the runs with ${names}`);
   }
   return fit;
 }
@@ -44,5 +44,7 @@ function explainUnfit(
   if (since !== undefined && (mode === 'zk' || compareVersions(kafkaVersion, since) < 0))
     return `needs Kafka ${since} or newer in KRaft mode`;
   const isCopy = application.client === 'java4' && kafkaVersion === newestKafkaVersion;
-  return isCopy && all.some(({ client }) => client === 'java') ? 'is the same as java here' : undefined;
+  return isCopy && all.some(({ client }) => client === 'java')
+    ? 'is the same as java with this Kafka version'
+    : undefined;
 }

@@ -38,7 +38,7 @@ export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
   const inName = (version: string) => version.replaceAll('.', '-');
   return {
     name: `upgrade-${inName(from)}-to-${inName(to)}`,
-    shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then raises the feature levels.`,
+    shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then upgrades the feature levels.`,
     modes: [mode],
     suites: [],
     workload: { administer: { intervalMs: 1_000 }, newClients: { intervalMs: 1_000 } },
@@ -102,11 +102,11 @@ function refuseUnsupported({ from, to, mode, rollbackAfter, meanwhile }: Upgrade
     throw new UsageError(`--from ${from} is newer than --to ${to}: Kafka does not support downgrades`);
   if (mode === 'zk' || mode === 'zk-to-kraft') {
     throw new UsageError(
-      'an upgrade with ZooKeeper cannot be rehearsed: upgrade the brokers to 3.9 as its upgrade notes say, and then rehearse the migration with --from zk --to kraft --then 4.3.1',
+      'upgrades in ZooKeeper mode cannot be rehearsed: upgrade the brokers to 3.9, following its upgrade notes, and then rehearse the migration with --from zk --to kraft --then 4.3.1',
     );
   }
   if (mode !== 'kraft-combined') return;
-  const hint = 'in kraft-combined every node is both controller and broker; use brokers';
+  const hint = 'in kraft-combined mode, every node is both a controller and a broker; use "brokers" instead';
   if (meanwhile?.controllers !== undefined) throw new UsageError(`--fault-in controllers: ${hint}`);
   if (rollbackAfter === 'controllers') throw new UsageError(`--rollback-after controllers: ${hint}`);
 }

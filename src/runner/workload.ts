@@ -36,7 +36,7 @@ const applicationSchema = z
   .refine((choice) => findLibrary(choice) !== undefined, {
     error: ({ input }) => {
       const { client } = input as ClientChoice;
-      return `there is no client "${client}"; there are ${libraryNames.join(', ')}`;
+      return `there is no client "${client}"; the clients are ${libraryNames.join(', ')}`;
     },
   });
 export type Application = z.output<typeof applicationSchema>;

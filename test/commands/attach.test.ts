@@ -42,6 +42,8 @@ test('recommends an experiment that runs on the cluster', async () => {
 
 test('with one broker, says why no experiment runs there, and what does', async () => {
   const text = await attachTo(1);
-  expect(text).toContain('runs there: the cluster has 1 broker, and they need 3; write your own');
+  expect(text).toContain(
+    'runs there: the cluster has 1 broker, but these experiments need 3; write your own',
+  );
   expect(text).not.toContain('chaos -- run');
 });

@@ -62,7 +62,7 @@ test.each<[string, string[], RegExp]>([
     ['run', file('far.ts', "import { intact } from './nowhere/index.ts'; export default intact")],
     /far\.ts cannot be loaded: .*; import from 'kafka-chaos'/,
   ],
-  ['a folder instead of an experiment file', ['run', folder], /is a folder; name a file in it/],
+  ['a folder instead of an experiment file', ['run', folder], /is a folder; specify a file in it/],
   [
     'an experiment file in the encoding of Windows',
     ['run', file('ansi.ts', Buffer.from("export default { name: 'größer' }", 'latin1'))],
@@ -112,7 +112,7 @@ test.each<[string, string[], RegExp]>([
   [
     'a report of a folder without results',
     ['report', folder],
-    /has no results: neither a suite\.json nor a run\.json/,
+    /contains no results: it has neither a suite\.json nor a run\.json/,
   ],
   ['runs for claims without --out', ['claims', '--run'], /add --out FOLDER/],
   ['an invalid count', ['run', 'none', '--brokers', 'many'], /--brokers many/],
@@ -131,7 +131,7 @@ test.each<[string, string[], RegExp]>([
   [
     'a fault that does not exist',
     ['run', step('meteor', "{ do: 'inject', fault: 'meteor', target: { leaderOf: 0 } }")],
-    /method\.0\.fault: "meteor" is no fault; "npm run chaos -- list faults"/,
+    /method\.0\.fault: "meteor" is not a known fault; "npm run chaos -- list faults"/,
   ],
   [
     'a target that does not exist',
@@ -203,7 +203,7 @@ test.each<[string, string[], RegExp]>([
   [
     'an upgrade with ZooKeeper',
     ['upgrade', '--from', '3.9.2', '--to', '4.3.1', '--mode', 'zk'],
-    /an upgrade with ZooKeeper cannot be rehearsed/,
+    /upgrades in ZooKeeper mode cannot be rehearsed/,
   ],
   ['"up" in a migration mode', ['up', '--mode', 'zk-to-kraft'], /only for migrations/],
   [
@@ -252,8 +252,10 @@ test('a dry run names the runs that would be refused, if others can start', asyn
   const args = ['run', 'none', 'safe-producers', '--mode', 'kraft', '--set', 'producer:linger.ms=5'];
   const { status, stdout } = await execute([...args, '--dry-run']);
   expect(status).toBe(0);
-  expect(stdout).toMatch(/^none kraft at .*\n\n {2}cannot start: --set producer:…: no application uses it/ms);
-  expect(stdout).toMatch(/^safe-producers kraft at .*\n\n {2}boot /ms);
+  expect(stdout).toMatch(
+    /^none kraft with .*\n\n {2}cannot start: --set producer:…: no application uses it/ms,
+  );
+  expect(stdout).toMatch(/^safe-producers kraft with .*\n\n {2}boot /ms);
 });
 
 test('accepts a minor release, and modes as reports name them', async () => {

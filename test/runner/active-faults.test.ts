@@ -86,7 +86,7 @@ describe('healing', () => {
     expect(done.slice(0, 3)).toEqual(['undo cut', 'undo pause', 'undo kill']);
     expect(events[0]).toEqual({
       kind: 'trouble',
-      what: 'pause cannot be healed: undo went wrong',
+      what: 'pause could not be healed: undo went wrong',
     });
     const healed = events.flatMap((event) => (event.kind === 'fault-healed' ? [event.fault] : []));
     expect(healed).toEqual(expect.arrayContaining(['cut', 'kill']));
@@ -97,9 +97,9 @@ describe('healing', () => {
     await faults.heal();
     const reported = events.map((event) => ('what' in event ? event.what : event.kind));
     expect(reported.toSorted()).toEqual([
-      'cut cannot be healed: await went wrong',
+      'cut could not be healed: await went wrong',
       'fault-healed',
-      'kill cannot be healed: await went wrong',
+      'kill could not be healed: await went wrong',
     ]);
     expect(faults.any()).toBe(false);
   });

@@ -43,7 +43,7 @@ describe('an expectation', () => {
     const experiment = { name: 'x', shows: 'x', method: [], expectations: [{ ...lost, since: '4.1' }] };
     expect(() => checkExperiment(experiment, 'x.ts')).toThrow(/none is expected in all modes and versions/);
     const wrong = { ...experiment, expectations: [lost, { ...lost, before: 'four' }] };
-    expect(() => checkExperiment(wrong, 'x.ts')).toThrow(/is not a release of Kafka such as 4.1/);
+    expect(() => checkExperiment(wrong, 'x.ts')).toThrow(/must be a Kafka release such as 4.1/);
   });
 });
 

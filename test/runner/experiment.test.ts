@@ -19,7 +19,11 @@ describe('an experiment file', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['a name with spaces', { ...good, name: 'Kill Something' }, /name: is not in kebab-case/],
+    [
+      'a name with spaces',
+      { ...good, name: 'Kill Something' },
+      /name: must be in kebab-case, such as kill-leader/,
+    ],
     ['no expectation', { ...good, expectations: [] }, /expectations/],
     ['an unknown step', { ...good, method: [{ do: 'explode' }] }, /method\.0/],
     [
@@ -36,12 +40,12 @@ describe('an experiment file', () => {
     [
       'a bound under another name',
       { ...good, expectations: [{ name: 'x', measure: 'safety.lost', max: 0 }] },
-      /expectations\.0: has no field "max"; a bound is atMost, atLeast or equals/,
+      /expectations\.0: has an unknown field "max"; set the limit with atMost, atLeast or equals/,
     ],
     [
       'a bound that is missing',
       { ...good, expectations: [{ name: 'x', measure: 'safety.lost' }] },
-      /no bound/,
+      /no limit/,
     ],
     [
       'a partition that does not exist',

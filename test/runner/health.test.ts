@@ -32,7 +32,8 @@ describe('waitForHealth', () => {
       with: { latencyMs: 9 },
     });
     expect(await waitForHealth(scene, 1_000)).toMatchObject({
-      error: 'after 1 s controller-2 not serving, broker-1->broker-2 is damaged (latency)',
+      error:
+        'after 1 s, controller-2 not responding, the link broker-1->broker-2 still has a fault (latency)',
     });
   });
 
@@ -40,7 +41,8 @@ describe('waitForHealth', () => {
     const { scene, world } = stageOf('kraft');
     world.end('broker-2', 137);
     expect(await waitForHealth(scene, 1_000)).toMatchObject({
-      error: 'after 1 s broker-2 not serving, not all replicas are in sync (broker-2 behind on 3 partitions)',
+      error:
+        'after 1 s, broker-2 not responding, not all replicas are in sync (broker-2 out of sync for 3 partitions)',
     });
   });
 
@@ -48,7 +50,8 @@ describe('waitForHealth', () => {
     const { scene, world } = stageOf('kraft');
     const gone = { ...scene, topic: 'a topic that is gone' };
     expect(await waitForHealth(gone, 4_000)).toMatchObject({
-      error: 'after 4 s not all replicas are in sync (the brokers do not know the topic)',
+      error:
+        'after 4 s, not all replicas are in sync (the topic is missing from the metadata of the brokers)',
     });
     expect(await waitForHealth(gone, 6_000)).toEqual({
       kind: 'healed',
@@ -65,7 +68,8 @@ describe('waitForHealth', () => {
   test('does not accept a lost topic with ZooKeeper, because a broker may not know it yet', async () => {
     const { scene } = stageOf('zk');
     expect(await waitForHealth({ ...scene, topic: 'a topic that is gone' }, 6_000)).toMatchObject({
-      error: 'after 6 s not all replicas are in sync (the brokers do not know the topic)',
+      error:
+        'after 6 s, not all replicas are in sync (the topic is missing from the metadata of the brokers)',
     });
   });
 });

@@ -25,8 +25,8 @@ test('a node that the run has ended is no surprise', async () => {
 });
 
 test.each([
-  [137, 'broker-2 was killed, and not by this run'],
-  [143, 'broker-2 was stopped, and not by this run'],
+  [137, 'broker-2 was killed by something other than this run'],
+  [143, 'broker-2 was stopped by something other than this run'],
 ])('another hand ended a node: exit code %i', async (exitCode, message) => {
   const { cluster, notice, noticed } = watch();
   await cluster.processes!.signal(node('broker-1'), 'SIGKILL');

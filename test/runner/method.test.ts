@@ -39,7 +39,7 @@ describe('names the field and the problem:', () => {
     [
       'an unknown fault',
       use('meteorite', leader),
-      '.fault: "meteorite" is no fault; "npm run chaos -- list faults" shows all',
+      '.fault: "meteorite" is not a known fault; "npm run chaos -- list faults" shows all faults',
     ],
     ['a target of links for a fault of nodes', use('kill', link), `.target: ${noTarget}`],
     ['a target of nodes for a fault of links', use('cut', leader), `.target: ${noLinks}`],

@@ -146,7 +146,7 @@ describe('a migration', () => {
     [
       'an unknown fault',
       { meanwhile: { copied: [{ do: 'inject', fault: 'meteorite' } as unknown as StepInput] } },
-      /^upgrade: method\.3\.meanwhile\.0\.fault: "meteorite" is no fault/,
+      /^upgrade: method\.3\.meanwhile\.0\.fault: "meteorite" is not a known fault/,
     ],
     [
       'an unknown skipped node',

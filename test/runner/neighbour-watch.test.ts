@@ -23,7 +23,7 @@ test('reports each other cluster once', async () => {
   await look();
   running = [ours, theirs('kept'), theirs('late')];
   await look();
-  const started = 'started on this machine meanwhile and may disturb the measurement';
+  const started = 'was started on this machine during the run and may disturb the measurement';
   expect(notes).toEqual([
     [`another cluster (kept) ${started}`, true],
     [`another cluster (late) ${started}`, true],

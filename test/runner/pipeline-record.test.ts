@@ -20,21 +20,25 @@ test.each([
   ['bytes.ts', 'export default { create: () => ({ value: Uint8Array.of(0, 255) }) };', '0x00ff'],
 ])('the dry run shows a record of %s', async (name, content, value) => {
   expect(await describeFile(name, content)).toContain(
-    `a record has the key key-0-4711000 and the value ${value}`,
+    `a sample record has the key key-0-4711000 and the value ${value}`,
   );
 });
 
 test.each([
   ['missing.json', undefined, 'there is no file '],
-  ['fixed.json', '{"id":7}', 'fixed.json: write {id} where the id belongs'],
-  ['mustache.json', '{"id":"{{id}}"}', 'mustache.json: the template has {{id}}; write {id}'],
-  ['create.ts', 'export default { create: async () => ({ value: "" }) };', 'your function create is async; '],
-  ['leaves.ts', 'export default { leavesOut: async () => false };', 'your function leavesOut is async; '],
+  ['fixed.json', '{"id":7}', "fixed.json: put {id} where the record's id belongs"],
+  ['mustache.json', '{"id":"{{id}}"}', 'mustache.json: the template contains {{id}}; use {id} instead'],
+  [
+    'create.ts',
+    'export default { create: async () => ({ value: "" }) };',
+    'your "create" function is async; ',
+  ],
+  ['leaves.ts', 'export default { leavesOut: async () => false };', 'your "leavesOut" function is async; '],
   ['promise.ts', 'export default { create: () => Promise.reject(new Error()) };', 'it returns a promise; '],
   [
     'object.ts',
     'export default { create: ({ id }) => ({ value: { id } }) };',
-    'the value of its record is neither',
+    'the value of the returned record is neither',
   ],
 ])('%s is refused before a cluster boots', async (name, content, message) => {
   await expect(describeFile(name, content)).rejects.toThrow(message);

@@ -37,7 +37,10 @@ test('reports partitions that cannot be read, then reads the replicas', async ()
       kind: 'trouble',
       what: 'partition 0 could not be read from its leader at offset 3 of 6: CORRUPT_MESSAGE',
     },
-    { kind: 'trouble', what: 'partition 1 could be read only to offset 3, because of a hanging transaction' },
+    {
+      kind: 'trouble',
+      what: 'partition 1 could be read only up to offset 3, because of a hanging transaction',
+    },
   ]);
   expect(found.replicas).toBe(1);
 });

@@ -130,7 +130,7 @@ describe.each(standingModes)('in %s', (mode) => {
   ])('%j throws if no node is left (%j)', async (target, around) => {
     await expect(hit(target, mode, around)).rejects.toThrow(NoTargetError);
     await expect(hit(target, mode, around)).rejects.toThrow(
-      /cannot be a target: there is no such node at this moment$/,
+      /cannot be targeted: no node matches it at the moment$/,
     );
   });
 
@@ -151,7 +151,7 @@ describe.each(standingModes)('in %s', (mode) => {
     const all = [broker(1), broker(2), broker(3)];
     const nothingLeft = cut(target, mode, { damagedNodes: all, careful: true });
     await expect(nothingLeft).rejects.toThrow(NoTargetError);
-    await expect(nothingLeft).rejects.toThrow(/there is no undamaged link at this moment/);
+    await expect(nothingLeft).rejects.toThrow(/no matching link is free of faults at the moment/);
   });
 
   test('the seed decides which broker is the bridge', async () => {

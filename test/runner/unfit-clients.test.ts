@@ -29,7 +29,7 @@ test('leaves a client out of the runs that it does not fit', () => {
   const { left, said } = leaveOut(['java', 'java-share'], ['zk', 'kraft'], '4.2.0');
   expect(left).toEqual([['java'], ['java', 'java-share']]);
   expect(said).toEqual([
-    'java-share needs Kafka 4.2 or newer in KRaft mode, so it is left out of the runs with ZooKeeper',
+    'java-share needs Kafka 4.2 or newer in KRaft mode, so it is skipped in the runs with ZooKeeper',
   ]);
 });
 

@@ -52,7 +52,7 @@ describe('a rolling upgrade', () => {
     ]);
     expect(() =>
       upgradeExperiment({ ...request, mode: 'kraft-combined', meanwhile: { controllers: [wait] } }),
-    ).toThrow(/every node is both controller and broker; use brokers/);
+    ).toThrow(/every node is both a controller and a broker; use "brokers"/);
   });
 
   test("creates the user's topics before it, and compares them", () => {
@@ -80,11 +80,11 @@ describe('a rolling upgrade', () => {
     ['an older version', { from: '4.3.1', to: '3.9.2' }, /4\.3\.1 is newer than --to 3\.9\.2/],
     ['a downgrade from 3.10 to 3.9', { from: '3.10.0', to: '3.9.2' }, /3\.10\.0 is newer/],
     ['a version before 3.3', { from: '3.2.3' }, /3\.2\.3 is too old/],
-    ['ZooKeeper', { mode: 'zk' }, /an upgrade with ZooKeeper cannot be rehearsed/],
+    ['ZooKeeper', { mode: 'zk' }, /upgrades in ZooKeeper mode cannot be rehearsed/],
     [
       'a rollback after controllers in kraft-combined',
       { mode: 'kraft-combined', rollbackAfter: 'controllers' },
-      /use brokers/,
+      /use "brokers"/,
     ],
     ['an invalid version', { from: '3.9' }, /"3\.9" is not a Kafka version/],
   ])('refuses %s', (_, changes, sentence) => {

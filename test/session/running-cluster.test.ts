@@ -20,7 +20,7 @@ async function select(suite: Suite, brokers: number) {
 test('leaves out the experiments of a suite that cannot run, with their reasons', async () => {
   const { selectAll, said } = await select('smoke', 3);
   expect(selectAll().map(({ name }) => name)).toEqual(['kill-leader', 'stop-leader']);
-  expect(said).toEqual(['left out, because it is only for kraft: kill-controller']);
+  expect(said).toEqual(['left out, because it runs only in kraft mode: kill-controller']);
 });
 
 test.each([
@@ -31,7 +31,7 @@ test.each([
   async (brokers, has) => {
     const { selectAll, said } = await select('smoke', brokers);
     expect(selectAll).toThrow(
-      `no experiment of smoke runs here: the cluster has ${has}, and they need 3; write your own experiment with topic: { replicationFactor: ${brokers} }`,
+      `no experiment of smoke runs here: the cluster has ${has}, but these experiments need 3; write your own experiment with topic: { replicationFactor: ${brokers} }`,
     );
     expect(said).toEqual([]);
   },
@@ -47,6 +47,6 @@ test('an experiment that was named is refused with its own reason', async () => 
   const experiments = (await loadAllExperiments()).filter(({ name }) => name === 'kill-controller');
   const cluster = await createCluster(1);
   expect(() => selectFit(experiments, cluster, { suite: undefined, say: () => {} })).toThrow(
-    'kill-controller cannot run on this cluster: it is only for kraft',
+    'kill-controller cannot run on this cluster: it runs only in kraft mode',
   );
 });

@@ -31,7 +31,7 @@ export async function recordMonitoring(
   const events = await allSettledOrThrow([readAlerts(prometheus, clock), readMetrics(prometheus, clock)])
     .then((found): EventBody[] => found.flat())
     .catch(({ message }: Error): EventBody[] => {
-      const what = `the alerts are unknown, because Prometheus does not answer: ${message}`;
+      const what = `the alerts could not be checked, because Prometheus does not respond: ${message}`;
       say(what);
       return [{ kind: 'note', what }];
     });

@@ -118,5 +118,5 @@ export function explainMissing(selector: string, names: readonly string[]): stri
   const name = getMetricName(selector);
   if (name === undefined || names.includes(name)) return `no series matches ${selector}`;
   const hint = suggestNames(name, names);
-  return `no metric ${name}${hint === '' ? '' : `; ${hint}`}`;
+  return `there is no metric ${name}${hint === '' ? '' : `; ${hint}`}`;
 }

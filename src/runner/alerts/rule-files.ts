@@ -26,7 +26,7 @@ export function readRuleFiles(patterns: readonly string[]): RuleFile[] {
     .flatMap((path) => toPrometheusFormat(path, readTextFile(path)).map((content) => ({ path, content })))
     .map(({ path, content }, i) => ({ name: `${i + 1}-${basename(path)}`, content }));
   if (!files.some(({ content }) => /\balert["']?\s*:/.test(content))) {
-    throw new UsageError(`${patterns.join(' ')}: there is no alert, only other rules`);
+    throw new UsageError(`${patterns.join(' ')}: no alerting rules were found, only other kinds of rules`);
   }
   return files;
 }
@@ -55,7 +55,7 @@ export function toPrometheusFormat(path: string, text: string): string[] {
   const templateLine = text.split('\n').findIndex((line) => helmTemplate.test(line)) + 1;
   if (templateLine > 0) {
     throw new UsageError(
-      `${path}:${templateLine}: this is a template of Helm; give the output of "helm template" instead`,
+      `${path}:${templateLine}: this is a Helm template; pass the output of "helm template" instead`,
     );
   }
   const documents = [...yaml.parseAllDocuments(text)];

@@ -34,7 +34,7 @@ export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed
   const parts = repeats.map((runs, i) => {
     const [first] = runs as [Planned];
     const { experiment, mode, set } = first;
-    const at = set === undefined ? '' : ` at ${set.join(' ')}`;
+    const at = set === undefined ? '' : ` with ${set.join(' ')}`;
     const times = runs.length === 1 ? '' : `, ${runs.length} times`;
     const steps =
       refusals[i] === undefined
@@ -76,7 +76,7 @@ function describeRun(planned: Planned, { kafkaVersion, running }: WantedCluster,
     `${running === undefined ? 'boot' : 'attach to'} ${describeTopology(topology)}, Kafka ${kafkaVersion}`,
     ...(settings.length === 0 ? [] : [`with ${settings.join(', ')}`]),
     ...describeClients(workload),
-    `probe ${probed === topic.partitions ? '' : `${probed} of `}${pluralize(topic.partitions, 'partition')}, each every ${workload.intervalMs ?? firstIntervalMs(probed)} ms, for ${steadyMs / 1000} s`,
+    `probe ${probed === topic.partitions ? '' : `${probed} of `}${pluralize(topic.partitions, 'partition')} every ${workload.intervalMs ?? firstIntervalMs(probed)} ms, for ${steadyMs / 1000} s`,
     ...expandMethod(method, seed).flatMap((step) => describeStep(step, topology).split('\n')),
     'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:',
     ...listExpectations(experiment)
@@ -87,7 +87,7 @@ function describeRun(planned: Planned, { kafkaVersion, running }: WantedCluster,
 
 /** "admin.longestMs ≤ 10.0 s". */
 function describeBound({ measure, atMost, ...others }: WrittenExpectation): string {
-  const bound = boundOf({ ...others, atMost: atMost === 'predicted' ? 'the predicted time' : atMost });
+  const bound = boundOf({ ...others, atMost: atMost === 'predicted' ? 'the predicted outage' : atMost });
   return `${measure} ${formatBound(measure, bound)}${explainReads(measure, bound)}`;
 }
 
@@ -111,7 +111,7 @@ function describeClients({
     ...applications.map(
       (choice) => `run an application with ${choice.client}, which ${describeTasks(choice).join(' and ')}`,
     ),
-    ...(settings.length === 0 ? [] : [`give the clients ${settings.join(', ')}`]),
+    ...(settings.length === 0 ? [] : [`configure the clients with ${settings.join(', ')}`]),
     ...(transactions === undefined ? [] : [`begin a transaction every ${transactions.intervalMs} ms`]),
     ...(administer === undefined ? [] : [`create and delete a topic every ${administer.intervalMs} ms`]),
     ...(newClients === undefined ? [] : [`start a new client every ${newClients.intervalMs} ms`]),
@@ -119,7 +119,7 @@ function describeClients({
     ...(app === undefined
       ? []
       : [
-          `${app.command === undefined ? '' : `run ${app.command}, and `}request ${app.health} every ${app.intervalMs} ms`,
+          `${app.command === undefined ? '' : `run ${app.command}, and `}send a health request to ${app.health} every ${app.intervalMs} ms`,
         ]),
   ];
 }
@@ -139,5 +139,5 @@ function describeTopology(topology: Topology): string {
       .map((node) => node.name)
       .join(', ');
   const later = names(false);
-  return `${names(true)} and ${pluralize(topology.links.length, 'link')}${later === '' ? '' : `; ${later} will join later`}`;
+  return `${names(true)} and ${pluralize(topology.links.length, 'network link')}${later === '' ? '' : `; ${later} will join later`}`;
 }

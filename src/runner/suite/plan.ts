@@ -56,7 +56,7 @@ export function plan(
     if (obstacle !== undefined && modes.length > 0) {
       if (!options.skipUnfit)
         throw new UsageError(`${experiment.name} cannot run on this cluster: ${obstacle}`);
-      options.say?.(`left out, because ${obstacle}: ${experiment.name}`);
+      options.say?.(`skipping ${experiment.name}, because ${obstacle}`);
       return [];
     }
     for (const mode of modes) {
@@ -79,7 +79,7 @@ function chooseModes(
   const possible = own.filter((mode) => explainUnsupported(mode, kafkaVersion) === undefined);
   const chosen = common.length === 0 && useOwnModes ? possible : common;
   if (chosen.length > 0 || skipUnfit) return chosen;
-  const reason = useOwnModes ? `which Kafka ${kafkaVersion} does not have` : `not in ${modes.join(', ')}`;
+  const reason = useOwnModes ? `which Kafka ${kafkaVersion} does not support` : `not in ${modes.join(', ')}`;
   throw new UsageError(`${name} runs only in ${own.join(', ')}, ${reason}`);
 }
 

@@ -65,9 +65,9 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
 
   const attemptOne = async (each: Planned, attempt: number): Promise<Result> => {
     const { experiment, mode, set = [] } = each;
-    const at = set.length > 0 ? ` at ${set.join(' ')}` : '';
+    const at = set.length > 0 ? ` with ${set.join(' ')}` : '';
     const display = watcher.begin(`${experiment.name} ${mode} ${kafkaVersion}${at}`);
-    if (attempt > 1) display.say('inconclusive, retrying');
+    if (attempt > 1) display.say('the run was inconclusive, so it is repeated');
     const description = describe(each, attempt);
     const ownFolder = join(folder, description.folder);
     const began = performance.now();
@@ -82,7 +82,7 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
         usageError ??= cause;
         invalid.add(each);
       }
-      if (isDiskFull(cause)) stopReason = `the disk of the results is full (${description.folder})`;
+      if (isDiskFull(cause)) stopReason = `the disk that holds the results is full (${description.folder})`;
       const reason = signal.aborted ? 'interrupted during this run' : cause.message;
       return { ...description, outcome: 'not run', reason, tookMs: getTookMs() };
     } finally {
@@ -103,7 +103,7 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
 
   const worker = async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-      if (signal.aborted) stopReason ??= 'interrupted before it began';
+      if (signal.aborted) stopReason ??= 'interrupted before this run began';
       const reason = stopReason === undefined ? suite.findSkipReason?.(next, results) : undefined;
       if (reason !== undefined) {
         store(notRun(next, reason));
@@ -124,7 +124,7 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
 
   const reached = new Set(results.map(({ index }) => index));
   for (const each of planned.filter(({ index }) => !reached.has(index))) {
-    results.push(notRun(each, stopReason ?? 'not reached'));
+    results.push(notRun(each, stopReason ?? 'the suite stopped before this run'));
   }
   return results.sort(byPlan);
 }
@@ -150,7 +150,7 @@ function reportFailure(error: unknown, folder: string, { say }: RunWatcher, sign
     // An incomplete history cannot be measured, and the reports of the other runs need the space.
     for (const name of ['history.ndjson', 'history.ndjson.gz']) rmSync(join(folder, name), { force: true });
   }
-  say(`ended without a result: ${signal.aborted ? 'interrupted' : explainError(cause)}`);
+  say(`the run ended without a result: ${signal.aborted ? 'interrupted' : explainError(cause)}`);
   for (const { message } of further) say(message);
 }
 

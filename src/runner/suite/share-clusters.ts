@@ -85,7 +85,7 @@ export function shareClusters(
       const found = await takeIdle(key, sharedAs, signal);
       if (found !== undefined) {
         const { experiments } = found;
-        report.progress(`using the cluster of ${experiments.at(-1)}`);
+        report.progress(`reusing the cluster from ${experiments.at(-1)}`);
         const before = { experiments, endedAt: new Date() };
         const cluster = { ...found.cluster, bootMs: 0, before };
         return lend({ ...found, cluster, experiments: [...experiments, sharedAs!] });

@@ -29,5 +29,5 @@ const maxFailedStarts = 2;
 export function findSkipReason({ set }: Planned, results: readonly Result[]): string | undefined {
   const tried = results.filter((result) => hasSameSettings(result, { set }) && result.tookMs > 0);
   if (tried.length < maxFailedStarts || tried.some(({ run }) => run !== undefined)) return undefined;
-  return `no run works with ${(set ?? []).join(' ')}: ${tried.at(-1)!.reason}`;
+  return `no run could be completed with ${(set ?? []).join(' ')}: ${tried.at(-1)!.reason}`;
 }

@@ -26,7 +26,7 @@ test('the alerts of two brokers are active on their own', () => {
 test('a missing metric is explained by a similar one', () => {
   const names = ['kafka_server_replicamanager_underreplicatedpartitions', 'up'];
   expect(explainMissing('kafka_server_replicamanager_underreplicated > 0', names)).toBe(
-    'no metric kafka_server_replicamanager_underreplicated; did you mean kafka_server_replicamanager_underreplicatedpartitions?',
+    'there is no metric kafka_server_replicamanager_underreplicated; did you mean kafka_server_replicamanager_underreplicatedpartitions?',
   );
   expect(explainMissing('up{job="x"}', names)).toBe('no series matches up{job="x"}');
 });
@@ -59,5 +59,8 @@ test('alerts of one name are distinguished by their labels, and a recording rule
     ['Down', 'critical', 1],
     ['Shrunk', undefined, 0],
   ]);
-  expect(events[2]!.missing).toEqual(['no metric kafka_isr_typo', 'no metric absent_metric']);
+  expect(events[2]!.missing).toEqual([
+    'there is no metric kafka_isr_typo',
+    'there is no metric absent_metric',
+  ]);
 });

@@ -63,7 +63,7 @@ describe('readRuleFiles', () => {
   test('refuses files without an alert', () => {
     const path = join(folder, 'recording.yml');
     writeFileSync(path, rules.replace('alert: BrokerDown', 'record: kafka:up'));
-    expect(() => readRuleFiles([path])).toThrow('recording.yml: there is no alert');
+    expect(() => readRuleFiles([path])).toThrow('recording.yml: no alerting rules were found');
   });
 
   test('reads files whose names are patterns, and that Windows wrote', () => {

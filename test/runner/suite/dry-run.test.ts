@@ -26,7 +26,7 @@ test('lists the expectations with their bounds and units', () => {
   const planned = plan([experiment], cluster);
   const text = dryRun(planned, cluster, 1);
   expect(text).toContain(`check:
-    the outage is felt (produce.longestMs ≤ the predicted time)
+    the outage is felt (produce.longestMs ≤ the predicted outage)
     and not for long (admin.longestMs ≥ 900 ms and ≤ 10.0 s)
     little is kept (heap.grownBytes ≤ 67.1 MB)
     nothing is lost (safety.lost = 0)
@@ -43,7 +43,7 @@ test('names the settings that clients get from a file', () => {
   const planned = plan([experiment], cluster);
   const text = dryRun(planned, cluster, 1);
   expect(text).toContain('with acks=1 ');
-  expect(text).toContain('\n  give the clients requestTimeout=5000\n');
+  expect(text).toContain('\n  configure the clients with requestTimeout=5000\n');
 });
 
 test('says which expectations have nobody who measures them', () => {

@@ -42,7 +42,7 @@ describe('a plan', () => {
 
   test.each([
     ['broker:default.replication.factor=4', 'not 3; use --brokers 4'],
-    ['broker:log.retention.hours=1', 'it has no effect here'],
+    ['broker:log.retention.hours=1', 'has no effect here'],
   ])('uses %s for the topic under test, or refuses it', (setting, refusal) => {
     expect(() => plan([experiment('a')], asked, { set: [setting] })).toThrow(refusal);
   });
@@ -79,7 +79,7 @@ describe('a plan', () => {
     const old = experiment('a', { modes: ['zk'] });
     const newest = wantCluster(['kraft'], { kafka: '4.3.1' }, {});
     const own = { useOwnModes: true };
-    expect(() => plan([old], newest, own)).toThrow('a runs only in zk, which Kafka 4.3.1 does not have');
+    expect(() => plan([old], newest, own)).toThrow('a runs only in zk, which Kafka 4.3.1 does not support');
     expect(inShort(plan([old, experiment('b')], newest, { ...own, skipUnfit: true }))).toEqual([
       '0 b kraft 1',
     ]);
@@ -108,7 +108,7 @@ describe('a plan', () => {
       const said: string[] = [];
       const planned = plan(experiments, secured, { skipUnfit: true, say: (line) => said.push(line) });
       expect(inShort(planned)).toEqual(['0 b kraft 1']);
-      expect(said).toEqual([`left out, because ${reason}: ${name}`]);
+      expect(said).toEqual([`skipping ${name}, because ${reason}`]);
     },
   );
 

@@ -167,7 +167,7 @@ describe('a suite', () => {
     );
     const { results, said } = await suite(planned('a'), { a: [error] }, { retry: false });
     expect(results[0]!.reason).toBe('does not boot');
-    expect(said).toEqual(['ended without a result: does not boot', 'cannot remove']);
+    expect(said).toEqual(['the run ended without a result: does not boot', 'cannot remove']);
   });
 
   test('throws a usage error only if every run was refused', async () => {
@@ -193,7 +193,7 @@ describe('a suite', () => {
     expect(results.map(({ reason }) => reason)).toEqual([
       undefined,
       'interrupted during this run',
-      'interrupted before it began',
+      'interrupted before this run began',
     ]);
   });
 
@@ -203,7 +203,7 @@ describe('a suite', () => {
     for (const error of [full, wrapped]) {
       const { inShort, results } = await suite(planned('a', 'b', 'c'), { b: [error] });
       expect(inShort).toEqual(['a 1 passed', 'b 1 not run', 'c 1 not run']);
-      expect(results[2]!.reason).toBe('the disk of the results is full (b/kraft-3.9.2-1)');
+      expect(results[2]!.reason).toBe('the disk that holds the results is full (b/kraft-3.9.2-1)');
     }
   });
 

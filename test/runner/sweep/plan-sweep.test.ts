@@ -117,7 +117,9 @@ describe('a point', () => {
     const once = [resultOf(at[0]!, notRun)];
     expect(findSkipReason(at[1]!, once)).toBeUndefined();
     const twice = [...once, resultOf(at[0]!, { ...notRun, attempt: 2 })];
-    expect(findSkipReason(at[1]!, twice)).toBe('no run works with broker:a=1: broker-1 did not start');
+    expect(findSkipReason(at[1]!, twice)).toBe(
+      'no run could be completed with broker:a=1: broker-1 did not start',
+    );
     expect(findSkipReason(elsewhere, twice)).toBeUndefined();
   });
 
