@@ -45,7 +45,7 @@ export async function* readHistory(path: string, options: ReadOptions = {}): Asy
       }
       const place = `${path} is damaged at line ${block.firstLine + index} (byte ${getByte(block, index)})`;
       if (!block.isCutOff) throw new UsageError(`${place}: ${problem}`);
-      const message = `${place}: the file is cut off there, probably by a crash`;
+      const message = `${place}: the file is truncated there, probably because of a crash`;
       if (!options.allowTruncated) throw new UsageError(message);
       options.onTruncated?.(message);
       return;
@@ -118,7 +118,7 @@ function parseHeader(path: string, line: string): JournalHeader {
   refuseNewer(path, header.version, String(journalVersion));
   if (header.version !== journalVersion && header.version !== 2) {
     throw new UsageError(
-      `${path} has version ${header.version} of the history format (line 1, byte 0); this kafka-chaos reads version ${journalVersion}`,
+      `${path} has version ${header.version} of the history format (line 1, byte 0); this version of kafka-chaos reads version ${journalVersion}`,
     );
   }
   return header as JournalHeader;

@@ -122,11 +122,11 @@ export function findEntryProblem(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return 'it is not a JSON object';
   const entry = value as Record<string, unknown>;
   if (entry.type === 'operation') return findOperationProblem(entry);
-  if (entry.type !== 'event') return `"${entry.type}" is not a type of entry`;
-  if (!isOf(entry.timeNs, 'time')) return 'timeNs is not a time';
+  if (entry.type !== 'event') return `"${entry.type}" is not a known entry type`;
+  if (!isOf(entry.timeNs, 'time')) return 'timeNs is not a valid time';
   const required = requiredOfEvent.get(entry.kind as string);
   return required === undefined
-    ? `"${entry.kind}" is not a kind of event`
+    ? `"${entry.kind}" is not a known kind of event`
     : findFieldProblem(entry, required);
 }
 
@@ -134,7 +134,7 @@ function findOperationProblem(entry: Record<string, unknown>): string | undefine
   const problem = findFieldProblem(entry, requiredOfOperation);
   if (problem !== undefined) return problem;
   if ((entry.completedNs as number) < (entry.invokedNs as number))
-    return 'it completed before it was invoked';
+    return 'the operation completed before it started';
   const error = entry.error as { name?: unknown } | null | undefined;
   return error === undefined || typeof error?.name === 'string' ? undefined : 'the error has no name';
 }

@@ -103,8 +103,8 @@ describe('reading a history', () => {
 
   it.each([
     ['that is not JSON', '{"type":', 'it is not a JSON object'],
-    ['of an unknown type', '{"type":"note"}', '"note" is not a type of entry'],
-    ['without a time', '{"type":"event","kind":"phase","name":"end"}', 'timeNs is not a time'],
+    ['of an unknown type', '{"type":"note"}', '"note" is not a known entry type'],
+    ['without a time', '{"type":"event","kind":"phase","name":"end"}', 'timeNs is not a valid time'],
     [
       'of an unknown phase',
       '{"type":"event","kind":"phase","name":"x","timeNs":1}',
@@ -118,7 +118,7 @@ describe('reading a history', () => {
     [
       'of an unknown event',
       '{"type":"event","kind":"toString","timeNs":1}',
-      '"toString" is not a kind of event',
+      '"toString" is not a known kind of event',
     ],
     [
       'with replicas that are not a list',
@@ -138,7 +138,7 @@ describe('reading a history', () => {
     [
       'that completed before it was invoked',
       JSON.stringify({ ...write(9, 'a', 0), completedNs: 1 }),
-      'it completed before it was invoked',
+      'the operation completed before it started',
     ],
   ])('rejects a line %s, with its position', async (_, line, why) => {
     const lines = readFileSync(journal(), 'utf8').split('\n');
@@ -153,7 +153,7 @@ describe('reading a history', () => {
     const cut = () => readFileSync(journal()).subarray(0, -20);
 
     it('throws with the position', async () => {
-      expect(await readError(file(cut()))).toMatch(/line 10 \(byte \d+\): the file is cut off there/);
+      expect(await readError(file(cut()))).toMatch(/line 10 \(byte \d+\): the file is truncated there/);
     });
 
     it('stops there if allowed, and reports the position', async () => {
@@ -163,7 +163,7 @@ describe('reading a history', () => {
         onTruncated: (message) => messages.push(message),
       });
       expect(read).toEqual(entries.slice(0, -1));
-      expect(messages).toEqual([expect.stringMatching(/line 10 \(byte \d+\): the file is cut off there/)]);
+      expect(messages).toEqual([expect.stringMatching(/line 10 \(byte \d+\): the file is truncated there/)]);
     });
 
     it('does the same for a compressed file, at any position', async () => {
@@ -176,7 +176,7 @@ describe('reading a history', () => {
       const whole = gzipSync(lines.join('\n'));
       for (const bytes of [100, Math.floor(whole.length / 2), whole.length - 9, whole.length - 1]) {
         const path = file(whole.subarray(0, bytes), 'cut.ndjson.gz');
-        expect(await readError(path)).toMatch(/cut off|not a kafka-chaos history/);
+        expect(await readError(path)).toMatch(/truncated|not a kafka-chaos history/);
         const read = await readAll(path, { allowTruncated: true }).catch(() => []);
         expect(read).toEqual(many.slice(0, read.length));
       }

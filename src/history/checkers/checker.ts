@@ -31,14 +31,14 @@ const witness = z.object({
     z.object({
       kind: z.string(),
       process: z.string(),
-      invokedNs: z.number().describe('In ns since the run began'),
-      completedNs: z.number().describe('In ns since the run began'),
+      invokedNs: z.number().describe('When the operation started, in ns since the start of the run'),
+      completedNs: z.number().describe('When the operation completed, in ns since the start of the run'),
       outcome: z.enum(outcomes),
       offset: z.int().nullable(),
       broker: z
         .int()
         .optional()
-        .describe('The broker that got the write, or whose replica was read; missing if unknown'),
+        .describe('The broker that received the write, or whose replica was read; missing if unknown'),
     }),
   ),
   forensics: forensics.optional().describe('For lost records: what happened at their offset'),
@@ -50,8 +50,10 @@ export const witnessLimit = 20;
 export const verdict = z.object({
   name: z.string().describe('The guarantee'),
   outcome,
-  count: countOrNull('Findings; null if the checker could neither find a violation nor rule it out'),
-  witnesses: z.array(witness).describe(`The first ${witnessLimit} findings`),
+  count: countOrNull(
+    'Number of violations; null if the check could neither find a violation nor rule one out',
+  ),
+  witnesses: z.array(witness).describe(`The first ${witnessLimit} violations`),
 });
 export type CheckerVerdict = z.output<typeof verdict>;
 

@@ -30,10 +30,10 @@ export const noUndelivered = defineChecker('no-undelivered', ({ writes, findings
         states.set(row, wasDelivered);
       } else if (states.get(row) === undelivered) {
         states.set(row, wasDelivered);
-        findings.add('acknowledged and in the log, but never delivered to the running consumer', () => [
-          writes.operationAt(row),
-          operation,
-        ]);
+        findings.add(
+          'acknowledged and in the log, but never delivered to the consumer, although it was running',
+          () => [writes.operationAt(row), operation],
+        );
       }
     },
     hasEvidence: () => isAnyAcknowledged && isAnyDelivered,
@@ -101,7 +101,7 @@ export const committedOffsets = defineChecker('committed-offsets', ({ findings }
       committed.set(key, offset);
       if (before === undefined || offset >= before) return;
       findings.addPlace(
-        `the committed offset of group ${group} went back from ${before} to ${offset}, seen at ${(timeNs / 1e6).toFixed(1)} ms`,
+        `the committed offset of group ${group} moved backwards from ${before} to ${offset}, seen at ${(timeNs / 1e6).toFixed(1)} ms`,
         { partition, offsets: [before, offset] },
       );
     },

@@ -64,7 +64,7 @@ export const forensics = z.object({
     .nullable()
     .describe('The leader epoch of the acknowledgement; null if unknown'),
   nextEpoch: z.int().nullable().describe('The next epoch that had a leader; null if none was observed'),
-  nextLeader: z.int().nullable().describe('The leader of that epoch'),
+  nextLeader: z.int().nullable().describe('The leader in the next epoch'),
   nowThere: z
     .object({ value: z.string(), leaderEpoch: z.int().nullable() })
     .nullable()
@@ -73,7 +73,7 @@ export const forensics = z.object({
   heldBy: z
     .array(z.int())
     .nullable()
-    .describe('The brokers whose replica has the record at any offset; null if no replica was read'),
+    .describe('The brokers whose replica contains the record at any offset; null if no replica was read'),
 });
 export type Forensics = z.output<typeof forensics>;
 

@@ -108,7 +108,7 @@ export const noReordering = defineChecker('no-reordering', ({ writes, findings }
         const isOriginal = outcome === 'ok' && (writes.offsetOf(row) ?? offset) === offset;
         const other = sentLast;
         if (isOriginal && other !== undefined && writes.completedNs(row) < writes.invokedNs(other)) {
-          findings.add('acknowledged before the other write was sent, but behind it in the log', () => [
+          findings.add('acknowledged before the other write was sent, but stored after it in the log', () => [
             writes.operationAt(row),
             writes.operationAt(other),
           ]);
@@ -133,10 +133,10 @@ export const noPhantoms = defineChecker('no-phantoms', ({ writes, findings }) =>
       if (writes.outcomeOf(row) !== 'fail' || isCounted.get(row) === 1) return;
       isCounted.set(row, 1);
       const write = writes.operationAt(row);
-      findings.add(`in the log, although the write failed with ${write.error?.name ?? 'no name'}`, () => [
-        write,
-        operation,
-      ]);
+      findings.add(
+        `in the log, although the write failed with ${write.error?.name ?? 'an unnamed error'}`,
+        () => [write, operation],
+      );
     },
   };
 });

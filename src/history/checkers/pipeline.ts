@@ -9,50 +9,58 @@ import { createPipelineLedger, type JudgedInput } from '../pipeline-ledger.ts';
 
 const latency = (when: string) =>
   z.object({
-    medianMs: msOrNull(`Median time from input to output, of inputs sent ${when}; null without any`),
-    maxMs: msOrNull(`Longest time from input to output, of inputs sent ${when}; null without any`),
+    medianMs: msOrNull(`Median time from input to output for inputs sent ${when}; null if there were none`),
+    maxMs: msOrNull(`Longest time from input to output for inputs sent ${when}; null if there were none`),
   });
 const period = z.object({
-  fromMs: ms('When the first lost input was sent, since the run began'),
-  toMs: ms('When the last lost input was sent, since the run began'),
+  fromMs: ms('When the first lost input was sent, counted from the start of the run'),
+  toMs: ms('When the last lost input was sent, counted from the start of the run'),
 });
 
 export const pipeline = z
   .object({
-    input: z.array(z.string()).describe('The topics that it reads'),
-    output: z.string().describe('The topic that it writes'),
-    expect: z.enum(guarantees).describe('What it has to keep'),
-    anyOrder: z.boolean().describe('Whether it may change the order of a key'),
+    input: z.array(z.string()).describe('The topics that the pipeline reads'),
+    output: z.string().describe('The topic that the pipeline writes to'),
+    expect: z.enum(guarantees).describe('The delivery guarantee that the pipeline must meet'),
+    anyOrder: z.boolean().describe('Whether the pipeline may reorder records with the same key'),
     state: z
       .enum(pipelineStates)
-      .describe('At the end: it had passed all inputs, it had stopped, or it was not waited for any longer'),
-    inputs: count('Inputs that are in the log, and were to come out'),
-    violations: countOrNull('Findings that break the expected guarantee; null if unknown'),
-    lost: countOrNull('Inputs that never came out; null unless the pipeline caught up'),
+      .describe(
+        'State at the end: the pipeline had processed all inputs, had stopped producing output, or was still behind when kafka-chaos stopped waiting',
+      ),
+    inputs: count('Input records that are in the log and were expected in the output'),
+    violations: countOrNull('Violations of the expected delivery guarantee; null if unknown'),
+    lost: countOrNull('Inputs that never appeared in the output; null unless the pipeline caught up'),
     lostByKafka: count('Acknowledged inputs that Kafka lost before the pipeline read them'),
-    late: count('Inputs that had not come out, of a pipeline that had not caught up'),
+    late: count(
+      'Inputs that were not yet in the output when the run ended, if the pipeline had not caught up',
+    ),
     malformed: count(
-      'Inputs that came out only with an empty value, or without the id where it was before any fault',
+      'Inputs whose outputs all had an empty value, or lacked the id in the place where it was before any fault',
     ).default(0),
-    defect: z.enum(outputDefects).nullable().default(null).describe('What the first of these outputs lacked'),
-    duplicated: count('Inputs that came out more than once'),
-    maxCopies: count('How often an input came out at most'),
+    defect: z
+      .enum(outputDefects)
+      .nullable()
+      .default(null)
+      .describe('What was missing from the first malformed output'),
+    duplicated: count('Inputs that appeared in the output more than once'),
+    maxCopies: count('The largest number of times that one input appeared in the output'),
     reordered: countOrNull(
-      'Inputs that came out behind a later one of their key; null if no key came out twice',
+      'Inputs that appeared in the output after a later input with the same key; null if no key appeared twice',
     ),
     aborted: countOrNull(
-      'Inputs of an aborted transaction that came out; null unless some were written, and exactly once is expected',
+      'Inputs from aborted transactions that appeared in the output; null unless such inputs were written and exactly-once is expected',
     ),
     problems: z
       .array(z.string())
       .nullable()
-      .describe("What the user's function check found; null without one"),
+      .describe(`The problems that the user's "check" function found; null if there is no such function`),
     lostSent: period.nullable().describe('When the first and the last lost input were sent'),
-    silenceMs: ms('The longest time in which nothing came out of an input partition'),
+    silenceMs: ms('The longest time in which an input partition produced no output'),
     before: latency('before the first fault'),
     during: latency('during the faults'),
-    after: latency('after the last healing'),
-    restarts: count('How often the application ended by itself, and was started again'),
+    after: latency('after the last fault was healed'),
+    restarts: count('Number of times that the application exited and was restarted'),
   })
   .nullable()
   .describe('The application that reads one topic and writes another; null if there was none');

@@ -71,8 +71,9 @@ export const replicasAgree = defineChecker('replicas-agree', ({ writes, findings
           const last = replicas.last.get(broker);
           if (lastRead === undefined || (last?.offset ?? -1) >= lastOffset) continue;
           const end = last === undefined ? 'is empty' : `ends at offset ${last.offset}`;
-          all.add(`the replica of broker ${broker} ${end}, but the final read ended at ${lastOffset}`, () =>
-            last === undefined ? [lastRead] : [last, lastRead],
+          all.add(
+            `the replica on broker ${broker} ${end}, but the final read ended at offset ${lastOffset}`,
+            () => (last === undefined ? [lastRead] : [last, lastRead]),
           );
         }
       }
@@ -110,7 +111,7 @@ function compareReplicas(values: ValueIndex, report: (finding: string, proof: Re
     report(`replicas differ: ${finding}`, getProof());
   };
   const reportMissing = (broker: number, offset: number, getProof: () => ReplicaRecord) =>
-    reportOnce(offset, `broker ${broker} has no record at offset ${offset}, another broker has one`, () => [
+    reportOnce(offset, `broker ${broker} has no record at offset ${offset}, but another broker does`, () => [
       getProof(),
     ]);
 
@@ -140,7 +141,7 @@ function compareReplicas(values: ValueIndex, report: (finding: string, proof: Re
 
 function formatRecord({ broker, value, leaderEpoch, corrupted }: ReplicaRecord): string {
   const damage = corrupted ? ', corrupted' : '';
-  return `broker ${broker} has ${value} of leader epoch ${leaderEpoch ?? 'unknown'}${damage}`;
+  return `broker ${broker} has ${value} from leader epoch ${leaderEpoch ?? 'unknown'}${damage}`;
 }
 
 /** One replica-read by offset, in columns: 18 bytes a record. */

@@ -13,12 +13,12 @@ const alert = z.object({
   severity: z.string().optional(),
   forMs: ms('How long the condition must be true before the alert fires'),
   state: state.describe(
-    'fired because of a fault; pending: it would have fired if the fault had lasted; false alarm: its condition was true without a fault; silent; or no data: it cannot fire, or only because a series does not exist',
+    'fired: the alert fired because of a fault; pending: it would have fired if the fault had lasted longer; false alarm: its condition was true without a fault; silent: it did not react; no data: it cannot fire, or fires only because a series does not exist',
   ),
-  afterMs: msOrNull('From the first fault until the alert fired, or would have fired; null if never'),
+  afterMs: msOrNull('Time from the first fault until the alert fired, or would have fired; null if never'),
   active: z
     .array(z.object({ fromMs: ms('Start'), toMs: ms('End'), firingMs: msOrNull('When it fired') }))
-    .describe('When the condition was true, since the run began'),
+    .describe('When the condition was true, counted from the start of the run'),
   missing: z
     .array(z.string())
     .describe('Why the alert cannot fire: series that do not exist, or an error of Prometheus'),
@@ -29,7 +29,7 @@ export const alerts = z
   .object({
     fired: count('Alerts that fired because of a fault'),
     falseAlarms: count('Alerts that fire without a fault'),
-    withoutData: count('Alerts that cannot fire, mostly because a series does not exist'),
+    withoutData: count('Alerts that cannot fire, usually because a series does not exist'),
     rules: z.array(alert),
   })
   .nullable()

@@ -7,11 +7,11 @@ import { count, ms, msOrNull } from './schema.ts';
 import { ceilMs } from './time.ts';
 
 const happening = z.object({
-  atMs: ms('When it was seen, since the run began'),
+  atMs: ms('When it was seen, counted from the start of the run'),
   what: z.enum([...brokerEvents, 'mark', 'leaders-moved', 'out-of-sync', 'in-sync']),
   broker: z.int().optional().describe('The broker that left, joined or moved'),
-  text: z.string().optional().describe('The text of a mark'),
-  partitions: count('How many partitions of the test topic got another leader').optional(),
+  text: z.string().optional().describe('The text that was passed to "mark"'),
+  partitions: count('Number of partitions of the test topic whose leader changed').optional(),
 });
 export type Happening = z.output<typeof happening>;
 
@@ -24,39 +24,51 @@ const finding = z.object({
 
 const emptyStop = z.object({
   broker: z.int(),
-  partitions: z.array(z.int()).describe('The partitions of the test topic that had a replica on it'),
-  fromMs: ms('When it was stopped, since the run began'),
-  toMs: msOrNull('When it was back, since the run began; null if never'),
+  partitions: z.array(z.int()).describe('The partitions of the test topic that had a replica on this broker'),
+  fromMs: ms('When the broker was stopped, counted from the start of the run'),
+  toMs: msOrNull('When the broker came back, counted from the start of the run; null if never'),
 });
 
 export const change = z
   .object({
-    command: z.string().nullable().describe('The command that made it; null if there was none'),
-    beganAtMs: ms('When the change began, since the run began'),
-    endedAtMs: msOrNull('When it ended, since the run began; null if the run ended before'),
-    endedBy: z.enum(changeEndings).nullable().describe('What ended it: itself, --for, or a signal'),
+    command: z.string().nullable().describe('The command that made the change; null if there was none'),
+    beganAtMs: ms('When the change began, counted from the start of the run'),
+    endedAtMs: msOrNull(
+      'When the change ended, counted from the start of the run; null if the run ended first',
+    ),
+    endedBy: z
+      .enum(changeEndings)
+      .nullable()
+      .describe('What ended the change: it finished, the --for limit was reached, or a signal arrived'),
     exitStatus: z.int().nullable().describe('Exit status of the command; null if there is none'),
-    maxOutageMs: msOrNull('The longest outage that the user accepts; null for any'),
-    allowed: z.array(z.string()).describe('Names of what may change or stop'),
-    happenings: z.array(happening).describe('What Kafka showed, and the marks, in order'),
-    unwritableBefore: z.array(z.string()).describe('Topics that could not be written before the change'),
-    changed: z.array(z.string()).describe('Differences that are not judged, such as new topics and versions'),
-    incidental: z.array(z.string()).default([]).describe('Those of them that others cause all the time'),
+    maxOutageMs: msOrNull('The longest outage that the user accepts; null if there is no limit'),
+    allowed: z
+      .array(z.string())
+      .describe('The names passed to --allow, which may change or become unavailable'),
+    happenings: z.array(happening).describe("The events seen in Kafka and the user's marks, in order"),
+    unwritableBefore: z.array(z.string()).describe('Topics that could not be written to before the change'),
+    changed: z
+      .array(z.string())
+      .describe('Differences that do not affect the verdict, such as new topics and versions'),
+    incidental: z
+      .array(z.string())
+      .default([])
+      .describe('The entries of "changed" that other users of the cluster cause routinely'),
     notCompared: z.array(z.string()).describe('What kafka-chaos had no permission to read'),
     findings: z.array(finding).default([]).describe('Evidence for and against the statements of the verdict'),
     resolutionMs: msOrNull('The longest time between two polls of the other topics; null if unknown'),
     brokenBefore: z
       .array(z.string())
       .default([])
-      .describe('Partitions that could not be written before the change'),
-    movedLeaders: count("How many of the user's partitions have another leader at the end").default(0),
+      .describe('Partitions that could not be written to before the change'),
+    movedLeaders: count("Number of the user's partitions that have a different leader at the end").default(0),
     emptyStops: z
       .array(emptyStop)
       .default([])
-      .describe("Stops of brokers that had none of the user's replicas"),
+      .describe("Stops of brokers that held none of the user's replicas"),
   })
   .nullable()
-  .describe('A change that somebody else made; null unless the run is one of "watch"');
+  .describe('The change that "watch" measured; null for all other runs');
 export type MeasuredChange = NonNullable<z.output<typeof change>>;
 
 /** Leaders that move within this time are one happening. */

@@ -16,14 +16,18 @@ import { availability } from './windows.ts';
 import { filterWorkload } from './workload.ts';
 
 export const client = z.object({
-  produce: availability.describe('Write availability, by its own acknowledgements'),
+  produce: availability.describe(
+    'Write availability, based on the acknowledgements that this client received',
+  ),
   errors: errorCounts.describe('Sends that failed after the last retry, by error'),
-  latencyMs: latencies.describe('Latency of its acknowledged sends'),
-  longestSendMs: msOrNull('Its longest send, from the scheduled time until it was acknowledged or failed'),
+  latencyMs: latencies.describe("Latency of this client's acknowledged sends"),
+  longestSendMs: msOrNull(
+    "This client's longest send, from its scheduled time until it was acknowledged or failed",
+  ),
   recovery: recovery.pick({ clientMs: true, firstAckMs: true, steadyMs: true }),
   safety: z.object({
-    lost: findings('Its acknowledged records that are not in the log'),
-    duplicates: findings('Further copies of its records in the log'),
+    lost: findings("This client's acknowledged records that are not in the log"),
+    duplicates: findings("Extra copies of this client's records in the log"),
   }),
 });
 

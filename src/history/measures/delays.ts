@@ -43,8 +43,11 @@ const part = z.object({
   setting: z
     .string()
     .nullable()
-    .describe('The setting that decides how long, by its name in the client library'),
-  value: z.number().nullable().describe('Its value in this run, in ms; null if the client did not log it'),
+    .describe('The setting that determines the length of this part, named as in the client library'),
+  value: z
+    .number()
+    .nullable()
+    .describe('The value of the setting in this run, in ms; null if the client did not log it'),
   isLogged: z
     .literal(true)
     .optional()
@@ -53,18 +56,20 @@ const part = z.object({
 export type DelayPart = z.output<typeof part>;
 
 const delay = z.object({
-  client: z.string().describe('The client library, or "app" for the application of the user'),
+  client: z.string().describe(`The client library, or "app" for the user's application`),
   does: z.enum(['writes', 'reads', 'serves']),
   partition: z.int().nonnegative(),
-  fromMs: ms('The last success before the outage, since the run began'),
-  toMs: msOrNull('The first success after it, since the run began; null if it was ongoing at the end'),
-  clusterMs: ms('How long the cluster did not serve the partition'),
-  parts: z.array(part).describe('The outage in parts, in order of time'),
+  fromMs: ms('The last success before the outage, counted from the start of the run'),
+  toMs: msOrNull(
+    'The first success after the outage, counted from the start of the run; null if it was ongoing at the end',
+  ),
+  clusterMs: ms('How long the partition was unavailable in the cluster itself'),
+  parts: z.array(part).describe('The parts of the outage, in chronological order'),
 });
 export type Delay = z.output<typeof delay>;
 export const delays = z
   .array(delay)
-  .describe('Outages of clients that lasted noticeably longer than those of the cluster');
+  .describe('Client outages that lasted noticeably longer than the outage of the cluster');
 
 /** What a library calls settings, by their names in the Java client. Missing if they are the same. */
 export type SettingNames = Readonly<Record<string, string>>;

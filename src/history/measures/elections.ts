@@ -15,14 +15,14 @@ import type { PartitionAvailability } from './windows.ts';
  */
 export const controllers = z
   .object({
-    changes: sinceMethodBegan('How often the controller epoch rose'),
-    electedMs: recoveryStep('A controller with a higher epoch was elected'),
-    servesMs: recoveryStep('Admin requests succeeded again'),
-    loadingMs: msOrNull('From electedMs to servesMs; null if either is, or if servesMs is smaller'),
+    changes: sinceMethodBegan('Number of times that the controller epoch increased'),
+    electedMs: recoveryStep('a controller with a higher epoch was elected'),
+    servesMs: recoveryStep('admin requests succeeded again'),
+    loadingMs: msOrNull('Time from electedMs to servesMs; null if either is null, or if servesMs is smaller'),
     epochs: z
       .array(
         z.object({
-          atMs: ms('When the epoch was first seen, since the run began'),
+          atMs: ms('When the epoch was first seen, counted from the start of the run'),
           node: z.string().nullable().describe('The controller; null if it is not known'),
           epoch: z.int(),
         }),
@@ -100,13 +100,19 @@ export function measureControllers({ administration }: ControllersOptions = {}):
  */
 export const replication = z
   .object({
-    isrShrinks: sinceMethodBegan('How often the ISR of a partition shrank'),
-    leaderChanges: sinceMethodBegan('How often a partition got a different leader in a higher epoch'),
-    decisiveElections: sinceMethodBegan(
-      'Elections in which the first in-sync replica in the replica list did not have the smallest id',
+    isrShrinks: sinceMethodBegan('Number of ISR shrinks'),
+    leaderChanges: sinceMethodBegan(
+      'Number of times that a partition got a different leader with a higher epoch',
     ),
-    electedFirstInList: sinceMethodBegan('How many of these elected the first replica in the list'),
-    electedSmallestId: sinceMethodBegan('How many of these elected the smallest id'),
+    decisiveElections: sinceMethodBegan(
+      'Number of leader elections in which the first in-sync replica in the replica list was not the one with the smallest id',
+    ),
+    electedFirstInList: sinceMethodBegan(
+      'Number of decisiveElections won by the first in-sync replica in the list',
+    ),
+    electedSmallestId: sinceMethodBegan(
+      'Number of decisiveElections won by the replica with the smallest id',
+    ),
   })
   .describe('Changes of leaders and ISRs');
 export type Replication = z.output<typeof replication>;

@@ -12,11 +12,13 @@ import { msOrNull } from './schema.ts';
 import { ceilMs, nsPerMs, type Span } from './time.ts';
 
 const faultRecovery = z.object({
-  detectedMs: msOrNull('From this fault until the cluster declared its broker dead; null if it did not'),
+  detectedMs: msOrNull('Time from this fault until the cluster declared its broker dead; null if it did not'),
   electedMs: msOrNull(
-    'From this fault until new leaders, or a new controller, were elected; null if none were',
+    'Time from this fault until new leaders, or a new controller, were elected; null if none were',
   ),
-  fullIsrMs: msOrNull('From this fault until all replicas were in sync; 0 if they stayed so, null if never'),
+  fullIsrMs: msOrNull(
+    'Time from this fault until all replicas were in sync; 0 if they stayed so, null if never',
+  ),
 });
 export type FaultRecovery = z.output<typeof faultRecovery>;
 

@@ -88,10 +88,10 @@ const fault = z.object({
   kind: z.string().describe('Name of the fault'),
   nodes: z.array(z.string()).describe('Nodes that the fault affected'),
   links: z.array(z.string()).describe('Links that the fault affected, "source->destination"'),
-  injectedAtMs: ms('When the fault took effect, since the run began'),
-  healedAtMs: msOrNull('When the fault was healed, since the run began; null if never'),
+  injectedAtMs: ms('When the fault took effect, counted from the start of the run'),
+  healedAtMs: msOrNull('When the fault was healed, counted from the start of the run; null if never'),
   leaderChanges: count(
-    'How often a partition got a different leader before the next fault; missing if unknown',
+    'Number of partition leader changes before the next fault; missing if unknown',
   ).optional(),
   evidence: evidence.describe('Proof that the fault took effect'),
   healingEvidence: evidence.nullable().describe('Proof that the fault was healed; null if it never was'),

@@ -9,13 +9,15 @@ import { ignoreWarmUp } from './warm-up.ts';
 import { type Availability, availability } from './windows.ts';
 
 const safety = z.object({
-  undelivered: findings('Acknowledged writes in the log that were never delivered to it'),
-  skipped: findings('Records that it skipped; null for a share group, which keeps no order'),
+  undelivered: findings('Acknowledged writes in the log that were never delivered to this group'),
+  skipped: findings(
+    'Records that this group skipped; null for a share group, which does not deliver in order',
+  ),
   redelivered: findings('Repeated deliveries (allowed)'),
 });
 
 export const group = availability.extend({
-  safety: safety.optional().describe('What it received; missing in files of older versions'),
+  safety: safety.optional().describe('What this group received; missing in files from older versions'),
 });
 
 type MeasuredGroup = Availability & { safety: z.output<typeof safety> };

@@ -20,19 +20,19 @@ import { ceilMs } from './time.ts';
  * is exact.
  */
 const quantiles = z.object({
-  count: count('Acknowledged operations'),
-  p50: msOrNull('Median, from the scheduled time'),
-  p99: msOrNull('99th percentile, from the scheduled time'),
-  max: msOrNull('Maximum, from the scheduled time'),
+  count: count('Number of acknowledged operations'),
+  p50: msOrNull('Median latency, measured from the scheduled send time'),
+  p99: msOrNull('99th percentile of the latency, measured from the scheduled send time'),
+  max: msOrNull('Maximum latency, measured from the scheduled send time'),
 });
 type Quantiles = z.output<typeof quantiles>;
 
 export const latencies = z.object({
-  before: quantiles.describe('Scheduled before the method began'),
+  before: quantiles.describe('Operations scheduled before the first step of the experiment'),
   during: quantiles.describe(
-    'Scheduled from then until the last healing or action, or until the last outage ended',
+    'Operations scheduled from the first step until the last fault was healed, the last action finished, or the last outage ended',
   ),
-  after: quantiles.describe('Scheduled after that'),
+  after: quantiles.describe('Operations scheduled after the "during" period'),
 });
 export type Latency = z.output<typeof latencies>;
 

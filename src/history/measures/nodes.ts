@@ -7,13 +7,19 @@ import { ceilMs } from './time.ts';
 
 export const processes = z
   .object({
-    crashes: sinceMethodBegan('Node processes that crashed: they exited without a signal'),
-    leftEnsemble: sinceMethodBegan('How often a ZooKeeper server left its ensemble'),
+    crashes: sinceMethodBegan('Number of node processes that crashed (exited without a signal)'),
+    leftEnsemble: sinceMethodBegan('Number of times that a ZooKeeper server left its ensemble'),
     down: countOrNull(
-      'Nodes without a process, or outside their ensemble, at the end of the run; null if it was not observed',
+      'Nodes that were not running, or not part of their ensemble, at the end of the run; null if this was not observed',
     ),
     exits: z
-      .array(z.object({ atMs: ms('When, since the run began'), node: z.string(), exitCode: z.int() }))
+      .array(
+        z.object({
+          atMs: ms('When the node crashed, counted from the start of the run'),
+          node: z.string(),
+          exitCode: z.int(),
+        }),
+      )
       .describe('The crashes, in order'),
   })
   .describe('Nodes that crashed, or left their ensemble');
@@ -62,11 +68,13 @@ export function measureProcesses(): Fold<ProcessLives> {
 export const heap = z
   .object({
     node: z.string().describe('The node of the last measurement'),
-    liveBytes: count('Its heap after a full garbage collection, in bytes'),
+    liveBytes: count('Heap usage of the active controller after a full garbage collection, in bytes'),
     grownBytes: z
       .int()
       .nullable()
-      .describe('Growth since the first measurement of this node, in bytes; null if there was only one'),
+      .describe(
+        'Growth of the heap since the first measurement on the same node, in bytes; null if there was only one measurement',
+      ),
   })
   .nullable()
   .describe('Heap of the active controller; null if it was not measured');
@@ -83,17 +91,19 @@ export function measureHeap(): Fold<Heap> {
 }
 
 const ensembleSpan = z.object({
-  forMs: ms('Time between the samples'),
+  forMs: ms('Time between the two samples of the ZooKeeper load'),
   writesPerSecond: z
     .number()
     .nonnegative()
     .nullable()
-    .describe('Transactions per second, as the leader counts them; null if the leader changed'),
+    .describe('ZooKeeper transactions per second, as counted by the leader; null if the leader changed'),
   processors: z
     .number()
     .nonnegative()
     .nullable()
-    .describe('Average number of processors that all servers together kept busy; null if a server restarted'),
+    .describe(
+      'Average number of CPU cores used by all ZooKeeper servers together; null if a server restarted',
+    ),
 });
 
 export const ensemble = z

@@ -8,50 +8,52 @@ import { ceilMs } from './time.ts';
 
 const trouble = (what: string) =>
   z.object({
-    partitions: count(`The largest number of partitions ${what} at a time`),
-    forMs: ms(`How long there were partitions ${what}`),
+    partitions: count(`The largest number of partitions ${what} at the same time`),
+    forMs: ms(`Total time in which there were partitions ${what}`),
   });
 
 export const otherTopics = z
   .object({
-    partitions: count('Partitions of the topics that were in the cluster before'),
-    offline: trouble('without a leader').describe('Nobody can write to them or read from them'),
-    underMinIsr: trouble('with fewer replicas in sync than min.insync.replicas').describe(
-      'Writes with acks=all are refused',
+    partitions: count('Number of partitions in the topics that existed before the run'),
+    offline: trouble('without a leader').describe(
+      'Offline partitions, which cannot be written to or read from',
+    ),
+    underMinIsr: trouble('with fewer in-sync replicas than min.insync.replicas').describe(
+      'Partitions below min.insync.replicas, which reject writes with acks=all',
     ),
     underReplicated: trouble('with a replica out of sync').describe(
-      'They can lose the next broker less well',
+      'Under-replicated partitions, which are less able to survive another broker failure',
     ),
     affected: z
       .array(
         z.object({
           topic: z.string(),
-          replicationFactor: count('Replicas of each partition'),
-          minIsr: count('Replicas that writes with acks=all need'),
+          replicationFactor: count('Replication factor of the topic'),
+          minIsr: count('Number of in-sync replicas that writes with acks=all require'),
           outageMs: ms(
-            'The longest time in which a partition could not be written, whatever the causes',
+            'The longest time in which a partition could not be written to, for any reason',
           ).optional(),
           offlineMs: ms('The longest time in which a partition had no leader'),
           refusedMs: ms(
-            'The longest time in which a partition had a leader, and refused writes with acks=all',
+            'The longest time in which a partition had a leader but rejected writes with acks=all',
           ),
         }),
       )
       .default([])
-      .describe('Topics that could not be written for a time, the longest first'),
+      .describe('Topics that were temporarily unavailable for writes, longest outage first'),
     groups: z
       .array(
         z.object({
           group: z.string(),
-          lagBefore: count('Records that it had not committed when the method began'),
-          longestLag: count('The largest number of such records since'),
-          lastLag: count('The number of such records at the end').optional(),
+          lagBefore: count('Consumer lag at the first step of the experiment, in records'),
+          longestLag: count('The largest consumer lag after that, in records'),
+          lastLag: count('Consumer lag at the end, in records').optional(),
         }),
       )
-      .describe('Consumer groups that were in the cluster before'),
+      .describe('Consumer groups that existed before the run'),
   })
   .nullable()
-  .describe('Topics and consumer groups of others; null if there were none');
+  .describe('Topics and consumer groups other than those that kafka-chaos probes; null if there were none');
 type OtherTopics = z.output<typeof otherTopics>;
 
 const kinds = ['offline', 'underMinIsr', 'underReplicated'] as const;

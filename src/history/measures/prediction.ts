@@ -30,13 +30,15 @@ export function predictBrokerDeath(
   const timeoutMs = Number(config[timeoutKey]);
   const backoffMs = Number(config['replica.fetch.backoff.ms']);
   const [slackMs, slack] =
-    mode === 'zk' ? [probe.zookeeperTickMs, 'one ZooKeeper tick'] : [timeoutMs / 8, 'an eighth of it'];
+    mode === 'zk'
+      ? [probe.zookeeperTickMs, 'one ZooKeeper tick']
+      : [timeoutMs / 8, 'an eighth of that timeout'];
   return {
     atMostMs: timeoutMs + slackMs + backoffMs + reactionMs + probe.intervalMs,
     because: [
       `${timeoutKey} ${timeoutMs} ms and ${slack}`,
       `replica.fetch.backoff.ms ${backoffMs} ms`,
-      `${reactionMs} ms for election and metadata`,
+      `${reactionMs} ms for the leader election and the metadata refresh`,
       'one probe interval',
     ].join(', '),
   };

@@ -32,13 +32,13 @@ import type { PartitionAvailability, Window } from './windows.ts';
 
 export const recovery = z
   .object({
-    detectedMs: recoveryStep('The cluster declared a broker dead (fenced, or its session expired)'),
-    electedMs: recoveryStep('All partitions with a faulty leader had a new one'),
-    clientMs: recoveryStep('The client found the new leaders'),
-    firstAckMs: recoveryStep('All partitions acknowledged writes again'),
-    steadyMs: recoveryStep('Service was back to normal for three seconds'),
-    fullIsrMs: recoveryStep('All replicas were in sync again'),
-    lagDrainedMs: recoveryStep('The consumer caught up'),
+    detectedMs: recoveryStep('the cluster declared a broker dead (it was fenced, or its session expired)'),
+    electedMs: recoveryStep('every partition whose leader was hit by a fault had a new leader'),
+    clientMs: recoveryStep('the client found the new leaders'),
+    firstAckMs: recoveryStep('all partitions acknowledged writes again'),
+    steadyMs: recoveryStep('service was back to normal and stayed normal for three seconds'),
+    fullIsrMs: recoveryStep('all replicas were in sync again'),
+    lagDrainedMs: recoveryStep('the consumer group caught up'),
   })
   .describe('When each step of the recovery was reached');
 export type Recovery = z.output<typeof recovery>;

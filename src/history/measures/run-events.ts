@@ -19,44 +19,54 @@ function collectEvents<Kind extends Event['kind']>(wanted: Kind): Fold<EventItem
 }
 
 export const phases = z
-  .array(z.object({ name: z.enum(phaseNames), atMs: ms('When the phase began, since the run began') }))
+  .array(
+    z.object({
+      name: z.enum(phaseNames),
+      atMs: ms('When the phase began, counted from the start of the run'),
+    }),
+  )
   .describe('The phases of the run, in order');
 
 export const collectPhases = (): Fold<z.output<typeof phases>> => collectEvents('phase');
 
 const action = z.object({
-  atMs: ms('When the action ended, since the run began'),
+  atMs: ms('When the action ended, counted from the start of the run'),
   what: z.enum(actionNames),
   tookMs: ms('Duration'),
   detail: z.string().describe('What was done, as text'),
   node: z.string().optional().describe('The node that was replaced'),
-  kafka: z.string().optional().describe('Its Kafka version since then'),
+  kafka: z.string().optional().describe('The Kafka version of the node after the action'),
   phase: z
     .enum(migrationPhases)
     .optional()
     .describe('The phase of a migration in which the action took place, or from which it rolled back'),
-  command: z.string().optional().describe('What was done, as an administrator types it'),
+  command: z.string().optional().describe('The command that an administrator would type for this action'),
   outOfSync: z
     .string()
     .optional()
-    .describe('Why the method continued although replicas were out of sync; missing if all were in sync'),
+    .describe('Why the experiment continued although replicas were out of sync; missing if all were in sync'),
 });
 
 export const actions = z
   .array(action)
-  .describe('What the method did besides faults, such as a rolling restart, in order');
+  .describe('What the experiment did apart from injecting faults, such as a rolling restart, in order');
 
 export const collectActions = (): Fold<z.output<typeof actions>> => collectEvents('action');
 
 export const inventory = z
   .object({
     comparisons: count(
-      'How often topics, configurations, offsets and ACLs were compared with the start of the run',
+      'Number of times that topics, configurations, offsets and ACLs were compared with their state at the start of the run',
     ),
     compared: z.string().describe('What the last comparison covered, as text'),
-    differences: count('Differences over all comparisons'),
+    differences: count('Total number of differences found in these comparisons'),
     found: z
-      .array(z.object({ atMs: ms('When the difference was seen, since the run began'), what: z.string() }))
+      .array(
+        z.object({
+          atMs: ms('When the difference was seen, counted from the start of the run'),
+          what: z.string(),
+        }),
+      )
       .describe('The differences'),
   })
   .nullable()
@@ -73,14 +83,14 @@ export function collectInventory(): Fold<InventoryChanges> {
 
 export const trials = z
   .object({
-    made: count('Settings, programs and configurations that were tried'),
-    failed: count('How many of them do not work'),
+    made: count('Number of settings, programs and configurations that were tried'),
+    failed: count('Number of the tried settings, programs and configurations that do not work'),
     tried: z.array(
       z.object({
-        atMs: ms('When it was tried, since the run began'),
+        atMs: ms('When it was tried, counted from the start of the run'),
         what: z.string(),
         works: z.boolean(),
-        found: z.string().describe("Kafka's answer"),
+        found: z.string().describe("Kafka's response"),
       }),
     ),
   })
@@ -100,7 +110,7 @@ const trouble = remark.extend({
     .string()
     .optional()
     .describe(
-      'The step that failed; "recovery" if the cluster was not healthy in time; "effect" if a fault hit no request; "environment" if a helper or the disk failed',
+      'The step that failed; "recovery" if the cluster was not healthy in time; "effect" if a fault matched no request; "environment" if a helper process or the disk failed',
     ),
   phase: z.enum(migrationPhases).optional().describe('The phase of a migration that failed'),
   error: z.string().optional().describe('Why it failed'),
@@ -110,20 +120,23 @@ const note = remark.extend({
     .array(z.string())
     .optional()
     .describe('Changes of topics, configurations, offsets and ACLs that are expected'),
-  disturbs: z.literal(true).optional().describe('Present if it can have prolonged an outage'),
+  disturbs: z.literal(true).optional().describe('Present if the noted event may have prolonged an outage'),
   isCrash: z
     .literal(true)
     .optional()
-    .describe('Present if a client library threw an error that would end an application'),
+    .describe('Present if a client library threw an error that would crash an application'),
 });
 
 export const remarks = z.object({
-  troubles: z.array(trouble).describe('Tasks that the run could not do, which make it inconclusive'),
+  troubles: z.array(trouble).describe('Tasks that the run could not complete, which make it inconclusive'),
   notes: z.array(note).describe('Remarks on how the run was executed'),
 });
 
 export const healed = z
-  .object({ atMs: ms('When it was seen, since the run began'), evidence })
+  .object({
+    atMs: ms('When the cluster was seen to be healthy again, counted from the start of the run'),
+    evidence,
+  })
   .nullable()
   .describe('Proof that the cluster was healthy after the last fault; null if there is none');
 
@@ -158,7 +171,7 @@ export function collectRemarks(): Fold<Remarks> {
     },
     result() {
       if (hasEnded) return found;
-      const what = 'the run was interrupted: its history is incomplete';
+      const what = 'the run was interrupted, so its history is incomplete';
       return { ...found, isComplete: false, troubles: [...found.troubles, { atMs: ceilMs(lastNs), what }] };
     },
   };

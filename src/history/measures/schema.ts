@@ -23,6 +23,6 @@ export const recoveryStep = (description: string) =>
     .nonnegative()
     .nullable()
     .default(null)
-    .describe(`${description}: when, in ms after the first fault took effect; null if never`);
+    .describe(`Time from the first fault until ${description}, in ms; null if never`);
 export const sinceMethodBegan = (description: string) =>
-  countOrNull(`${description}, since the method began; null if unknown`);
+  countOrNull(`${description}, counted from the first step of the experiment; null if unknown`);

@@ -90,12 +90,10 @@ export function stalls(): Stalls {
 
 export const processorLoad = z
   .object({
-    busy: z.number().nullable().describe('Average share that was used, by any program'),
-    stolen: z.number().nullable().describe('Share that the host of the virtual machine took away'),
+    busy: z.number().nullable().describe('Average share of CPU time used by all programs'),
+    stolen: z.number().nullable().describe('Share of CPU time stolen by the host of the virtual machine'),
   })
-  .describe(
-    'Load of the processors of the test machine, as shares of their time from 0 to 1; null if unknown',
-  );
+  .describe('CPU load of the test machine, as shares of CPU time from 0 to 1; null if unknown');
 
 export function measureProcessorLoad(): Fold<z.output<typeof processorLoad>> {
   let [totalNs, idleNs, stolenNs] = [0, 0, 0];

@@ -10,13 +10,15 @@ import { ceilMs, floorMs, merge, nsPerMs, type Span, toSpan } from './time.ts';
 
 export const window = z
   .object({
-    fromMs: ms('The last success before the outage, since the run began'),
+    fromMs: ms('The last success before the outage, counted from the start of the run'),
     toMs: msOrNull(
-      'The first success after it, since the run began; null if the outage was ongoing at the end',
+      'The first success after the outage, counted from the start of the run; null if the outage was ongoing at the end',
     ),
     atLeastMs: ms('The outage was at least this long'),
-    atMostMs: ms('The outage was at most this long; if it was ongoing, its length at the end of measuring'),
-    ongoing: z.boolean().describe('The outage was ongoing when measuring ended'),
+    atMostMs: ms(
+      'The outage was at most this long, or had lasted this long if it was ongoing when the measurement ended',
+    ),
+    ongoing: z.boolean().describe('The outage was ongoing when the measurement ended'),
   })
   .describe('An outage of one partition');
 export type Window = z.output<typeof window>;
@@ -37,9 +39,11 @@ export const availability = z.object({
     'The time in which at least one partition was unavailable (atMostMs); null if unknown',
   ),
   longestMaskedMs: ms(
-    'The longest gap that is not an outage only because the test machine stalled: it may hide an outage',
+    'The longest gap that was not counted as an outage because the test machine stalled (it may hide an outage)',
   ),
-  totalMaskedMs: ms('The total time of these gaps on any partition'),
+  totalMaskedMs: ms(
+    'Total length, on any partition, of the gaps that were not counted because the test machine stalled',
+  ),
   ...operationCounts.shape,
 });
 export type Availability = z.output<typeof availability>;

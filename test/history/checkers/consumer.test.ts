@@ -91,7 +91,7 @@ describe('committed-offsets', () => {
     expect(verdict).toMatchObject({ outcome: 'failed', count: 2 });
     expect(verdict.witnesses).toEqual([
       {
-        finding: 'the committed offset of group readers went back from 9 to 5, seen at 2.0 ms',
+        finding: 'the committed offset of group readers moved backwards from 9 to 5, seen at 2.0 ms',
         value: null,
         partition: 0,
         offsets: [9, 5],

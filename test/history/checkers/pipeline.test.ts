@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { checkPipeline } from '../../../src/history/checkers/pipeline.ts';
 import type { EventBody } from '../../../src/history/entry.ts';
 import { describePipeline, listPipelineChecks } from '../../../src/results/checks/pipeline.ts';
+import { describeExpectation } from '../../../src/results/outcomes.ts';
 
 type Part<Kind> = Partial<Extract<EventBody, { kind: Kind }>>;
 
@@ -45,47 +46,64 @@ function judge(
   };
 }
 
+test('a broken guarantee is explained by what happened to the inputs', () => {
+  const pipeline = judge(3, [0, 1, 1, 2]);
+  const name = 'the pipeline processes each input exactly once';
+  const expectation = { name, measure: 'pipeline.violations', bound: '= 0', outcome: 'failed' } as const;
+  expect(describeExpectation({ ...expectation, measured: 1 }, {}, pipeline)).toBe(
+    'pipeline: at least once: 1 of 3 inputs came out twice',
+  );
+  expect(describeExpectation({ ...expectation, measured: null }, {}, pipeline)).toBe(
+    `could not check whether ${name}`,
+  );
+});
+
 const unknown = { outcome: 'unknown' } as const;
 const atLeastOnce = { expect: 'at-least-once' } as const;
 
 test.each([
-  ['all is well', judge(3, [0, 1, 2]), true, 'exactly once in this run: 3 inputs, each key in order'],
-  ['a replay is no change of order', judge(3, [0, 1, 0, 1, 2]), false, 'at least once: 2 of 3 inputs twice'],
+  ['all is well', judge(3, [0, 1, 2]), true, 'exactly once in this run: 3 inputs, in order for each key'],
+  [
+    'a replay is no change of order',
+    judge(3, [0, 1, 0, 1, 2]),
+    false,
+    'at least once: 2 of 3 inputs came out twice',
+  ],
   [
     'duplicates are allowed',
     judge(2, [0, 0, 0, 1], {}, atLeastOnce),
     true,
-    'at least once: 1 of 2 inputs up to 3 times',
+    'at least once: 1 of 2 inputs came out up to 3 times',
   ],
   [
     'a loss is not "at least once"',
     judge(4, [0, 0, 3], {}, atLeastOnce),
     false,
-    '2 of 4 inputs lost, all sent from 500 ms before the fault to 500 ms after the fault; 1 of 4 inputs twice',
+    '2 of 4 inputs lost, all sent between 500 ms before the fault and 500 ms after the fault; 1 of 4 inputs came out twice',
   ],
   [
     'it is behind',
     judge(3, [0], { state: 'behind' }),
     null,
-    'not caught up: 2 of 3 inputs have not come out, and may still come',
+    'not caught up: 2 of 3 inputs have not come out, but may still arrive',
   ],
   [
     'the run broke off',
     judge(3, [0, 2], null),
     null,
-    'not caught up: 1 of 3 inputs have not come out, and may still come',
+    'not caught up: 1 of 3 inputs have not come out, but may still arrive',
   ],
   [
     'it has stopped',
     judge(3, [0], { state: 'stuck' }),
     false,
-    'stuck: its output has stopped, and 2 of 3 inputs have not come out',
+    'stuck: the pipeline stopped producing output, and 2 of 3 inputs have not come out',
   ],
   [
     'Kafka does not have an input',
     judge([{}, unknown, {}], [0, 2], { absent: [1] }),
     true,
-    'exactly once in this run: 2 inputs, each key in order',
+    'exactly once in this run: 2 inputs, in order for each key',
   ],
   [
     'an input without an acknowledgement is in the log',
@@ -119,7 +137,7 @@ test.each([
     'two inputs are swapped',
     judge(3, [0, 2, 1]),
     false,
-    'out of order: 1 of 3 inputs behind a later one of their key',
+    'out of order: 1 of 3 inputs came out after a later input with the same key',
   ],
   [
     'any order is allowed',
@@ -131,7 +149,7 @@ test.each([
     'the log has another order than the sender',
     judge([{ offset: 1 }, { offset: 0 }], [1, 0]),
     true,
-    'exactly once in this run: 2 inputs, each key in order',
+    'exactly once in this run: 2 inputs, in order for each key',
   ],
   [
     'outputs have keys of their own',
@@ -146,38 +164,38 @@ test.each([
     'a function accepts',
     judge(2, [], { problems: [] }),
     true,
-    'right in this run: your check accepts the output of 2 inputs',
+    'correct in this run: your check function accepts the output of 2 inputs',
   ],
   ['a function refuses', judge(2, [], { problems: ['a: 1, not 2'] }), false, 'wrong output: a: 1, not 2'],
   [
     'a function refuses too early',
     judge(2, [], { state: 'behind', problems: ['a'] }),
     null,
-    'not caught up: the output that your check expects is missing, and may still come',
+    'not caught up: the output that your check function expects is missing, but may still arrive',
   ],
   [
     'Kafka has lost an input',
     judge(3, [0, 2], { absent: [1] }),
     false,
-    'Kafka lost 1 acknowledged input; of the others: exactly once in this run: 2 inputs, each key in order',
+    'Kafka lost 1 acknowledged input; for the remaining inputs: exactly once in this run: 2 inputs, in order for each key',
   ],
   [
     'offsets are used again',
     judge([{ offset: 5 }, { offset: 2 }], [0, 1]),
     true,
-    'exactly once in this run: 2 inputs, each key in order',
+    'exactly once in this run: 2 inputs, in order for each key',
   ],
   [
     'at least once may read aborted input',
     judge([{ role: 'aborted' }, {}, {}], [0, 1, 2], {}, atLeastOnce),
     true,
-    'exactly once in this run: 2 inputs, each key in order',
+    'exactly once in this run: 2 inputs, in order for each key',
   ],
   [
     'a duplicate comes during the catch-up',
     judge([{}, { role: 'trailing' }], [0, 1, 1]),
     false,
-    'at least once: 1 of 2 inputs twice',
+    'at least once: 1 of 2 inputs came out twice',
   ],
   [
     'outputs have lost their values',
@@ -194,21 +212,21 @@ test.each([
     'a tombstone behind a right output is no duplicate',
     judge(2, [0, 1, { numbers: [0], defect: 'empty-value' }]),
     true,
-    'exactly once in this run: 2 inputs, each key in order',
+    'exactly once in this run: 2 inputs, in order for each key',
   ],
   [
     'an open transaction may hide duplicates',
     judge(2, [0, 1], { state: 'behind' }),
     null,
-    'not caught up: nothing is missing, but the output was not read to its end',
+    'not caught up: nothing is missing, but the output topic was not read to the end',
   ],
   [
     'an input that may be left out comes out twice',
     judge([{}, { role: 'left-out' }], [0, 1, 1]),
     false,
-    'at least once: 1 of 2 inputs twice',
+    'at least once: 1 of 2 inputs came out twice',
   ],
-  ['there is no input', judge(0, []), null, 'not judged: no input was written'],
+  ['there is no input', judge(0, []), null, 'not checked: no input was written'],
 ])('%s', (_, { answer, passed }, isPassed, sentence) => {
   expect({ answer, passed }).toEqual({ answer: sentence, passed: isPassed });
 });

@@ -83,7 +83,7 @@ describe.each(readOrders)('replicas-agree, with replicas read %s', (_, readIn) =
     const verdict = check(all);
     expect(verdict).toMatchObject({ outcome: 'failed', count: 1, witnesses: [{ offsets: [1, 3] }] });
     expect(verdict.witnesses[0]!.finding).toBe(
-      'the replica of broker 2 ends at offset 1, but the final read ended at 3',
+      'the replica on broker 2 ends at offset 1, but the final read ended at offset 3',
     );
   });
 
@@ -97,7 +97,7 @@ describe.each(readOrders)('replicas-agree, with replicas read %s', (_, readIn) =
     const verdict = check(all);
     expect(verdict.count).toBe(4);
     expect(verdict.witnesses[0]!.finding).toMatch(
-      /a of leader epoch 3.*a of leader epoch 4|4.*a of leader epoch 3/,
+      /a from leader epoch 3.*a from leader epoch 4|4.*a from leader epoch 3/,
     );
   });
 
@@ -120,7 +120,7 @@ describe('replicas-agree', () => {
   it('shows the records of both replicas', () => {
     const verdict = check([...replica(1, values), ...replica(2, ['a', 'x', 'c', 'd'])]);
     expect(verdict.witnesses[0]).toEqual({
-      finding: 'replicas differ: broker 1 has b of leader epoch 3, broker 2 has x of leader epoch 3',
+      finding: 'replicas differ: broker 1 has b from leader epoch 3, broker 2 has x from leader epoch 3',
       value: 'b',
       partition: 0,
       offsets: [1],
@@ -194,7 +194,7 @@ describe('replicas-agree', () => {
       outcome: 'failed',
       count: 1,
       witnesses: [
-        { finding: 'the replica of broker 3 is empty, but the final read ended at 3', offsets: [3] },
+        { finding: 'the replica on broker 3 is empty, but the final read ended at offset 3', offsets: [3] },
       ],
     });
     const left = [...inSync, leadership(50, 1, 3, [1, 2])];
