@@ -41,11 +41,13 @@ export function checkExpectation(expectation: Expectation): void {
   if (unknown !== undefined) throw new UsageError(`expectation "${name}": ${unknown}`);
   const bounds = [atMost, atLeast, equals].filter((bound) => bound !== undefined);
   if (bounds.length === 0 || bounds.some((bound) => !Number.isFinite(bound))) {
-    throw new UsageError(`expectation "${name}" has no bound: give atMost, atLeast or equals as a number`);
+    throw new UsageError(`expectation "${name}" has no limit: set atMost, atLeast or equals to a number`);
   }
   const [least, most] = [getMinimum(expectation), getMaximum(expectation)];
   if (least > most) {
-    throw new UsageError(`expectation "${name}" can never pass: at least ${least} and at most ${most}`);
+    throw new UsageError(
+      `expectation "${name}" can never pass: it requires at least ${least} and at most ${most}`,
+    );
   }
 }
 

@@ -30,18 +30,18 @@ type NumberPath<T> = {
 /** These are computed from other fields. */
 const computed = {
   'actions.createTopicsMs': {
-    description: 'Time in which the method created topics, in ms',
+    description: 'Time that the experiment spent creating topics, in ms',
     compute({ actions }: MeasuredRun) {
       const creations = actions.filter(({ what }) => what === 'create-topics');
       return creations.length === 0 ? null : creations.reduce((sum, { tookMs }) => sum + tookMs, 0);
     },
   },
   'topics.fragile': {
-    description: 'Topics that nobody can write to while a single broker is down',
+    description: 'Topics that cannot be written to while a single broker is down',
     compute: (run: MeasuredRun) => Number(isMeasuredTopicFragile(run)) + listFragileTopics(run).length,
   },
   'safety.kept': {
-    description: 'Acknowledged writes that are not lost',
+    description: 'Acknowledged writes that were not lost',
     compute: ({ safety: { acknowledged, lost } }: MeasuredRun) =>
       lost === null ? null : acknowledged - lost,
   },
@@ -78,7 +78,7 @@ export function explainUnknownMeasure(text: string): string | undefined {
   const paths = measures.map(({ path }) => path);
   if (paths.some((path) => new RegExp(`^${path.replaceAll('NAME', '[\\w-]+')}$`).test(text)))
     return undefined;
-  return `there is no measure "${text}"; ${suggestNames(text, paths) || `${docsPath('reference/metrics.md')} lists all`}`;
+  return `there is no measure "${text}"; ${suggestNames(text, paths) || `${docsPath('reference/metrics.md')} lists all measures`}`;
 }
 
 /** Lists every measure that the run has a value of. */

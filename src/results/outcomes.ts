@@ -1,10 +1,12 @@
 /** Outcomes of the runs of a suite, for all reports. */
+
 import { explainReads, explainWrites } from '../compatibility/names.ts';
 import type { Outcome } from '../history/checkers/checker.ts';
 import { merge, toSpan } from '../history/measures/time.ts';
 import type { Window } from '../history/measures/windows.ts';
 import { formatBound, formatMeasure, isDuration } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
+import { describePipeline } from './checks/pipeline.ts';
 import type { Result } from './results.ts';
 import type { Run } from './run-json.ts';
 
@@ -83,7 +85,8 @@ export function listReasons({
   errors,
   harness,
   decision,
-}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness' | 'decision'>): {
+  pipeline,
+}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness' | 'decision' | 'pipeline'>): {
   outcome: Outcome;
   reason: string;
 }[] {
@@ -93,8 +96,8 @@ export function listReasons({
   const disturbance =
     notes.find(({ disturbs }) => disturbs)?.what ??
     (isOverloaded({ harness })
-      ? 'the test machine had no processor time left'
-      : 'the measurement is not exact enough');
+      ? 'the CPUs of the test machine were saturated'
+      : 'the measurement is not precise enough to decide');
   // What broke the run off explains all that was not measured.
   const isBrokenOff = troubles.some(({ task }) => task === 'environment');
   const notPassed = expectations.filter(
@@ -113,7 +116,7 @@ export function listReasons({
         troubles.length + noiseBeforeFault.length === 0;
       return {
         outcome: each.outcome,
-        reason: `${describeExpectation(each, errors)}${isInexact ? `, but ${disturbance}` : ''}`,
+        reason: `${describeExpectation(each, errors, pipeline)}${isInexact ? `, but ${disturbance}` : ''}`,
       };
     }),
   ];
@@ -129,15 +132,18 @@ function describeNoise(windows: readonly Window[]): string {
 /**
  * "writes continue: measured 1.6 s, expected ≤ 1.0 s".
  * @param errors of the run, which can explain why an expected error is missing
+ * @param pipeline of the run, which says how its guarantee was broken
  */
 export function describeExpectation(
   { name, measure, bound, measured }: Run['expectations'][number],
   { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
+  pipeline: Run['pipeline'] = null,
 ): string {
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
-  // The row of the pipeline says how.
-  if (measure === 'pipeline.violations')
-    return `${measured === null ? 'unknown whether' : 'not true that'} ${name}`;
+  if (measure === 'pipeline.violations') {
+    if (measured === null) return `could not check whether ${name}`;
+    if (pipeline !== null && measured > 0) return `pipeline: ${describePipeline(pipeline)}`;
+  }
   if (measured === null) return `${name}: not measured, ${expected}`;
   const error = /^errors\.(\w+)$/.exec(measure ?? '')?.[1];
   if (error === undefined) {

@@ -52,7 +52,7 @@ export function findSuites(folder: string): string[] {
 function findFoldersWith(files: readonly string[], folder: string): string[] {
   if (!existsSync(folder)) throw new UsageError(`there is no folder ${folder}`);
   if (!statSync(folder).isDirectory()) {
-    throw new UsageError(`${folder} is a file; name its folder: ${dirname(folder)}`);
+    throw new UsageError(`${folder} is a file; specify its folder instead: ${dirname(folder)}`);
   }
   try {
     return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -82,7 +82,7 @@ export function readResultList(folder: string): Results {
   });
   if (singleRuns.length > 0) parts.push(readSingleRuns(folder, singleRuns));
   if (parts.length === 0) {
-    throw new UsageError(`${folder} has no results: neither a suite.json nor a run.json in it`);
+    throw new UsageError(`${folder} contains no results: it has neither a suite.json nor a run.json`);
   }
   // A single suite keeps its name and its shard, so that it can be merged with other shards.
   return parts.length === 1 ? parts[0]! : { ...mergeResults(parts), what: basename(folder) };
@@ -100,7 +100,7 @@ function findUnlisted(suite: string, result: Result): Result {
     if (!(error instanceof UsageError)) throw error;
     // It is empty until the cluster has booted.
     const history = statSync(join(suite, folder, 'history.ndjson'), { throwIfNoEntry: false });
-    const advice = history?.size ? `; "check" reads its history in ${folder}` : '';
+    const advice = history?.size ? `; run "check" on ${folder} to evaluate what was recorded` : '';
     return { ...result, folder, reason: `the suite was interrupted during this run${advice}` };
   }
 }
@@ -213,7 +213,7 @@ function mergeShards(shards: readonly Results[], count: number): Result[] {
     const key = `${index} ${attempt}`;
     if (merged.has(key)) {
       throw new UsageError(
-        `run ${n} of ${experiment} in ${mode} is in two of the folders: they are not the shards of one suite`,
+        `run ${n} of ${experiment} in ${mode} appears in two of the folders, so they are not shards of the same suite`,
       );
     }
     merged.set(key, result);

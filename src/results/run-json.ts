@@ -27,70 +27,84 @@ const interval = (description: string) => z.number().positive().describe(`${desc
 const timeoutsMs = z.record(z.string(), z.number());
 
 const workload = z.object({
-  intervalMs: interval('How often the probe sent to each partition'),
-  partitions: z.int().positive().describe('Partitions that the probe used'),
-  topicPartitions: z.int().positive().optional().describe('Partitions of the topic'),
-  replicationFactor: z.int().positive().optional().describe('Replicas of each partition'),
-  minIsr: z
-    .int()
-    .positive()
-    .optional()
-    .describe('Its effective min.insync.replicas: writes with acks=all need as many replicas in sync'),
+  intervalMs: interval('Interval at which the probe wrote to each partition'),
+  partitions: z.int().positive().describe('Number of partitions that the probe used'),
+  topicPartitions: z.int().positive().optional().describe('Number of partitions of the test topic'),
+  replicationFactor: z.int().positive().optional().describe('Replication factor of the test topic'),
+  minIsr: z.int().positive().optional().describe('Effective min.insync.replicas of the test topic'),
   acks: acks.default('all').describe('The acks setting of the probe'),
   // Earlier versions waited as long as clients do, and did not store it.
-  probeTimeoutMs: interval('After this time the probe gave up an attempt').default(30_000),
+  probeTimeoutMs: interval('Timeout of each attempt of the probe').default(30_000),
   applications: z
     .array(
       z.object({
-        client: z.string().describe('The client library; "clients" has its results under this name'),
-        intervalMs: interval('How often it sent to each partition'),
+        client: z.string().describe('The client library; its results are under this name in "clients"'),
+        intervalMs: interval('Interval at which the application wrote to each partition'),
         acks,
-        idempotent: z.boolean().optional().describe("Missing: the library's default"),
-        program: z.string().optional().describe('The program that joined as a client library'),
-        writes: z.boolean().optional().describe('false if it only read'),
-        reads: z.boolean().optional().describe('true if it had a consumer group of its own'),
-        isOrdered: z.boolean().optional().describe('false if its group keeps no order'),
+        idempotent: z
+          .boolean()
+          .optional()
+          .describe("Whether the producer was idempotent; missing if the library's default was used"),
+        program: z.string().optional().describe('The external program that acted as the client library'),
+        writes: z.boolean().optional().describe('false if the application only consumed'),
+        reads: z.boolean().optional().describe('true if the application had its own consumer group'),
+        isOrdered: z.boolean().optional().describe('false if its group does not deliver records in order'),
       }),
     )
     .default([]),
   zones: z
-    .object({ names: z.array(z.string()), intervalMs: interval('How often they wrote and read') })
+    .object({
+      names: z.array(z.string()),
+      intervalMs: interval('Interval at which the clients in the zones wrote and read'),
+    })
     .optional()
-    .describe('The zones that had clients of their own'),
+    .describe('The zones that had their own clients'),
   clientSettings: z
     .record(z.string(), z.string())
     .optional()
-    .describe('Settings of the clients, by the names of the Java client or of a library'),
+    .describe('Client settings, named as in the Java client or in the client library'),
   transactions: z
     .object({
-      intervalMs: interval('How often a transaction began'),
+      intervalMs: interval('Interval at which transactions were started'),
       abortEvery: z.int(),
       oneSend: z.boolean().default(false),
-      version: z.int().optional().describe('2 for those of KIP-890; by default those of kafkajs'),
+      version: z
+        .int()
+        .optional()
+        .describe('Transaction protocol version: 2 for KIP-890; by default, the version that kafkajs uses'),
     })
     .optional(),
-  administer: z.object({ intervalMs: interval('How often a topic was created and deleted') }).optional(),
-  newClients: z.object({ intervalMs: interval('How often a new client connected') }).optional(),
+  administer: z
+    .object({ intervalMs: interval('Interval at which a topic was created and deleted') })
+    .optional(),
+  newClients: z.object({ intervalMs: interval('Interval at which new clients connected') }).optional(),
   app: z
     .object({
-      command: z.string().optional().describe('Missing if the application ran already'),
-      health: z.string().describe('The address that was requested'),
-      intervalMs: interval('How often it was requested'),
+      command: z
+        .string()
+        .optional()
+        .describe('The command that started the application; missing if it was already running'),
+      health: z.string().describe('The URL of the health check'),
+      intervalMs: interval('Interval of the health requests'),
     })
     .optional(),
   pipeline: z
     .object({
-      known: z.string().optional().describe('The name of a known pipeline'),
+      known: z.string().optional().describe('The name of a built-in pipeline'),
       command: z
         .string()
         .optional()
         .describe("The command of the user's application, if kafka-chaos started it"),
-      instances: z.int().describe('Processes that shared the work'),
-      rate: z.number().describe('Inputs a second'),
+      instances: z.int().describe('Number of application instances that shared the work'),
+      rate: z.number().describe('Input records per second'),
     })
     .optional(),
-  consumer: z.boolean().optional().describe('false if there was no consumer group of kafkajs'),
-  members: z.int().positive().optional().describe('Members of that group; by default 1'),
+  consumer: z.boolean().optional().describe('false if the run had no kafkajs consumer group'),
+  members: z
+    .int()
+    .positive()
+    .optional()
+    .describe('Number of members of the kafkajs consumer group; the default is 1'),
   isolation: z.enum(['committed', 'uncommitted']).default('committed'),
   requestLog: z.boolean().optional().describe("Whether the run recorded the brokers' request log"),
   timeouts: z
@@ -99,15 +113,15 @@ const workload = z.object({
       z.object({
         writes: timeoutsMs,
         reads: timeoutsMs,
-        areLogged: z.boolean().describe('Whether it logs when a request times out'),
+        areLogged: z.boolean().describe('Whether the library logs request timeouts'),
         names: z
           .record(z.string(), z.string())
           .optional()
-          .describe('What it calls settings that have another name in the Java client'),
+          .describe("The library's own names for settings that are named differently in the Java client"),
       }),
     )
     .optional()
-    .describe('The timeouts of each client library, by the names of the Java client'),
+    .describe('The timeouts of each client library, named as in the Java client'),
 });
 
 /** Changes when older readers would misread the file. */
@@ -126,7 +140,7 @@ export const runSchema = z
     durationMs: ms('Duration of the run'),
     outcome: outcome.describe('The worst outcome of all expectations; inconclusive if the run was disturbed'),
     cluster: z.object({
-      bootMs: msOrNull('Time to start the cluster; 0 if it ran already'),
+      bootMs: msOrNull('Time to start the cluster; 0 if it was already running'),
       usedBy: z
         .array(z.string())
         .default([])
@@ -140,18 +154,22 @@ export const runSchema = z
       effectiveConfig: z
         .record(z.string(), z.record(z.string(), z.string().nullable()))
         .describe(
-          'By node, the configuration that it reported; for a ZooKeeper session, the granted timeout',
+          'The configuration that each node reported; for a ZooKeeper session, the negotiated timeout',
         ),
     }),
     ...partSchemas,
-    produce: availability.describe('Write availability: the probe sends attempts without retries'),
+    produce: availability.describe('Write availability, measured by the probe, which does not retry'),
     consume: availability
       .nullable()
-      .describe('Read availability: plain fetches without a group; null if there were none'),
+      .describe(
+        'Read availability, measured with fetch requests outside a consumer group; null if there were none',
+      ),
     groups: z
       .record(z.string(), group)
       .default({})
-      .describe('By client library, when its consumer group waited for records that were in the log'),
+      .describe(
+        'For each client library, the periods in which its consumer group waited for records that were already in the log',
+      ),
     admin: availability.nullable().describe('Availability of admin requests; null if there were none'),
     newClients: availability
       .nullable()
@@ -162,70 +180,77 @@ export const runSchema = z
       .nullable()
       .default(null)
       .describe("Availability of the user's own application; null if there was none"),
-    errors: errorCounts.describe("Write attempts that were not acknowledged, by Kafka's name of the error"),
+    errors: errorCounts.describe('Write attempts that were not acknowledged, counted by Kafka error name'),
     latencyMs: latencies.describe('Latency of acknowledged write attempts'),
     recovery,
     faultRecoveries,
     controllers,
     clients: z
       .record(z.string(), client)
-      .describe('Results of applications that use a client library with its retries, by library'),
+      .describe('Results of the test applications, by client library; unlike the probe, they retry'),
     zones: z
       .record(z.string(), client.extend({ consume: availability.describe('Read availability') }))
       .default({})
-      .describe(
-        'What clients in each zone noticed; they send single attempts without retries, like the probe',
-      ),
+      .describe('Results of the clients in each zone; like the probe, they do not retry'),
     delays: delays.default([]),
     safety: z.object({
       acknowledged: count('Acknowledged writes'),
       lost: findings('Acknowledged writes that are not in the log'),
       undelivered: findings('Acknowledged writes in the log that were never delivered to the consumer group'),
-      duplicates: findings('Further copies of a record in the log'),
+      duplicates: findings('Extra copies of records in the log'),
       redelivered: findings('Repeated deliveries to the consumer group (allowed)'),
       reordered: findings(
-        'Writes that are in the log behind a write that was sent after their acknowledgement',
+        'Writes that appear in the log after a write that was sent only once they had been acknowledged',
       ),
       phantom: findings('Writes that failed but are in the log'),
       corrupted: findings('Records whose checksum does not match their value'),
       divergent: findings('Offsets at which the replicas of a partition differ'),
-      offsetRewinds: findings('How often a committed offset went back'),
+      offsetRewinds: findings('Number of times that a committed offset moved backwards'),
       skipped: findings('Records that the consumer group skipped'),
     }),
-    verdicts: z.array(verdict).describe('Results of the checkers'),
+    verdicts: z.array(verdict).describe('The result of checking each safety guarantee'),
     predicted: z
       .object({
         atMostMs: ms('The longest outage that the effective configuration allows'),
-        because: z.string().describe('The parts of the bound, as text'),
+        because: z.string().describe('The terms that add up to the predicted outage, as text'),
       })
       .nullable()
       .describe('The predicted outage; null if the experiment has no prediction'),
     expectations: z.array(
       z.object({
         name: z.string(),
-        measure: z.string().optional().describe('The measure that is bounded; missing in old files'),
-        bound: z.string().describe('The bound, as text'),
-        measured: z.number().nullable().describe('In the unit of the measure; null if unknown'),
+        measure: z
+          .string()
+          .optional()
+          .describe('The measure that the expectation limits; missing in old files'),
+        bound: z.string().describe('The limit, as text'),
+        measured: z
+          .number()
+          .nullable()
+          .describe('The measured value, in the unit of the measure; null if unknown'),
         outcome,
       }),
     ),
     decision: z
       .object({
         verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
-        reasons: z.array(z.string()).describe('Why it is a no-go, or inconclusive'),
+        reasons: z.array(z.string()).describe('Why the verdict is no-go or inconclusive'),
         proved: z.array(z.string()).default([]).describe('What the evidence shows'),
         notChecked: z
           .array(z.object({ subject: z.string(), reason: z.string() }))
           .default([])
           .describe('What the verdict does not cover, and why'),
-        notes: z.array(z.string()).default([]).describe('What is worse than before, but does not decide'),
+        notes: z
+          .array(z.string())
+          .default([])
+          .describe('What is worse than before, but does not affect the verdict'),
         advice: z.array(z.string()).default([]).describe('What to do about a no-go'),
         checklist: z.array(
           z.object({ title: z.string(), passed: z.boolean().nullable(), finding: z.string() }),
         ),
       })
       .optional()
-      .describe('The judgement of a change, from which the outcome follows; only for "watch"'),
+      .describe('The verdict on a change, which determines the outcome; only for "watch"'),
     healed,
     harness: z.object({
       ...remarks.shape,

@@ -16,7 +16,9 @@ export function readStored<T extends z.ZodType>(path: string, schema: T, version
   const result = schema.safeParse(translate(stored));
   if (result.success) return result.data;
   const { path: field, message } = result.error.issues[0]!;
-  throw new UsageError(`${path} is damaged, or of another version: ${field.join('.')}: ${message}`);
+  throw new UsageError(
+    `${path} is damaged, or was written by an incompatible version: ${field.join('.')}: ${message}`,
+  );
 }
 
 function readJson(path: string): unknown {

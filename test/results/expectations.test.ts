@@ -257,8 +257,8 @@ describe('an expectation', () => {
       'produce.longestMs',
     ],
     ['an object instead of a number', { measure: 'produce' as Measure, atMost: 1 }, 'no measure "produce"'],
-    ['no bound', { measure: 'safety.lost' as const }, 'no bound'],
-    ['a bound that is no number', { measure: 'safety.lost' as const, atMost: Number.NaN }, 'no bound'],
+    ['no bound', { measure: 'safety.lost' as const }, 'no limit'],
+    ['a bound that is no number', { measure: 'safety.lost' as const, atMost: Number.NaN }, 'no limit'],
     ['an empty range', { measure: 'safety.lost' as const, atLeast: 2, atMost: 1 }, 'can never pass'],
   ])('is refused for %s', (_, fields, sentence) => {
     const check = () => checkExpectation({ name: 'it', ...fields });

@@ -16,7 +16,8 @@ function describeMeasures(): string {
     ({ name, description }) => `${name} ${description}`,
   );
   const rows = [...groups.values()].map(([first, ...others]) => {
-    const also = others.length === 0 ? '' : `, and of ${others.map(({ part }) => `\`${part}\``).join(', ')}`;
+    const also =
+      others.length === 0 ? '' : ` (also in ${others.map(({ part }) => `\`${part}\``).join(', ')})`;
     return `| \`${first!.path}\`${also} | ${escapeMarkdown(first!.description)} |`;
   });
   return ['| measure | meaning |', '|---|---|', ...rows].join('\n');
@@ -59,6 +60,6 @@ test('suggests similar measures for an unknown one', () => {
   expect(explainUnknownMeasure('clients.java.produce.longestMs')).toBeUndefined();
   expect(explainUnknownMeasure('produce.longest')).toContain('did you mean produce.longestMs');
   expect(explainUnknownMeasure('speed')).toBe(
-    'there is no measure "speed"; docs/reference/metrics.md lists all',
+    'there is no measure "speed"; docs/reference/metrics.md lists all measures',
   );
 });

@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import { describeExpectation, explainOutcome } from '../../src/results/outcomes.ts';
 import { literalResult, literalRun } from './literal-results.ts';
 
-test('an inconclusive expectation says that the measurement is not exact enough', () => {
+test('an inconclusive expectation says that the measurement is not precise enough', () => {
   const bound = { name: 'writes continue', measure: 'produce.longestMs', bound: '≤ 1000' };
   const run = literalRun({
     outcome: 'inconclusive',
     expectations: [{ ...bound, measured: 0, outcome: 'inconclusive' }],
   });
   expect(explainOutcome(literalResult({ outcome: 'inconclusive', run }))).toBe(
-    'writes continue: measured 0 ms, expected ≤ 1.0 s, but the measurement is not exact enough',
+    'writes continue: measured 0 ms, expected ≤ 1.0 s, but the measurement is not precise enough to decide',
   );
   run.harness.processors.busy = 0.99;
   expect(explainOutcome(literalResult({ outcome: 'inconclusive', run }))).toMatch(
-    /, but the test machine had no processor time left$/,
+    /, but the CPUs of the test machine were saturated$/,
   );
 });
 
@@ -36,7 +36,9 @@ test('what broke a run off is its only reason', () => {
     outcome: 'inconclusive',
     expectations: [{ ...bound, outcome: 'inconclusive' }],
   });
-  const troubles = [{ atMs: 9, what: 'broker-1 was killed, and not by this run', task: 'environment' }];
+  const troubles = [
+    { atMs: 9, what: 'broker-1 was killed by something other than this run', task: 'environment' },
+  ];
   const brokenOff = { ...run, harness: { ...run.harness, troubles } };
   expect(explainOutcome(literalResult({ outcome: 'inconclusive', run: brokenOff }))).toBe(troubles[0]!.what);
 });

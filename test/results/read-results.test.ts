@@ -108,7 +108,7 @@ describe('results in a folder', () => {
     writeFileSync(join(folderOf(left[0]!), 'history.ndjson'), '');
     const { results } = readResults(folder);
     expect(results[1]).toMatchObject({ outcome: second!.outcome, run: second!.run });
-    expect(results[2]!.reason).toMatch(/^the suite was interrupted during this run; "check" reads/);
+    expect(results[2]!.reason).toMatch(/^the suite was interrupted during this run; run "check" on/);
     // Its cluster had not booted yet.
     expect(results[3]!.reason).toBe('the suite was interrupted during this run');
   });
@@ -124,7 +124,7 @@ describe('results in a folder', () => {
 
   test.each<[string, (folder: string) => void, RegExp]>([
     ['no folder', (folder) => rmSync(folder, { recursive: true }), /there is no folder/],
-    ['nothing in it', (folder) => rmSync(join(folder, 'suite.json')), /has no results/],
+    ['nothing in it', (folder) => rmSync(join(folder, 'suite.json')), /contains no results/],
     [
       'half a suite.json',
       (folder) => writeFileSync(join(folder, 'suite.json'), '{"schema"'),
@@ -133,7 +133,7 @@ describe('results in a folder', () => {
     [
       'a suite.json of another version',
       (folder) => writeFileSync(join(folder, 'suite.json'), '{"schema":"kafka-chaos/suite/1"}'),
-      /suite\.json is damaged, or of another version: schema/,
+      /suite\.json is damaged, or was written by an incompatible version: schema/,
     ],
   ])('with %s are rejected with a reason', (_, damage, message) => {
     const folder = writeSuite('all', { ...whole, results: [] });
@@ -145,7 +145,9 @@ describe('results in a folder', () => {
   test('are found by the folder; the error for a file names it', () => {
     const folder = writeSuite('all', whole);
     const file = join(folder, whole.results[0]!.folder, 'run.json');
-    expect(() => readResults(file)).toThrow(`run.json is a file; name its folder: ${dirname(file)}`);
+    expect(() => readResults(file)).toThrow(
+      `run.json is a file; specify its folder instead: ${dirname(file)}`,
+    );
   });
 
   test('are rejected if a run.json is missing', () => {
@@ -265,7 +267,7 @@ describe('shards', () => {
   test('are rejected if they have a run in common', () => {
     const again: Results = { ...shard(1), shard: { index: 2, of: 2 } };
     expect(() => mergeResults([shard(1), again])).toThrow(
-      /run 1 of kill-leader in zk is in two of the folders: they are not the shards of one suite/,
+      /run 1 of kill-leader in zk appears in two of the folders, so they are not shards of the same suite/,
     );
   });
 

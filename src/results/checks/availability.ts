@@ -24,7 +24,7 @@ export interface Judged {
 }
 
 export const outageAdvice =
-  'Find out what stopped at that time: a broker that is killed instead of shut down costs a session timeout. To accept such outages, raise --max-outage.';
+  'Find out what stopped at that time. If a broker is killed instead of shut down cleanly, clients wait until its session times out. To accept such outages, raise --max-outage.';
 
 export function checkWrites(judged: Judged): Check {
   const { produce } = judged.run;
@@ -35,7 +35,7 @@ export function checkWrites(judged: Judged): Check {
     limitMs: judged.limits.maxOutageMs,
   });
   if (produce.longestMs !== null) return check;
-  return { ...check, doubts: ['unknown how long writes were unavailable'] };
+  return { ...check, doubts: ['the length of the write outage is unknown'] };
 }
 
 export function checkReads(judged: Judged): Check {
@@ -45,7 +45,7 @@ export function checkReads(judged: Judged): Check {
   const title = 'Reads available throughout';
   const reads = getReads(judged.run);
   if (reads === null) return { title, passed: null, finding: 'not measured' };
-  const count = `${pluralize(reads.ok, 'read')} answered`;
+  const count = `${pluralize(reads.ok, 'read')} succeeded`;
   return checkOutages(judged, reads, { what: 'reads', title, count, limitMs: maxReadOutageMs });
 }
 
@@ -55,7 +55,7 @@ export function checkNewClients({ newClients }: MeasuredRun): Check {
   if (newClients === null)
     return { title, passed: null, finding: 'not checked', gaps: [{ subject, reason: 'not measured' }] };
   const failures =
-    newClients.ok === 0 || isOngoing(newClients) ? ['a new client cannot connect at the end'] : [];
+    newClients.ok === 0 || isOngoing(newClients) ? ['new clients could not connect at the end'] : [];
   const finding = failures[0] ?? `${pluralize(newClients.ok, 'new client')} connected`;
   return { title, passed: failures.length === 0, finding, failures, advice };
 }
@@ -78,7 +78,7 @@ export function checkOutages(
   const reasons = [
     ...(isTooLong
       ? [
-          `${what} unavailable for ${formatWindow(longest)} ${locate(longest)}, limit ${formatDuration(limitMs)}`,
+          `${what} unavailable for ${formatWindow(longest)} ${locate(longest)} (limit ${formatDuration(limitMs)})`,
         ]
       : []),
     ...(isOngoing(availability) ? [`${what} still unavailable at the end of the measurement`] : []),
@@ -112,7 +112,7 @@ export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged)
   if (waits.length === 0) return { title, passed: true, finding: 'no pause' };
   const finding = waits
     .map(({ client, longest, totalMs }) => {
-      const total = totalMs === null ? '' : `, ${formatDuration(totalMs)} in all`;
+      const total = totalMs === null ? '' : `, ${formatDuration(totalMs)} in total`;
       return `${client} waited for up to ${formatWindow(longest)} at a time${total}`;
     })
     .join('; ');
@@ -120,7 +120,7 @@ export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged)
   const tooLong = waits.filter(({ longest }) => longest.atMostMs > maxGroupWaitMs);
   const failures = tooLong.map(
     ({ client, longest }) =>
-      `a ${client} group received nothing for ${formatWindow(longest)} ${locate(longest)}, limit ${formatDuration(maxGroupWaitMs)}`,
+      `a ${client} consumer group received no records for ${formatWindow(longest)} ${locate(longest)} (limit ${formatDuration(maxGroupWaitMs)})`,
   );
   return {
     title,

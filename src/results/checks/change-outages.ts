@@ -26,7 +26,8 @@ export function checkProbedOutages(run: MeasuredRun, change: MeasuredChange): Ch
       workload: { ...run.workload, minIsr: undefined },
     },
     limits: { maxOutageMs: limitMs },
-    locate: ({ fromMs }) => `at second ${Math.round(Math.max(0, fromMs - change.beganAtMs) / 1_000)}`,
+    locate: ({ fromMs }) =>
+      `at ${Math.round(Math.max(0, fromMs - change.beganAtMs) / 1_000)} s into the change`,
   };
   const check = (what: string, availability: Run['produce'], limitMs: number) =>
     checkOutages(judged, availability, { what, title: `Available: ${what}`, count: 'measured', limitMs });
@@ -36,7 +37,7 @@ export function checkProbedOutages(run: MeasuredRun, change: MeasuredChange): Ch
   const isExcused = countWindows(produce) < countWindows(run.produce);
   const notes = isExcused
     ? [
-        `${emptyBrokers} had none of your replicas, so the outage that it caused in the test topic does not count`,
+        `${emptyBrokers} held none of your replicas, so the outage that it caused in the test topic is ignored`,
       ]
     : [];
   const checks = [
@@ -45,7 +46,7 @@ export function checkProbedOutages(run: MeasuredRun, change: MeasuredChange): Ch
     ...(run.app === null ? [] : [check('your application', run.app, limitMs)]),
     // How long a client library waits depends on its settings, so it only has to recover.
     ...Object.entries(run.clients).map(([name, each]) =>
-      check(`writes of ${name}`, excuse(each.produce), Infinity),
+      check(`writes from the ${name} client`, excuse(each.produce), Infinity),
     ),
   ];
   return isProlongedByStalls(judged.run, limitMs) ? checks.map(doubtFailures) : checks;
@@ -111,22 +112,22 @@ export function checkTopicOutages(run: MeasuredRun, change: MeasuredChange, limi
   const tooLong = others.filter((each) => getOutageMs(each) > limitMs);
   const close = others.filter((each) => isInMetadata(each) && getOutageMs(each) + errorMs > limitMs);
   const describe = (topics: readonly Topic[]) =>
-    `${shortenList(topics.map(({ topic }) => topic).join(', '))}: no writes for ${topics.length > 1 ? 'up to ' : ''}${formatDuration(Math.max(...topics.map(getOutageMs)))}, limit ${formatDuration(limitMs)}`;
+    `${shortenList(topics.map(({ topic }) => topic).join(', '))}: no writes for ${topics.length > 1 ? 'up to ' : ''}${formatDuration(Math.max(...topics.map(getOutageMs)))} (limit ${formatDuration(limitMs)})`;
   const polling = `this cluster is so large that its topics are polled every ${formatDuration(errorMs)}`;
   const failures = tooLong.length === 0 ? [] : [describe(tooLong)];
   const doubts =
-    close.length === 0 ? [] : [`${describe(close)}; it may have been longer, because ${polling}`];
+    close.length === 0 ? [] : [`${describe(close)}; the outage may have been longer, because ${polling}`];
   return [
     checkFragileTopics(run, fragile),
     {
-      title: 'Your topics writable within the limit',
+      title: 'Write outages of your topics within the limit',
       passed: failures.length > 0 ? false : (doubts.length === 0 && run.otherTopics !== null) || null,
       finding: failures[0] ?? doubts[0] ?? (run.otherTopics === null ? 'no other topic is visible' : 'yes'),
       failures,
       doubts,
       gaps:
         errorMs > limitMs
-          ? [{ subject: `outages of your topics under ${formatDuration(errorMs)}`, reason: polling }]
+          ? [{ subject: `outages of your topics shorter than ${formatDuration(errorMs)}`, reason: polling }]
           : [],
       advice: outageAdvice,
     },
@@ -139,25 +140,26 @@ function checkFragileTopics(run: MeasuredRun, topics: readonly Topic[]): Check {
   const failures = [
     ...(isDefaultFragile
       ? [
-          `min.insync.replicas=${minIsr} needs all ${replicationFactor} replicas, so each restart stops writes`,
+          `min.insync.replicas=${minIsr} requires all ${replicationFactor} replicas, so every broker restart blocks writes`,
         ]
       : []),
     ...describeFragileTopics(topics),
   ];
   return {
-    title: 'No topic stopped because it needs all its replicas',
+    title: 'No topic unavailable because it requires all of its replicas',
     passed: failures.length === 0,
     finding: failures.join('; ') || 'none',
     failures,
     advice:
-      'Give each topic more replicas than its min.insync.replicas. If a topic may stop, name it with --allow.',
+      'Give each topic more replicas than its min.insync.replicas. If an outage of a topic is acceptable, pass its name to --allow.',
   };
 }
 
 /** Such as a laptop that fell asleep. */
 export function checkStalls({ produce: { longestMaskedMs } }: MeasuredRun, limitMs: number): Check {
-  const title = 'Measured throughout';
-  if (longestMaskedMs <= limitMs) return { title, passed: true, finding: 'no stall above the limit' };
+  const title = 'Measurement ran without interruption';
+  if (longestMaskedMs <= limitMs)
+    return { title, passed: true, finding: 'this machine never stalled for longer than the outage limit' };
   const doubt = `this machine stalled for ${formatDuration(longestMaskedMs)}, which may hide an outage`;
   return { title, passed: null, finding: doubt, doubts: [doubt] };
 }

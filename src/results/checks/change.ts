@@ -63,7 +63,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
     check('new-clients'),
     checkContent(run, change),
     check('permissions-kept'),
-    ifWaited(claiming('healthy at the end', checkHealthAfter(run))),
+    ifWaited(claiming('cluster healthy at the end', checkHealthAfter(run))),
     check('safe-restarts'),
     ...checkAllOutages(run, change, ifWaited),
     check('groups-resume'),
@@ -120,21 +120,21 @@ function checkContent(run: MeasuredRun, { notCompared }: MeasuredChange): Check 
   const gaps =
     run.inventory === null
       ? [{ subject: 'topics, settings and ACLs', reason: 'they could not be read after the change' }]
-      : notCompared.map((subject) => ({ subject, reason: 'the login may not describe them' }));
+      : notCompared.map((subject) => ({ subject, reason: 'no permission to describe them' }));
   const check = checkInventory(run, 'No topic, setting, permission or offset lost');
   return {
     ...check,
     passed: check.passed && (gaps.length === 0 || null),
     gaps,
     advice:
-      "Restore what is listed. If a difference is intended, name it with --allow, such as --allow retention.ms or --allow 'ci-*'.",
+      "Restore the items that are listed. If a difference is intended, pass it to --allow, such as --allow retention.ms or --allow 'ci-*'.",
   };
 }
 
 function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredChange): Check {
   const title = 'Command succeeded';
   if (endedBy === 'itself') {
-    const failures = exitStatus === 0 ? [] : [`the command ended with status ${exitStatus}`];
+    const failures = exitStatus === 0 ? [] : [`the command exited with status ${exitStatus}`];
     const advice = 'Read the output of the command above, and check how far it got.';
     return { title, passed: exitStatus === 0, finding: `exit status ${exitStatus}`, failures, advice };
   }

@@ -11,7 +11,7 @@ export function checkHealthBefore({ phases, harness }: MeasuredRun): Check {
   const noise = findLongest(harness.noiseBeforeFault);
   if (noise !== null) {
     const outage = formatWindow(noise);
-    const doubt = `an outage of ${outage} before the first step: the test machine was too busy`;
+    const doubt = `there was an outage of ${outage} before the first step, because the test machine was too busy`;
     return { title, passed: false, finding: `outage of ${outage}`, doubts: [doubt] };
   }
   const steady = phases.findIndex(({ name }) => name === 'steady');
@@ -27,10 +27,10 @@ export function checkRecords({ safety, verdicts }: MeasuredRun): Check {
   const title = 'No acknowledged record lost, duplicated or out of order';
   const failures = verdicts.filter(({ outcome }) => outcome === 'failed').map(describeFinding);
   const advice =
-    'Do not use this procedure in production. The report names the records, and when they were written.';
+    'Do not use this procedure in production. The report lists the affected records and when they were written.';
   if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures, advice };
   if (lost === null) {
-    const doubts = ['unknown whether acknowledged records were lost'];
+    const doubts = ['could not check whether acknowledged records were lost'];
     return { title, passed: null, finding: 'unknown', doubts };
   }
   return {
@@ -52,7 +52,7 @@ export function checkCrashes({ processes }: MeasuredRun): Check {
     passed: failures.length === 0,
     finding: failures.join('; ') || 'none',
     failures,
-    advice: 'Read the log of that node in the report.',
+    advice: 'Read the log of the crashed node in the report.',
   };
 }
 
@@ -98,10 +98,17 @@ export function checkLatency({ latencyMs }: MeasuredRun): Check {
     title: 'Write latency before and after',
     passed: isKnown && !isSlower ? true : null,
     finding: isSlower
-      ? `${finding}, shortly after the restarts: rehearse again, and if it stays, find the cause`
+      ? `${finding}, measured shortly after the restarts; rehearse again, and look for the cause if writes are still slower`
       : finding,
   };
 }
+
+/** The keys of the evidence are in stored files, so they cannot be reworded. */
+const healthWords: Readonly<Record<string, string>> = {
+  'nodes that serve': 'nodes responding',
+  'all in sync': 'all replicas in sync',
+  'all brokers answer': 'all brokers responding',
+};
 
 export function checkHealthAfter({ healed, harness }: MeasuredRun): Check {
   const title = 'Cluster healthy at the end';
@@ -114,6 +121,8 @@ export function checkHealthAfter({ healed, harness }: MeasuredRun): Check {
   }
   // The links are those of the test cluster.
   const { 'clean links': _, ...evidence } = healed.evidence;
-  const facts = Object.entries(evidence).map(([name, value]) => (value === true ? name : `${value} ${name}`));
+  const facts = Object.entries(evidence).map(
+    ([name, value]) => `${value === true ? '' : `${value} `}${healthWords[name] ?? name}`,
+  );
   return { title, passed: true, finding: facts.join(', ') || 'healthy' };
 }

@@ -4,14 +4,14 @@ import type { OutputDefect } from '../../history/entry.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import type { Check } from './check.ts';
 
-/** "at least once: 12 of 4,310 inputs twice". @param faultAtMs when the first fault took effect */
+/** "at least once: 12 of 4,310 inputs came out twice". @param faultAtMs when the first fault took effect */
 export function describePipeline(
   pipeline: MeasuredPipeline,
   faultAtMs?: number,
   fault = 'the fault',
 ): string {
   const { lostByKafka } = pipeline;
-  const ofKafka = `Kafka lost ${pluralize(lostByKafka, 'acknowledged input')}; of the others: `;
+  const ofKafka = `Kafka lost ${pluralize(lostByKafka, 'acknowledged input')}; for the remaining inputs: `;
   return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(pipeline, faultAtMs, fault)}`;
 }
 
@@ -20,28 +20,30 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
     pipeline;
   const { malformed, defect } = pipeline;
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
-  if (inputs === 0) return 'not judged: no input was written';
+  if (inputs === 0) return 'not checked: no input was written';
   if (state === 'caught-up' && problems !== null) {
     if (problems.length === 0)
-      return `right in this run: your check accepts the output of ${pluralize(inputs, 'input')}`;
+      return `correct in this run: your check function accepts the output of ${pluralize(inputs, 'input')}`;
     const more = problems.length > shownProblems ? [`${problems.length - shownProblems} more`] : [];
     return `wrong output: ${[...problems.slice(0, shownProblems), ...more].join('; ')}`;
   }
   const waiting =
-    problems === null ? `${ofAll(late)} have not come out` : 'the output that your check expects is missing';
+    problems === null
+      ? `${ofAll(late)} have not come out`
+      : 'the output that your check function expects is missing';
   const pending =
     (problems?.length ?? late) === 0
-      ? 'nothing is missing, but the output was not read to its end'
-      : `${waiting}, and may still come`;
-  const copies = `${ofAll(duplicated)} ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
+      ? 'nothing is missing, but the output topic was not read to the end'
+      : `${waiting}, but may still arrive`;
+  const copies = `${ofAll(duplicated)} came out ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
   const findings = [
-    ...(state === 'stuck' ? [`stuck: its output has stopped, and ${waiting}`] : []),
+    ...(state === 'stuck' ? [`stuck: the pipeline stopped producing output, and ${waiting}`] : []),
     ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
     ...(defect ? [`wrong output: ${ofAll(malformed)} came out ${defectPhrases[defect]}`] : []),
     ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs, fault)}`] : []),
     ...(duplicated > 0 ? [lost === 0 && !defect ? `at least once: ${copies}` : copies] : []),
     ...(reordered && !pipeline.anyOrder
-      ? [`out of order: ${ofAll(reordered)} behind a later one of their key`]
+      ? [`out of order: ${ofAll(reordered)} came out after a later input with the same key`]
       : []),
     ...(aborted
       ? [
@@ -50,7 +52,11 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
       : []),
   ];
   const order =
-    reordered === 0 ? ', each key in order' : reordered === null ? ', order not checked' : ', in any order';
+    reordered === 0
+      ? ', in order for each key'
+      : reordered === null
+        ? ', order not checked'
+        : ', in any order';
   return findings.join('; ') || `exactly once in this run: ${pluralize(inputs, 'input')}${order}`;
 }
 
@@ -71,7 +77,7 @@ function describePeriod(
       ? `${formatDuration(ms)} after the start`
       : `${formatDuration(Math.abs(ms - faultAtMs))} ${ms < faultAtMs ? 'before' : 'after'} ${fault}`,
   );
-  return from === to ? `sent ${from}` : `all sent from ${from} to ${to}`;
+  return from === to ? `sent ${from}` : `all sent between ${from} and ${to}`;
 }
 
 /** None without a pipeline. */

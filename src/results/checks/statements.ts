@@ -20,7 +20,7 @@ export const statements = {
     title: 'No group lost unread records',
     subject: 'unread records',
     advice:
-      'Let all groups catch up before you delete records or lower a retention. If the loss is intended, name the group or the topic with --allow.',
+      'Let all consumer groups catch up before you delete records or reduce the retention. If the loss is intended, pass the name of the group or topic to --allow.',
   },
   'new-clients': {
     title: 'New clients can connect',
@@ -29,7 +29,7 @@ export const statements = {
       'Repair the credentials, certificates or listeners now: running applications will fail as soon as they reconnect.',
   },
   'permissions-kept': {
-    title: 'No permission was withdrawn for a time',
+    title: 'No permission was temporarily revoked',
     subject: 'ACLs',
     advice: 'Add new ACLs before you delete old ones, and check that the applications have recovered.',
   },
@@ -40,10 +40,10 @@ export const statements = {
       'Wait until there are no under-replicated partitions before you stop the next broker; an open port is not enough. If the overlap is intended, add --allow overlapping-restarts.',
   },
   'groups-resume': {
-    title: 'Your consumer groups resumed where they were',
+    title: 'Your consumer groups resumed where they left off',
     subject: 'your consumer groups',
     advice:
-      'Check the logs and the offsets of these consumers. If a group was meant to stop or to be reset, name it with --allow.',
+      'Check the logs and the offsets of these consumers. If you meant to stop or reset a group, pass its name to --allow.',
   },
   latency: {
     title: 'Writes as fast as before',
@@ -51,7 +51,7 @@ export const statements = {
     advice:
       'Look for a changed replication setting, a quota or a slow broker. To accept the latency, add --allow latency.',
   },
-  'leader-spread': { title: 'Leaders spread as before', subject: 'the spread of leaders' },
+  'leader-spread': { title: 'Leaders distributed as before', subject: 'the distribution of leaders' },
   'brokers-measured': {
     title: 'Every broker that leads your partitions was measured',
     subject: 'new brokers',
@@ -69,12 +69,12 @@ export function checkStatement(name: StatementName, findings: readonly Finding[]
     const texts = list(wanted).map(({ text }) => text);
     const more = texts.length - mostPhrases;
     return more > 1
-      ? [...texts.slice(0, mostPhrases), `and ${more} more such cases, which the report lists`]
+      ? [...texts.slice(0, mostPhrases), `and ${more} more, which are listed in the report`]
       : texts;
   };
   const gaps =
     own.length === 0
-      ? [{ subject, reason: 'the watch did not get that far' }]
+      ? [{ subject, reason: 'the watch ended before this check' }]
       : list('not-checked').map(({ text, reason = '' }) => ({ subject: text, reason }));
   const [failures, doubts] = [phrase('broken'), phrase('unknown')];
   const isProved = own.length > 0 && own.every(({ state }) => state === 'proved');

@@ -13,9 +13,12 @@ export function checkTopics(run: MeasuredRun): Check {
   const advice = 'Give each topic more replicas than its min.insync.replicas, and rehearse again.';
   if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures, advice };
   if (replicationFactor === undefined) return { title, passed: null, finding: 'unknown' };
-  const yours = run.otherTopics === null ? 'yours were not rehearsed (--topics)' : 'and all of yours';
-  const finding = `the test topic, with ${replicationFactor} replicas, of which writes need ${minIsr}; ${yours}`;
-  const gaps = run.otherTopics === null ? [{ subject: 'your topics', reason: 'there was no --topics' }] : [];
+  const yours =
+    run.otherTopics === null
+      ? 'your own topics were not rehearsed (see --topics)'
+      : 'all of your topics, too';
+  const finding = `the test topic (${replicationFactor} replicas, min.insync.replicas=${minIsr}); ${yours}`;
+  const gaps = run.otherTopics === null ? [{ subject: 'your topics', reason: '--topics was not given' }] : [];
   return { title, passed: true, finding, gaps };
 }
 
@@ -24,23 +27,23 @@ function findMeasuredTopic(run: MeasuredRun): string[] {
   const { produce, workload } = run;
   const { replicationFactor, minIsr } = workload;
   const longest = findLongestOutage(produce);
-  const here = longest === null ? '' : `, here for ${formatWindow(longest)}`;
+  const here = longest === null ? '' : ` (measured: ${formatWindow(longest)})`;
   return [
     replicationFactor === 1
-      ? `default.replication.factor=1 gives topics one replica, and nobody can use them while its broker restarts${here}`
-      : `min.insync.replicas=${minIsr} needs all ${replicationFactor} replicas of a topic, so each restart of a broker stops writes${here}`,
+      ? `default.replication.factor=1 gives each topic a single replica, so it is offline while its broker restarts${here}`
+      : `min.insync.replicas=${minIsr} requires all ${replicationFactor} replicas of a topic, so every broker restart blocks writes${here}`,
   ];
 }
 
-/** One phrase for each cause: "legacy: 1 replica, so offline at each restart of its broker, here for up to 15.0 s". */
+/** One phrase for each cause: "legacy: only 1 replica, so it is offline whenever its broker restarts (measured: up to 15.0 s)". */
 export function describeFragileTopics(topics: readonly Topic[]): string[] {
   const describeCause = ({ replicationFactor, minIsr }: Topic) =>
     replicationFactor === 1
-      ? '1 replica, so offline at each restart of its broker'
-      : `${minIsr} of ${replicationFactor} replicas needed, so no writes at each restart of a broker`;
+      ? 'only 1 replica, so it is offline whenever its broker restarts'
+      : `writes require ${minIsr} of ${replicationFactor} replicas, so every broker restart blocks them`;
   return [...Map.groupBy(topics, describeCause)].map(([cause, same]) => {
     const longestMs = Math.max(...same.map(getOutageMs));
     const names = shortenList(same.map(({ topic }) => topic).join(', '));
-    return `${names}: ${cause}, here for up to ${formatDuration(longestMs)}`;
+    return `${names}: ${cause} (measured: up to ${formatDuration(longestMs)})`;
   });
 }

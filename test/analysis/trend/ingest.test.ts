@@ -187,7 +187,9 @@ test('skips damaged folders with one message each, and reads them once they are 
   expect(messages[0]).toMatch(
     /^skipped: .*results\/a\/kill-leader\/kraft-3\.9\.2-1\/run\.json cannot be read: /,
   );
-  expect(messages[1]).toMatch(/^skipped: .*results\/c\/suite\.json is damaged, or of another version: /);
+  expect(messages[1]).toMatch(
+    /^skipped: .*results\/c\/suite\.json is damaged, or was written by an incompatible version: /,
+  );
   expect(await runs()).toEqual(theThree.slice(2));
   twoNights();
   await ingestAll(results, file);
