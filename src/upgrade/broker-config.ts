@@ -83,7 +83,7 @@ export function readBrokerConfig(
   config.replaced.push(...Object.keys(fitted));
   const settings = Object.entries({ ...written, ...fitted });
   if (!settings.some(([key]) => reservedKafkaKeys.has(key) || isKnown(key))) {
-    throw new UsageError('the file has no setting of Kafka, such as num.io.threads=16');
+    throw new UsageError('the file contains no Kafka settings, such as num.io.threads=16');
   }
   const security = findSecurity(Object.fromEntries(settings));
   if (security !== undefined) config.security = security;
@@ -156,7 +156,9 @@ function keepMinIsr(written: Readonly<Record<string, string>>, hasFile: boolean)
   const isAtRisk = !hasFile || (minIsr > 1 && minIsr < replicas);
   const value = hasFile ? `=${minIsr}` : '';
   return isAtRisk
-    ? [`set min.insync.replicas${value} for all brokers, or the feature upgrade may lower it to 1`]
+    ? [
+        `set min.insync.replicas${value} as a cluster-wide dynamic default, or the feature upgrade may lower it to 1`,
+      ]
     : [];
 }
 
@@ -165,7 +167,7 @@ function keepReporter(written: Readonly<Record<string, string>>): string[] {
   const isOverridden = reporters !== undefined && !reporters.includes(jmxReporter);
   return isOverridden
     ? [
-        `add ${jmxReporter} to metric.reporters, or raft-metrics, socket-server-metrics and others are missing in JMX`,
+        `add ${jmxReporter} to metric.reporters, or raft-metrics, socket-server-metrics and other metrics will be missing from JMX`,
       ]
     : [];
 }

@@ -63,7 +63,7 @@ export async function waitForLogLine(
       }
       await sleep(pollMs, undefined, { signal: anyEnd }).catch(() => {});
     }
-    throw new EnvironmentError(`${node.name} has not logged it`);
+    throw new EnvironmentError(`${node.name} has not logged the expected line`);
   };
   try {
     return await Promise.any(nodes.map(findLine));
@@ -117,7 +117,8 @@ export async function findRefusedNode(context: UpgradeContext): Promise<string |
     /principal=(User:[^,]+), listenerName=.*\n.*\b(?:AuthorizerNotReady|ClusterAuthorization)Exception/;
   const user = (await readControllerLogs(context)).map((log) => refused.exec(log)?.[1]).find(Boolean);
   return (
-    user && `the controllers refuse the requests of ${user}; add it to the super.users of the controllers`
+    user &&
+    `the controllers reject requests from ${user}; add this principal to super.users on the controllers`
   );
 }
 
@@ -173,7 +174,7 @@ export async function verifyDualWrite(
     );
     await waitOrThrow(
       async () => (await hasZnode(cluster, `/brokers/topics/${dualWriteTest}`)) === (change === 'create'),
-      `Kafka ${change}d a topic, but ZooKeeper did not within ${withinMs / 1_000} s`,
+      `Kafka ${change}d a topic, but the change did not reach ZooKeeper within ${withinMs / 1_000} s`,
     );
   };
   try {

@@ -62,7 +62,7 @@ const phases: Record<
   ],
 
   async 'migration-mode'(context, limit, restart) {
-    await restart('broker', 'both', 'runs in migration mode');
+    await restart('broker', 'both', 'is running in migration mode');
     const options = { ...limit, findCause: () => findMissingBrokers(context) };
     const brokers = findNodes(context.cluster.topology, 'broker').length;
     return [
@@ -85,7 +85,7 @@ const phases: Record<
   ],
 
   async 'kraft-brokers'(context, limit, restart) {
-    await restart('broker', 'quorum', 'runs in KRaft mode');
+    await restart('broker', 'quorum', 'is running in KRaft mode');
     const started = findNodes(context.cluster.topology, 'broker').map((node) =>
       waitForLogLine(context, /started \(kafka\.server\.KafkaRaftServer\)/, { ...limit, nodes: [node] }),
     );
@@ -96,7 +96,7 @@ const phases: Record<
   },
 
   async finalized(context, limit, restart) {
-    await restart('controller', 'quorum', 'runs without ZooKeeper');
+    await restart('controller', 'quorum', 'is running without ZooKeeper');
     const evidence = [
       await waitForLogLine(context, /Completing the ZK migration/, limit),
       await waitForMetric(context, 'ZkMigrationState', states.postMigration, limit),

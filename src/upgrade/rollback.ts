@@ -49,7 +49,7 @@ export async function rollBackToZooKeeper(context: UpgradeContext, phase: Revers
     await deleteZnode(cluster, '/controller');
     await deleteZnode(cluster, '/migration');
   }
-  await restart(findBrokers('both'), 'zookeeper', 'runs without migration settings');
+  await restart(findBrokers('both'), 'zookeeper', 'is running without migration settings');
 
   const controller = await waitForElection(context);
   await waitUntilInSync(context, 'the rollback');

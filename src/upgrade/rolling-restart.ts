@@ -128,6 +128,6 @@ async function findOutOfSync(
     return outOfSync?.length === 0;
   };
   if (await waitUntil(isInSync, { atMostMs, forMs: inSyncForMs, pollMs, signal })) return undefined;
-  const partitions = outOfSync?.slice(0, 3).join(', ') ?? 'no broker answers metadata requests';
+  const partitions = outOfSync?.slice(0, 3).join(', ') ?? 'no broker responds to metadata requests';
   return `replicas still out of sync ${atMostMs / 1_000} s after ${event}: ${partitions}`;
 }

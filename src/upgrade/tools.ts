@@ -52,7 +52,7 @@ export async function runCommand(
     if (exitCode === 0) return printed;
     if (/Could not find or load main class/.test(printed)) continue;
     const lastLines = printed.trim().split('\n').slice(-3).join(' ');
-    throw new EnvironmentError(`${typed} failed with status ${exitCode}: ${lastLines}`);
+    throw new EnvironmentError(`${typed} failed with exit status ${exitCode}: ${lastLines}`);
   }
-  throw new EnvironmentError(`${node.name} has no ${tool}`);
+  throw new EnvironmentError(`${tool} was not found on ${node.name}`);
 }

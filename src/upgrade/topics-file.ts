@@ -46,11 +46,11 @@ const topicSchema = z.strictObject(
     config: z
       .preprocess(
         (value) => (value === '' ? {} : value),
-        z.record(z.string(), z.string('must be a single value'), 'must be keys with values'),
+        z.record(z.string(), z.string('must be a single value'), 'must be a map of keys and values'),
       )
       .default({}),
   },
-  'not a topic {name, partitions, replicationFactor, config}',
+  'expected a topic in the form {name, partitions, replicationFactor, config}',
 );
 
 interface LocatedTopic extends TopicSpec {
@@ -70,10 +70,10 @@ export function readTopics(text: string): TopicSpec[] {
   const lines = new Map<string, number>();
   for (const { name, line } of topics) {
     const first = lines.get(name);
-    if (first !== undefined) throw lineError(line, `topic ${name} is already in line ${first}`);
+    if (first !== undefined) throw lineError(line, `topic ${name} is already defined on line ${first}`);
     lines.set(name, line);
   }
-  if (topics.length === 0) throw new UsageError(`the file has no topics: it must be ${formats}`);
+  if (topics.length === 0) throw new UsageError(`the file contains no topics: it must be ${formats}`);
   return topics.map(({ line, ...topic }) => topic);
 }
 
@@ -88,7 +88,8 @@ function readDescription(text: string): LocatedTopic[] {
     if (content === '' || isOther) return [];
     const line = index + 1;
     const found = topicLine.exec(content.replace(markedForDeletion, ''))?.groups;
-    if (found === undefined) throw lineError(line, 'not a line of kafka-topics.sh --describe');
+    if (found === undefined)
+      throw lineError(line, 'this line does not look like output of kafka-topics.sh --describe');
     if (markedForDeletion.test(content)) return [];
     const { configs, ...fields } = found;
     const topic = topicSchema.safeParse({ ...fields, config: readConfigs(configs!.trim(), line) });
@@ -129,7 +130,7 @@ function readList(text: string): LocatedTopic[] {
     // Unresolved aliases are no syntax errors.
     throw new UsageError((error as Error).message);
   }
-  if (!Array.isArray(data)) throw lineError(1, `not ${formats}`);
+  if (!Array.isArray(data)) throw lineError(1, `expected ${formats}`);
   return data.map((item, index) => {
     const topic = topicSchema.safeParse(item, { reportInput: true });
     if (topic.success) return { ...topic.data, line: findLine([index]) };
@@ -139,7 +140,7 @@ function readList(text: string): LocatedTopic[] {
 }
 
 function describeIssue(issue: z.core.$ZodIssue): string {
-  if (issue.code === 'unrecognized_keys') return `unknown field of a topic: ${issue.keys.join(', ')}`;
+  if (issue.code === 'unrecognized_keys') return `unknown topic field: ${issue.keys.join(', ')}`;
   if (issue.path.length === 0) return issue.message;
   const isMissing = issue.code === 'invalid_type' && issue.input === undefined;
   return `${issue.path.join('.')} ${isMissing ? 'is missing' : issue.message}`;

@@ -159,7 +159,7 @@ describe('a broker configuration file', () => {
   test.each(['KAFKA_NUM_IO_THREADS=16', '# only a comment', '{"a": 1}'])(
     'is refused without settings: %s',
     (text) => {
-      const why = 'the file has no setting of Kafka, such as num.io.threads=16';
+      const why = 'the file contains no Kafka settings, such as num.io.threads=16';
       expect(() => readBrokerConfig(text, known)).toThrow(new UsageError(why));
       expect(() => readBrokerConfig(text)).toThrow(new UsageError(why));
     },
@@ -194,7 +194,7 @@ test('metric reporters need a new entry from Kafka 4 on', () => {
   const upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' } as const;
   const own = { 'metric.reporters': 'com.example.Reporter' };
   expect(findPreparations(own, upgrade)).toEqual([
-    'add org.apache.kafka.common.metrics.JmxReporter to metric.reporters, or raft-metrics, socket-server-metrics and others are missing in JMX',
+    'add org.apache.kafka.common.metrics.JmxReporter to metric.reporters, or raft-metrics, socket-server-metrics and other metrics will be missing from JMX',
   ]);
   const both = { 'metric.reporters': 'com.example.Reporter,org.apache.kafka.common.metrics.JmxReporter' };
   expect([findPreparations(both, upgrade), findPreparations({}, upgrade)]).toEqual([[], []]);
@@ -204,7 +204,7 @@ test('metric reporters need a new entry from Kafka 4 on', () => {
 test('the minimum of in-sync replicas has to be set for all brokers, before Kafka takes it from the controllers', () => {
   const upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' } as const;
   const file = { 'default.replication.factor': '3', 'min.insync.replicas': '2' };
-  const phrase = 'for all brokers, or the feature upgrade may lower it to 1';
+  const phrase = 'as a cluster-wide dynamic default, or the feature upgrade may lower it to 1';
   expect(findPreparations(file, upgrade)).toEqual([`set min.insync.replicas=2 ${phrase}`]);
   expect(findPreparations({}, upgrade, false)).toEqual([`set min.insync.replicas ${phrase}`]);
   const harmless = [

@@ -62,19 +62,19 @@ describe('verifyDualWrite', () => {
     [
       'ZooKeeper does not create the topic',
       [{}],
-      'Kafka created a topic, but ZooKeeper did not within 10 s',
+      'Kafka created a topic, but the change did not reach ZooKeeper within 10 s',
       ['create', 'close'],
     ],
     [
       'ZooKeeper does not delete the topic',
       [{ created: 0 }],
-      'Kafka deleted a topic, but ZooKeeper did not within 10 s',
+      'Kafka deleted a topic, but the change did not reach ZooKeeper within 10 s',
       ['create', 'delete', 'close'],
     ],
     [
       'ZooKeeper creates the topic too late',
       [{ created: 11_000, deleted: 0 }],
-      'Kafka created a topic, but ZooKeeper did not within 10 s',
+      'Kafka created a topic, but the change did not reach ZooKeeper within 10 s',
       ['create', 'close'],
     ],
   ])('fails if %s, and closes its connections', async (_, given, message, operations) => {

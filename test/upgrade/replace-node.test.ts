@@ -77,9 +77,9 @@ test('in a static quorum, the new controller gets the id, and the leader restart
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --replication, until the Lag of 103 is 1 or less",
       "on controller-2: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --replication, until the Lag of 102 is 1 or less",
-      "on broker-1, broker-2, broker-3, one after the other: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
-      "on broker-1, broker-2, broker-3, one after the other: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
-      "on broker-1, broker-2, broker-3, one after the other: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
+      "on broker-1, broker-2, broker-3, one at a time: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
+      "on broker-1, broker-2, broker-3, one at a time: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
+      "on broker-1, broker-2, broker-3, one at a time: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
       "on controller-1: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --replication, until the Lag of 101 is 1 or less",
     ]

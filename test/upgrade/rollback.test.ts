@@ -108,7 +108,7 @@ describe('rollBackToZooKeeper', () => {
       if (operation === 'broker-3 → zookeeper') cluster.outOfSync = [];
     };
     await rollBackToZooKeeper(cluster.context, 'dual-write');
-    const result = (n: number) => `broker-${n} runs without migration settings, and`;
+    const result = (n: number) => `broker-${n} is running without migration settings, and`;
     expect(cluster.actions.map(({ detail }) => detail).slice(0, 3)).toEqual([
       `${result(1)} replicas still out of sync 30 s after broker-1 restarted: orders-0`,
       `${result(2)} replicas still out of sync 30 s after broker-2 restarted: orders-0`,
@@ -161,7 +161,7 @@ describe('rollBackToZooKeeper', () => {
       {
         ...common,
         node: 'broker-1',
-        detail: `broker-1 runs without migration settings, ${inSync}`,
+        detail: `broker-1 is running without migration settings, ${inSync}`,
       },
       { ...common, detail: `the KRaft controllers are removed, broker-2 is the controller, ${inSync}` },
     ]);

@@ -13,6 +13,6 @@ test('finds a tool where older releases have it', async () => {
   const broker: Node = { name: 'broker-1', id: 1, roles: ['broker'] };
   expect(await runCommand({ cluster }, broker, commands.moveReplicas, {})).toBe('Successfully started');
   await expect(runCommand({ cluster }, broker, commands.describeTopics, {})).rejects.toThrow(
-    'broker-1 has no kafka-topics.sh',
+    'kafka-topics.sh was not found on broker-1',
   );
 });

@@ -94,7 +94,9 @@ describe('the output of kafka-topics.sh', () => {
     const [head, ...rest] = description(
       topic('a', { 'retention.ms': '1', 'cleanup.policy': 'compact' }),
     ).split('policy');
-    expect(() => readTopics(`${head}\npolicy${rest.join('policy')}`)).toThrow(/^line 2: not a line/);
+    expect(() => readTopics(`${head}\npolicy${rest.join('policy')}`)).toThrow(
+      /^line 2: this line does not look like/,
+    );
   });
 
   test('is read without internal topics and topics marked for deletion', () => {
@@ -108,8 +110,14 @@ describe('the output of kafka-topics.sh', () => {
   });
 
   test.each([
-    ['Topic: a\tPartitionCount: many', 'line 2: not a line of kafka-topics.sh --describe'],
-    ['PartitionCount: 1\tReplicationFactor: 1', 'line 2: not a line of kafka-topics.sh --describe'],
+    [
+      'Topic: a\tPartitionCount: many',
+      'line 2: this line does not look like output of kafka-topics.sh --describe',
+    ],
+    [
+      'PartitionCount: 1\tReplicationFactor: 1',
+      'line 2: this line does not look like output of kafka-topics.sh --describe',
+    ],
     [
       'Topic: b\tPartitionCount: 0\tReplicationFactor: 2\tConfigs: ',
       'line 2: partitions must be a whole number from 1 to 100000',
@@ -118,7 +126,10 @@ describe('the output of kafka-topics.sh', () => {
       'Topic: b\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: nonsense',
       'line 2: "nonsense" is not a setting such as retention.ms=1000',
     ],
-    ['Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: ', 'line 2: topic a is already in line 1'],
+    [
+      'Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: ',
+      'line 2: topic a is already defined on line 1',
+    ],
   ])('is rejected with %j', (line, why) => {
     const first = 'Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: ';
     expect(() => readTopics(`${first}\n${line}\n`)).toThrow(new UsageError(why));
@@ -165,11 +176,11 @@ describe('a list of topics', () => {
   const formats =
     'the output of kafka-topics.sh --describe or a list of {name, partitions, replicationFactor, config}';
   test.each([
-    ['', `line 1: not ${formats}`],
-    ['hello', `line 1: not ${formats}`],
-    ['{"topics": []}', `line 1: not ${formats}`],
-    ['[]', `the file has no topics: it must be ${formats}`],
-    ['- 3', 'line 1: not a topic {name, partitions, replicationFactor, config}'],
+    ['', `line 1: expected ${formats}`],
+    ['hello', `line 1: expected ${formats}`],
+    ['{"topics": []}', `line 1: expected ${formats}`],
+    ['[]', `the file contains no topics: it must be ${formats}`],
+    ['- 3', 'line 1: expected a topic in the form {name, partitions, replicationFactor, config}'],
     ['- name: a\n  partitions: 1', 'line 1: replicationFactor is missing'],
     [
       '- name: a\n  partitions: 1\n  replicationFactor: two',
@@ -186,15 +197,15 @@ describe('a list of topics', () => {
     ],
     [
       '- name: a\n  partitions: 1\n  replicationFactor: 1\n  config: 3',
-      'line 4: config must be keys with values',
+      'line 4: config must be a map of keys and values',
     ],
     [
       '- name: a\n  partitions: 1\n  replicationFactor: 1\n  replicas: 2',
-      'line 1: unknown field of a topic: replicas',
+      'line 1: unknown topic field: replicas',
     ],
     [
       '- { name: a, partitions: 1, replicationFactor: 1 }\n- { name: a, partitions: 2, replicationFactor: 1 }',
-      'line 2: topic a is already in line 1',
+      'line 2: topic a is already defined on line 1',
     ],
     [
       '- name: a\n- [',

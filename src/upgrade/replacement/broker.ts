@@ -27,23 +27,29 @@ export async function replaceBroker(context: UpgradeContext, { dead, spare }: Re
   await runRecorded(
     context,
     spare,
-    `${partitions.length} replicas move to ${spare.name}; the file has every partition of ${dead.name}, such as ${JSON.stringify({ version: 1, partitions: partitions.slice(0, 1) })}`,
+    `${partitions.length} replicas are reassigned to ${spare.name}; the file lists every partition of ${dead.name}, such as ${JSON.stringify({ version: 1, partitions: partitions.slice(0, 1) })}`,
     commands.moveReplicas,
     values,
     files,
   );
   const isMoved = async () =>
     !/still in progress/.test(await runCommand(context, spare, commands.verifyReplicas, values, files));
-  await waitFor(context, `the replicas have not moved to ${spare.name}`, isMoved);
+  await waitFor(context, `the replicas did not move to ${spare.name}`, isMoved);
   await waitUntilInSync(context, `the replicas moved to ${spare.name}`);
   recordAction({
     what: 'replace',
-    detail: `the replicas are on ${spare.name}, and in sync`,
-    command: `on ${spare.name}: ${fillIn(commands.verifyReplicas, values)}, until nothing is in progress`,
+    detail: `the replicas are on ${spare.name} and in sync`,
+    command: `on ${spare.name}: ${fillIn(commands.verifyReplicas, values)}, until no reassignment is in progress`,
   });
   if (cluster.topology.mode === 'zk') return;
-  await runRecorded(context, spare, `the cluster forgets ${dead.name}`, commands.unregisterBroker, {
-    ...values,
-    ID: String(dead.id),
-  });
+  await runRecorded(
+    context,
+    spare,
+    `${dead.name} is unregistered from the cluster`,
+    commands.unregisterBroker,
+    {
+      ...values,
+      ID: String(dead.id),
+    },
+  );
 }

@@ -43,7 +43,7 @@ export async function startSpare(
   recordAction({
     what: 'replace',
     node: spare.name,
-    detail: `${spare.name} runs, with the id ${spare.id}`,
+    detail: `${spare.name} is running with id ${spare.id}`,
     command: `on ${spare.name}: ${steps.join(', then ')}`,
   });
 }
@@ -77,7 +77,7 @@ export async function waitUntilCaughtUp(
   const ids = controllers.map(({ id }) => id).join(' and ');
   context.recordAction({
     what: 'replace',
-    detail: `${names} ${controllers.length === 1 ? 'has' : 'have'} the whole metadata log`,
+    detail: `${names} ${controllers.length === 1 ? 'has' : 'have'} caught up with the metadata log`,
     command: `on ${broker.name}: ${command}, until the Lag of ${ids} is ${acceptedLag} or less`,
   });
 }
@@ -100,7 +100,7 @@ export function parseLags(printed: string): Map<number, number> {
 /** A broker that serves, and its address for commands. */
 export async function findAddress(context: UpgradeContext) {
   const [broker] = await findServing(context, 'broker');
-  if (broker === undefined) throw new EnvironmentError('no broker serves');
+  if (broker === undefined) throw new EnvironmentError('no broker is responding');
   return { broker, values: { 'HOST:9092': addressOf(context, broker, 'replication') } };
 }
 

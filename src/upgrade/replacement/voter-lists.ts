@@ -21,7 +21,11 @@ export async function changeVoterLists(
   // During an election, ZooKeeper servers do not serve. A list without them would make the new one an ensemble of its own, without data.
   const alive = listMembers(cluster, role);
   const serve = async () => (await findServing(context, role)).length === alive.length;
-  await waitFor(context, `${alive.map(({ name }) => name).join(' and ')} did not serve`, serve);
+  await waitFor(
+    context,
+    `${alive.map(({ name }) => name).join(' and ')} did not start serving requests`,
+    serve,
+  );
   if (inKRaft) {
     // The dead one may have confirmed records that only one other controller has. It must not vote again before all others have them.
     await waitUntilCaughtUp(context, alive);
@@ -41,9 +45,9 @@ export async function changeVoterLists(
     : [[...others, ...alive.filter(isLeader)], brokers];
   for (const nodes of groups.filter(({ length }) => length > 0)) {
     const setting = nameSetting(context, nodes[0]!, { dead, spare, voters });
-    const result = `knows ${spare.name}`;
+    const result = `is configured with the address of ${spare.name}`;
     const names = nodes.map(({ name }) => name).join(', ');
-    const command = `on ${names}${nodes.length > 1 ? ', one after the other' : ''}: set ${setting}, then restart`;
+    const command = `on ${names}${nodes.length > 1 ? ', one at a time' : ''}: set ${setting}, then restart`;
     await restartOneByOne(context, nodes, { voters }, { what: 'replace', result, command });
     if (nodes[0]!.roles.includes('controller')) await waitUntilCaughtUp(context, nodes);
   }

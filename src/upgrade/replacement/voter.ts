@@ -23,13 +23,13 @@ export async function replaceVoter(context: UpgradeContext, { dead, spare }: Rep
   const status = await runCommand(context, broker, commands.describeQuorum, values);
   const directory = new RegExp(`"id": ?${dead.id}, "directoryId": ?"([^"]+)"`).exec(status)?.[1];
   if (directory === undefined)
-    throw new EnvironmentError(`${dead.name} is no voter of the quorum: ${status.trim()}`);
+    throw new EnvironmentError(`${dead.name} is not a voter in the quorum: ${status.trim()}`);
   context.recordAction({
     what: 'replace',
     detail: `the data directory of ${dead.name} has the id ${directory}`,
     command: `on ${broker.name}: ${fillIn(commands.describeQuorum, values)}`,
   });
-  await runRecorded(context, broker, `the quorum goes on without ${dead.name}`, commands.removeVoter, {
+  await runRecorded(context, broker, `${dead.name} is removed from the quorum`, commands.removeVoter, {
     ...values,
     DIRECTORY: directory,
     ID: String(dead.id),

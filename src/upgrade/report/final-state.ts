@@ -101,7 +101,7 @@ export function findWrongVersions(execution: Execution): string[] {
     .filter((node) => !unknown.includes(node));
   return [...Map.groupBy(known, (node) => findVersion(node, execution))]
     .filter(([version]) => version !== expected)
-    .map(([version, nodes]) => `${nodes.join(', ')} on Kafka ${version} at the end instead of ${expected}`);
+    .map(([version, nodes]) => `${nodes.join(', ')} ended on Kafka ${version} instead of ${expected}`);
 }
 
 /** Whether the upgrade after a migration did not start. */

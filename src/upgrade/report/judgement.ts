@@ -69,7 +69,7 @@ export function listChecks(execution: Execution, rollbacks: readonly RollbackOpt
     limits: request,
     locate(outage) {
       const step = findStep(outage, steps, run);
-      return step === undefined ? 'outside of the steps' : `during ${step.name}`;
+      return step === undefined ? 'outside any upgrade step' : `during ${step.name}`;
     },
   };
   const isMigration = request.mode === 'zk-to-kraft';
@@ -118,7 +118,9 @@ function describeSuccess({ run, request }: Execution): string[] {
     ...listPipelineChecks(run).map(({ finding }) => `pipeline: ${finding}`),
     writes === null ? 'writes always available' : `writes unavailable for ${formatWindow(writes)}`,
     ...(worst !== undefined && worst.longest.atMostMs > (writes?.atMostMs ?? 0)
-      ? [`a ${worst.client} group received nothing for up to ${formatDuration(worst.longest.atMostMs)}`]
+      ? [
+          `a ${worst.client} consumer group received no records for up to ${formatDuration(worst.longest.atMostMs)}`,
+        ]
       : []),
     ...(request.configuration?.preparations ?? []).map((phrase) => `first ${phrase}`),
   ];

@@ -21,7 +21,7 @@ import type { UpgradeRequest } from './request.ts';
 import { formatRollback, type RollbackOption } from './rollback-cost.ts';
 import { isMigrationStep, nameMissingSteps, nameStep } from './step-names.ts';
 
-const stepAdvice = 'Read the logs of the nodes in the report, remove the cause, and rehearse again.';
+const stepAdvice = 'Read the logs of the nodes in the report, fix the cause, and rehearse again.';
 
 export function checkSteps(execution: Execution): Check {
   const { steps, groups, run } = execution;
@@ -39,14 +39,14 @@ export function checkSteps(execution: Execution): Check {
     : { title, passed: false, finding: failures.join('; '), failures, advice: stepAdvice };
 }
 
-/** "broker-2 to 4.3.1", "phase migration-mode at broker-2", "rollback from copied". */
+/** "broker-2 to 4.3.1", "phase migration-mode on broker-2", "rollback from copied". */
 function nameFailed({ candidates }: FailedStep, request: UpgradeRequest): string {
   const listNames = (names: readonly string[]) => `${names.length > 1 ? 'one of ' : ''}${names.join(', ')}`;
   const first = candidates[0]!;
   if (!isMigrationStep(first)) return listNames(candidates.map((step) => nameStep(step, request)));
   const nodes = candidates.filter(isMigrationStep).flatMap(({ node }) => node ?? []);
   const name = first.what === 'migrate' ? `phase ${first.phase}` : `rollback from ${first.phase}`;
-  return `${name}${nodes.length === 0 ? '' : ` at ${listNames(nodes)}`}`;
+  return `${name}${nodes.length === 0 ? '' : ` on ${listNames(nodes)}`}`;
 }
 
 /** Names missing steps that neither a wrong version nor a missing feature upgrade reveals. */
@@ -138,8 +138,9 @@ export function checkReplicas({ steps }: Execution): Check {
   const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => name);
   if (failed.length > 0) {
     const failures = failed.map((name) => `replicas out of sync after ${name}`);
-    const advice = 'Read the log of that broker in the report: it shows why its replicas did not catch up.';
-    return { title, passed: false, finding: `not after ${failed.join(', ')}`, failures, advice };
+    const advice =
+      'Read the log of the affected broker in the report to see why its replicas did not catch up.';
+    return { title, passed: false, finding: `out of sync after ${failed.join(', ')}`, failures, advice };
   }
   const verified = steps.filter(({ inSync }) => inSync === true).length;
   return {
@@ -147,7 +148,7 @@ export function checkReplicas({ steps }: Execution): Check {
     passed: verified > 0 && verified === steps.length ? true : null,
     finding:
       verified === 0
-        ? 'awaited after each step, but not verified: the run has no timeline'
+        ? 'the run waited for this after each step, but it has no timeline to verify it'
         : `verified after ${verified} of ${pluralize(steps.length, 'step')}`,
   };
 }

@@ -3,8 +3,8 @@ question: >-
 command: report RESULTS
 answer:
   - >-
-    No-go, Kafka 3.9.2 to 4.4.0 in KRaft: min.insync.replicas=3 needs all 3 replicas of a topic, so each restart of a broker stops
-    writes, here for 13.3 to 13.6 s
+    No-go, Kafka 3.9.2 to 4.4.0 in KRaft: min.insync.replicas=3 requires all 3 replicas of a topic, so every broker restart blocks
+    writes (measured: 13.3 to 13.6 s)
   - exit status 1
 reason: >-
   With 3 of 3 replicas required, every restart of a broker stops all writes to its partitions, for as long as it lasts.

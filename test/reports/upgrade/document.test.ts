@@ -77,10 +77,10 @@ describe('upgrade.md', () => {
       | ✓ | Every node on Kafka 4.3.1 at the end | all nodes restarted |
       | ✓ | Features upgraded to the new version | metadata.version from 21 to 29 |
       | ✓ | All replicas in sync after each step | verified after 13 of 13 steps |
-      | ✓ | Cluster healthy at the end | 6 nodes that serve, all in sync |
+      | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
       | – | Topics writable while one broker restarts | unknown |
       | ✓ | Writes available throughout | 4,812 writes acknowledged; unavailable for 700 ms to 1.0 s |
-      | ✓ | Reads available throughout | 4,812 reads answered; unavailable for 600 ms to 1.1 s |
+      | ✓ | Reads available throughout | 4,812 reads succeeded; unavailable for 600 ms to 1.1 s |
       | – | Consumer groups received records throughout | not measured |
       | ✓ | Rollback to Kafka 3.9.2 | after controllers: 3 restarts in 30.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |

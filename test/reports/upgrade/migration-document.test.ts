@@ -58,12 +58,12 @@ describe('the document of a migration', () => {
       | ✓ | New clients can connect | 90 new clients connected |
       | ✓ | All steps completed, in the planned order | 26 steps |
       | ✓ | All brokers on KRaft and ZooKeeper shut down at the end | all phases completed |
-      | – | All replicas in sync after each step | awaited after each step, but not verified: the run has no timeline |
+      | – | All replicas in sync after each step | the run waited for this after each step, but it has no timeline to verify it |
       | ✓ | Topics, configurations, offsets and ACLs unchanged | compared 2 times: 6 topics, 12 configurations, 4 offsets, 3 ACLs |
-      | ✓ | Cluster healthy at the end | 6 nodes that serve, all in sync |
+      | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
       | – | Topics writable while one broker restarts | unknown |
       | ✓ | Writes available throughout | 4,812 writes acknowledged; unavailable for 800 to 900 ms |
-      | ✓ | Reads available throughout | 4,812 reads answered |
+      | ✓ | Reads available throughout | 4,812 reads succeeded |
       | – | Consumer groups received records throughout | not measured |
       | ✓ | Rollback to ZooKeeper | after dual-write: 3 restarts in 32.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |

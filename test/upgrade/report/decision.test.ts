@@ -48,17 +48,17 @@ describe('go', () => {
       'Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes always available',
     );
     expect(headlineOf({ ...request, maxReadOutageMs: 20_000 }, run)).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: reads unavailable for 25.0 s during broker-1 to 4.3.1, limit 20.0 s',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: reads unavailable for 25.0 s during broker-1 to 4.3.1 (limit 20.0 s)',
     );
   });
 
   it('however long a consumer group waited, which the headline says, unless the user has set a limit', () => {
     const run = literalUpgrade({ groups: { kafkajs: availability([window(41_000, 66_000, 65_600)], []) } });
     expect(headlineOf(request, run)).toBe(
-      'Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes always available; a kafkajs group received nothing for up to 66.0 s',
+      'Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes always available; a kafkajs consumer group received no records for up to 66.0 s',
     );
     expect(headlineOf({ ...request, maxGroupWaitMs: 30_000 }, run)).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: a kafkajs group received nothing for 65.6 to 66.0 s during broker-1 to 4.3.1, limit 30.0 s',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: a kafkajs consumer group received no records for 65.6 to 66.0 s during broker-1 to 4.3.1 (limit 30.0 s)',
     );
   });
 
@@ -110,7 +110,7 @@ describe('a long outage of reads', () => {
     expect(findCheck(literalUpgrade())).toMatchObject({ passed: true });
     expect(findCheck(literalUpgrade({ consume }))).toMatchObject({
       passed: false,
-      finding: '4,812 reads answered; unavailable for 65.6 to 66.0 s',
+      finding: '4,812 reads succeeded; unavailable for 65.6 to 66.0 s',
     });
     expect(findCheck(literalUpgrade({ consume }), { maxReadOutageMs: 70_000 })).toMatchObject({
       passed: true,
@@ -128,7 +128,7 @@ describe('a topic that nobody can write to while one broker restarts is a no-go 
       produce: availability([window(41_000, 6_000)], []),
     });
     expect(headlineOf({ ...request, maxOutageMs: 60_000 }, run)).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: min.insync.replicas=3 needs all 3 replicas of a topic, so each restart of a broker stops writes, here for 6.0 s',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: min.insync.replicas=3 requires all 3 replicas of a topic, so every broker restart blocks writes (measured: 6.0 s)',
     );
   });
 
@@ -154,7 +154,7 @@ describe('a topic that nobody can write to while one broker restarts is a no-go 
     };
     const run = literalUpgrade({ otherTopics });
     expect(headlineOf(request, run)).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: payments: 3 of 3 replicas needed, so no writes at each restart of a broker, here for up to 9.0 s; legacy: 1 replica, so offline at each restart of its broker, here for up to 7.0 s',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: payments: writes require 3 of 3 replicas, so every broker restart blocks them (measured: up to 9.0 s); legacy: only 1 replica, so it is offline whenever its broker restarts (measured: up to 7.0 s)',
     );
     // With the same number, the run fails in summary.md and junit.xml.
     expect(getValue(run, 'topics.fragile')).toBe(2);
@@ -173,7 +173,7 @@ describe('no-go', () => {
   it('if writes may have been unavailable for too long', () => {
     const produce = availability([], [window(55_000, 10_001, 9_600)]);
     expect(headlineOf(request, literalUpgrade({ produce }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: writes unavailable for 9.6 to 10.0 s during broker-2 to 4.3.1, limit 10.0 s',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: writes unavailable for 9.6 to 10.0 s during broker-2 to 4.3.1 (limit 10.0 s)',
     );
   });
 
@@ -188,7 +188,7 @@ describe('no-go', () => {
   it('if a node was skipped, which it names', () => {
     const actions = finalized(actionsOf([controllers, '4.3.1'], [['broker-1', 'broker-3'], '4.3.1']));
     expect(headlineOf(request, literalUpgrade({ actions }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: broker-2 on Kafka 3.9.2 at the end instead of 4.3.1',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: broker-2 ended on Kafka 3.9.2 instead of 4.3.1',
     );
   });
 
@@ -227,7 +227,7 @@ describe('no-go', () => {
       { task: 'roll' },
     );
     expect(headlineOf(request, literalUpgrade({ actions, harness, outcome: 'inconclusive' }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: broker-3 to 4.3.1 failed: replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0; broker-2 on Kafka 3.9.2 at the end instead of 4.3.1; features not upgraded',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: broker-3 to 4.3.1 failed: replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0; broker-2 ended on Kafka 3.9.2 instead of 4.3.1; features not upgraded',
     );
   });
 
@@ -290,7 +290,7 @@ describe('inconclusive', () => {
   it('if the test machine was too busy before the first step', () => {
     const produce = availability([window(6_000, 1_200)], []);
     expect(headlineOf(request, literalUpgrade({ harness, produce, outcome: 'inconclusive' }))).toBe(
-      'Inconclusive, Kafka 3.9.2 to 4.3.1 in KRaft: an outage of 1.2 s before the first step: the test machine was too busy',
+      'Inconclusive, Kafka 3.9.2 to 4.3.1 in KRaft: there was an outage of 1.2 s before the first step, because the test machine was too busy',
     );
   });
 
@@ -320,7 +320,7 @@ describe('inconclusive', () => {
   it('if it is unknown whether records were lost', () => {
     const safety = { ...literalUpgrade().safety, lost: null };
     expect(headlineOf(request, literalUpgrade({ safety, outcome: 'inconclusive' }))).toBe(
-      'Inconclusive, Kafka 3.9.2 to 4.3.1 in KRaft: unknown whether acknowledged records were lost',
+      'Inconclusive, Kafka 3.9.2 to 4.3.1 in KRaft: could not check whether acknowledged records were lost',
     );
   });
 });

@@ -124,7 +124,7 @@ describe('a rollback to ZooKeeper', () => {
     const run = literalMigration({ actions: timed([...started, ...rollback]), harness });
     const { reasons, report } = evaluateRehearsal(request, run);
     expect(reasons).toEqual([
-      'phase kraft-brokers at broker-2 failed: broker-2 does not serve',
+      'phase kraft-brokers on broker-2 failed: broker-2 does not serve',
       'the cluster was rolled back to ZooKeeper',
     ]);
     expect(report!.steps.slice(started.length).map(({ name }) => name)).toEqual([
@@ -198,14 +198,14 @@ describe('a migration is a no-go', () => {
     const error = 'replicas still out of sync 120 s after broker-3 restarted';
     const harness = withTrouble(error, 40_000, { task: 'migrate', phase: 'migration-mode' });
     const { reasons, report } = evaluateRehearsal(request, literalMigration({ actions, harness }));
-    expect(reasons[0]).toBe(`phase migration-mode at broker-3 failed: ${error}`);
+    expect(reasons[0]).toBe(`phase migration-mode on broker-3 failed: ${error}`);
     expect(report!.missing).toEqual([
       ...['broker-2 into migration mode', 'broker-3 into migration mode', 'all brokers in migration mode'],
       ...['metadata copied', 'dual write active', 'all brokers on KRaft', 'ZooKeeper shut down'],
     ]);
     const unnamed = withTrouble('the engine is gone', 40_000);
     expect(reasonsOf(request, literalMigration({ actions, harness: unnamed }))[0]).toBe(
-      'phase migration-mode at one of broker-2, broker-3 failed: the engine is gone',
+      'phase migration-mode on one of broker-2, broker-3 failed: the engine is gone',
     );
   });
 
@@ -244,7 +244,7 @@ describe('a migration is a no-go', () => {
       phase: 'finalized',
     });
     expect(reasonsOf(request, literalMigration({ actions, harness }))).toEqual([
-      'phase finalized at controller-3 failed: controller-3 does not serve',
+      'phase finalized on controller-3 failed: controller-3 does not serve',
       'a rollback to ZooKeeper is no longer possible',
     ]);
   });
@@ -357,7 +357,7 @@ describe('a migration is a no-go', () => {
       ({ node, kafka }) => node !== 'broker-2' || kafka === undefined,
     );
     expect(reasonsOf(withUpgrade, literalMigration({ actions }))).toEqual([
-      'broker-2 on Kafka 3.9.2 at the end instead of 4.3.1',
+      'broker-2 ended on Kafka 3.9.2 instead of 4.3.1',
     ]);
   });
 });
