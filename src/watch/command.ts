@@ -31,8 +31,10 @@ export function requireProgram(program: string): void {
     program,
   ]);
   if (found.status === 0 || found.error !== undefined) return;
-  const advice = /\s/.test(program) ? 'write its words without quotes, or use sh -c' : 'is it executable?';
-  throw new UsageError(`there is no program "${program}"; ${advice}`);
+  const advice = /\s/.test(program)
+    ? 'pass the command and its arguments without quotes, or use sh -c'
+    : 'is it executable?';
+  throw new UsageError(`cannot find the program "${program}"; ${advice}`);
 }
 
 /** As the user would type it. */

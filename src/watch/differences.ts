@@ -35,7 +35,7 @@ export function compareStock(
   const losses = [
     ...after.denied
       .filter((part) => !before.denied.includes(part))
-      .map((part) => `${part} cannot be read any more`),
+      .map((part) => `${part} can no longer be read`),
     ...compareInventories(without(expected, isSetByKafka), without(removeGains(was, restored), isSetByKafka)),
     ...findMixedVersions(before, after),
   ].map(explainNewId);

@@ -46,17 +46,18 @@ export async function findCluster(
   const { connections } = admin;
   const requests = await connections.sendToAny(fetchKnownRequests);
   const release = findRelease(requests);
-  if (release === undefined) throw new UsageError(`${first} runs a Kafka that is older than 3.3`);
+  if (release === undefined) throw new UsageError(`${first} runs a Kafka version older than 3.3`);
   await waitUntilStarted(admin, hasQuorum(requests), say);
   const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
   const brokers = metadata.brokers
     .map((each) => ({ id: each.nodeId, server: formatServer(each), rack: each.rack ?? null }))
     .sort((a, b) => a.id - b.id);
-  if (brokers.length === 0) throw new EnvironmentError(`${first} knows no broker yet; try again`);
+  if (brokers.length === 0)
+    throw new EnvironmentError(`${first} does not list any brokers yet; try again shortly`);
   await Promise.all(
     brokers.map(({ id, server }) =>
       connections.send(server, fetchKnownRequests).catch((cause) => {
-        const message = `broker ${id} does not answer at ${server}, the address that it gives to clients of ${first}`;
+        const message = `broker ${id} does not respond at ${server}, the address that it advertises to clients of ${first}`;
         throw new EnvironmentError(message, { cause });
       }),
     ),

@@ -19,10 +19,10 @@ export async function finishInterruptedWatches(say: Say): Promise<void> {
     try {
       await deleteTraces({ bootstrapServers: servers, ...(await readSecurity(clientConfig, say)) }, entry);
       rmSync(path, { force: true });
-      for (const topic of topics) say(`topic ${topic} of an earlier watch is deleted`);
+      for (const topic of topics) say(`deleted topic ${topic}, which an earlier watch left behind`);
     } catch (error) {
       say(
-        `an earlier watch has left a topic at ${servers[0]}: ${(error as Error).message} (to give up, delete ${path})`,
+        `an earlier watch left a topic behind on ${servers[0]}: ${(error as Error).message} (to stop trying to remove it, delete ${path})`,
       );
     }
   }
@@ -43,5 +43,5 @@ async function writeMissingReport(folder: string, say: Say): Promise<void> {
   ];
   writeFileSync(suiteFile, serializeSuite(head, results));
   writeReports(folder, { ...about, results }, { experiments: new Map() });
-  say(`an earlier watch was killed; what it measured until then is in ${report}`);
+  say(`an earlier watch was killed; its measurements up to that point are in ${report}`);
 }

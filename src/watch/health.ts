@@ -37,13 +37,13 @@ export async function rememberHealth(admin: Admin, access: Access, plan: WatchPl
       const name = (ids: readonly number[]) => shortenList(ids.map(nameBroker).join(', '));
       const silent = await findSilent(admin, access, now.brokers);
       return [
-        ...(missing.length === 0 ? [] : [`${name(missing)} not back`]),
-        ...(silent.length === 0 ? [] : [`${name(silent)} not answering`]),
+        ...(missing.length === 0 ? [] : [`${name(missing)} still down`]),
+        ...(silent.length === 0 ? [] : [`${name(silent)} not responding`]),
         ...(quorum === null ? ['no active controller'] : []),
         // In a combined cluster, that is the same node.
         ...lagging
           .filter((id) => ![...missing, ...silent].includes(id))
-          .map((id) => `controller-${id} not back`),
+          .map((id) => `controller-${id} still down or lagging`),
         ...(worse.length === 0 ? [] : [`${pluralize(worse.length, 'partition')} out of sync`]),
       ];
     },
@@ -86,7 +86,7 @@ export function compareHealth(
 
 export function explainSilence(error: Error, access: Access): string {
   const refusal = explainRefusal(error, access);
-  return refusal === undefined ? 'no broker answers' : `the cluster ${refusal}`;
+  return refusal === undefined ? 'no broker responds' : `the cluster ${refusal}`;
 }
 
 /**

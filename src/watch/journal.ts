@@ -28,7 +28,7 @@ export function openWatchJournal(entry: WatchEntry, say: Say): { close(): void }
     writeStateFile(path, { owner: getOwnLabel(), ...entry });
     return { close: () => rmSync(path, { force: true }) };
   } catch (error) {
-    say(`if this program is killed, its topic stays: ${(error as Error).message}`);
+    say(`if kafka-chaos is killed, its test topic will not be cleaned up: ${(error as Error).message}`);
     return { close() {} };
   }
 }

@@ -53,7 +53,7 @@ export interface WatchPlan {
 
 /** As `upgrade` has it. */
 export const usualMaxOutageMs = 10_000;
-export const javaNeedsDocker = 'Java clients run in containers, and "watch" uses no Docker';
+export const javaNeedsDocker = 'Java clients run in containers, and "watch" does not use Docker';
 /** Brokers with much data need minutes to catch up. */
 const usualRecoveryMs = 300_000;
 
@@ -77,7 +77,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const experiment = parseExperiment(
     {
       name: 'watch',
-      shows: 'How a change that somebody else made affected clients.',
+      shows: 'Measures how your own change to the cluster affects clients.',
       topic: { partitions: topic.partitions, replicationFactor: topic.replicationFactor },
       workload: {
         intervalMs,
@@ -118,13 +118,15 @@ export function chooseInterval(
   const perSecond = rate ?? Math.max(partitions, Math.min(usualRate.ofAll, usualRate.ofOne * partitions));
   const intervalMs = Math.max(intervalsMs.shortest, Math.floor((1_000 * partitions) / perSecond));
   if (intervalMs > intervalsMs.longest)
-    throw new UsageError(`each partition needs a record a second; use --rate ${partitions} or more`);
+    throw new UsageError(
+      `each partition needs at least one record per second; use --rate ${partitions} or more`,
+    );
   const [noticedMs, finestMs] = [getThresholdNs(intervalMs) / 1e6, getThresholdNs(0) / 1e6];
   if (maxOutageMs >= noticedMs) return intervalMs;
   if (maxOutageMs < finestMs)
-    throw new UsageError(`outages under ${finestMs} ms cannot be measured; raise --max-outage`);
+    throw new UsageError(`outages shorter than ${finestMs} ms cannot be measured; raise --max-outage`);
   throw new UsageError(
-    `with ${perSecond} records a second, outages under ${formatDuration(noticedMs)} are not noticed; for this --max-outage, use --rate ${Math.ceil((perSecond * noticedMs) / maxOutageMs) + 1}`,
+    `at ${perSecond} records per second, outages shorter than ${formatDuration(noticedMs)} cannot be detected; for this --max-outage, use --rate ${Math.ceil((perSecond * noticedMs) / maxOutageMs) + 1}`,
   );
 }
 
@@ -140,23 +142,23 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
     0,
   );
   const uncovered = shortenList(topic.uncovered.map(nameBroker).join(', '));
-  const ofGroups = 'Read for groups that begin with kafka-chaos-';
+  const ofGroups = 'Read permission on groups with the prefix kafka-chaos-';
   return [
-    `Watching ${pluralize(cluster.brokers.length, 'broker')} with Kafka ${cluster.release}. kafka-chaos breaks nothing.`,
-    `It writes ${Math.round(perSecond)} records of ${payloadBytes} bytes a second to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. Of other topics it reads only metadata and offsets.`,
+    `Watching ${pluralize(cluster.brokers.length, 'broker')} with Kafka ${cluster.release}. kafka-chaos injects no faults.`,
+    `It writes ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
     ...(pipeline === undefined
       ? []
       : [
-          `But for your pipeline, it will ${describePipelineLoad(pipeline)}. These records stay, and reach everybody who reads these topics.`,
+          `To test your pipeline, it will also ${describePipelineLoad(pipeline)}. These records are not deleted, and every consumer of these topics will receive them.`,
         ]),
-    `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read for this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It runs no consumer group of its own: that needs ${ofGroups}.`}`,
+    `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because that would need ${ofGroups}.`}`,
     ...(invisible === ''
       ? []
       : [
-          `The login lacks Describe on all ${invisible}, so it checks only the ${invisible} that it can see.`,
+          `The Kafka user does not have Describe permission on all ${invisible}, so kafka-chaos checks only the ${invisible} that it can see.`,
         ]),
     ...(topic.uncovered.length === 0
       ? []
-      : [`The topic has no leader on ${uncovered}, so outages there can stay unnoticed.`]),
+      : [`No partition of the topic has its leader on ${uncovered}, so outages there may go unnoticed.`]),
   ];
 }

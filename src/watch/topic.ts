@@ -32,10 +32,10 @@ const config = { 'cleanup.policy': 'delete', 'retention.ms': String(7 * 24 * 3_6
 export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: string): Promise<WatchedTopic> {
   const { brokers } = cluster;
   const settings = await ifAllowed(describeConfig(admin, { broker: brokers[0]!.id }));
-  const advice = 'or name an empty topic with --topic';
+  const advice = 'or specify an empty topic with --topic';
   if (settings?.get('delete.topic.enable')?.value === 'false')
     throw new UsageError(
-      `a new topic would stay, because of delete.topic.enable=false; change that, ${advice}`,
+      `a new test topic could not be deleted afterwards, because delete.topic.enable=false; change this setting, ${advice}`,
     );
   const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
   const replicationFactor = Math.min(brokers.length, Math.max(3, usual));
@@ -49,11 +49,11 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
     ...(await findMissing(cluster, name, needed)),
   ];
   if (missing.length > 0) {
-    const lack = describeLack(cluster, missing, 'topics that begin with kafka-chaos-');
-    throw new UsageError(`${lack}; grant that, ${advice}`);
+    const lack = describeLack(cluster, missing, 'topics with the prefix kafka-chaos-');
+    throw new UsageError(`${lack}; grant the missing permissions, ${advice}`);
   }
   if (refusal !== undefined)
-    throw new UsageError(`Kafka refuses the topic ${name} (${refusal}); change that, ${advice}`);
+    throw new UsageError(`Kafka refuses to create the topic ${name} (${refusal}); fix the cause, ${advice}`);
   return { ...topic, isNew: true, mayAddPartitions, firstOffsets: new Map(), uncovered: [] };
 }
 
@@ -73,18 +73,18 @@ export async function inspectNamedTopic(
     throw new UsageError(`there is no topic ${name}; create it with ${cluster.brokers.length} partitions`);
   }
   const refuse = (reason: string) =>
-    new UsageError(`topic ${name} ${reason}; name a topic that nobody else uses`);
+    new UsageError(`topic ${name} ${reason}; specify a topic that nobody else uses`);
   const settings = await ifAllowed(describeConfig(admin, { topic: name }));
   if (settings?.get('cleanup.policy')?.value?.includes('compact')) throw refuse('is compacted');
   const firstOffsets = await endOffsets(admin, name);
   for (const source of await findLeaders(admin, name)) {
     if (await isLastRecordForeign(admin.connections, source, firstOffsets.get(source.partition)!))
-      throw refuse('has records of another program');
+      throw refuse('contains records from another program');
   }
   await sleep(quietForMs);
   const later = await endOffsets(admin, name);
   if ([...later].some(([partition, end]) => end !== firstOffsets.get(partition)))
-    throw refuse('gets records now');
+    throw refuse('is being written to by another producer');
   return {
     name,
     partitions: partitions.length,
@@ -113,4 +113,4 @@ async function findMissing(
 }
 
 const describeLack = ({ access }: FoundCluster, missing: readonly string[], resource: string) =>
-  `${access.login?.username ?? 'this client'} lacks the permission ${missing.join(', ')} for ${resource}`;
+  `${access.login?.username ?? 'this client'} lacks ${missing.join(', ')} permission on ${resource}`;

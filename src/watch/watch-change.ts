@@ -71,7 +71,7 @@ export async function watchChange(
       if (sleptMs > noticeableSleepMs)
         emit({
           kind: 'trouble',
-          what: `this machine slept for ${formatDuration(sleptMs)}, and measured nothing`,
+          what: `this machine was asleep for ${formatDuration(sleptMs)} and measured nothing in that time`,
         });
     },
     async compare() {
@@ -80,7 +80,10 @@ export async function watchChange(
         const after = await takeStock(admin);
         return compareStock(before, after, allowed, await findExpiredGroups(admin, before, after));
       } catch (error) {
-        return { kind: 'trouble', what: `nothing was compared: ${(error as Error).message}` };
+        return {
+          kind: 'trouble',
+          what: `the cluster could not be compared with its state before the change: ${(error as Error).message}`,
+        };
       }
     },
   };

@@ -4,8 +4,10 @@ import { expect, test } from 'vitest';
 import { formatCommand, requireProgram } from '../../src/watch/command.ts';
 
 test('refuses a program that does not exist, before anything begins', () => {
-  expect(() => requireProgram('docker compose restart')).toThrow('write its words without quotes');
-  expect(() => requireProgram('./no-such-script.sh')).toThrow('there is no program');
+  expect(() => requireProgram('docker compose restart')).toThrow(
+    'pass the command and its arguments without quotes',
+  );
+  expect(() => requireProgram('./no-such-script.sh')).toThrow('cannot find the program');
   for (const program of ['sh', 'true', process.execPath]) requireProgram(program);
 });
 

@@ -48,7 +48,7 @@ const withTopic = (replicationFactor: number, minIsr: number, offlineMs: number)
 test('an outage is a go up to the limit, and without a limit', () => {
   expect(judge({ produce: outage(9_000) })).toBe('go');
   expect(judge({ produce: outage(11_000) })).toMatch(
-    /^no-go: writes unavailable for .*11\.0 s at second 4, limit 10\.0 s$/,
+    /^no-go: writes unavailable for .*11\.0 s at 4 s into the change \(limit 10\.0 s\)$/,
   );
   expect(judge({ produce: outage(11_000) }, { maxOutageMs: null })).toBe('go');
   expect(judge({ app: outage(11_000) })).toMatch(/^no-go: your application unavailable/);
@@ -59,7 +59,7 @@ test('a script that has done nothing is no go', () => {
 });
 
 test('a topic with one replica is a no-go however short its outage was, unless the user knows', () => {
-  expect(judge(withTopic(1, 1, 3_000))).toMatch(/^no-go: legacy: 1 replica/);
+  expect(judge(withTopic(1, 1, 3_000))).toMatch(/^no-go: legacy: only 1 replica/);
   expect(judge(withTopic(1, 1, 3_000), { allowed: ['legacy'] })).toBe('go');
   expect(judge(withTopic(1, 1, 3_000), { allowed: ['leg*'] })).toBe('go');
   // Other partitions of this topic were broken before.
@@ -68,7 +68,7 @@ test('a topic with one replica is a no-go however short its outage was, unless t
 
 test('other topics have the limit, too', () => {
   expect(judge(withTopic(3, 2, 3_000))).toBe('go');
-  expect(judge(withTopic(3, 2, 30_000))).toBe('no-go: legacy: no writes for 30.0 s, limit 10.0 s');
+  expect(judge(withTopic(3, 2, 30_000))).toBe('no-go: legacy: no writes for 30.0 s (limit 10.0 s)');
 });
 
 test('in a large cluster, an outage close to the limit cannot be decided', () => {
@@ -112,16 +112,16 @@ function answer(findings: Finding[], run: Partial<Run> = {}) {
 test('a go claims what was proved', () => {
   expect(
     answer([{ statement: 'topic-records', state: 'proved', text: 'no records lost in 4 topics' }])[0],
-  ).toBe('Go: no records lost in 4 topics, healthy at the end, no outage over 10.0 s');
+  ).toBe('Go: no records lost in 4 topics, cluster healthy at the end, no outage over 10.0 s');
 });
 
 test('and names in its first line what was not checked', () => {
-  const reason = 'the login lacks Describe on all topics';
+  const reason = 'the Kafka user does not have Describe permission on all topics';
   expect(
     answer([{ statement: 'topic-records', state: 'not-checked', text: 'your topics', reason }]).slice(0, 3),
   ).toEqual([
     'Go: but not checked: your topics',
-    'Proved: no test records lost, healthy at the end, no outage over 10.0 s',
+    'Proved: no test records lost, cluster healthy at the end, no outage over 10.0 s',
     `Not checked: your topics: ${reason}`,
   ]);
 });

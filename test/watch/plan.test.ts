@@ -10,10 +10,12 @@ test('the load stays at 30 records a second, until each partition gets only one'
 
 test('refuses a limit that the rate could not check, and names a rate that can', () => {
   expect(() => chooseInterval(30, { maxOutageMs: 2_000 })).toThrow(
-    /outages under 5\.0 s are not noticed.*--rate 76/,
+    /outages shorter than 5\.0 s cannot be detected.*--rate 76/,
   );
   expect(5 * chooseInterval(30, { maxOutageMs: 2_000, rate: 76 })).toBeLessThanOrEqual(2_000);
-  expect(() => chooseInterval(3, { maxOutageMs: 100, rate: 500 })).toThrow('under 250 ms cannot be measured');
+  expect(() => chooseInterval(3, { maxOutageMs: 100, rate: 500 })).toThrow(
+    'shorter than 250 ms cannot be measured',
+  );
   expect(() => chooseInterval(9, { rate: 3 })).toThrow('--rate 9 or more');
 });
 

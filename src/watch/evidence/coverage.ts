@@ -117,7 +117,7 @@ export function coverBrokers(
 }
 
 function explainUncovered({ topic }: WatchPlan): string {
-  const cause = 'the test topic has no leader there';
-  if (!topic.isNew) return `${cause}; give topic ${topic.name} one on each broker`;
-  return topic.mayAddPartitions ? cause : `${cause}; grant Alter on topics that begin with kafka-chaos-`;
+  const cause = 'no partition of the test topic has its leader there';
+  if (!topic.isNew) return `${cause}; give topic ${topic.name} a partition leader on every broker`;
+  return topic.mayAddPartitions ? cause : `${cause}; grant Alter on topics with the prefix kafka-chaos-`;
 }

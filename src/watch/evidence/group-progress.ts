@@ -98,14 +98,17 @@ export function trackGroupProgress(
     const waiting = `${pluralize(lag, 'record')} waiting`;
     if (hasLostMembers(group)) {
       // A job that has finished looks the same as a dead consumer of a quiet topic.
-      const text = `group ${name} had members and has none`;
+      const text = `group ${name} lost all of its members`;
       return lag > 0 ? { state: 'broken', text: `${text}, with ${waiting}` } : { state: 'noted', text };
     }
     if (!isStuck(group, sinceNs)) return undefined;
     const silentNs = clock.now() - sinceNs;
     const text = `group ${name} has not committed in the ${formatDuration(silentNs / 1e6)} since the change, with ${waiting}`;
     if (silentNs > 3 * group.intervalNs) return { state: 'broken', text };
-    return { state: 'unknown', text: `${text}; if it commits that seldom, name it with --allow` };
+    return {
+      state: 'unknown',
+      text: `${text}; if it normally commits this rarely, pass its name to --allow`,
+    };
   };
 
   return {

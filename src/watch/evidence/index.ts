@@ -59,7 +59,7 @@ export async function collectEvidence(
   const permissions = await observePermissions(forOffsets);
   const following = [partitions.follow(), offsets.follow(), permissions.follow()].map((observer) =>
     observer.catch(({ message }: Error) => {
-      if (!signal.aborted) emit({ kind: 'trouble', what: `the observer of your topics failed: ${message}` });
+      if (!signal.aborted) emit({ kind: 'trouble', what: `monitoring your topics failed: ${message}` });
     }),
   );
   cleanUp.defer(async () => {
@@ -111,11 +111,15 @@ export async function collectEvidence(
 /** Kafka leaves out what a login may not describe, without an error. */
 function listInvisible({ visible }: WatchPlan): Finding[] {
   const state = 'not-checked';
-  const topics = { state, text: 'your topics', reason: 'the login lacks Describe on all topics' } as const;
+  const topics = {
+    state,
+    text: 'your topics',
+    reason: 'the Kafka user does not have Describe permission on all topics',
+  } as const;
   const groups = {
     state,
     text: 'your consumer groups',
-    reason: 'the login lacks Describe on all groups',
+    reason: 'the Kafka user does not have Describe permission on all groups',
   } as const;
   return [
     ...(visible.allTopics

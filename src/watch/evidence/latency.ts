@@ -69,7 +69,7 @@ export function trackLatency({ clock, report, isWaived }: Scene): Latency {
       const where =
         slower.length === measured ? '' : ` to ${listNames(slower.map(({ broker }) => nameBroker(broker)))}`;
       const [after, was] = [slower[0]!.afterMs, slower[0]!.beforeMs].map(formatDuration);
-      const text = `writes${where} are slower after the change: the median latency is ${after}, was ${was}`;
+      const text = `writes${where} are slower after the change: the median latency rose from ${was} to ${after}`;
       report({ statement, state: isTooSlow() ? 'broken' : 'noted', text });
     },
   };

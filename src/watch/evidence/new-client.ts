@@ -50,7 +50,7 @@ async function connectToAllBrokers(access: Access): Promise<void> {
       .catch((error: Error) => {
         const refusal = explainRefusal(error, access);
         throw refusal === undefined
-          ? new Error(`${name} does not answer`)
+          ? new Error(`${name} does not respond`)
           : new RefusalError(`${name} ${refusal}`);
       });
   };

@@ -24,7 +24,7 @@ export function trackOffsetResets(name: string, first: GroupState, firstNs: numb
     if (jumps.length === 0 || (jumps.length > 1 && !first.hasMembers)) return [];
     if (!last.isSubscriber) {
       const reason =
-        'its offsets moved forward once without a member, as they do after a reset, but also with assign()';
+        'its offsets moved forward once while it had no members, which can mean either an offset reset or a consumer that uses assign()';
       return [{ statement, state: 'not-checked', text: `whether group ${name} skipped records`, reason }];
     }
     const count = pluralize(
@@ -41,7 +41,7 @@ export function trackOffsetResets(name: string, first: GroupState, firstNs: numb
     const { partition, from, to } = rewind;
     // The comparison at the end reports an offset that is lower than before the change.
     if ((last.offsets.get(partition) ?? 0) < (first.offsets.get(partition) ?? 0)) return [];
-    const text = `group ${name} reads records again: its offset of ${partition} went back from ${from} to ${to}`;
+    const text = `group ${name} is reading records again: its offset for ${partition} moved back from ${from} to ${to}`;
     return [{ statement, state: 'broken', text }];
   };
 

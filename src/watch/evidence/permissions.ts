@@ -44,7 +44,7 @@ export async function observePermissions(scene: ConnectedScene): Promise<Permiss
           statement,
           state: 'not-checked',
           text: 'ACLs',
-          reason: 'the login may not describe them',
+          reason: 'no permission to describe them',
         });
       for (const [acl, ms] of withdrawals.longestMs) {
         const text = `ACL ${acl} was ${isDeny(acl) ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
@@ -53,7 +53,12 @@ export async function observePermissions(scene: ConnectedScene): Promise<Permiss
       }
       if (calmPauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
       const text = `ACLs that were missing for less than ${formatDuration(calmPauseMs)}`;
-      report({ statement, state: 'not-checked', text, reason: 'there are too many to read them more often' });
+      report({
+        statement,
+        state: 'not-checked',
+        text,
+        reason: 'there are too many ACLs to poll them more often',
+      });
     },
   };
 }

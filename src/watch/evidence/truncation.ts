@@ -123,7 +123,7 @@ export function trackTruncation({
       }
       const unchecked = unanswered.filter(({ topic }) => !isAllowed(topic)).map(({ name }) => name);
       for (const [wasSeen, names] of Map.groupBy(unchecked, (name) => marks.has(name))) {
-        const reason = wasSeen ? 'no leader answered at the end' : 'offline since before the change';
+        const reason = wasSeen ? 'no leader responded at the end' : 'offline since before the change';
         report({ statement, state: 'not-checked', text: `the records of ${listNames(names)}`, reason });
       }
       const skipped = new Set(unanswered.map(({ name }) => name));

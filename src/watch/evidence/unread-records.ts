@@ -135,13 +135,13 @@ function describeLosses(losses: readonly Loss[]): Finding {
     deleted: { state: 'broken', text: `${groups} lost ${records}: they were deleted` },
     doomed: {
       state: 'broken',
-      text: `${groups} will lose ${records}: they are older than its new retention`,
+      text: `${groups} will lose ${records}: they are older than the topic's new retention time`,
     },
     jumped: { state: 'unknown', text: `${groups} may have lost ${records}: they were deleted` },
     unexplained: {
       state: 'not-checked',
       text: `why ${groups} lost ${records}`,
-      reason: "the topic's own retention may have deleted them, or the change",
+      reason: "they may have been deleted by the topic's normal retention or by the change",
     },
   } as const;
   return { statement: 'unread-records', ...findings[kind] };

@@ -24,7 +24,7 @@ function compareLatency(afterMs: number[], allowed: string[] = []) {
 
 test('writes that stay much slower fail, also on a single broker', () => {
   expect(compareLatency([259, 259, 259])).toEqual([
-    'broken: writes are slower after the change: the median latency is 259 ms, was 8 ms',
+    'broken: writes are slower after the change: the median latency rose from 8 ms to 259 ms',
   ]);
   expect(compareLatency([8, 259, 8])[0]).toMatch(/^broken: writes to broker-2 are slower/);
   expect(compareLatency([259, 259, 259], ['latency'])[0]).toMatch(/^noted/);

@@ -40,10 +40,10 @@ test('a consumer that restarts and resumes is fine', () => {
 test('a group that has lost its members fails if records wait for it', () => {
   const dies = (second: number): [number, boolean] => [upTo(Math.min(second, 5)), second <= 5];
   expect(follow(dies).said).toEqual([
-    'broken: group billing had members and has none, with 639 records waiting',
+    'broken: group billing lost all of its members, with 639 records waiting',
   ]);
   expect(follow((second) => [100, second <= 5], 'job', 0).said).toEqual([
-    'noted: group job had members and has none',
+    'noted: group job lost all of its members',
   ]);
   expect(follow(dies, 'console-consumer-4711').said).toEqual([]);
 });
@@ -64,7 +64,7 @@ test('a group that was never seen to commit is in doubt, if it had kept up until
 
 test('finds a reset to an offset that the group had passed during the watch', () => {
   const restarts = (second: number): [number, boolean] => [second === 31 ? 200 : upTo(second), second !== 31];
-  expect(follow(restarts).said).toEqual([expect.stringMatching(/^broken: .* went back from 400 to 200$/)]);
+  expect(follow(restarts).said).toEqual([expect.stringMatching(/^broken: .* moved back from 400 to 200$/)]);
 });
 
 test('finds a consumer that was stopped, moved forward twice, and started again', () => {
@@ -81,7 +81,7 @@ test('groups that were idle or stuck before are not awaited', () => {
 
 test('finds an offset that went back, although the group has caught up again', () => {
   expect(follow((second) => [second === 6 ? 0 : upTo(second), true]).said).toEqual([
-    'broken: group billing reads records again: its offset of orders-0 went back from 150 to 0',
+    'broken: group billing is reading records again: its offset for orders-0 moved back from 150 to 0',
   ]);
 });
 

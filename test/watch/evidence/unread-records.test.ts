@@ -157,7 +157,7 @@ test('a loss that was allowed is only noted', async () => {
 test('finds records that a lower retention will delete after the watch', async () => {
   const ageMs = (offset: number) => (offset < 1_000 ? hour / 2 : 0);
   expect(await follow([[0, 400]], { ageMs, newRetentionMs: hour / 4 })).toEqual([
-    'broken: group billing will lose 600 unread records of topic orders: they are older than its new retention',
+    "broken: group billing will lose 600 unread records of topic orders: they are older than the topic's new retention time",
   ]);
   expect(await follow([[0, 1_000]], { ageMs, newRetentionMs: hour / 4 })).toEqual([]);
 });
