@@ -55,7 +55,7 @@ async function callWithin(
   const limit = Promise.withResolvers<never>();
   const controller = new AbortController();
   const timer = setTimeout(() => {
-    limit.reject(new Error(`no answer within ${formatDuration(timeoutMs)}`));
+    limit.reject(new Error(`no response within ${formatDuration(timeoutMs)}`));
     controller.abort();
   }, timeoutMs).unref();
   try {

@@ -34,17 +34,17 @@ const maxStarts = 3;
 export async function startProgram(options: ProgramOptions): Promise<{ stop(): Promise<void> }> {
   const { command, health, onLine, onRestart, signal } = options;
   if (!/^https?:$/.test(URL.parse(health)?.protocol ?? ''))
-    throw new UsageError(`"${health}" is no address such as http://127.0.0.1:3000/health`);
+    throw new UsageError(`"${health}" is not a valid URL, such as http://127.0.0.1:3000/health`);
   const { host } = new URL(health);
   // Otherwise, two test files that run at the same time would measure the same program.
   const lock = await tryLock(`program-${host.replaceAll(/[^\w.]/g, '-')}`);
   if (lock === undefined) {
-    throw new UsageError(`another test runs its program at ${host}; give each test file a port of its own`);
+    throw new UsageError(`another test is running its program at ${host}; give each test file its own port`);
   }
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.use(lock);
   if (await answers(health, signal))
-    throw new UsageError(`another program answers at ${health} already; end it first`);
+    throw new UsageError(`another program is already responding at ${health}; stop it first`);
   const files = cleanUp.use(writeClientFiles(options.access));
   let isReady = false;
   const failedStarts: string[] = [];

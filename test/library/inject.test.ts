@@ -69,7 +69,7 @@ describe('inject', () => {
   });
 
   test.each([
-    ['kil', { node: 'broker-1' }, undefined, /"kil" is no fault; did you mean kill/],
+    ['kil', { node: 'broker-1' }, undefined, /"kil" is not a known fault; did you mean kill/],
     ['kill', { node: 'broker-9' }, undefined, /there is no node "broker-9"/],
     ['kill', { leaderOf: 0 }, undefined, /leaderOf needs a topic.*topic: 'orders'/],
     ['kill', { leaderOf: { topic: 'missing', partition: 0 } }, undefined, /there is no topic "missing"/],

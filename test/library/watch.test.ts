@@ -59,7 +59,7 @@ describe('watch', () => {
     const { ok, errors, windows } = await watch.result();
     expect(windows).toMatchObject([{ ongoing: true }]);
     expect(ok).toBe(0);
-    expect(Object.keys(errors)).toEqual(['no answer within 300 ms']);
+    expect(Object.keys(errors)).toEqual(['no response within 300 ms']);
     expect(aborted.length).toBeGreaterThan(0);
   });
 

@@ -87,6 +87,6 @@ test.concurrent('an address that another program uses', async () => {
   const server = createServer((_, response) => response.end('ok')).listen(0, '127.0.0.1');
   await new Promise((done) => server.once('listening', done));
   const { port } = server.address() as AddressInfo;
-  await expect(start('true', port).app).rejects.toThrow(/another program answers at .* already/);
+  await expect(start('true', port).app).rejects.toThrow(/another program is already responding at /);
   server.close();
 });

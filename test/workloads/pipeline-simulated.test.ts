@@ -127,7 +127,7 @@ test.each<[string, Application, RegExp]>([
       write(input);
       if (input.offset % 5 === 0) write(input, 20_000);
     }),
-    /^at least once: 20 of \d+ inputs twice$/,
+    /^at least once: 20 of \d+ inputs came out twice$/,
   ],
   [
     'values become null, and the headers are forwarded',
@@ -187,19 +187,19 @@ test.each<[string, Application, RegExp]>([
 });
 
 test.each<[string, Application, RegExp]>([
-  ['fans out', fanOut, /^before any fault, (\d+) of \1 inputs had several outputs; .* function find/],
+  ['fans out', fanOut, /^before any fault, (\d+) of \1 inputs had several outputs; .* "find" function/],
   [
     'wraps its records',
     ({ value }, { write }) => {
       const { id } = JSON.parse(String(value));
       write(text(`{"before":${id - 1},"after":${id}}`));
     },
-    /^before any fault, .* as in an envelope .* function find/,
+    /^before any fault, .* as in an envelope .* "find" function/,
   ],
   [
     'sends 5 % to a dead-letter topic',
     (input, { write }) => input.offset % 20 === 0 || write(input),
-    /^before any fault, 10 of 20\d inputs did not come out in out within 120 s; .* function leavesOut/,
+    /^before any fault, 10 of 20\d inputs did not appear in out within 120 s; .* "leavesOut" function/,
   ],
 ])('an application that %s is refused before any fault', async (_, application, message) => {
   await expect(judge(application)).rejects.toMatchObject({
@@ -241,5 +241,5 @@ test("the user's check sees a duplicate that comes 20 s later", async () => {
 test("the user's check waits while the pipeline works off a backlog", async () => {
   let backlog = 0;
   const application = changeTo((input, { write }) => write(input, 2_000 * ++backlog));
-  expect(await judge(application, { record: { check } })).toMatch(/^right in this run/);
+  expect(await judge(application, { record: { check } })).toMatch(/^correct in this run/);
 });

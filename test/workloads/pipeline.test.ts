@@ -38,7 +38,7 @@ test("uses the user's functions, and names the one that fails", () => {
   // A real order with a short id is no input.
   expect(format.findInOutput(output('7'))).toEqual([]);
   expect(format.findInOutput(output('null'))).toEqual([]);
-  expect(() => format.findInOutput(output('{'))).toThrow(/^your function find failed: /);
+  expect(() => format.findInOutput(output('{'))).toThrow(/^your "find" function failed: /);
 });
 
 test('a partition is behind until a new input of it has come out, and a row needs each input', () => {

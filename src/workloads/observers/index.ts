@@ -53,7 +53,7 @@ export function startObservers(
     // Observers are awaited only at the end. An unhandled rejection would end the process before.
     observer.catch((error: Error) => {
       if (end.signal.aborted) return;
-      emit({ kind: 'trouble', what: `the observer of ${subject} failed: ${error.message}` });
+      emit({ kind: 'trouble', what: `monitoring of ${subject} failed: ${error.message}` });
     }),
   );
   return {

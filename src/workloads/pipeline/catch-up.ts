@@ -32,7 +32,7 @@ export async function catchUp(parts: PipelineParts): Promise<Ending> {
   const behind = progress.listBehind(first);
   if (state === 'stuck' && !progress.hasAcknowledged(behind))
     throw new EnvironmentError(
-      `${behind.join(', ')} takes no writes, so it is unknown whether it has caught up`,
+      `Kafka accepts no writes to ${behind.join(', ')}, so it is unknown whether the pipeline has caught up`,
     );
   // An inner step can still be stopped for a part of the records.
   const isWhole = async () => progress.listMissing().length === 0 || progress.hasRow(first, inputsInRow);

@@ -62,7 +62,9 @@ export function startInstances(options: InstancesOptions): Instances {
     start();
     const hasJoined = async () => signal.aborted || (await listMembers()).some((id) => !before.has(id));
     if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 })))
-      note('no consumer group got a new member when an instance started, so it may have had no work');
+      note(
+        'no consumer group gained a member when an instance of the application started, so that instance may have been idle',
+      );
   };
   const lastOutput = () => `the last output of "${command}":\n${instances[0]!.lastOutput()}`;
   add();

@@ -99,7 +99,7 @@ export function createRecordFormat(
         const input = describe(number);
         const made = requireSync((functions.create ?? fill)(input));
         const { value, key = input.key, headers, topic = topics[0]! } = { ...made };
-        if (!topics.includes(topic)) throw new Error(`${topic} is no input topic`);
+        if (!topics.includes(topic)) throw new Error(`${topic} is not an input topic`);
         const all = Object.entries({ ...headers, [idHeader]: input.id });
         return {
           topic,
@@ -133,12 +133,12 @@ export function createRecordFormat(
 }
 
 const syncAdvice =
-  'return the result itself, and await what it needs, such as a schema, at the top of the file';
+  'return the result directly, and await anything that it needs, such as a schema, at the top level of the file';
 
 /** @throws UsageError for an async function, whose promise would be taken for its result */
 export function refuseAsyncFunctions(functions: RecordFunctions): void {
   const name = functionNames.find((each) => isAsyncFunction(functions[each]));
-  if (name !== undefined) throw new UsageError(`your function ${name} is async; ${syncAdvice}`);
+  if (name !== undefined) throw new UsageError(`your "${name}" function is async; ${syncAdvice}`);
 }
 
 function requireSync<T>(result: T): T {
@@ -152,7 +152,7 @@ function toBuffer(part: string, bytes: Bytes): Buffer {
   try {
     return Buffer.from(bytes);
   } catch {
-    throw new Error(`the ${part} of its record is neither a string nor bytes`);
+    throw new Error(`the ${part} of the returned record is neither a string nor bytes`);
   }
 }
 
@@ -160,6 +160,6 @@ function blame<T>(name: (typeof functionNames)[number], call: () => T): T {
   try {
     return call();
   } catch (error) {
-    throw new UsageError(`your function ${name} failed: ${(error as Error).message}`);
+    throw new UsageError(`your "${name}" function failed: ${(error as Error).message}`);
   }
 }

@@ -17,9 +17,9 @@ export function validateTemplate(template: string): string | undefined {
   if (wrong === undefined)
     return template.includes('{id}')
       ? undefined
-      : `a record is a template with {id}, such as ${usualTemplate}, or the name of a file`;
+      : `the record must be a template that contains {id}, such as ${usualTemplate}, or the name of a file`;
   const meant = `{${wrong.replaceAll(/[${} ]/g, '').toLowerCase()}}`;
   return meant.match(placeholders)
-    ? `the template has ${wrong}; write ${meant}`
-    : `the template has ${wrong}, but only {id}, {number} and {key} are filled in; write a fixed value, or a function create`;
+    ? `the template contains ${wrong}; use ${meant} instead`
+    : `the template contains ${wrong}, but only {id}, {number} and {key} are filled in; use a fixed value, or write a "create" function`;
 }

@@ -41,9 +41,12 @@ export async function requireTopic(
   );
   const { length } = partitions;
   if (length > maxPartitions)
-    throw new UsageError(`${name} has ${length} partitions; a pipeline's topic can have ${maxPartitions}`);
+    throw new UsageError(
+      `${name} has ${length} partitions, but a pipeline topic can have at most ${maxPartitions}`,
+    );
   if (length > 0) return;
-  if (shape === undefined) throw new UsageError(`there is no topic ${name}, or the login may not see it`);
+  if (shape === undefined)
+    throw new UsageError(`topic ${name} does not exist, or the Kafka user has no permission to describe it`);
   try {
     await admin.createTopic({ name, ...shape, partitions: Math.min(shape.partitions, maxPartitions) });
   } catch (error) {
@@ -60,7 +63,8 @@ export async function openTopic(admin: Admin, name: string): Promise<PipelineTop
       return partitions.length > 0 && partitions;
     };
     const partitions = await waitUntil(findPartitions, { atMostMs: knownWithinMs });
-    if (partitions === false) throw new EnvironmentError(`the brokers do not know the topic ${name}`);
+    if (partitions === false)
+      throw new EnvironmentError(`topic ${name} is missing from the metadata of the brokers`);
     return partitions;
   };
   const findEnds = async () => new Map(await askUntilKnown(async () => [...(await endOffsets(admin, name))]));

@@ -49,11 +49,11 @@ function explainSilence({ inputs, outputs, progress, format }: PipelineParts, wi
   const refusal = inputs.findRefusal();
   if (refusal !== undefined) return `Kafka acknowledged no input ${within}: ${refusal}`;
   if (!outputs.hasAny())
-    return `nothing came out in ${outputs.topic} ${within}; check the topics, and that the application accepts the records`;
-  const backlog = 'If the application works off a backlog, raise --patience or lower --input-rate';
+    return `no output appeared in ${outputs.topic} ${within}; check the topic names, and that the application accepts the input records`;
+  const backlog = 'If the application is working through a backlog, raise --patience or lower --input-rate';
   if (format.check === undefined && !progress.hasAny())
-    return `${outputs.topic} gets records, but none has the id of an input; keep the id in the output, or write a function find. ${backlog}`;
-  return `before any fault, new inputs of some partitions did not come out in ${outputs.topic} ${within}. ${backlog}; if it filters, write a function leavesOut`;
+    return `${outputs.topic} receives records, but none contains the id of an input; keep the id in the output, or write a "find" function (--record). ${backlog}`;
+  return `before any fault, new inputs from some partitions did not appear in ${outputs.topic} ${within}. ${backlog}; if it filters records, write a "leavesOut" function (--record)`;
 }
 
 /**
@@ -73,7 +73,7 @@ export async function learnShape(parts: PipelineParts): Promise<string | undefin
     (await outputs.reachEnd(patienceMs, signal));
   if (!isRead)
     throw new EnvironmentError(
-      `before any fault, ${outputs.topic} cannot be read to its end; look for an open transaction in it`,
+      `before any fault, ${outputs.topic} could not be read to the end; check whether it has an open transaction`,
     );
   const missing = shape.listMissing(sample).length;
   const fanOut = shape.describeFanOut(sample);
@@ -81,8 +81,8 @@ export async function learnShape(parts: PipelineParts): Promise<string | undefin
   if (missing === 0) return fanOut;
   const { count, error } = outputs.unreadable;
   throw new UsageError(
-    `before any fault, ${formatCount(missing)} of ${pluralize(sample.length, 'input')} did not come out in ${outputs.topic} within ${formatDuration(patienceMs)}; ` +
-      'if the application filters them, or sends them to a dead-letter topic, write a function leavesOut (--record). Otherwise it loses records without any fault' +
+    `before any fault, ${formatCount(missing)} of ${pluralize(sample.length, 'input')} did not appear in ${outputs.topic} within ${formatDuration(patienceMs)}; ` +
+      'if the application filters them, or sends them to a dead-letter topic, write a "leavesOut" function (--record). Otherwise, the application loses records even without a fault' +
       (count === 0 ? '' : `. For ${pluralize(count, 'record')}, ${(error as Error).message}`),
   );
 }

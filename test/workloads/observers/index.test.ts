@@ -42,7 +42,7 @@ test('reports a failed observer, and keeps the others running', async () => {
   const troubles = events.flatMap((event) => (event.kind === 'trouble' ? [event.what] : []));
   // The log observer retries.
   expect(troubles).toEqual([
-    'the observer of processes failed: the engine refused it',
-    expect.stringMatching(/^the observer of other topics failed: Connection to 127.0.0.1:9 failed/),
+    'monitoring of processes failed: the engine refused it',
+    expect.stringMatching(/^monitoring of other topics failed: Connection to 127.0.0.1:9 failed/),
   ]);
 });
