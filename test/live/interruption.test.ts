@@ -100,9 +100,11 @@ test.runIf(process.getuid?.() === 0)(
     expect(first!.outcome).toMatch(/^(passed|inconclusive)$/);
     expect(rest.map(({ outcome }) => outcome)).toEqual(['not run', 'not run']);
     expect(rest[0]!.reason).toMatch(/no space left on device/);
-    expect(rest[1]!.reason).toMatch(/^the disk of the results is full \(quick-kill\/.*-2\)$/);
+    expect(rest[1]!.reason).toMatch(/^the disk that holds the results is full \(quick-kill\/.*-2\)$/);
     for (const report of ['summary.md', 'junit.xml']) {
-      expect(readFileSync(join(out, report), 'utf8'), report).toContain('the disk of the results is full');
+      expect(readFileSync(join(out, report), 'utf8'), report).toContain(
+        'the disk that holds the results is full',
+      );
     }
     expect(readFileSync(join(out, 'report.html'), 'utf8')).toMatch(/<\/html>\s*$/);
     expect(await listResources()).toEqual([]);

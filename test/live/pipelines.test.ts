@@ -57,9 +57,9 @@ test('each planted error is found, and a correct pipeline raises no alarm', asyn
     [correct, commitsFirst, outside, readsAborted, parallel, counts].map((each) => each.result()),
   );
   expect(results.map(({ answer }) => answer)).toEqual([
-    expect.stringMatching(/^exactly once in this run: [\d,]+ inputs, each key in order$/),
-    expect.stringMatching(/^\d+ of [\d,]+ inputs lost, all sent from/),
-    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs twice$/),
+    expect.stringMatching(/^exactly once in this run: [\d,]+ inputs, in order for each key$/),
+    expect.stringMatching(/^\d+ of [\d,]+ inputs lost, all sent between/),
+    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs came out twice$/),
     expect.stringMatching(/^3 inputs of an aborted transaction came out/),
     expect.stringMatching(/^out of order: /),
     expect.stringMatching(/^wrong output: key-[\d-]+: \d+ instead of \d+/),
@@ -79,7 +79,7 @@ test('a duplicate that comes seconds after the last output is found, and so are 
 
   const results = await Promise.all(pipelines.map((each) => each.result()));
   expect(results.map(({ answer }) => answer)).toEqual([
-    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs twice$/),
+    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs came out twice$/),
     expect.stringMatching(/^wrong output: \d+ of [\d,]+ inputs came out with an empty value$/),
   ]);
 });
@@ -94,7 +94,7 @@ test('the warm-up names the function that describes an application, and that fun
     start('fans-out', quick),
     start('envelope', quick),
     expect(start('dead-letters', quick)).rejects.toThrow(
-      /^before any fault, \d+ of \d+ inputs did not come out .* write a function leavesOut/,
+      /^before any fault, \d+ of \d+ inputs did not appear .* write a "leavesOut" function/,
     ),
   ]);
   await cluster.reset();
@@ -108,8 +108,8 @@ test('the warm-up names the function that describes an application, and that fun
     .map(([warning]) => String(warning))
     .filter((text) => text.startsWith('pipeline'));
   expect(said.sort()).toEqual([
-    expect.stringMatching(/^pipeline envelope-out: .* as in an envelope .* write a function find/),
-    expect.stringMatching(/^pipeline fans-out-out: .* had several outputs; .* write a function find/),
+    expect.stringMatching(/^pipeline envelope-out: .* as in an envelope .* write a "find" function/),
+    expect.stringMatching(/^pipeline fans-out-out: .* had several outputs; .* write a "find" function/),
   ]);
   for (const { answer } of await Promise.all(described.map((each) => each.result())))
     expect(answer).toMatch(/^exactly once in this run/);

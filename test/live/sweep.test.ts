@@ -48,7 +48,7 @@ test('resumes after kill -9 without repeating finished runs', async () => {
 
   const [first, second, third] = runsOf(results, refused).map(({ reason }) => reason);
   for (const reason of [first, second]) expect(reason).toMatch(/num\.network\.threads/);
-  expect(third).toMatch(/^no run works with broker:num\.network\.threads=0: /);
+  expect(third).toMatch(/^no run could be completed with broker:num\.network\.threads=0: /);
   expect(stdout).toContain('3 not run');
   expect(status).toBe(2);
   expect(await listResources()).toEqual([]);

@@ -19,7 +19,7 @@ test.each([
   await program.says(/warming up/);
   const client = startImpatientClient(await bootstrapServers(), { everyMs: 100, giveUpAfterMs: 2_000 });
   // Replicas cannot be compared while somebody writes.
-  await program.says(/watching the healthy cluster/);
+  await program.says(/measuring after the recovery/);
   const felt = (await client.end()).toSorted((a, b) => a - b);
   const { status, stdout, stderr } = await program.ended;
   expect(status, stderr + stdout).toBe(0);

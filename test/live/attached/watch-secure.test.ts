@@ -35,14 +35,14 @@ test.skipIf('missing' in compose)(
     await allow('WRITE', 'canary');
     await expectRefusal(
       asGuest(),
-      'guest lacks the permission Create, Read, Write, Delete for topics that begin with kafka-chaos-',
+      'guest lacks Create, Read, Write, Delete permission on topics with the prefix kafka-chaos-',
     );
-    await expectRefusal(asGuest('--topic', 'canary'), 'guest lacks the permission Read for topic canary');
+    await expectRefusal(asGuest('--topic', 'canary'), 'guest lacks Read permission on topic canary');
     await allow('READ', 'canary');
     const asAdministrator = ['--client-config', join(folder, 'client.properties')];
     await expectRefusal(
       startWatch([...asAdministrator, '--topic', 'orders']),
-      'topic orders has records of another program',
+      'topic orders contains records from another program',
     );
 
     // This one leaves records in the topic, which the next one must ignore.
@@ -58,7 +58,7 @@ test.skipIf('missing' in compose)(
     }
     watch.process.kill('SIGINT');
     const { status, text, said, all } = await watch.ended;
-    expect(said).toContain('It runs no consumer group of its own');
+    expect(said).toContain('It does not run its own consumer group');
     expect(text).toMatch(
       /Go but not checked: your topics, your consumer groups, .*ACLs.* Proved .* 0 lost, 0 duplicated.*broker-3 is back/,
     );

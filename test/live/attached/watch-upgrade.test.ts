@@ -17,7 +17,7 @@ test.skipIf('missing' in compose).each([
     'meets a refused setting',
     { SEGMENT_BYTES: '500000' },
     3,
-    /No-go the command ended with status 3.*broker-1 not back/,
+    /No-go the command exited with status 3.*broker-1 still down/,
   ],
   [
     'loses a setting',

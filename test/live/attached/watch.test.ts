@@ -85,7 +85,7 @@ describe.skipIf('missing' in compose)('watch', () => {
     await watch.ended;
     expect(await listWatchTopics(admin)).toHaveLength(1);
     const { stderr } = await execute(['list', 'clients'], stateEnv);
-    expect(stderr).toMatch(/was killed.*report\.html.*is deleted/s);
+    expect(stderr).toMatch(/was killed.*report\.html.*deleted topic/s);
     expect(watch.run().outcome).toBe('inconclusive');
     await expectNoTopic();
   });
@@ -117,13 +117,13 @@ describe.skipIf('missing' in compose)('watch', () => {
     await Promise.all(brokers.map((broker) => broker.kill()));
     watch.process.kill('SIGINT');
     const { status, text, said } = await watch.ended;
-    expect(text).toContain('No-go cluster not healthy at the end: after 10 s no broker answers');
-    expect(said).toContain('cannot be deleted: no broker answers');
+    expect(text).toContain('No-go cluster not healthy at the end: after 10 s, no broker responds');
+    expect(said).toContain('cannot be deleted: no broker responds');
     expect(status).toBe(1);
     expect(existsSync(join(watch.out, 'report.html'))).toBe(true);
     await Promise.all(brokers.map((broker) => broker.start()));
     await waitUntilInSync(admin);
-    expect((await execute(['list', 'clients'], stateEnv)).stderr).toContain('is deleted');
+    expect((await execute(['list', 'clients'], stateEnv)).stderr).toContain('deleted topic');
     await expectNoTopic();
   });
 });

@@ -59,7 +59,7 @@ test('a run keeps its other results if Prometheus dies', async () => {
   await program.says(/probing/);
   await killContainer(/-prometheus$/);
   const { stdout, stderr } = await program.ended;
-  expect(stderr).toContain('the alerts are unknown, because Prometheus does not answer');
+  expect(stderr).toContain('the alerts could not be checked, because Prometheus does not respond');
   const { outcome, run } = readResults(out).results[0]!;
   expect({ outcome, alerts: run!.alerts }, stderr + stdout).toEqual({ outcome: 'passed', alerts: null });
 });
