@@ -5,7 +5,6 @@ import * as yaml from 'yaml';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { refuseNewer } from '../base/format-version.ts';
-import { docsPath } from '../base/installation.ts';
 import { standingModes } from '../cluster/mode.ts';
 import { linkNodes, type Node, type Service, services, type Topology } from '../cluster/topology.ts';
 import { parseData } from '../text/parse-data.ts';
@@ -97,7 +96,7 @@ export function formatClusterFile(
     { aliasDuplicateObjects: false },
   );
   document.commentBefore = [
-    ` This file describes the cluster that kafka-chaos is allowed to break. ${docsPath('guides/attached-clusters.md')} explains the fields.`,
+    ' This file describes the cluster that kafka-chaos is allowed to break. Its guide "Attached clusters" explains the fields.',
     ' Keep every node in the list: kafka-chaos refuses to run if the cluster has a broker that is not listed here.',
     ' To control a node with shell commands instead of Docker, replace its "container" field with commands such as:',
     '   kill: ssh kafka1 sudo systemctl kill --signal=KILL kafka',

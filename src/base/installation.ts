@@ -6,6 +6,9 @@ export const isInstalled = !import.meta.filename.endsWith('.ts');
 /** The folder with package.json and docs/. An installed package has its code one level deeper, in dist/. */
 export const packageFolder = join(import.meta.dirname, isInstalled ? '../../..' : '../..');
 
+/** `npm install --global` puts packages into PREFIX/lib/node_modules. */
+export const isGlobal = isInstalled && packageFolder.endsWith('/lib/node_modules/kafka-chaos');
+
 /** The folder of all results: that of the clone, or one in the current folder. */
 export const resultsFolder = isInstalled ? resolve('results') : join(packageFolder, 'results');
 

@@ -2,6 +2,7 @@
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../base/errors.ts';
+import { describeInstallCommand } from '../base/program-name.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { findLibrdkafka, librdkafkaPackage, listLibrdkafkaSettings } from './librdkafka-package.ts';
 import { programLibrary } from './program.ts';
@@ -58,7 +59,7 @@ export const librdkafka: ClientLibrary = {
   requireInstalled() {
     if (findLibrdkafka() !== undefined) return;
     throw new UsageError(
-      `--client librdkafka needs a package: run "npm install --no-save ${librdkafkaPackage}"`,
+      `--client librdkafka needs a package: run "${describeInstallCommand(librdkafkaPackage)}"`,
     );
   },
 };
