@@ -5,7 +5,7 @@ export default defineExperiment({
   shows:
     'Kills a broker whose disk is lost, and replaces it by a new broker with a new id, which gets its replicas.',
   modes: ['zk', 'kraft'],
-  suites: ['replacements'],
+  suites: ['nightly', 'replacements'],
   sizes: { spares: ['broker'] },
   method: [
     { do: 'inject', fault: 'kill', target: { leaderOf: 0 } },

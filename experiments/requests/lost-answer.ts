@@ -6,7 +6,7 @@ export default defineExperiment({
   name: 'lost-answer',
   shows:
     'Loses the answer to a write, ten times for each library. Without idempotence, each retry writes the record again.',
-  suites: ['requests'],
+  suites: ['nightly', 'requests'],
   workload: {
     applications: libraries.map((client) => ({ client, idempotent: false, reads: false, intervalMs: 250 })),
   },

@@ -54,7 +54,8 @@ export const librdkafka: ClientLibrary = {
   read: (options) => asProgram.read!(withKnownSettings(options, 'consumer')),
   timeoutInLog: /timed out: disconnect|Timed out \w+ in flight/,
   software: /rdkafka|^confluent-kafka/,
-  summary: 'librdkafka, under the clients for Python, Go, .NET and C++',
+  summary:
+    'librdkafka, the C library behind confluent-kafka-python, confluent-kafka-go and Confluent.Kafka for .NET',
   requireInstalled() {
     if (findLibrdkafka() !== undefined) return;
     throw new UsageError(

@@ -1,11 +1,9 @@
 /** `claims`: common claims about Kafka, and whether measurements confirm them. `--run` runs what is missing for a verdict. */
 
-import { fileURLToPath } from 'node:url';
 import { claims as allClaims } from '../analysis/claims/claims.ts';
 import { decideClaim, findMissingRuns } from '../analysis/claims/decide.ts';
 import { minRuns } from '../analysis/run-counts.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
-import { isInstalled } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
 import { claimsInTerminal, claimsMd } from '../reports/claims.ts';
 import { writeTextFile } from '../request/arguments.ts';
@@ -14,9 +12,7 @@ import { readResults, removeCopies } from '../results/read-results.ts';
 import type { Result } from '../results/results.ts';
 import type { Command } from './definitions/index.ts';
 import { defaultModes, runSelected } from './run-selected.ts';
-
-/** The results that come with the project. */
-const reference = fileURLToPath(new URL('../../results/reference', import.meta.url));
+import { referenceFolder } from './stored-studies.ts';
 
 /** @returns the exit status: 2 if `--run` was inconclusive, otherwise 0: a refuted claim is no failure */
 export const claims: Command<'claims'> = async (
@@ -30,10 +26,7 @@ export const claims: Command<'claims'> = async (
   }
   const isMarkdown = format === 'markdown';
   const { kafkaVersion } = readClusterFlags(flags, defaultModes);
-  const given = folders.length > 0 || isInstalled ? folders : [reference];
-  if (!runThem && given.length === 0) {
-    throw new UsageError('name a folder with results: those of the project are only in its repository');
-  }
+  const given = folders.length > 0 ? folders : [referenceFolder];
   if (!runThem && (out ?? flags.mode ?? flags.kafka ?? flags.dryRun) !== undefined) {
     say('--mode, --kafka, --dry-run and --out have no effect without --run');
   }

@@ -48,7 +48,7 @@ function aboutProgram(): Diagnosis[] {
     {
       subject: 'Node',
       found: `${process.versions.node} (${process.execPath})`,
-      fix: major >= required.node ? undefined : 'start it with npm run chaos, which installs a newer one',
+      fix: major >= required.node ? undefined : `install Node ${required.node} or newer`,
     },
     {
       subject: 'npm packages',

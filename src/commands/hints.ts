@@ -5,6 +5,7 @@ import type { Command, CommanderError } from 'commander';
 import { programName } from '../base/program-name.ts';
 import { ownClusters } from '../request/shared-options.ts';
 import { suites } from '../runner/suites.ts';
+import { suggestNames } from '../text/suggest.ts';
 
 /** @returns undefined if the message of commander says enough */
 export async function findHint(
@@ -14,6 +15,16 @@ export async function findHint(
 ): Promise<string | undefined> {
   const [first = ''] = args;
   if (/unknown option '--(bootstrap-servers?|brokers?|broker-list)\b/.test(message)) return ownClusters;
+  if (message.includes("unknown option '-v'")) {
+    const verbose = commands
+      .find((each) => each.name() === first)
+      ?.options.some(({ long }) => long === '--verbose');
+    return `unknown option '-v'; did you mean ${verbose ? '--verbose' : '--version (-V)'}?`;
+  }
+  // Commander never suggests --help, because the help does not list it.
+  const [, typed] = /unknown option '(-{1,2}[hH][a-z]{2,4})'$/.exec(message) ?? [];
+  if (typed !== undefined && suggestNames(typed.replace(/^-+/, ''), ['help']) !== '')
+    return `unknown option '${typed}'; did you mean --help?`;
   const command = args.find((each) => commands.some((other) => other.name() === each));
   if (code === 'commander.unknownOption' && first.startsWith('-') && command !== undefined) {
     return `write the command first: ${programName} ${command} ${first} …`;

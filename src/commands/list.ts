@@ -1,4 +1,4 @@
-/** `list`: the names that commands and experiment files can use, in short lines, and one of them in full. */
+/** `list`: the names that commands and experiment files can use, with their descriptions, and the details of one of them. */
 
 import { inspect } from 'node:util';
 import { z } from 'zod';
@@ -17,23 +17,27 @@ import { createTopology } from '../cluster/topology.ts';
 import { faults } from '../faults/index.ts';
 import { listPossibleFaults } from '../faults/possible.ts';
 import { pipelines } from '../pipelines/index.ts';
-import { formatRows, type Row } from '../reports/rows.ts';
+import { formatRows, labelRows, type Row } from '../reports/rows.ts';
 import type { Experiment } from '../runner/experiment.ts';
+import { describeFaultDuration } from '../runner/fault-duration.ts';
 import type { CheckedUse } from '../runner/fault-use.ts';
 import { loadAbout, loadAllExperiments } from '../runner/load.ts';
 import { allSteps, describeStep, expandMethod, listFaults, stepKinds } from '../runner/method.ts';
+import { suitePurposes, suites } from '../runner/suites.ts';
 import { loadStudies } from '../runner/sweep/study.ts';
 import { boundOf, formatBound } from '../text/quantity.ts';
 import { suggestNames } from '../text/suggest.ts';
-import { wrapText } from '../text/words.ts';
+import { pluralize } from '../text/words.ts';
 import type { Command } from './definitions/index.ts';
+import { formatTerm, getTextWidth, wrapForTerminal } from './layout.ts';
+import { listStoredStudies } from './stored-studies.ts';
 
 interface Entry {
   name: string;
   summary: string;
   /** Entries of the same group are listed together. */
   group?: string | undefined;
-  /** What `list NAME` shows below the summary; without it, the list itself has the whole summary. */
+  /** What `list NAME` shows below the summary. */
   details?(): Row[];
 }
 
@@ -54,6 +58,20 @@ const lists: Record<string, () => Promise<Entry[]>> = {
       details: () => detailExperiment(experiment),
     }));
   },
+  suites: async () => {
+    const experiments = await loadAllExperiments();
+    return suites.map((name) => {
+      const members = experiments.filter((each) => each.suites.includes(name)).map((each) => each.name);
+      return {
+        name,
+        summary: `${pluralize(members.length, 'experiment')}. ${suitePurposes[name]}`,
+        details: () => [
+          ['Experiments', members.join(', ')],
+          ['Run it', `${programName} run --suite ${name}`],
+        ],
+      };
+    });
+  },
   studies: async () =>
     (await loadStudies()).map(({ name, shows, mode, set, speed, steadiness }) => ({
       name,
@@ -61,9 +79,13 @@ const lists: Record<string, () => Promise<Entry[]>> = {
       details: () => [
         ['Mode', mode],
         ...set.map((values): Row => ['Settings', values]),
-        ['Outage', speed.join(', ')],
-        ['No fault', steadiness.join(', ') || '–'],
+        ['Outage in', speed.join(', ')],
+        ['False failovers in', steadiness.join(', ') || '–'],
         ['Run it', `${programName} sweep --study ${name}`],
+        ...labelRows(
+          'Stored results',
+          listStoredStudies().includes(name) ? `${programName} recommend ${name}` : [],
+        ),
       ],
     })),
   steps: async () => {
@@ -124,13 +146,32 @@ const lists: Record<string, () => Promise<Entry[]>> = {
 
 export const listNames = Object.keys(lists);
 
-function detailExperiment({ name, modes, sizes, suites, method, expectations }: Experiment): Row[] {
+/** What `list` begins with: one experiment for each of the failures that teams ask about most. */
+export const commonExperiments = [
+  'kill-leader',
+  'stop-leader',
+  'pause-leader',
+  'rolling-restart',
+  'kill-controller',
+  'isolated-leader',
+  'min-isr-refuses-then-heals',
+  'broker-disk-full',
+  'slow-disk-leader',
+  'zone-lost',
+  'group-coordinator-killed',
+  'app-dies-before-commit',
+];
+
+function detailExperiment(experiment: Experiment): Row[] {
+  const { name, modes, sizes, suites, method, expectations } = experiment;
+  const duration = describeFaultDuration(experiment);
   const topology = createTopology(modes[0]!, mergeSizes(sizes));
   // A random method differs with each seed; this is one example.
   const steps = expandMethod(method, 1).map((step) => describeStep(step, topology));
   return [
     ['Modes', modes.join(', ')],
     ['Suites', suites.join(', ') || '–'],
+    ...labelRows('Fault lasts', duration === undefined ? [] : `${duration} (change it with --fault-for)`),
     ...steps.map((step, i): Row => [i === 0 ? 'Method' : '', step]),
     ...expectations.map(({ name, measure, modes, ...bound }, i): Row => {
       const where = modes === undefined ? '' : ` (${modes.join(', ')})`;
@@ -180,20 +221,22 @@ export function formatPossibleFaults(cluster: Cluster): string {
   const others = impossible.map(
     ([reason, kinds], i): Row => [i === 0 ? 'Not possible' : '', `${kinds}: ${reason}`],
   );
-  return formatRows([['Possible', possible.join(', ')], ...others], width);
+  return formatRows([['Possible', possible.join(', ')], ...others], getTextWidth());
 }
 
-const width = 80;
-
-export const list: Command<'list'> = async ({ name = 'experiments', cluster }) => {
+export const list: Command<'list'> = async ({ name, cluster }) => {
   if (cluster !== undefined) {
     if (name !== 'faults')
       throw new UsageError('--cluster needs the list of faults: list faults --cluster FILE');
     process.stdout.write(`${formatPossibleFaults(await previewCluster(readClusterFile(cluster)))}\n`);
     return exitStatus.passed;
   }
-  if (listNames.includes(name)) {
-    process.stdout.write(`${formatList(await lists[name]!())}\n\n${hint(name)}\n`);
+  if (name === undefined || listNames.includes(name)) {
+    const text =
+      name === undefined
+        ? await formatOverview()
+        : `${formatList(await lists[name]!())}\n\n${formatHint(name)}`;
+    process.stdout.write(`${text}\n`);
     return exitStatus.passed;
   }
   const entries = (await Promise.all(Object.values(lists).map((load) => load()))).flat();
@@ -205,38 +248,42 @@ export const list: Command<'list'> = async ({ name = 'experiments', cluster }) =
     );
   }
   const { summary, details = () => [] } = entry;
-  process.stdout.write(`${name}\n\n${formatRows([['Summary', summary], ...details()], width)}\n`);
+  process.stdout.write(`${name}\n\n${formatRows([['Summary', summary], ...details()], getTextWidth())}\n`);
   return exitStatus.passed;
 };
 
+/** Scripts look for names in this output, so a pipe gets the other experiments, too. */
+async function formatOverview(): Promise<string> {
+  const all = await lists.experiments!();
+  const common = commonExperiments.map((name) => ({
+    ...all.find((each) => each.name === name)!,
+    group: 'Common experiments',
+  }));
+  const others = all.filter(({ name }) => !commonExperiments.includes(name));
+  return [
+    formatList(common),
+    ...(process.stdout.isTTY ? [] : [formatList(others)]),
+    `${wrapForTerminal(`"${programName} list experiments" shows all ${all.length} experiments, grouped by subject.`)}\n${formatHint('experiments')}`,
+  ].join('\n\n');
+}
+
+/** In a pipe, each entry is one line, so that grep finds a name with its description. */
 function formatList(entries: readonly Entry[]): string {
+  const width = process.stdout.isTTY ? getTextWidth() : Infinity;
   const groups = [...Map.groupBy(entries, ({ group }) => group)];
   return groups
     .sort(([a = ''], [b = '']) => a.localeCompare(b, 'en'))
     .map(([group, members]) => {
       const nameWidth = Math.max(...members.map(({ name }) => name.length));
-      const rows = members.map(
-        ({ name, summary, details }): Row => [
-          name,
-          details === undefined ? summary : shorten(summary, width - nameWidth - 4),
-        ],
-      );
-      return `${group === undefined ? '' : `${group}\n`}${formatRows(rows, width)}`;
+      const rows = members.map(({ name, summary }) => formatTerm(name, nameWidth, summary, width));
+      return [group ?? [], rows].flat().join('\n');
     })
     .join('\n\n');
 }
 
-/** The first sentence of a text, or as much of it as fits, if possible up to a comma. */
-function shorten(text: string, maxLength: number): string {
-  const [sentence] = text.split(/(?<=\.) |; /) as [string];
-  if (sentence.length <= maxLength) return sentence;
-  const start = sentence.slice(0, maxLength);
-  // Not within a list of numbers.
-  const comma = [...sentence.slice(0, maxLength + 1).matchAll(/, (?=\D)/g)].at(-1)?.index ?? -1;
-  return comma > maxLength / 2 ? start.slice(0, comma) : `${start.replace(/[\s,:;]*\S*$/, '')}…`;
-}
-
-function hint(shown: string): string {
+function formatHint(shown: string): string {
   const others = listNames.filter((each) => each !== shown).join(', ');
-  return `"${programName} list NAME" shows one of them in full.\n${wrapText(`Other lists: ${others}`, width).join('\n')}`;
+  return wrapForTerminal(
+    `"${programName} list NAME" shows the details of one entry.\nOther lists: ${others}`,
+  );
 }

@@ -1,5 +1,5 @@
 /** The command line: makes commands of their definitions, and sentences of their errors. */
-import { Command, CommanderError, Option } from 'commander';
+import { Command, CommanderError, Help, Option } from 'commander';
 import { findInterrupted } from '../attached/journal.ts';
 import { explainError } from '../base/defect.ts';
 import { causes, exitStatus, UsageError } from '../base/errors.ts';
@@ -12,6 +12,7 @@ import { listWatches } from '../watch/journal.ts';
 import type { CommandDefinition, Terminal } from './definitions/definition.ts';
 import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
 import { findHint } from './hints.ts';
+import { formatCommandLine, formatTerm, getTerminalWidth, wrapForTerminal } from './layout.ts';
 import { loadCommand } from './load-command.ts';
 
 /** @returns the exit status */
@@ -27,17 +28,23 @@ export async function runProgram(args: readonly string[], terminal: Terminal): P
   });
   // What follows `--` belongs to the user's command.
   const isOwn = (index: number) => !args.slice(0, index).includes('--');
+  // For `help rnu`, commander would print the general help instead of suggesting a command.
+  const isUnknownTopic =
+    args[0] === 'help' && /^(?!help$)\w/.test(args[1] ?? '') && !Object.hasOwn(commands, args[1]!);
+  const words = isUnknownTopic ? [args[1]!] : args;
   try {
     await program.parseAsync(
-      args.map((each, i) => (isOwn(i) ? renameOption(each, args[0]) : each)),
+      words.map((each, i) => (isOwn(i) ? renameOption(each, args[0]) : each)),
       { from: 'user' },
     );
     return status;
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return exitStatus.passed;
+    // Commander has already printed the help, which is all there is to say.
+    if (error instanceof CommanderError && error.code === 'commander.help') return exitStatus.usage;
     const messages =
-      error instanceof CommanderError ? await explainUsage(error, program, args) : explain(error);
-    for (const message of messages) terminal.say(wrapText(message, 80).join('\n'));
+      error instanceof CommanderError ? await explainUsage(error, program, words) : explain(error);
+    for (const message of messages) terminal.say(wrapForTerminal(message));
     const isUsage = error instanceof CommanderError || causes(error)[0] instanceof UsageError;
     return isUsage ? exitStatus.usage : exitStatus.inconclusive;
   }
@@ -79,6 +86,7 @@ function explain(error: unknown): string[] {
 
 /** @param act gets the arguments and options of the command that the user has chosen */
 export function createProgram(act: (command: CommandName, request: object) => Promise<void>): Command {
+  const width = getTerminalWidth();
   const program = new Command(programName)
     .description(
       'Boots real Kafka clusters in containers, breaks them, and measures the damage: how long writes and reads were unavailable, which errors clients saw, and whether any acknowledged record was lost. It can also break a cluster that you already run.',
@@ -86,11 +94,22 @@ export function createProgram(act: (command: CommandName, request: object) => Pr
     .usage('COMMAND [options]')
     .version(version, '-V, --version', 'print the version')
     .addHelpOption(new Option('-h, --help').hideHelp())
-    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .configureHelp({
+      subcommandTerm: (command) => command.name(),
+      commandUsage: (command) =>
+        wrapText(new Help().commandUsage(command), width - 'Usage: '.length).join('\n       '),
+      boxWrap: (text) => wrapText(text, width).join('\n'),
+      formatItem: (term, termWidth, description) => formatTerm(term, termWidth, description, width),
+    })
     .configureOutput({ outputError: () => {} })
     .exitOverride()
     .addHelpText('after', formatExamples(['run kill-leader', 'list', 'run --help']))
-    .addHelpText('after', exitStatuses);
+    .addHelpText(
+      'after',
+      ['\nExit status:', ...exitStatuses.map(([code, meaning]) => formatTerm(code, 2, meaning, width))].join(
+        '\n',
+      ),
+    );
   for (const [heading, definitions] of Object.entries(commandGroups)) {
     program.commandsGroup(heading);
     for (const [name, definition] of Object.entries(definitions)) {
@@ -124,12 +143,12 @@ function rejectOptionsOfNpm(command: Command): void {
   );
 }
 
-const exitStatuses = `
-Exit status:
-  0   passed
-  1   failed
-  2   inconclusive, interrupted, or the machine is not ready
-  64  wrong usage`;
+const exitStatuses = [
+  ['0', 'passed'],
+  ['1', 'failed'],
+  ['2', 'inconclusive, interrupted, or the machine is not ready'],
+  ['64', 'invalid command line or input file'],
+] as const;
 
 function defineCommand(command: Command, definition: CommandDefinition): Command {
   const { summary, details = '', examples, options = {} } = definition;
@@ -160,4 +179,7 @@ function addOption(command: Command, name: string, option: OptionOfUser): void {
 }
 
 const formatExamples = (examples: readonly string[]) =>
-  ['\nExamples:', ...examples.map((each) => `  ${programName} ${each}`)].join('\n');
+  [
+    '\nExamples:',
+    ...examples.map((each) => formatCommandLine(`${programName} ${each}`, getTerminalWidth())),
+  ].join('\n');

@@ -1,6 +1,7 @@
 /** `recommend`: which settings of a sweep to use, with their outage and their false failovers. */
 
 import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { readLongestPause } from '../analysis/tradeoff/gc-log.ts';
 import { isComplete, readPoints } from '../analysis/tradeoff/points.ts';
 import {
@@ -19,6 +20,8 @@ import { mergeResults, readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import { formatDuration, pluralize, wrapText } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
+import { wrapForTerminal } from './layout.ts';
+import { describeOrigin, describeStoredStudies, findStoredStudy, referenceFolder } from './stored-studies.ts';
 
 const statuses: Record<Recommendation['kind'], number> = {
   recommended: exitStatus.passed,
@@ -31,6 +34,11 @@ const statuses: Record<Recommendation['kind'], number> = {
 /** @returns the exit status: 1 if no setting meets the limits, 2 if there are not enough measurements */
 export const recommend: Command<'recommend'> = async (flags) => {
   const { dir: folders } = flags;
+  if (folders.length === 0) {
+    throw new UsageError(
+      `specify a folder with the results of a sweep, or the name of a study\n${describeStoredStudies()}`,
+    );
+  }
   // The shell has expanded a pattern.
   if (
     flags.gcLog !== undefined &&
@@ -38,7 +46,7 @@ export const recommend: Command<'recommend'> = async (flags) => {
   ) {
     throw new UsageError('--gc-log takes one path; name the folder of the logs, or repeat the option');
   }
-  const { results, sweep } = readSweep(folders);
+  const { results, sweep, origins } = readSweep(folders);
   const isPauseGiven = (flags.longestPause ?? flags.gcLog) !== undefined;
   if (isPauseGiven && !hasPauses(readPoints(results, sweep).filter(isComplete))) {
     throw new UsageError(
@@ -51,10 +59,12 @@ export const recommend: Command<'recommend'> = async (flags) => {
     longestPauseMs: findLongestPauseMs(flags),
   };
   const tradeoff = analyzeTradeoff(results, sweep, limits);
-  process.stdout.write(`${formatTradeoff(results.what, tradeoff)}\n`);
+  process.stdout.write(
+    `${[formatTradeoff(results.what, tradeoff), ...origins.map(wrapForTerminal)].join('\n\n')}\n`,
+  );
   const { out: file, svg } = flags;
   if (file !== undefined)
-    writeTextFile(file, `${[`# ${results.what}`, ...tradeoffMarkdown(tradeoff)].join('\n\n')}\n`);
+    writeTextFile(file, `${[`# ${results.what}`, ...origins, ...tradeoffMarkdown(tradeoff)].join('\n\n')}\n`);
   const drawing = svg === undefined ? undefined : tradeoffSvg(tradeoff, results.what);
   if (svg !== undefined && drawing !== undefined) writeTextFile(svg, drawing);
   if (svg !== undefined && drawing === undefined) {
@@ -72,8 +82,12 @@ function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): numb
   return Math.max(ms, longestPause ?? 0);
 }
 
-function readSweep(folders: readonly string[]): { results: Results; sweep: Sweep } {
-  const all = folders.map((folder) => readResults(folder));
+function readSweep(folders: readonly string[]): { results: Results; sweep: Sweep; origins: string[] } {
+  const stored = folders.map(findStoredStudy);
+  const all = stored.map((name, i) =>
+    readResults(name === undefined ? folders[i]! : join(referenceFolder, name)),
+  );
+  const origins = stored.flatMap((name, i) => (name === undefined ? [] : describeOrigin(name, all[i]!)));
   const other = all.findIndex(({ sweep }) => sweep === undefined);
   if (other !== -1) {
     throw new UsageError(`${folders[other]} has no results of a sweep; run "${programName} sweep" first`);
@@ -83,5 +97,5 @@ function readSweep(folders: readonly string[]): { results: Results; sweep: Sweep
   if (sweep === undefined) {
     throw new UsageError(`${folders.join(' and ')}: ${explainIncomparable(results)}`);
   }
-  return { results, sweep };
+  return { results, sweep, origins };
 }

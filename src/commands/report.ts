@@ -45,7 +45,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
       ? await lockResultsFolder(resolve(folders[0]!))
       : await createResultsFolder(out, 'report', new Date());
   const folder = target.path;
-  const experiments = await loadAbout();
+  const experiments = await loadAbout([], results.results);
   const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
   const rehearsal = request && evaluateAttempts(folders[0]!, request, results.results);
   writeInto(folder, () => {

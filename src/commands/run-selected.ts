@@ -7,16 +7,20 @@ import type { Driver, RuleFile } from '../cluster/driver.ts';
 import { modeNames } from '../cluster/mode.ts';
 import { formatSettings } from '../cluster/settings.ts';
 import { formatAlerts } from '../reports/alerts.ts';
+import { formatRows } from '../reports/rows.ts';
 import { formatResults } from '../reports/terminal.ts';
 import { loadExperiments } from '../request/arguments.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
+import { findFaultDurationMs, formatDurationSetting } from '../results/fault-duration.ts';
 import type { Result } from '../results/results.ts';
 import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
 import type { Experiment } from '../runner/experiment.ts';
+import { changeFaultDuration, describeUnchecked, explainFixedDuration } from '../runner/fault-duration.ts';
 import { loadAllExperiments, removeDuplicates } from '../runner/load.ts';
 import { listVersions } from '../runner/method.ts';
+import { maxPartitions } from '../runner/pipeline.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { planSharing, type Sharing } from '../runner/suite/share-clusters.ts';
 import { type Suite, suites } from '../runner/suites.ts';
@@ -31,6 +35,7 @@ import { describeSession, openSession, type Session } from '../session/session.t
 import { pluralize } from '../text/words.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
+import { wrapForTerminal } from './layout.ts';
 import { printTotals } from './report.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
@@ -46,11 +51,12 @@ interface Variation {
 
 /** @returns the exit status, and the results; a dry run has none */
 export async function runSelected(
-  request: Request<'run'>,
+  flags: Request<'run'>,
   { say, handleSignals }: Terminal,
   variation: Variation = {},
 ): Promise<{ status: number; results: readonly Result[] }> {
   const signal = handleSignals();
+  const request = addFaultDuration(flags);
   const { out, yes, parallel, retry = true, keep = false, verbose, json } = request;
   const selection = await selectExperiments(request.experiment, request.suite);
   const cluster = await chooseCluster(request, selection.experiments, say);
@@ -79,8 +85,54 @@ export async function runSelected(
   const { format = formatResults } = variation;
   if (json) process.stdout.write(`${JSON.stringify({ ...about, folder: ended.folder, results }, null, 2)}\n`);
   else process.stdout.write(format(results, { verbose }) + formatAlerts(results));
+  printUnchecked(runs, cluster.kafkaVersion, json ? process.stderr : process.stdout);
   printTotals(ended, json ? process.stderr : process.stdout);
   return { status: ended.status, results };
+}
+
+/** `--fault-for` is the short form of a setting, which the results record. */
+function addFaultDuration(request: Request<'run'>): Request<'run'> {
+  const { faultFor, set = [] } = request;
+  if (faultFor === undefined) return request;
+  if (findFaultDurationMs(request) !== undefined)
+    throw new UsageError('--fault-for and --set fault:forMs both set the fault duration; remove one of them');
+  return { ...request, set: [...set, formatDurationSetting(faultFor)] };
+}
+
+/** With another fault duration, "passed" covers fewer expectations, and the reader has to know which. */
+function printUnchecked(runs: readonly Planned[], kafkaVersion: string, stream: NodeJS.WritableStream): void {
+  const notes = runs.flatMap((run) => {
+    const unchecked = describeUnchecked(run, kafkaVersion);
+    return unchecked === undefined ? [] : `${run.experiment.name}: ${unchecked}`;
+  });
+  // "Note" is padded to the width of the labels of the totals.
+  for (const note of new Set(notes)) stream.write(`${formatRows([['Note  ', note]])}\n`);
+}
+
+/**
+ * A suite skips the experiments that do not work with the options, so that the others can run.
+ * @throws UsageError if that leaves none
+ */
+function skipUnsuitable(experiments: readonly Experiment[], request: Request<'run'>, say: Say): Experiment[] {
+  const { suite, app, input, partitions = 0 } = request;
+  const explain = (experiment: Experiment) => {
+    if (experiment.workload.pipeline !== undefined && suite !== 'pipelines') {
+      if (app !== undefined && input === undefined)
+        return 'it tests a pipeline, and --app has no --input and --output';
+      if (partitions > maxPartitions) return `a pipeline can have at most ${maxPartitions} partitions`;
+    }
+    const reason = findFaultDurationMs(request) === undefined ? undefined : explainFixedDuration(experiment);
+    return reason && `--fault-for does not apply (${reason})`;
+  };
+  const byReason = Map.groupBy(experiments, explain);
+  for (const [reason, skipped] of byReason) {
+    if (reason !== undefined)
+      say(wrapForTerminal(`skipped, because ${reason}: ${skipped.map(({ name }) => name).join(', ')}`));
+  }
+  const suitable = byReason.get(undefined);
+  if (suitable === undefined)
+    throw new UsageError(`no experiment of the suite ${suite} can run with these options`);
+  return suitable;
 }
 
 async function chooseCluster(
@@ -115,7 +167,9 @@ async function planRuns(
   const { suite, repeat, parallel = 1 } = request;
   const { running, modes } = cluster;
   const changeWorkload = await readWorkloadFlags(request);
-  const changed = selected.experiments.map((each) => change(changeWorkload(each)));
+  const suitable =
+    suite === undefined ? selected.experiments : skipUnsuitable(selected.experiments, request, say);
+  const changed = suitable.map((each) => change(changeWorkload(each)));
   const experiments = running === undefined ? changed : selectFit(changed, running, { suite, say });
   const fitting = plan(experiments, cluster, {
     useOwnModes: request.mode === undefined,
@@ -124,6 +178,8 @@ async function planRuns(
     skipUnfit: suite !== undefined || only !== undefined,
     say,
   }).filter(only ?? (() => true));
+  // Refuses a named experiment whose fault duration is fixed, before anything starts.
+  for (const { experiment, settings } of fitting) changeFaultDuration(experiment, settings);
   const whole = leaveOutUnfitClients(fitting, cluster.kafkaVersion, say);
   const shard = request.shard === undefined ? undefined : readShard(request.shard);
   const runs = shard === undefined ? whole : selectShard(whole, shard);

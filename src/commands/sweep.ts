@@ -18,6 +18,7 @@ import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment.ts';
+import { changeFaultDuration } from '../runner/fault-duration.ts';
 import { removeDuplicates } from '../runner/load.ts';
 import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../runner/sweep/grid.ts';
 import { findSkipReason, planSweep } from '../runner/sweep/plan-sweep.ts';
@@ -44,6 +45,8 @@ export const sweep: Command<'sweep'> = async (flags, { say, handleSignals }) => 
   const points = selectPoints(requested.axes, flags.points ?? maxPoints, seed);
   for (const point of points) rejectUnsupportedCluster(mode, cluster.kafkaVersion, parseSettings(point));
   const planned = planSweep(removeDuplicates([...speed, ...steadiness]), cluster, { points, repeat, seed });
+  // Refuses an experiment whose fault duration is fixed now, not in the middle of the sweep.
+  for (const { experiment, settings } of planned) changeFaultDuration(experiment, settings);
   const completed =
     before && findCompletedRuns(planned, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
   const wanted = { what, out, seed, isResumed: before !== undefined };

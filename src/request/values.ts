@@ -43,6 +43,13 @@ export function duration(text: string, name: string): number {
   throw new UsageError(`${name} ${text} is not a duration such as 10s, 500ms or 2m`);
 }
 
+/** The history of a day has millions of lines. */
+export function atMostOneDay(text: string, name: string): number {
+  const ms = duration(text, name);
+  if (ms > 0 && ms <= 24 * 3_600_000) return ms;
+  throw new UsageError(`${name} ${text} is not a duration from 1ms to 24h`);
+}
+
 export const oneOf =
   <const Choice extends string>(choices: readonly Choice[]) =>
   (text: string, name: string): Choice => {

@@ -5,10 +5,13 @@ import type { Settings } from '../cluster/settings.ts';
 import { findFault } from '../faults/index.ts';
 import { parseData } from '../text/parse-data.ts';
 import type { Experiment } from './experiment.ts';
+import { changeFaultDuration } from './fault-duration.ts';
 import type { Step } from './method.ts';
 
 /** @throws UsageError if no fault has a parameter, or a value is not valid */
-export function changeFaults(experiment: Experiment, { fault: values = {} }: Settings): Experiment {
+export function changeFaults(original: Experiment, settings: Settings): Experiment {
+  const experiment = changeFaultDuration(original, settings);
+  const { forMs: _, ...values } = settings.fault ?? {};
   const unused = new Set(Object.keys(values));
   const change = (step: Step): Step => {
     if ('steps' in step) return { ...step, steps: step.steps.map(change) };

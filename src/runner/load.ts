@@ -5,9 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../base/errors.ts';
 import { renameExperiment } from '../compatibility/names.ts';
-import type { AboutExperiment } from '../results/results.ts';
+import { findFaultDurationMs } from '../results/fault-duration.ts';
+import type { AboutExperiment, PlannedRun } from '../results/results.ts';
 import { findByName, isPath, loadDefaultExport } from './data-file.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
+import { qualifyDescription } from './fault-duration.ts';
 
 const experimentsFolder = fileURLToPath(new URL('../../experiments', import.meta.url));
 /** Studies are sweeps as data, not experiments. */
@@ -21,8 +23,12 @@ export async function loadAllExperiments(): Promise<Experiment[]> {
 /**
  * What reports need to know about experiments, by name.
  * @param others further experiments, which replace the project's own of the same name
+ * @param runs the runs of the report; descriptions mention it if their fault duration was changed
  */
-export async function loadAbout(others: readonly Experiment[] = []): Promise<Map<string, AboutExperiment>> {
+export async function loadAbout(
+  others: readonly Experiment[] = [],
+  runs: readonly Pick<PlannedRun, 'experiment' | 'set'>[] = [],
+): Promise<Map<string, AboutExperiment>> {
   const about = new Map<string, AboutExperiment>();
   for (const file of experimentFiles()) {
     const experiment = await loadFile(file);
@@ -33,6 +39,15 @@ export async function loadAbout(others: readonly Experiment[] = []): Promise<Map
   }
   for (const experiment of others) {
     about.set(experiment.name, { ...about.get(experiment.name), shows: experiment.shows });
+  }
+  for (const [name, own] of Map.groupBy(runs, ({ experiment }) => experiment)) {
+    const durationsMs = [...new Set(own.flatMap((run) => findFaultDurationMs(run) ?? []))];
+    const known = about.get(name);
+    if (known !== undefined && durationsMs.length > 0)
+      known.shows = qualifyDescription(
+        known.shows,
+        durationsMs.sort((a, b) => a - b),
+      );
   }
   return about;
 }

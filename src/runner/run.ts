@@ -33,6 +33,7 @@ import { createClusterView } from './cluster-view.ts';
 import { confirmHealth, isWritable, waitForFullIsr, waitForHealth } from './conditions.ts';
 import type { Experiment } from './experiment.ts';
 import { readEffectiveConfig, runFacts } from './facts.ts';
+import { describeUnchecked } from './fault-duration.ts';
 import { changeFaults } from './fault-parameters.ts';
 import { watchHelpers } from './helper-watch.ts';
 import { watchKills } from './kill-watch.ts';
@@ -195,6 +196,8 @@ export async function runExperiment(
   // 5. Warm up, and watch the cluster without a fault.
   const note = (what: string, disturbs = false) =>
     emit({ kind: 'note', what, ...(disturbs && { disturbs }) });
+  const unchecked = describeUnchecked(plan, cluster.kafkaVersion);
+  if (unchecked !== undefined) note(unchecked);
   const { partitions } = experiment.topic;
   const probed = countProbedPartitions(partitions, topology);
   if (probed < partitions) note(`the probe uses ${probed} of ${partitions} partitions`);

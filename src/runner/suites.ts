@@ -1,19 +1,20 @@
-/**
- * Smoke: a few minutes before each merge. Nightly: every kind of failure once. Claims: statements about Kafka
- * that depend only on its version. Upgrades: with failures during them. Controls: planted errors are
- * detected. Clients: failures in which client libraries differ. Zones, disks, replacements, requests and pipelines: all experiments of their folders.
- */
-export const suites = [
-  'smoke',
-  'nightly',
-  'claims',
-  'upgrades',
-  'controls',
-  'requests',
-  'pipelines',
-  'clients',
-  'zones',
-  'disks',
-  'replacements',
-] as const;
-export type Suite = (typeof suites)[number];
+/** The suites, and what each is for. An experiment lists the suites that it belongs to. */
+export const suitePurposes = {
+  smoke: 'A quick check before a merge: a killed broker, a controlled shutdown and a killed controller.',
+  nightly:
+    'Regular runs that cover failures of brokers, controllers, ZooKeeper, networks, disks, zones, security, requests and pipelines, and the replacement of nodes.',
+  claims: 'Tests common claims about Kafka whose answer depends only on the Kafka version.',
+  upgrades: 'Rolling upgrades and migrations to KRaft, including rollbacks and failures along the way.',
+  controls:
+    'Tests kafka-chaos itself: it must detect deliberate data loss and duplicates, and report nothing for a healthy cluster.',
+  requests: 'Drops, delays, repeats or rejects individual requests and responses, to test how clients retry.',
+  pipelines:
+    'Tests whether an application that reads one topic and writes another loses or duplicates records. The default pipeline needs a JDK and Maven.',
+  clients: 'Failures that client libraries handle differently. The "clients" command runs this suite.',
+  zones: 'Failures of a whole availability zone, with good and bad placement of replicas and controllers.',
+  disks: 'Slow and stalled disks on brokers, controllers and ZooKeeper servers.',
+  replacements: 'Permanently replaces a failed broker, controller or ZooKeeper server with a new machine.',
+} as const;
+
+export type Suite = keyof typeof suitePurposes;
+export const suites = Object.keys(suitePurposes) as [Suite, ...Suite[]];

@@ -35,7 +35,10 @@ export async function runAndReport(
   const { planned, about, folder, completed = [] } = request;
   const { parallel } = about;
   // Before the first run, so that a broken file costs no time.
-  const experiments = await loadAbout(planned.map(({ experiment }) => experiment));
+  const experiments = await loadAbout(
+    planned.map(({ experiment }) => experiment),
+    planned.map(({ experiment, set }) => ({ experiment: experiment.name, set })),
+  );
   await addVersions(request, say, signal);
   warnIfTooParallel(parallel, say);
   await watchOtherClusters(request.driver, say)();

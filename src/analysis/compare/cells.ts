@@ -5,6 +5,8 @@
  * Runs whose probe gave up its attempts after different times are never compared: a patient client notices later that a partition is
  * available again.
  */
+
+import { findFaultDurationMs } from '../../results/fault-duration.ts';
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -54,10 +56,13 @@ export function cellName({ experiment, mode, variant }: Cell): string {
 
 /** @param sides the results of one experiment and mode in BASE and in HEAD */
 function groupIntoCells(sides: readonly (readonly Result[])[]) {
-  const properties = [
-    ({ kafkaVersion }: Result) => kafkaVersion,
-    ({ set = [] }: Result) => set.toSorted().join(' ') || '(no settings)',
-  ].filter((read) => sides.some((side) => new Set(side.map(read)).size > 1));
+  const readSettings = ({ set = [] }: Result) => set.toSorted().join(' ') || '(no settings)';
+  // A longer fault causes a longer outage, which is no regression.
+  const hasOtherDurations = new Set(sides.flat().map(findFaultDurationMs)).size > 1;
+  const properties = [({ kafkaVersion }: Result) => kafkaVersion, readSettings].filter(
+    (read) =>
+      sides.some((side) => new Set(side.map(read)).size > 1) || (read === readSettings && hasOtherDurations),
+  );
   const variantOf = (result: Result) => properties.map((read) => read(result));
   const keyOf = (result: Result) => variantOf(result).join('\n');
   return [...Map.groupBy(sides.flat(), keyOf)].map(([key, [first]]) => {

@@ -18,7 +18,7 @@ import {
   testCluster,
   zones,
 } from '../../request/shared-options.ts';
-import { count, duration, listOfModes, oneOf, versions } from '../../request/values.ts';
+import { atMostOneDay, count, duration, listOfModes, oneOf, versions } from '../../request/values.ts';
 import { suites } from '../../runner/suites.ts';
 import type { CommandDefinition } from './definition.ts';
 
@@ -30,6 +30,11 @@ export const experimentCommands = {
     options: {
       'Runs:': {
         suite: option('<name>', `run all experiments of a suite: ${suites.join(', ')}`, oneOf(suites)),
+        faultFor: option(
+          '<duration>',
+          'heal the fault after this time, such as 20s. Expectations that were written for the original duration are not checked. In a suite, experiments without a single fault duration are skipped',
+          atMostOneDay,
+        ),
         ...runOptions,
         clusters: option(
           '<how>',
@@ -59,6 +64,7 @@ export const experimentCommands = {
     examples: [
       'run kill-leader',
       'run kill-leader --mode kraft --kafka 4.3.1 --repeat 3',
+      'run pause-leader --fault-for 20s',
       'run --suite smoke --out results/smoke',
     ],
   },
@@ -97,7 +103,7 @@ export const experimentCommands = {
     examples: [
       'sweep --study zookeeper-session-timeout --out timeouts',
       'sweep --study broker-session-timeout --dry-run',
-      'sweep kill-leader --against leader-pauses \\\n      --set controller:broker.session.timeout.ms=4000,9000',
+      'sweep kill-leader --against leader-pauses --set controller:broker.session.timeout.ms=4000,9000',
     ],
   },
   explore: {

@@ -1,16 +1,8 @@
 /** Commands that measure a change of somebody else. */
-import { UsageError } from '../../base/errors.ts';
 import { list, option, text, yes } from '../../request/option.ts';
 import { application, newFolder, ownPipeline } from '../../request/shared-options.ts';
-import { duration, rate } from '../../request/values.ts';
+import { atMostOneDay, duration, rate } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
-
-/** The history of a day has millions of lines. */
-const atMostOneDay = (text: string, name: string): number => {
-  const ms = duration(text, name);
-  if (ms > 0 && ms <= 24 * 3_600_000) return ms;
-  throw new UsageError(`${name} ${text} is not a duration from 1ms to 24h`);
-};
 
 export const watchCommands = {
   watch: {

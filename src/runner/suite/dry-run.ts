@@ -11,6 +11,7 @@ import { boundOf, formatBound } from '../../text/quantity.ts';
 import { pluralize, wrapText } from '../../text/words.ts';
 import { isExpected, type WrittenExpectation } from '../expectation.ts';
 import { listExpectations } from '../experiment.ts';
+import { changeFaultDuration, describeUnchecked } from '../fault-duration.ts';
 import { changeFaults } from '../fault-parameters.ts';
 import { describeStep, expandMethod } from '../method.ts';
 import { describePipelineLoad } from '../pipeline.ts';
@@ -33,7 +34,8 @@ export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed
   if (refusals.every((each) => each !== undefined)) throw refusals[0];
   const parts = repeats.map((runs, i) => {
     const [first] = runs as [Planned];
-    const { experiment, mode, set } = first;
+    const { mode, set } = first;
+    const experiment = changeFaultDuration(first.experiment, first.settings);
     const at = set === undefined ? '' : ` at ${set.join(' ')}`;
     const times = runs.length === 1 ? '' : `, ${runs.length} times`;
     const steps =
@@ -82,6 +84,7 @@ function describeRun(planned: Planned, { kafkaVersion, running }: WantedCluster,
     ...listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
       .map((each) => `  ${each.name} (${describeBound(each)})${describeObstacle(each, workload)}`),
+    ...[describeUnchecked(planned, kafkaVersion) ?? []].flat(),
   ];
 }
 

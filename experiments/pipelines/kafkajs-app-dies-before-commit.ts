@@ -1,0 +1,12 @@
+import { defineExperiment } from '../../src/index.ts';
+import appDiesBeforeCommit from './app-dies-before-commit.ts';
+
+export default defineExperiment({
+  ...appDiesBeforeCommit,
+  name: 'kafkajs-app-dies-before-commit',
+  shows:
+    'Kills an at-least-once kafkajs pipeline after it has written its output, but before it commits its offsets. It may write duplicates, but must not lose a record.',
+  // The other pipeline experiments need a JDK and Maven, which a nightly run must not require.
+  suites: ['nightly'],
+  workload: { consumer: false, pipeline: { known: 'kafkajs-loop' } },
+});
