@@ -16,7 +16,7 @@ function handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal {
       if (onSignal !== undefined) return onSignal(name);
       say(
         interruption.signal.aborted
-          ? 'still cleaning up …'
+          ? 'still cleaning up; please wait …'
           : `${name}: healing faults and removing clusters …`,
       );
       interruption.abort(new Interruption(`interrupted by ${name}`));

@@ -75,7 +75,7 @@ async function install() {
       shell: process.platform === 'win32',
     });
     if (status !== 0)
-      stop(`npm ci failed${error ? `: ${error.message}` : ''}; fix the problem above and start again`);
+      stop(`npm ci failed${error ? `: ${error.message}` : ''}; fix the problem above and try again`);
     writeFileSync(stamp, wantedStamp());
   } finally {
     unlock();
@@ -130,7 +130,7 @@ async function lock(name) {
 }
 
 function runWithModernNode([first, ...rest]) {
-  if (first === undefined) stop('give the path of a script, or --run and the name of a tool');
+  if (first === undefined) stop('specify the path of a script, or --run and the name of a tool');
   const node = modernNode();
   const command =
     first === '--run' ? [tool(rest[0]), ...rest.slice(1)] : [smallYoungGeneration, first, ...rest];
@@ -149,7 +149,7 @@ function modernNode() {
   if (Number(process.versions.node.split('.')[0]) >= wantedMajor) return process.execPath;
   const node = join(modules, 'node', 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
   if (!isExecutable(node))
-    stop(`this is Node ${process.versions.node}; install Node ${wantedMajor} or newer and start again`);
+    stop(`this is Node ${process.versions.node}; install Node ${wantedMajor} or newer and try again`);
   return node;
 }
 

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'broker-disk-full',
   shows:
-    'Fills the disk of the leader of partition 0. The broker halts, which costs as much as a kill. It rejoins the ISR when its disk has space again.',
+    'Fills the disk of the leader of partition 0. The broker halts, which causes the same outage as a kill. It rejoins the ISR once its disk has free space again.',
   method: [
     { do: 'inject', fault: 'disk-full', target: { leaderOf: 0 } },
     { do: 'await-writable', atMostMs: 90_000 },

@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'corrupt-segment',
   shows:
-    'Kills the leader of partition 0 and flips bytes in the last record of its log. After the restart, the broker truncates this record and fetches it from the new leader.',
+    'Kills the leader of partition 0 and corrupts the last record in its log. After the restart, the broker truncates that record and fetches it from the new leader.',
   method: [
     {
       do: 'inject',
@@ -20,9 +20,9 @@ export default defineExperiment({
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 6_000 },
     { name: 'the outage is no longer than predicted', measure: 'produce.longestMs', atMost: 'predicted' },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 45_000 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
-    { name: 'nothing refused is written', measure: 'safety.phantom', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
     { name: 'consumers read no damaged record', measure: 'safety.corrupted', equals: 0 },
-    { name: 'the replicas agree', measure: 'safety.divergent', equals: 0 },
+    { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
   ],
 });

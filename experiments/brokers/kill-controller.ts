@@ -13,7 +13,7 @@ export default defineExperiment({
     { do: 'heal' },
   ],
   expectations: [
-    { name: 'admin requests wait for the next controller', measure: 'admin.longestMs', atLeast: 1_000 },
+    { name: 'admin requests wait for the new controller', measure: 'admin.longestMs', atLeast: 1_000 },
     { name: 'admin requests wait only for a short time', measure: 'admin.longestMs', atMost: 10_000 },
     // A busy machine can delay a request for a moment. A request that waits for a controller takes seconds.
     { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'kill-follower',
   shows:
-    'Kills a broker that is only a follower. Writes wait until the broker leaves the ISR, because acks=all needs every in-sync replica. No write is refused, and no leader changes.',
+    'Kills a broker that is only a follower. Writes wait until the broker leaves the ISR, because acks=all needs every in-sync replica. No write is rejected, and no leader changes.',
   // In kraft-combined, the follower can also be the active controller. Killing it would cause a second election.
   modes: ['zk', 'kraft'],
   // With only one partition, the follower leads no partition.
@@ -20,7 +20,7 @@ export default defineExperiment({
     { name: 'the outage is no longer than predicted', measure: 'produce.longestMs', atMost: 'predicted' },
     { name: 'the dead broker is detected', measure: 'recovery.detectedMs', atMost: 'predicted' },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
-    { name: 'no write is refused', measure: 'produce.fail', equals: 0 },
+    { name: 'no write is rejected', measure: 'produce.fail', equals: 0 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 90_000 },
     ...intact,
   ],

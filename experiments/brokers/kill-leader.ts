@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'kill-leader',
   shows:
-    'Kills the leader of partition 0. Partitions of other leaders are unavailable too, because acks=all waits for the dead replica.',
+    'Kills the leader of partition 0, as in a crash. Partitions with other leaders become unavailable too, because acks=all waits for the dead replica.',
   suites: ['smoke', 'nightly', 'clients'],
   method: [
     { do: 'inject', fault: 'kill', target: { leaderOf: 0 } },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'pause-leader-briefly',
   shows:
-    'Pauses the leader of partition 0 for 5 s, like a garbage collection. This is shorter than its session, so writes only wait: no write is refused, and no leader changes.',
+    'Pauses the leader of partition 0 for 5 s, like a long garbage collection. This is shorter than its session timeout, so writes are only delayed: none is rejected, and no leader changes.',
   // The check that the pause works makes it slightly longer than 5 s. Of a KRaft session of 9 s, up to 2 s have passed before the
   // pause.
   method: [
@@ -14,8 +14,8 @@ export default defineExperiment({
   ],
   expectations: [
     { name: 'writes wait during the pause', measure: 'produce.longestMs', atLeast: 4_500 },
-    { name: 'writes recover soon afterwards', measure: 'produce.longestMs', atMost: 8_000 },
-    { name: 'no write is refused', measure: 'produce.fail', equals: 0 },
+    { name: 'writes recover soon after the fault is healed', measure: 'produce.longestMs', atMost: 8_000 },
+    { name: 'no write is rejected', measure: 'produce.fail', equals: 0 },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },
     ...intact,

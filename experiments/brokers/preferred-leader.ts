@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'preferred-leader',
   shows:
-    'Kills the leader of partition 0, restarts it, and runs a preferred leader election. The broker leads again, and the election interrupts clients only for a moment.',
+    'Kills the leader of partition 0, restarts it, and runs a preferred leader election. The broker becomes the leader again, and the election interrupts clients only briefly.',
   method: [
     { do: 'inject', fault: 'kill', target: { leaderOf: 0 } },
     { do: 'await-writable', atMostMs: 90_000 },
@@ -29,7 +29,7 @@ export default defineExperiment({
       atMost: 28_000,
     },
     {
-      name: 'KRaft needs less time',
+      name: 'KRaft meets a stricter time limit',
       measure: 'produce.unavailableMs',
       atMost: 19_000,
       modes: ['kraft', 'kraft-combined'],

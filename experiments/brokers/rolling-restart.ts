@@ -9,7 +9,7 @@ const intoTheIsr = [
 export default defineExperiment({
   name: 'rolling-restart',
   shows:
-    'Restarts the brokers one after another with a clean shutdown. At least two replicas stay in sync, and writes wait only for short leader elections.',
+    'Restarts the brokers one at a time with a controlled shutdown. At least two replicas stay in sync, and writes wait only for short leader elections.',
   suites: ['nightly', 'clients'],
   // The nodes have other names in kraft-combined.
   modes: ['zk', 'kraft'],

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'starved-leader',
   shows:
-    'Limits the leader of partition 0 to 5% of a CPU for 15 s. It answers after seconds, too late for clients that give up after 2 s. But it keeps its session, and no leader changes.',
+    'Limits the leader of partition 0 to 5% of a CPU for 15 s. Its responses take seconds, which is too slow for clients that time out after 2 s. It keeps its session, so no leader changes.',
   method: [
     { do: 'inject', fault: 'cpu-starve', target: { leaderOf: 0 }, with: { cpus: 0.05 } },
     { do: 'wait', durationMs: 15_000 },
@@ -14,7 +14,11 @@ export default defineExperiment({
     // At most 0.2 s before the fault.
     { name: 'writes become slow', measure: 'latencyMs.during.p99', atLeast: 1_000 },
     // 15 s, and 3 s until the broker has answered what waits.
-    { name: 'writes recover with the broker', measure: 'produce.longestMs', atMost: 18_000 },
+    {
+      name: 'writes recover when the broker gets its CPU back',
+      measure: 'produce.longestMs',
+      atMost: 18_000,
+    },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },
     ...intact,

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'stop-leader',
   shows:
-    'Shuts down the leader of partition 0 cleanly (SIGTERM). The broker first hands over its partitions, so writes do not wait for a session timeout.',
+    'Stops the leader of partition 0 with a controlled shutdown (SIGTERM). The broker hands over its partitions first, so writes do not have to wait for a session timeout.',
   suites: ['smoke', 'nightly', 'clients'],
   method: [
     { do: 'inject', fault: 'stop', target: { leaderOf: 0 } },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'bandwidth-starved',
   shows:
-    'Limits each client connection to the leader of partition 0 to 2 KB/s for 10 s. Writes continue slowly, because each has a connection of its own. The consumer gets all records through one connection, and falls behind.',
+    'Limits each client connection to the leader of partition 0 to 2 KB/s for 10 s. Writes continue slowly, because each write uses its own connection. The consumer fetches all records over one connection and falls behind.',
   topic: { partitions: 1 },
   // 50 records a second need about 10 KB/s.
   workload: { intervalMs: 20 },
@@ -22,8 +22,8 @@ export default defineExperiment({
     // A request and its response have about 300 bytes.
     { name: 'writes are slow', measure: 'latencyMs.during.p50', atLeast: 100 },
     { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000 },
-    { name: 'no write is refused', measure: 'produce.fail', equals: 0 },
-    { name: 'every write is answered', measure: 'produce.unknown', equals: 0 },
+    { name: 'no write is rejected', measure: 'produce.fail', equals: 0 },
+    { name: 'every write gets a response', measure: 'produce.unknown', equals: 0 },
     { name: 'the consumer falls behind', measure: 'groups.kafkajs.longestMs', atLeast: 1_000 },
     { name: 'the consumer catches up', measure: 'recovery.lagDrainedMs', atMost: 20_000 },
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },

@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'clients-cut-from-leader',
   shows:
-    'Cuts clients off from the leader of partition 0 for 10 s. The other brokers still reach it, so no new leader is elected, and the partition stays unavailable.',
+    'Cuts clients off from the leader of partition 0 for 10 s. The other brokers can still reach it, so no new leader is elected, and the partition stays unavailable.',
   method: [
     { do: 'inject', fault: 'cut', target: { from: 'clients', to: { leaderOf: 0 } } },
     { do: 'wait', durationMs: 10_000 },
@@ -17,12 +17,12 @@ export default defineExperiment({
       atLeast: 10_000,
     },
     // Add 1 s to check the cut, 1 s to reconnect, 1 s for a busy machine, and 1 s of reserve.
-    { name: 'writes recover soon afterwards', measure: 'produce.longestMs', atMost: 14_000 },
+    { name: 'writes recover soon after the fault is healed', measure: 'produce.longestMs', atMost: 14_000 },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
-    { name: 'nothing refused is written', measure: 'safety.phantom', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
-    { name: 'the replicas agree', measure: 'safety.divergent', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'clients-cut-off',
   shows:
-    'Loses all packets between clients and brokers for 20 s. No connection is closed, and the cluster itself stays healthy. Shows how long clients take to notice that the network is back.',
+    'Drops all packets between clients and brokers for 20 s. No connection is closed, and the cluster itself stays healthy. Shows how long clients take to notice that the network is back.',
   suites: ['clients'],
   method: [
     {
@@ -17,7 +17,11 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'writes are unavailable while the network is', measure: 'produce.longestMs', atLeast: 19_000 },
+    {
+      name: 'writes are unavailable while the network is down',
+      measure: 'produce.longestMs',
+      atLeast: 19_000,
+    },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },
     ...intact,

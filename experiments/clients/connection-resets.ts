@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'connection-resets',
   shows:
-    'Resets client connections to a leader five times, after it wrote records and before it answers. An idempotent Java producer retries without duplicates.',
+    'Resets the client connections to a leader five times, after it has written the records but before it responds. An idempotent Java producer retries without creating duplicates.',
   workload: { applications: [{ client: 'java', idempotent: true }] },
   method: [
     {
@@ -18,16 +18,16 @@ export default defineExperiment({
     },
   ],
   expectations: [
-    { name: 'some writes are not answered', measure: 'produce.unknown', atLeast: 1 },
+    { name: 'some writes get no response', measure: 'produce.unknown', atLeast: 1 },
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 500 },
     { name: 'the Java client is interrupted', measure: 'clients.java.produce.longestMs', atLeast: 500 },
     // A reset takes 0.5 s. Add 1 s to check it, 1 s to reconnect, 1 s for a busy machine, and 0.5 s of reserve.
     { name: 'writes recover soon after each reset', measure: 'produce.longestMs', atMost: 4_000 },
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },
     { name: 'no duplicates', measure: 'safety.duplicates', equals: 0 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
-    { name: 'nothing refused is written', measure: 'safety.phantom', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
-    { name: 'the replicas agree', measure: 'safety.divergent', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
   ],
 });

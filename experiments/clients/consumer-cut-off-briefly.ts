@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'consumer-cut-off-briefly',
   shows:
-    'Cuts the kafkajs consumer off from all brokers for 8 s, shorter than its session. It joins again as a new member, and the group waits for the old one.',
+    'Cuts the kafkajs consumer off from all brokers for 8 s, which is shorter than its session timeout. It rejoins as a new member, and the group waits until the session of the old member expires.',
   // consumer-cut-off has this wait, too, and is longer.
   suites: [],
   method: [
@@ -15,7 +15,7 @@ export default defineExperiment({
   ],
   expectations: [
     {
-      name: 'the group waits longer than the cut lasts',
+      name: 'the consumer group stalls for longer than the cut lasts',
       measure: 'groups.kafkajs.longestMs',
       atLeast: 9_000,
     },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'consumer-cut-off',
   shows:
-    'Cuts the consumer off from all brokers for 35 s, longer than its session. The group removes it. Then it rejoins and continues from its committed offsets.',
+    'Cuts the consumer off from all brokers for 35 s, longer than its session timeout. The coordinator removes it from the group. It then rejoins and resumes from its committed offsets.',
   method: [
     { do: 'inject', fault: 'cut-consumer' },
     // The session timeout of a kafkajs consumer is 30 s.
@@ -13,9 +13,17 @@ export default defineExperiment({
     { do: 'wait', durationMs: 10_000 },
   ],
   expectations: [
-    { name: 'the group waits', measure: 'groups.kafkajs.longestMs', atLeast: 34_000 },
+    {
+      name: 'the consumer group stalls during the cut',
+      measure: 'groups.kafkajs.longestMs',
+      atLeast: 34_000,
+    },
     // kafkajs retries after at most 30 s, and the group waits 3 s for more members.
-    { name: 'the group continues soon after the cut', measure: 'groups.kafkajs.longestMs', atMost: 75_000 },
+    {
+      name: 'the consumer group resumes soon after the cut',
+      measure: 'groups.kafkajs.longestMs',
+      atMost: 75_000,
+    },
     { name: 'the consumer catches up', measure: 'recovery.lagDrainedMs', atMost: 80_000 },
     { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000 },
     { name: 'reads continue', measure: 'consume.longestMs', atMost: 2_000 },

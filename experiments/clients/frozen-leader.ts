@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'frozen-leader',
   shows:
-    'Freezes the leader of partition 0 for 70 s, like a machine that hangs. Another broker leads after seconds, but patient clients wait for an answer until their request timeout.',
+    'Freezes the leader of partition 0 for 70 s, like a machine that hangs. Another broker becomes the leader within seconds, but clients keep waiting for the frozen broker until their request timeout expires.',
   suites: ['clients'],
   // Longer than the request timeout of every client library: that of librdkafka is 60 s.
   method: [

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'group-coordinator-killed',
   shows:
-    'Kills the coordinator of the consumer group. The consumer finds the next coordinator and rejoins, skips no record, and keeps its committed offsets.',
+    "Kills the broker that is the consumer group's coordinator. The consumer finds the new coordinator and rejoins, without skipping records or losing its committed offsets.",
   suites: ['nightly', 'clients'],
   // In kraft-combined, the coordinator can also be the active controller. Killing it would cause a second election.
   modes: ['zk', 'kraft'],
@@ -21,7 +21,7 @@ export default defineExperiment({
     // Up to 22 s with ZooKeeper until there is a new coordinator, 10 s for the retries of kafkajs, and 30 s until the session of
     // the consumer's old membership expires.
     {
-      name: 'the group waits for the next coordinator',
+      name: 'the consumer group stalls until it has a new coordinator',
       measure: 'groups.kafkajs.longestMs',
       atLeast: 1_000,
       atMost: 75_000,

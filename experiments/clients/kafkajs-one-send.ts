@@ -12,7 +12,7 @@ const stopLeaderOf = (partition: number) =>
 export default defineExperiment({
   name: 'kafkajs-one-send',
   shows:
-    'Shuts down leaders while transactions write to several partitions with one kafkajs call. kafkajs 2.2.4 commits transactions in which a record is missing.',
+    'Shuts down leaders while transactions write to several partitions in a single kafkajs call. kafkajs 2.2.4 commits transactions from which a record is missing.',
   // This is a bug of kafkajs, not of a Kafka mode. With ZooKeeper each of four leader changes triggered it, with KRaft one of
   // four.
   modes: ['zk'],
@@ -24,7 +24,7 @@ export default defineExperiment({
   method: [0, 1, 2, 0].flatMap(stopLeaderOf),
   expectations: [
     { name: 'a committed record is missing', measure: 'safety.lost', atLeast: 1 },
-    { name: 'the replicas agree', measure: 'safety.divergent', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'member-cut-off',
   shows:
-    'Cuts off one of three members of a group. When its session has ended, the others take its partition.',
+    'Cuts off one of the three members of a consumer group. When its session expires, the other members take over its partition.',
   suites: [],
   workload: { members: 3, clientSettings: { 'consumer.session.timeout.ms': '10000' } },
   method: [
@@ -14,7 +14,7 @@ export default defineExperiment({
   ],
   expectations: [
     {
-      name: 'the group waits for the session, and not for the end of the cut',
+      name: 'the consumer group resumes when the session expires, before the cut ends',
       measure: 'groups.kafkajs.longestMs',
       atLeast: 7_000,
       atMost: 20_000,

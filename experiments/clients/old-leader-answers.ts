@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'old-leader-answers',
   shows:
-    'Cuts the leader of partition 0 off from the controllers for 60 s. Another broker leads, but the old one goes on answering consumers. They learn of the new leader when they next ask for metadata.',
+    'Cuts the leader of partition 0 off from the controllers for 60 s. Another broker becomes the leader, but the old leader keeps responding to consumers. They find the new leader only at their next metadata refresh.',
   // With ZooKeeper, the old leader also goes on naming itself as the leader.
   modes: ['kraft'],
   method: [

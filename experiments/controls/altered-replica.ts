@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'altered-replica',
   shows:
-    'Changes bytes of a record on the disk of a follower after a clean shutdown, so that Kafka trusts the file. The checker must find that the replicas differ.',
+    'Shuts down a follower cleanly, so that Kafka trusts its log, and then changes a record on its disk. kafka-chaos must detect that the replicas differ.',
   suites: ['controls'],
   method: [
     {
@@ -16,8 +16,8 @@ export default defineExperiment({
     { do: 'heal' },
   ],
   expectations: [
-    { name: 'the replicas disagree', measure: 'safety.divergent', atLeast: 1 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'the replicas hold different records', measure: 'safety.divergent', atLeast: 1 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
     { name: 'no duplicates', measure: 'safety.duplicates', equals: 0 },
   ],
 });

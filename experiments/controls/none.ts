@@ -2,15 +2,15 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'none',
-  shows: 'Injects no fault. The run must find no outage, no error and no damaged record.',
+  shows: 'Injects no fault. The run must not report any outage, error or damaged record.',
   suites: ['nightly', 'controls'],
   method: [{ do: 'wait', durationMs: 10_000 }],
   expectations: [
     { name: 'writes stay available', measure: 'produce.longestMs', equals: 0 },
     { name: 'reads stay available', measure: 'consume.longestMs', equals: 0 },
-    { name: 'the consumer group never waits', measure: 'groups.kafkajs.longestMs', equals: 0 },
-    { name: 'no write is refused', measure: 'produce.fail', equals: 0 },
-    { name: 'every write is answered', measure: 'produce.unknown', equals: 0 },
+    { name: 'the consumer group never stalls', measure: 'groups.kafkajs.longestMs', equals: 0 },
+    { name: 'no write is rejected', measure: 'produce.fail', equals: 0 },
+    { name: 'every write gets a response', measure: 'produce.unknown', equals: 0 },
     ...intact,
     { name: 'every record is delivered', measure: 'safety.undelivered', equals: 0 },
     { name: 'the consumer skips no record', measure: 'safety.skipped', equals: 0 },

@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'retries-duplicate',
   shows:
-    'Resets client connections to a leader after it wrote records and before it answers. A producer without idempotence retries, and the checker must find the duplicates.',
+    'Resets the client connections to a leader after it has written the records but before it responds. A producer without idempotence retries, and kafka-chaos must detect the duplicates.',
   suites: ['controls'],
   // A shorter interval would overload two CPUs, because the probe runs too.
   workload: { applications: [{ client: 'kafkajs', intervalMs: 50, idempotent: false }] },
@@ -21,8 +21,8 @@ export default defineExperiment({
   ],
   expectations: [
     { name: 'retries create duplicates', measure: 'safety.duplicates', atLeast: 1 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
-    { name: 'the replicas agree', measure: 'safety.divergent', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
   ],
 });

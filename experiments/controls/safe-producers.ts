@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'safe-producers',
   shows:
-    'Kills a leader, isolates the next one and pauses a third. With acks=all, idempotence and read_committed, the checkers must find no lost or duplicate record.',
+    'Kills a leader, isolates the next leader, and pauses a third. With acks=all, idempotence and read_committed, kafka-chaos must not find any lost or duplicate record.',
   suites: ['nightly', 'controls'],
   workload: {
     applications: [{ client: 'java', idempotent: true }],
@@ -31,14 +31,14 @@ export default defineExperiment({
   expectations: [
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 6_000 },
     { name: 'writes recover after each fault', measure: 'produce.longestMs', atMost: 30_000 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
     { name: 'no duplicates', measure: 'safety.duplicates', equals: 0 },
-    { name: 'nothing refused or aborted is read', measure: 'safety.phantom', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'no rejected or aborted record is read', measure: 'safety.phantom', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
     { name: 'records keep their order', measure: 'safety.reordered', equals: 0 },
     { name: 'every record is delivered', measure: 'safety.undelivered', equals: 0 },
     { name: 'the consumer skips no record', measure: 'safety.skipped', equals: 0 },
     { name: 'committed offsets never decrease', measure: 'safety.offsetRewinds', equals: 0 },
-    { name: 'the replicas agree', measure: 'safety.divergent', equals: 0 },
+    { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'unclean-election-loses',
   shows:
-    'Isolates a leader from its followers while clients write with acks=1, then kills it. An unclean leader election loses records, and the checker must find the loss.',
+    'Isolates a leader from its followers while clients write with acks=1, and then kills it. An unclean leader election loses records, and kafka-chaos must detect the loss.',
   suites: ['controls'],
   topic: { config: { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' } },
   workload: { acks: '1' },
@@ -24,8 +24,8 @@ export default defineExperiment({
   expectations: [
     { name: 'records that only the killed leader had are lost', measure: 'safety.lost', atLeast: 10 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 90_000 },
-    { name: 'the replicas agree on the remaining records', measure: 'safety.divergent', equals: 0 },
-    { name: 'nothing refused is written', measure: 'safety.phantom', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'all replicas hold the same remaining records', measure: 'safety.divergent', equals: 0 },
+    { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
   ],
 });

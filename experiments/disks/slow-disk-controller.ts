@@ -2,7 +2,8 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'slow-disk-controller',
-  shows: 'Stalls the disk of the active controller for 20 s. --set fault:delayMs=200 makes it slow instead.',
+  shows:
+    'Stalls the disk of the active controller for 20 s. To make the disk slow instead of stalled, add --set fault:delayMs=200.',
 
   suites: ['disks'],
   // Writes to a slow disk take longer than 2 s, and this is about how long.

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'slow-disk-leader',
   shows:
-    'Stalls the disk of the leader of partition 0 for 20 s. --set fault:delayMs=200 makes it slow instead.',
+    'Stalls the disk of the leader of partition 0 for 20 s. To make the disk slow instead of stalled, add --set fault:delayMs=200.',
 
   suites: ['nightly', 'disks'],
   // Writes to a slow disk take longer than 2 s, and this is about how long.

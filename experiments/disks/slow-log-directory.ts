@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'slow-log-directory',
   shows:
-    'Stalls one of two log directories of a broker for 20 s. Partitions in the other directory of the broker suffer, too, if they share threads.',
+    "Stalls one of a broker's two log directories for 20 s. Partitions in the other directory are affected too if the same threads handle them.",
   suites: ['disks'],
   settings: { cluster: { logDirectories: '2' } },
   topic: { partitions: 6 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'broker-cut-from-controllers',
   shows:
-    'Cuts the leader of partition 0 off from the controllers. The broker is fenced and another one leads, but clients wait for the answer of the old one until they give up.',
+    'Cuts the leader of partition 0 off from the controllers. The broker is fenced and another broker becomes the leader, but clients keep waiting for the old leader until their requests time out.',
   modes: ['kraft'],
   method: [
     { do: 'inject', fault: 'partition', target: { from: { leaderOf: 0 }, to: { allOf: 'controller' } } },
@@ -16,7 +16,7 @@ export default defineExperiment({
     // later.
     { name: 'the broker is fenced', measure: 'recovery.detectedMs', atLeast: 6_000, atMost: 11_500 },
     {
-      name: 'a new leader is elected after that',
+      name: 'a new leader is elected after the broker is fenced',
       measure: 'recovery.electedMs',
       atLeast: 6_000,
       atMost: 13_000,

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'controller-changes-often',
   shows:
-    'Pauses the active controller five times, so that the others elect a new one each time. Writes and reads continue.',
+    'Pauses the active controller five times, so that the other controllers elect a new one each time. Writes and reads continue.',
   suites: ['nightly'],
   modes: ['kraft'],
   method: [

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'controller-latency',
   shows:
-    "Delays the controllers' answers to brokers and to each other by 120 ms on average, with peaks of 420 to 540 ms. Checks that no controller or partition leader changes.",
+    "Delays the controllers' responses to brokers and to each other by 120 ms on average, with peaks of 420 to 540 ms. Checks that neither the active controller nor any partition leader changes.",
   modes: ['kraft'],
   workload: { administer: { intervalMs: 500 } },
   method: [

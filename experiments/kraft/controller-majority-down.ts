@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'controller-majority-down',
   shows:
-    'Kills two of three controllers for 12 s, longer than a broker session. No topic can be created, but writes and reads continue, because no broker can be fenced.',
+    'Kills two of three controllers for 12 s, longer than the broker session timeout. Topics cannot be created, but writes and reads continue, because no broker can be fenced.',
   modes: ['kraft'],
   workload: { administer: { intervalMs: 200 } },
   method: [
@@ -14,7 +14,7 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'admin requests stop', measure: 'admin.longestMs', atLeast: 11_500 },
+    { name: 'admin requests are blocked', measure: 'admin.longestMs', atLeast: 11_500 },
     // 10 s for the start of the controllers, 4 s for the election, and 10 s for client backoffs.
     { name: 'admin requests continue when the quorum is back', measure: 'admin.longestMs', atMost: 40_000 },
     { name: 'a new controller is elected', measure: 'controllers.changes', atLeast: 1 },

@@ -27,7 +27,7 @@ export default defineExperiment({
       atLeast: 1_000,
       atMost: 5_000,
     },
-    { name: 'admin requests wait for the next controller', measure: 'admin.longestMs', atLeast: 1_000 },
+    { name: 'admin requests wait for the new controller', measure: 'admin.longestMs', atLeast: 1_000 },
     { name: 'admin requests wait only for a short time', measure: 'admin.longestMs', atMost: 8_000 },
     { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000 },
     { name: 'reads continue', measure: 'consume.longestMs', atMost: 2_000 },

@@ -14,7 +14,7 @@ const asWritten = [
 export default defineExperiment({
   name: 'example-config-boots',
   shows:
-    'Formats the storage of a KRaft node with an example from articles. This fails, because listener.security.protocol.map has no entry for the listener names.',
+    'Formats the storage of a KRaft node with an example configuration from published articles. This fails, because listener.security.protocol.map has no entries for the listener names.',
   modes: ['kraft'],
   suites: ['claims'],
   method: [
@@ -27,12 +27,12 @@ export default defineExperiment({
     },
   ],
   expectations: [
-    { name: 'both trials run', measure: 'trials.made', equals: 2 },
+    { name: 'both configurations are tried', measure: 'trials.made', equals: 2 },
     {
       name: 'only the example without a listener map fails',
       measure: 'trials.failed',
       equals: 1,
     },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'metadata-backup',
   shows:
-    'Deletes the metadata logs of all controllers and restores copies that are 5 s old, while the brokers are down. Checks that the cluster recovers and loses no record.',
+    'Deletes the metadata logs of all controllers and restores 5-second-old backups while the brokers are down. Checks that the cluster recovers and loses no records.',
   modes: ['kraft'],
   // Metadata changes between backup and loss, as in a real cluster.
   workload: { administer: { intervalMs: 200 } },
@@ -28,7 +28,7 @@ export default defineExperiment({
     { name: 'topics can be created again', measure: 'admin.longestMs', atMost: 110_000 },
     { name: 'a new controller is elected', measure: 'controllers.changes', atLeast: 1 },
     { name: 'no node crashes', measure: 'processes.crashes', equals: 0 },
-    { name: 'every node runs again', measure: 'processes.down', equals: 0 },
+    { name: 'every node is running again', measure: 'processes.down', equals: 0 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 110_000 },
     ...intact,
   ],

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'metadata-disk-full',
   shows:
-    'Fills the disk of the active controller. The controller halts at a write, and another one takes over. Writes and reads continue.',
+    'Fills the disk of the active controller. The controller halts when a write fails, and another controller takes over. Writes and reads continue.',
   modes: ['kraft'],
   workload: { administer: { intervalMs: 200 } },
   method: [
@@ -17,7 +17,7 @@ export default defineExperiment({
     { name: 'a new controller is elected', measure: 'controllers.electedMs', atMost: 18_000 },
     // The other controllers detect the dead one after controller.quorum.fetch.timeout.ms (2 s), less up to 0.5 s for a fetch in
     // flight.
-    { name: 'admin requests wait for the next controller', measure: 'admin.longestMs', atLeast: 1_000 },
+    { name: 'admin requests wait for the new controller', measure: 'admin.longestMs', atLeast: 1_000 },
     { name: 'admin requests wait only for a short time', measure: 'admin.longestMs', atMost: 10_000 },
     { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000 },
     { name: 'reads continue', measure: 'consume.longestMs', atMost: 2_000 },

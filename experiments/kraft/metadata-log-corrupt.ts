@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'metadata-log-corrupt',
   shows:
-    "Corrupts the end of a standby controller's metadata log. The controller truncates the damage, and can vote for a new controller when the active one dies.",
+    "Corrupts the end of a standby controller's metadata log. The controller truncates the corrupt part, and can vote for a new controller when the active one dies.",
   modes: ['kraft'],
   workload: { administer: { intervalMs: 200 } },
   method: [
@@ -19,10 +19,10 @@ export default defineExperiment({
   expectations: [
     // The checksum shows where the log is damaged. The controller fetches the records after that from the leader again.
     { name: 'the controller starts with the damaged log', measure: 'processes.crashes', equals: 0 },
-    { name: 'every node runs again', measure: 'processes.down', equals: 0 },
+    { name: 'every node is running again', measure: 'processes.down', equals: 0 },
     // The other controllers continue without it. They detect a dead active controller after controller.quorum.fetch.timeout.ms (2
     // s), less up to 0.5 s for a fetch in flight.
-    { name: 'admin requests wait for the next controller', measure: 'admin.longestMs', atLeast: 1_000 },
+    { name: 'admin requests wait for the new controller', measure: 'admin.longestMs', atLeast: 1_000 },
     // The killed controller is down for at least 10 s, so a shorter outage proves that the quorum did not wait for it.
     {
       name: 'admin requests do not wait for the killed controller',

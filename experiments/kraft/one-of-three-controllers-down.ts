@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'one-of-three-controllers-down',
   shows:
-    'Kills a standby controller, one of three. The other two are a majority, so admin requests, writes and reads continue.',
+    'Kills one of three controllers, a standby. The other two are a majority, so admin requests, writes and reads continue.',
   modes: ['kraft'],
   workload: { administer: { intervalMs: 200 } },
   method: [

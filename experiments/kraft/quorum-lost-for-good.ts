@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'quorum-lost-for-good',
   shows:
-    'Kills two of three controllers and deletes their metadata logs. No topic can be created until both get a copy of the third log. No metadata is lost.',
+    "Kills two of three controllers and deletes their metadata logs. Topics cannot be created until both get a copy of the third controller's log. No metadata is lost.",
   modes: ['kraft'],
   workload: { administer: { intervalMs: 200 } },
   method: [
@@ -19,7 +19,7 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'admin requests stop', measure: 'admin.longestMs', atLeast: 11_500 },
+    { name: 'admin requests are blocked', measure: 'admin.longestMs', atLeast: 11_500 },
     // 10 s for the start of the controllers, 4 s for the election, and 10 s for client backoffs.
     { name: 'admin requests continue when the quorum is back', measure: 'admin.longestMs', atMost: 40_000 },
     { name: 'a new controller is elected', measure: 'controllers.changes', atLeast: 1 },
@@ -28,7 +28,7 @@ export default defineExperiment({
     { name: 'reads continue', measure: 'consume.longestMs', atMost: 2_000 },
     // A controller starts with a copied log as with its own.
     { name: 'no node crashes', measure: 'processes.crashes', equals: 0 },
-    { name: 'every node runs again', measure: 'processes.down', equals: 0 },
+    { name: 'every node is running again', measure: 'processes.down', equals: 0 },
     // The copied log contains the partition leaders, and a new active controller starts a new session for every broker.
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },

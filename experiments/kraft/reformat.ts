@@ -12,7 +12,7 @@ export default defineExperiment({
     { name: 'no acknowledged record is left', measure: 'safety.kept', equals: 0 },
     // The new cluster itself is healthy.
     { name: 'no node crashes', measure: 'processes.crashes', equals: 0 },
-    { name: 'every node runs', measure: 'processes.down', equals: 0 },
+    { name: 'every node is running', measure: 'processes.down', equals: 0 },
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 5_000 },
     { name: 'writes do not recover', measure: 'recovery.firstAckMs', atLeast: 60_000 },
   ],

@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'settings-exist',
   shows:
-    'Tries settings and tools that articles mention. Two of four settings do not exist, and kafka-log-dirs works on a broker but not on a controller.',
+    'Tries settings and tools that published articles mention. Two of the four settings do not exist, and kafka-log-dirs works against a broker but not against a controller.',
   modes: ['kraft'],
   suites: ['claims'],
   method: [
@@ -36,8 +36,8 @@ export default defineExperiment({
     },
   ],
   expectations: [
-    { name: 'all trials run', measure: 'trials.made', equals: 7 },
+    { name: 'all settings and tools are tried', measure: 'trials.made', equals: 7 },
     { name: 'two settings and one tool fail', measure: 'trials.failed', equals: 3 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'two-of-five-controllers-down',
   shows:
-    'Kills two of five controllers, one of them the active one. The other three elect a new controller, and admin requests wait only for this election.',
+    'Kills two of five controllers, including the active one. The other three elect a new controller, and admin requests wait only for this election.',
   modes: ['kraft'],
   sizes: { controllers: 5 },
   workload: { administer: { intervalMs: 200 } },
@@ -17,7 +17,7 @@ export default defineExperiment({
   expectations: [
     // The other controllers detect the dead one after controller.quorum.fetch.timeout.ms (2 s), less up to 0.5 s for a fetch in
     // flight.
-    { name: 'admin requests wait for the next controller', measure: 'admin.longestMs', atLeast: 1_000 },
+    { name: 'admin requests wait for the new controller', measure: 'admin.longestMs', atLeast: 1_000 },
     { name: 'admin requests wait only for a short time', measure: 'admin.longestMs', atMost: 10_000 },
     { name: 'a new controller is elected', measure: 'controllers.changes', atLeast: 1 },
     { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000 },

@@ -15,14 +15,14 @@ export default defineExperiment({
   ],
   expectations: [
     {
-      name: 'the return causes a controller election',
+      name: 'the returning controller causes an election',
       measure: 'controllers.changes',
       atLeast: 1,
       before: '4.0',
     },
     { name: 'there are only a few controller elections', measure: 'controllers.changes', atMost: 4 },
     {
-      name: 'the return causes no controller election',
+      name: 'the returning controller causes no election',
       measure: 'controllers.changes',
       equals: 0,
       since: '4.0',

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'random-faults',
   shows:
-    'Injects random faults into nodes and links, some of them at the same time. No acknowledged record may be lost. The same seed repeats the same schedule.',
+    'Injects random faults into nodes and network links, some of them at the same time. No acknowledged record may be lost. The same seed gives the same faults.',
   method: [{ do: 'random', rounds: 4, atOnce: 2, waitMs: { atLeast: 1_000, atMost: 5_000 } }],
   expectations: [
     { name: 'writes succeed', measure: 'produce.ok', atLeast: 300 },

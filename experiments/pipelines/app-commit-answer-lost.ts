@@ -2,7 +2,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'app-commit-answer-lost',
-  shows: 'Kafka executes a commit of a pipeline, and the answer is lost.',
+  shows: "Drops the response to a pipeline's commit, after Kafka has executed the commit.",
   suites: ['pipelines'],
   workload: { consumer: false, pipeline: { known: 'streams-exactly-once' } },
   method: [

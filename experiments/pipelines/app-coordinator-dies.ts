@@ -2,7 +2,8 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'app-coordinator-dies',
-  shows: 'Kills the broker that coordinates the transactions of a pipeline, or else its consumer group.',
+  shows:
+    "Kills the broker that is the pipeline's transaction coordinator, or its group coordinator if the pipeline does not use transactions.",
   suites: ['pipelines'],
   workload: { consumer: false, pipeline: { known: 'streams-exactly-once' } },
   method: [

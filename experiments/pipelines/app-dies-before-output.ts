@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'app-dies-before-output',
   shows:
-    'Kills a pipeline whose outputs have not reached Kafka. If it has committed their offsets, they are lost.',
+    'Kills a pipeline before its output has reached Kafka. If it has already committed the offsets of those input records, they are lost.',
   suites: ['pipelines'],
   workload: { consumer: false, pipeline: { known: 'streams-exactly-once' } },
   method: [

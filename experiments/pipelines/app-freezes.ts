@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'app-freezes',
   shows:
-    'Freezes one of two instances in the middle of its work, until the other has taken over. When it returns, it must be fenced.',
+    'Freezes one of two pipeline instances while it is processing records, until the other instance has taken over. When the frozen instance resumes, it must be fenced.',
   suites: ['pipelines'],
   workload: { consumer: false, pipeline: { known: 'streams-exactly-once', instances: 2 } },
   method: [

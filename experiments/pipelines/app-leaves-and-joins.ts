@@ -2,7 +2,8 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'app-leaves-and-joins',
-  shows: 'One of two instances shuts down and starts again, as in a deployment. The work moves twice.',
+  shows:
+    'Shuts down one of two pipeline instances and starts it again, as in a deployment. The group rebalances twice.',
   suites: ['pipelines'],
   workload: { consumer: false, pipeline: { known: 'streams-exactly-once', instances: 2 } },
   method: [

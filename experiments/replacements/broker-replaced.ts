@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'broker-replaced',
   shows:
-    'Kills a broker whose disk is lost, and replaces it by a new broker with a new id, which gets its replicas.',
+    'Kills a broker permanently, as if its disk were lost. A new broker with a new id replaces it and takes over its replicas.',
   modes: ['zk', 'kraft'],
   suites: ['nightly', 'replacements'],
   sizes: { spares: ['broker'] },

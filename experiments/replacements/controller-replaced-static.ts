@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'controller-replaced-static',
   shows:
-    'Kills the active controller for good, and replaces it in a static quorum: every node restarts once with the new list of voters.',
+    'Kills the active controller permanently and replaces it in a static quorum. Every node restarts once with the new list of voters.',
   modes: ['kraft'],
   // Unlike controller-replaced, it does not need Kafka 3.9, so the nightly suite still works with older versions.
   suites: ['nightly', 'replacements'],
@@ -15,8 +15,8 @@ export default defineExperiment({
     { do: 'replace', role: 'controller' },
   ],
   expectations: [
-    { name: 'writes return soon', measure: 'produce.longestMs', atMost: 15_000 },
-    { name: 'administration returns', measure: 'admin.longestMs', atMost: 60_000 },
+    { name: 'writes recover soon', measure: 'produce.longestMs', atMost: 15_000 },
+    { name: 'admin requests recover', measure: 'admin.longestMs', atMost: 60_000 },
     ...intact,
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'controller-replaced',
   shows:
-    'Kills the active controller for good, and replaces it with the commands of a dynamic quorum, while clients write and administer.',
+    'Kills the active controller permanently and replaces it in a dynamic quorum, while clients write records and send admin requests.',
   modes: ['kraft'],
   suites: ['replacements'],
   sizes: { spares: ['controller'] },
@@ -16,7 +16,7 @@ export default defineExperiment({
   ],
   expectations: [
     { name: 'writes stay available', measure: 'produce.longestMs', atMost: 2_000 },
-    { name: 'administration returns', measure: 'admin.longestMs', atMost: 30_000 },
+    { name: 'admin requests recover', measure: 'admin.longestMs', atMost: 30_000 },
     ...intact,
   ],
 });

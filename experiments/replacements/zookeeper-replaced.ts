@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zookeeper-replaced',
   shows:
-    'Kills a ZooKeeper server for good, and replaces it: every server and every broker restarts once with the new list.',
+    'Kills a ZooKeeper server permanently and replaces it. Every ZooKeeper server and every broker restarts once with the new server list.',
   modes: ['zk'],
   suites: ['replacements'],
   sizes: { spares: ['zookeeper'] },
@@ -14,8 +14,8 @@ export default defineExperiment({
     { do: 'replace', role: 'zookeeper' },
   ],
   expectations: [
-    { name: 'writes return soon', measure: 'produce.longestMs', atMost: 15_000 },
-    { name: 'administration returns', measure: 'admin.longestMs', atMost: 60_000 },
+    { name: 'writes recover soon', measure: 'produce.longestMs', atMost: 15_000 },
+    { name: 'admin requests recover', measure: 'admin.longestMs', atMost: 60_000 },
     ...intact,
   ],
 });

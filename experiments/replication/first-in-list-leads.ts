@@ -31,13 +31,21 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 30_000 },
   ],
   expectations: [
-    { name: 'at least one election is decisive', measure: 'replication.decisiveElections', atLeast: 1 },
+    {
+      name: 'at least one election shows which rule applies',
+      measure: 'replication.decisiveElections',
+      atLeast: 1,
+    },
     {
       name: 'the first in-sync replica in the list becomes the leader',
       measure: 'replication.electedFirstInList',
       atLeast: 1,
     },
-    { name: 'the smallest id does not decide', measure: 'replication.electedSmallestId', equals: 0 },
+    {
+      name: 'the leader is not chosen by the smallest broker id',
+      measure: 'replication.electedSmallestId',
+      equals: 0,
+    },
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 1_000 },
     // Each kill costs up to 22 s with ZooKeeper, 3 s to check that writes are stable, and 15 s for a start on two CPUs.
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 150_000 },

@@ -26,7 +26,7 @@ export default defineExperiment({
       measure: 'produce.longestMs',
       atMost: 10_000,
     },
-    { name: 'no write is refused', measure: 'produce.fail', equals: 0 },
+    { name: 'no write is rejected', measure: 'produce.fail', equals: 0 },
     { name: 'the slow follower leaves the ISR', measure: 'replication.isrShrinks', atLeast: 1 },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 20_000 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'isolated-leader',
   shows:
-    'Loses all packets from and to the leader of partition 0 for 30 s, like a failed switch. Nobody closes a connection, neither when it fails nor when it works again.',
+    'Drops all packets to and from the leader of partition 0 for 30 s, like a failed switch. No connection is closed, either when the network fails or when it recovers.',
   method: [
     {
       do: 'inject',

@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'last-replica-standing',
   shows:
-    'Shuts down both followers, then crashes the last in-sync replica, which loses records. They are lost for good in Kafka 3.9, but not with eligible leader replicas (4.1).',
+    'Shuts down both followers, and then crashes the last in-sync replica so that it loses the end of its log. In Kafka 3.9, those records are lost permanently. Eligible leader replicas (Kafka 4.1) prevent the loss.',
   // With ZooKeeper, no broker would be left to report that the last broker is dead. In kraft-combined, two nodes are the majority
   // of the quorum.
   modes: ['kraft'],
@@ -28,9 +28,9 @@ export default defineExperiment({
     { name: 'writes recover after the followers restart', measure: 'produce.longestMs', atMost: 60_000 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 90_000 },
     { name: 'acknowledged records are lost', measure: 'safety.lost', atLeast: 10, before: '4.1' },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0, since: '4.1' },
-    { name: 'nothing refused is written', measure: 'safety.phantom', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
-    { name: 'the replicas agree on the remaining records', measure: 'safety.divergent', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0, since: '4.1' },
+    { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'all replicas hold the same remaining records', measure: 'safety.divergent', equals: 0 },
   ],
 });

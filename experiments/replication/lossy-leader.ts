@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'lossy-leader',
   shows:
-    'Loses 10 % of the packets from and to the leader of partition 0 for 30 s, like a bad cable. TCP sends them again, so that everything works, but slowly.',
+    'Drops 10% of the packets to and from the leader of partition 0 for 30 s, like a bad cable. TCP retransmits them, so everything keeps working, but slowly.',
   method: [
     {
       do: 'inject',

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'partition-leader-from-followers',
   shows:
-    'Cuts the leader of partition 0 off from its followers for 5 s, too short for the ISR to shrink. Writes wait, but no write is refused, and no leader changes.',
+    'Cuts the leader of partition 0 off from its followers for 5 s, too briefly for the ISR to shrink. Writes are delayed, but none is rejected, and no leader changes.',
   method: [
     {
       do: 'inject',
@@ -18,8 +18,8 @@ export default defineExperiment({
     { name: 'writes wait as long as the cut lasts', measure: 'produce.longestMs', atLeast: 5_000 },
     // Add 1 s to check the cut, 1 s for the next fetch of the followers (replica.fetch.backoff.ms), 1 s for a busy machine, and
     // 2 s of reserve.
-    { name: 'writes recover soon afterwards', measure: 'produce.longestMs', atMost: 10_000 },
-    { name: 'no write is refused', measure: 'produce.fail', equals: 0 },
+    { name: 'writes recover soon after the fault is healed', measure: 'produce.longestMs', atMost: 10_000 },
+    { name: 'no write is rejected', measure: 'produce.fail', equals: 0 },
     // replica.lag.time.max.ms is 30 s.
     { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },

@@ -20,12 +20,16 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'writes are refused before the append', measure: 'errors.NOT_ENOUGH_REPLICAS', atLeast: 20 },
+    {
+      name: 'writes are rejected with NOT_ENOUGH_REPLICAS',
+      measure: 'errors.NOT_ENOUGH_REPLICAS',
+      atLeast: 20,
+    },
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 20_000 },
     { name: 'writes recover after the cut', measure: 'produce.longestMs', atMost: 45_000 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 60_000 },
-    { name: 'nothing acknowledged is lost', measure: 'safety.lost', equals: 0 },
-    { name: 'nothing refused is written', measure: 'safety.phantom', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
+    { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
   ],
 });

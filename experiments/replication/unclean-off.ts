@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'unclean-off',
   shows:
-    'Blocks the followers of partition 0 until they leave the ISR, then kills the leader. Without unclean leader election, the partition waits for this broker and loses nothing.',
+    'Blocks the followers of partition 0 until they leave the ISR, then kills the leader. Without unclean leader election, the partition stays offline until that broker is back, and loses no records.',
   // With only one partition, the leader has no other partition that could behave differently.
   topic: { partitions: 1, config: { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'false' } },
   // Followers leave the ISR after up to 1.5 times this value. With the default, that is 45 s.

@@ -3,7 +3,7 @@ import { defineExperiment } from '../../src/index.ts';
 export default defineExperiment({
   name: 'unclean-on',
   shows:
-    'Blocks the followers of partition 0 until they leave the ISR, then kills the leader. With unclean leader election, a follower becomes the leader, and records that acks=all had acknowledged are lost.',
+    'Blocks the followers of partition 0 until they leave the ISR, then kills the leader. With unclean leader election, a follower becomes the leader, and records that were acknowledged with acks=all are lost.',
   // With only one partition, the leader has no other partition that could behave differently.
   topic: { partitions: 1, config: { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' } },
   // Followers leave the ISR after up to 1.5 times this value. With the default, that is 45 s.
@@ -31,8 +31,8 @@ export default defineExperiment({
     // The leader acknowledged writes alone for at least 3 s, on a slow machine five a second.
     { name: 'records that only the killed leader had are lost', measure: 'safety.lost', atLeast: 10 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 90_000 },
-    { name: 'nothing refused is written', measure: 'safety.phantom', equals: 0 },
-    { name: 'nothing damaged', measure: 'safety.corrupted', equals: 0 },
-    { name: 'the replicas agree on the remaining records', measure: 'safety.divergent', equals: 0 },
+    { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
+    { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
+    { name: 'all replicas hold the same remaining records', measure: 'safety.divergent', equals: 0 },
   ],
 });

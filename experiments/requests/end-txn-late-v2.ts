@@ -5,7 +5,7 @@ export default defineExperiment({
   ...endTxnLate,
   name: 'end-txn-late-v2',
   shows:
-    'EndTxn of version 2 arrives three seconds late, ten times. Consumers of committed records wait for it.',
+    'Delays an EndTxn request by 3 s, ten times, with transaction protocol version 2. Consumers with read_committed have to wait for it.',
   modes: ['kraft'],
   workload: { transactions: { ...endTxnLate.workload?.transactions, version: 2 } },
 });

@@ -2,7 +2,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'end-txn-late',
-  shows: 'EndTxn arrives three seconds late, ten times. Consumers of committed records wait for it.',
+  shows: 'Delays an EndTxn request by 3 s, ten times. Consumers with read_committed have to wait for it.',
   suites: ['requests'],
   workload: { transactions: { intervalMs: 200 } },
   method: [
@@ -22,7 +22,7 @@ export default defineExperiment({
   ],
   expectations: [
     {
-      name: 'reads wait for the transaction, and no longer',
+      name: 'reads are delayed only until the transaction ends',
       measure: 'consume.longestMs',
       atLeast: 2_500,
       atMost: 4_500,

@@ -5,7 +5,7 @@ export default defineExperiment({
   ...endTxnTwice,
   name: 'end-txn-twice-v2',
   shows:
-    'A copy of EndTxn arrives during the next transaction, ten times. With transactions of version 2, the coordinator ignores it.',
+    'Delivers a duplicate EndTxn request during the next transaction, ten times. With transaction protocol version 2, the coordinator ignores the duplicate.',
   modes: ['kraft'],
   workload: { transactions: { ...endTxnTwice.workload?.transactions, version: 2 } },
   expectations: intact,

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'end-txn-twice',
   shows:
-    'A copy of EndTxn arrives during the next transaction, ten times. It ends that transaction, so aborted records become visible.',
+    'Delivers a duplicate EndTxn request during the next transaction, ten times. The duplicate ends that transaction, so aborted records become visible.',
   suites: ['requests'],
   workload: { transactions: { intervalMs: 1_500, abortEvery: 2 } },
   method: [

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'kafkajs-missing-partition',
   shows:
-    'A broker answers with metadata that lacks a partition, ten times. kafkajs 2.2.4 acknowledges the records of that partition, and never sends them.',
+    'Returns metadata in which one partition is missing, ten times. kafkajs 2.2.4 reports the records for that partition as written, but never sends them.',
   suites: ['requests'],
   workload: {
     // @platformatic/kafka 2.12 can throw in a callback then, which ends the process.
@@ -55,7 +55,7 @@ export default defineExperiment({
   ],
   expectations: [
     { name: 'kafkajs loses records each time', measure: 'clients.kafkajs.safety.lost', atLeast: 10 },
-    { name: 'Java loses none', measure: 'clients.java.safety.lost', equals: 0 },
+    { name: 'the Java client loses no records', measure: 'clients.java.safety.lost', equals: 0 },
     ...intact.filter(({ measure }) => measure !== 'safety.lost'),
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'late-commit-answer',
   shows:
-    'Delays the answer to a commit of offsets until the session of the member has ended, ten times for each library.',
+    "Delays the response to an offset commit until the consumer's session has expired, ten times for each client library.",
   suites: ['requests'],
   workload: {
     applications: ['platformatic', 'java'].map((client) => ({ client, intervalMs: 250 })),
@@ -29,7 +29,7 @@ export default defineExperiment({
     },
   ],
   expectations: [
-    { name: 'no committed offset goes back', measure: 'safety.offsetRewinds', equals: 0 },
+    { name: 'committed offsets never decrease', measure: 'safety.offsetRewinds', equals: 0 },
     ...intact,
   ],
 });

@@ -5,7 +5,7 @@ const libraries = ['kafkajs', 'platformatic', 'java'] as const;
 export default defineExperiment({
   name: 'lost-answer-idempotent',
   shows:
-    'Loses the answer to a write, ten times for each library. With idempotence, the broker recognizes the retry, but kafkajs 2.2.4 loses one record and writes another twice.',
+    'Drops the response to a produce request, ten times for each client library. With idempotence, the broker recognizes the retry, but kafkajs 2.2.4 loses one record and writes another twice.',
   suites: ['requests'],
   workload: {
     applications: libraries.map((client) => ({ client, idempotent: true, reads: false, intervalMs: 250 })),
@@ -28,11 +28,11 @@ export default defineExperiment({
   expectations: [
     ...(['platformatic', 'java'] as const).flatMap((client) => [
       {
-        name: `${client} writes no duplicate`,
+        name: `${client} writes no duplicates`,
         measure: `clients.${client}.safety.duplicates` as const,
         equals: 0,
       },
-      { name: `${client} loses nothing`, measure: `clients.${client}.safety.lost` as const, equals: 0 },
+      { name: `${client} loses no records`, measure: `clients.${client}.safety.lost` as const, equals: 0 },
     ]),
     { name: 'kafkajs loses records', measure: 'clients.kafkajs.safety.lost', atLeast: 1 },
     ...intact.filter(({ measure }) => measure !== 'safety.lost'),

@@ -5,7 +5,7 @@ const libraries = ['kafkajs', 'platformatic', 'java'] as const;
 export default defineExperiment({
   name: 'lost-answer',
   shows:
-    'Loses the answer to a write, ten times for each library. Without idempotence, each retry writes the record again.',
+    'Drops the response to a produce request, ten times for each client library. Without idempotence, each retry writes a duplicate.',
   suites: ['nightly', 'requests'],
   workload: {
     applications: libraries.map((client) => ({ client, idempotent: false, reads: false, intervalMs: 250 })),

@@ -2,7 +2,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'lost-commit-answer',
-  shows: 'Loses the answer to a commit of offsets, ten times for each library.',
+  shows: 'Drops the response to an offset commit, ten times for each client library.',
   suites: ['requests'],
   workload: {
     applications: ['platformatic', 'java'].map((client) => ({ client, intervalMs: 250 })),
@@ -24,7 +24,7 @@ export default defineExperiment({
     },
   ],
   expectations: [
-    { name: 'no committed offset goes back', measure: 'safety.offsetRewinds', equals: 0 },
+    { name: 'committed offsets never decrease', measure: 'safety.offsetRewinds', equals: 0 },
     ...intact,
   ],
 });

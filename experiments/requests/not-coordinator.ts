@@ -2,7 +2,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'not-coordinator',
-  shows: 'The coordinator answers the groups with NOT_COORDINATOR for ten seconds, ten times.',
+  shows: 'Returns NOT_COORDINATOR to the requests of consumer groups for 10 s. This is repeated ten times.',
   suites: ['requests'],
   workload: {
     applications: ['platformatic', 'java'].map((client) => ({ client, intervalMs: 250 })),
@@ -37,7 +37,7 @@ export default defineExperiment({
     },
   ],
   expectations: [
-    { name: 'no committed offset goes back', measure: 'safety.offsetRewinds', equals: 0 },
+    { name: 'committed offsets never decrease', measure: 'safety.offsetRewinds', equals: 0 },
     ...intact,
   ],
 });

@@ -5,7 +5,7 @@ const elect = { do: 'inject', fault: 'elect-preferred', target: { partition: 0 }
 export default defineExperiment({
   name: 'old-metadata',
   shows:
-    'A leader moves, and for three seconds the libraries still get the metadata from before, ten times. kafkajs cannot write to that partition. The Java client learns the new leader from the old one (KIP-951).',
+    'Moves a partition leader and gives clients stale metadata for 3 s, ten times. kafkajs cannot write to that partition during this time. The Java client learns about the new leader from the old leader (KIP-951).',
   suites: ['requests'],
   workload: {
     applications: ['kafkajs', 'platformatic', 'java'].map((client) => ({
@@ -36,14 +36,14 @@ export default defineExperiment({
     },
   ],
   expectations: [
-    { name: 'the cluster takes writes', measure: 'produce.longestMs', atMost: 2_000 },
+    { name: 'the cluster keeps accepting writes', measure: 'produce.longestMs', atMost: 2_000 },
     {
       name: 'kafkajs waits for new metadata',
       measure: 'clients.kafkajs.produce.longestMs',
       atLeast: 2_000,
     },
     {
-      name: 'the Java client does not',
+      name: 'the Java client does not wait for new metadata',
       measure: 'clients.java.produce.longestMs',
       atMost: 2_500,
       since: '4.0',

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'controller-memory',
   shows:
-    'Creates 3,000 partitions. Measures how much more heap the active controller needs, each time after a full garbage collection.',
+    'Creates 3,000 partitions and measures how much the heap of the active controller grows. The heap is measured after a full garbage collection.',
   suites: ['claims'],
   modes: ['zk', 'kraft'],
   method: [
@@ -16,9 +16,9 @@ export default defineExperiment({
   expectations: [
     { name: 'all partitions have a leader in time', measure: 'actions.createTopicsMs', atMost: 120_000 },
     // Less than 100 bytes per partition would mean that the controller does not know them.
-    { name: 'the partitions need heap', measure: 'heap.grownBytes', atLeast: 300_000 },
+    { name: 'the heap grows with the new partitions', measure: 'heap.grownBytes', atLeast: 300_000 },
     // About 24 MB with ZooKeeper, where the controller is a broker with its own replicas, and 11 MB with KRaft.
-    { name: 'the partitions need little heap', measure: 'heap.grownBytes', atMost: 60_000_000 },
+    { name: 'the heap grows only a little', measure: 'heap.grownBytes', atMost: 60_000_000 },
     // An empty Kafka JVM uses about 10 MB of heap. The limit is 1 GiB.
     { name: 'the measured heap is plausible', measure: 'heap.liveBytes', atLeast: 10_000_000 },
     { name: 'the controller does not change', measure: 'controllers.changes', equals: 0 },

@@ -9,7 +9,12 @@ export default defineExperiment({
   method: [{ do: 'create-topics', count: 1_000, partitions: 1, replicationFactor: 3 }],
   expectations: [
     { name: 'all partitions have a leader in time', measure: 'actions.createTopicsMs', atMost: 240_000 },
-    { name: 'KRaft needs less time', measure: 'actions.createTopicsMs', atMost: 30_000, modes: ['kraft'] },
+    {
+      name: 'KRaft meets a stricter time limit',
+      measure: 'actions.createTopicsMs',
+      atMost: 30_000,
+      modes: ['kraft'],
+    },
     // Three thousand replicas need much CPU, so writes can slow down.
     { name: 'writes continue', measure: 'produce.longestMs', atMost: 5_000 },
     { name: 'the controller does not change', measure: 'controllers.changes', equals: 0 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'load-1000-partitions',
   shows:
-    'Creates 1,000 partitions and kills the active controller. Measures the time until the next controller has loaded the metadata and serves admin requests.',
+    'Creates 1,000 partitions and kills the active controller. Measures the time until the new controller has loaded the metadata and handles admin requests.',
   // Not in the nightly suite: this run only shows how the time of load-3000-partitions grows with the number of partitions.
   suites: ['claims'],
   modes: ['zk', 'kraft'],
@@ -20,9 +20,14 @@ export default defineExperiment({
   expectations: [
     { name: 'all partitions have a leader in time', measure: 'actions.createTopicsMs', atMost: 60_000 },
     { name: 'a new controller is elected', measure: 'controllers.electedMs', atMost: 30_000 },
-    { name: 'KRaft needs less time', measure: 'controllers.electedMs', atMost: 8_000, modes: ['kraft'] },
     {
-      name: 'the new controller serves before the old one restarts',
+      name: 'KRaft meets a stricter time limit',
+      measure: 'controllers.electedMs',
+      atMost: 8_000,
+      modes: ['kraft'],
+    },
+    {
+      name: 'the new controller handles admin requests before the old one restarts',
       measure: 'controllers.servesMs',
       atMost: 35_000,
     },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'changed-password',
   shows:
-    'Somebody changes the password of the clients. Open connections live on. 10 s later a short network failure ends them, and the clients cannot log in until the old password is back.',
+    "Changes the clients' password on the brokers. Open connections keep working. After 10 s, a short network failure closes them, and the clients cannot authenticate until the old password is restored.",
   settings: { cluster: { security: 'SASL_SSL:SCRAM-SHA-512' } },
   workload: {
     applications: [{ client: 'kafkajs' }, { client: 'platformatic' }, { client: 'java' }],
@@ -19,13 +19,21 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'new clients fail from the start', measure: 'newClients.longestMs', atLeast: 20_000 },
     {
-      name: 'known clients fail only when they connect again',
+      name: 'new clients fail as soon as the fault begins',
+      measure: 'newClients.longestMs',
+      atLeast: 20_000,
+    },
+    {
+      name: 'connected clients fail only when they reconnect',
       measure: 'produce.longestMs',
       atLeast: 10_000,
     },
-    { name: 'the old password helps at once', measure: 'produce.longestMs', atMost: 19_000 },
+    {
+      name: 'writes recover as soon as the old password is restored',
+      measure: 'produce.longestMs',
+      atMost: 19_000,
+    },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     ...intact,
   ],

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'expired-certificate-of-broker',
   shows:
-    'The certificate that the leader of partition 0 shows to other brokers expires. Replication goes on over open connections, until a follower restarts: it cannot come back into the ISR, and the leader needs a restart, too.',
+    'Expires the inter-broker certificate of the leader of partition 0. Replication continues over open connections until a follower restarts. That follower cannot rejoin the ISR, and the leader needs a restart too.',
   settings: { cluster: { security: 'SASL_SSL:SCRAM-SHA-512' } },
   method: [
     {
@@ -20,7 +20,7 @@ export default defineExperiment({
   ],
   expectations: [
     { name: 'the follower stays out of the ISR', measure: 'recovery.fullIsrMs', atLeast: 25_000 },
-    { name: 'writes go on', measure: 'produce.longestMs', atMost: 10_000 },
+    { name: 'writes continue', measure: 'produce.longestMs', atMost: 10_000 },
     ...intact,
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'expired-certificate',
   shows:
-    'The certificates of all brokers expire. Open connections live on, so only new clients notice it. 10 s later a short network failure ends the connections, and nobody gets in until there are new certificates.',
+    'Expires the certificates of all brokers. Open connections keep working, so only new clients notice. After 10 s, a short network failure closes the connections, and no client can connect until the certificates are renewed.',
   settings: { cluster: { security: 'SASL_SSL:SCRAM-SHA-512' } },
   workload: {
     applications: [{ client: 'kafkajs' }, { client: 'platformatic' }, { client: 'java' }],
@@ -19,13 +19,21 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'new clients fail from the start', measure: 'newClients.longestMs', atLeast: 20_000 },
     {
-      name: 'known clients fail only when they connect again',
+      name: 'new clients fail as soon as the fault begins',
+      measure: 'newClients.longestMs',
+      atLeast: 20_000,
+    },
+    {
+      name: 'connected clients fail only when they reconnect',
       measure: 'produce.longestMs',
       atLeast: 10_000,
     },
-    { name: 'new certificates help without a restart', measure: 'produce.longestMs', atMost: 19_000 },
+    {
+      name: 'writes recover with new certificates, without a restart',
+      measure: 'produce.longestMs',
+      atMost: 19_000,
+    },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     ...intact,
   ],

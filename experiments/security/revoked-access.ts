@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'revoked-access',
   shows:
-    'The clients lose their permission for the topic for 10 s, like after a wrong change of an ACL. Open connections feel it at once.',
+    "Revokes the clients' access to the topic for 10 s, as a wrong ACL change would. This affects open connections immediately.",
   settings: { cluster: { security: 'SASL_SSL:SCRAM-SHA-512' } },
   workload: { applications: [{ client: 'kafkajs' }, { client: 'platformatic' }, { client: 'java' }] },
   method: [
@@ -13,8 +13,8 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'writes are refused at once', measure: 'produce.longestMs', atLeast: 10_000 },
-    { name: 'writes recover soon afterwards', measure: 'produce.longestMs', atMost: 16_000 },
+    { name: 'writes are rejected immediately', measure: 'produce.longestMs', atLeast: 10_000 },
+    { name: 'writes recover soon after the fault is healed', measure: 'produce.longestMs', atMost: 16_000 },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     ...intact,
   ],

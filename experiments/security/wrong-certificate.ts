@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'wrong-certificate',
   shows:
-    'The leader of partition 0 gets a certificate that clients do not trust, and their connections to it end. It is healthy for the other brokers, so it remains the leader, and the partition is unavailable until the certificate is replaced.',
+    'Gives the leader of partition 0 a certificate that clients do not trust, and closes their connections to it. The other brokers still see it as healthy, so it remains the leader, and the partition is unavailable until the certificate is replaced.',
   settings: { cluster: { security: 'SASL_SSL:SCRAM-SHA-512' } },
   workload: { applications: [{ client: 'kafkajs' }, { client: 'platformatic' }, { client: 'java' }] },
   method: [
@@ -15,8 +15,12 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'writes are unavailable until the repair', measure: 'produce.longestMs', atLeast: 10_000 },
-    { name: 'writes recover soon afterwards', measure: 'produce.longestMs', atMost: 19_000 },
+    {
+      name: 'writes are unavailable until the certificate is replaced',
+      measure: 'produce.longestMs',
+      atLeast: 10_000,
+    },
+    { name: 'writes recover soon after the fault is healed', measure: 'produce.longestMs', atMost: 19_000 },
     { name: 'no other broker takes over', measure: 'replication.leaderChanges', equals: 0 },
     ...intact,
   ],

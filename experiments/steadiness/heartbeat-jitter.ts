@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'heartbeat-jitter',
   shows:
-    "Delays the controllers' answers to brokers by 120 ms on average, with peaks of up to 540 ms, for 30 s. Shows whether live brokers are fenced.",
+    "Delays the controllers' responses to brokers by 120 ms on average, with peaks of up to 540 ms, for 30 s. Shows whether live brokers are fenced.",
   modes: ['kraft'],
   suites: [],
   method: [

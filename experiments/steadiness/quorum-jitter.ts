@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'quorum-jitter',
   shows:
-    'Delays the answers between controllers by 120 ms on average, with peaks of up to 540 ms, for 30 s. Shows whether the quorum replaces a live controller.',
+    'Delays the responses between controllers by 120 ms on average, with peaks of up to 540 ms, for 30 s. Shows whether the quorum replaces a live controller.',
   modes: ['kraft'],
   suites: [],
   method: [

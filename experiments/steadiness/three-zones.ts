@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'three-zones',
   shows:
-    'Makes every round trip take 30 ms, as between three availability zones. A write takes two round trips, and nothing else changes.',
+    'Adds 30 ms to every network round trip, as between three availability zones. A write takes two round trips, and nothing else changes.',
   method: [
     {
       do: 'inject',

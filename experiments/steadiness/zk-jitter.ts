@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-jitter',
   shows:
-    "Delays ZooKeeper's answers to brokers by 120 ms on average, with peaks of up to 540 ms, for 30 s. Shows whether live brokers lose their sessions.",
+    "Delays ZooKeeper's responses to brokers by 120 ms on average, with peaks of up to 540 ms, for 30 s. Shows whether live brokers lose their sessions.",
   modes: ['zk'],
   suites: [],
   method: [

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zookeeper-unreachable-briefly',
   shows:
-    'Cuts all brokers off from ZooKeeper for about half of their default session, like a failure of the network. Shows whether live brokers lose their sessions, and whether that stops writes.',
+    'Cuts all brokers off from ZooKeeper for about half of the default session timeout, like a short network failure. Shows whether live brokers lose their sessions, and whether that stops writes.',
   modes: ['zk'],
   suites: [],
   // A single cut: after it, one broker can lead all partitions, and a second cut would need no election.

@@ -3,7 +3,7 @@ import { defineStudy } from '../../src/index.ts';
 export default defineStudy({
   name: 'slow-disk-delay',
   shows:
-    'Compares disks that delay writes and flushes by 20 ms to 5 s. Shows what clients feel, and from which delay on the quorum elects another controller.',
+    'Compares disks that delay writes and flushes by 20 ms to 5 s. Shows how clients are affected, and at which delay the quorum elects another controller.',
   mode: 'kraft',
   set: ['fault:delayMs=20,100,500,2000,5000'],
   speed: ['slow-disk-leader'],

@@ -3,7 +3,7 @@ import { migration } from '../../src/index.ts';
 const withClients = migration({
   name: 'migration-clients',
   shows:
-    'Migrates to KRaft while the Java clients of Kafka 3.9 and 4, kafkajs and @platformatic/kafka write. Shows how long the writes of applications wait.',
+    "Migrates to KRaft while the Java clients of Kafka 3.9 and 4, kafkajs and @platformatic/kafka write records. Shows how long each client's writes are delayed.",
   workload: {
     applications: [
       { client: 'java' },
@@ -21,15 +21,15 @@ export default {
   expectations: [
     ...withClients.expectations.filter(({ measure }) => measure !== 'safety.lost'),
     {
-      name: 'the Java client of the old Kafka loses nothing',
+      name: 'the Java client of the old Kafka version loses no records',
       measure: 'clients.java.safety.lost',
       equals: 0,
     },
     {
-      name: 'the Java client of the new Kafka loses nothing',
+      name: 'the Java client of the new Kafka version loses no records',
       measure: 'clients.java4.safety.lost',
       equals: 0,
     },
-    { name: 'platformatic loses nothing', measure: 'clients.platformatic.safety.lost', equals: 0 },
+    { name: 'platformatic loses no records', measure: 'clients.platformatic.safety.lost', equals: 0 },
   ],
 };

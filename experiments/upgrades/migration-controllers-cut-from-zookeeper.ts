@@ -3,7 +3,7 @@ import { migration } from '../../src/index.ts';
 export default migration({
   name: 'migration-controllers-cut-from-zookeeper',
   shows:
-    'Cuts the controllers off from ZooKeeper for 30 s during dual write. Brokers continue, and the controllers write the missing changes to ZooKeeper later.',
+    'Cuts the controllers off from ZooKeeper for 30 s during the dual-write phase. The brokers keep working, and the controllers write the missed changes to ZooKeeper later.',
   meanwhile: {
     'dual-write': [
       {

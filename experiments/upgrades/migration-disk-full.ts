@@ -3,7 +3,7 @@ import { migration } from '../../src/index.ts';
 export default migration({
   name: 'migration-disk-full',
   shows:
-    'Fills the disk of a broker during dual write. The broker halts and restarts when its disk has space again, and the migration continues.',
+    'Fills the disk of a broker during the dual-write phase. The broker halts, and restarts once its disk has free space again. The migration continues.',
   meanwhile: {
     'dual-write': [
       { do: 'inject', fault: 'disk-full', target: { any: 1, of: 'broker' } },

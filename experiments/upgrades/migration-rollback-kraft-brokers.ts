@@ -3,7 +3,7 @@ import { migration } from '../../src/index.ts';
 export default migration({
   name: 'migration-rollback-kraft-brokers',
   shows:
-    'Rolls a migration back to ZooKeeper after the phase kraft-brokers. Checks that the cluster is back to normal, then completes the migration.',
+    'Rolls a migration back to ZooKeeper after the brokers have restarted in KRaft mode. Checks that the cluster is back to normal, then completes the migration.',
   rollbackAfter: 'kraft-brokers',
   maxOutageMs: 5_000,
 });

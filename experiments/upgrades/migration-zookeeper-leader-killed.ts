@@ -3,7 +3,7 @@ import { migration } from '../../src/index.ts';
 export default migration({
   name: 'migration-zookeeper-leader-killed',
   shows:
-    'Kills the ZooKeeper leader during dual write. The controllers continue with the next ZooKeeper leader.',
+    'Kills the ZooKeeper leader during the dual-write phase. The controllers continue with the new ZooKeeper leader.',
   meanwhile: {
     'dual-write': [
       { do: 'inject', fault: 'kill', target: 'zookeeper-leader' },

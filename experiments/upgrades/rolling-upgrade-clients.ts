@@ -6,20 +6,28 @@ export default {
   ...upgrade,
   name: 'rolling-upgrade-clients',
   shows:
-    'Upgrades the cluster node by node while the Java clients of the old and the new Kafka write. Checks that these clients lose and duplicate no record.',
+    'Upgrades the cluster one node at a time while the Java clients of the old and the new Kafka version write records. Checks that these clients neither lose nor duplicate records.',
   suites: ['upgrades'],
   workload: { ...upgrade.workload, applications: [{ client: 'java' }, { client: 'java4' }] },
   expectations: [
     ...upgrade.expectations,
-    { name: 'the client of the old Kafka loses nothing', measure: 'clients.java.safety.lost', equals: 0 },
-    { name: 'the client of the new Kafka loses nothing', measure: 'clients.java4.safety.lost', equals: 0 },
     {
-      name: 'the client of the old Kafka writes no duplicates',
+      name: 'the Java client of the old Kafka version loses no records',
+      measure: 'clients.java.safety.lost',
+      equals: 0,
+    },
+    {
+      name: 'the Java client of the new Kafka version loses no records',
+      measure: 'clients.java4.safety.lost',
+      equals: 0,
+    },
+    {
+      name: 'the Java client of the old Kafka version writes no duplicates',
       measure: 'clients.java.safety.duplicates',
       equals: 0,
     },
     {
-      name: 'the client of the new Kafka writes no duplicates',
+      name: 'the Java client of the new Kafka version writes no duplicates',
       measure: 'clients.java4.safety.duplicates',
       equals: 0,
     },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'racks-ignored',
   shows:
-    'Kills a zone with two of four brokers, which do not know their racks. Partitions with two of three replicas there stay unavailable, although the voters are well spread.',
+    'Kills a zone that contains two of four brokers, with broker.rack not set. Partitions that have two of their three replicas in that zone stay unavailable, although the quorum is spread over all zones.',
   modes: ['zk', 'kraft'],
   suites: ['zones'],
   sizes: { brokers: 4, zones: { brokers: 'aabc' } },
@@ -16,7 +16,7 @@ export default defineExperiment({
   ],
   expectations: [
     {
-      name: 'some writes are unavailable as long as the zone',
+      name: 'some partitions are unavailable as long as the zone is down',
       measure: 'produce.longestMs',
       atLeast: 40_000,
     },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'reads-in-zone',
   shows:
-    'Cuts the clients in one of three zones off from the other zones for 20 s. A consumer with a `client.rack` reads on, from the replica in its zone.',
+    'Cuts the clients in one of three zones off from the other zones for 20 s. A consumer with client.rack keeps reading from the replica in its own zone.',
   modes: ['zk', 'kraft'],
   suites: ['zones'],
   sizes: { zones: 3 },
@@ -17,5 +17,8 @@ export default defineExperiment({
     { do: 'wait', durationMs: 20_000 },
     { do: 'heal' },
   ],
-  expectations: [{ name: 'the group reads on', measure: 'groups.java.longestMs', atMost: 2_000 }, ...intact],
+  expectations: [
+    { name: 'the consumer group keeps reading', measure: 'groups.java.longestMs', atMost: 2_000 },
+    ...intact,
+  ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'two-and-a-half-zones',
   shows:
-    'Kills one of two zones with data, while a third zone has only a voter. Four replicas, two in each zone, keep the topic writable.',
+    'Kills one of two zones with brokers, while a third zone contains only a controller or ZooKeeper server. The topic has four replicas, two in each zone, so writes recover without the failed zone.',
   modes: ['zk', 'kraft'],
   suites: ['zones'],
   sizes: { brokers: 4, zones: { brokers: 'abab', controllers: 'abc', zookeepers: 'abc' } },
@@ -15,7 +15,7 @@ export default defineExperiment({
     { do: 'heal' },
   ],
   expectations: [
-    { name: 'writes return while the zone is away', measure: 'produce.longestMs', atMost: 60_000 },
+    { name: 'writes recover while the zone is down', measure: 'produce.longestMs', atMost: 60_000 },
     ...intact,
   ],
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zone-cut-off',
   shows:
-    'Cuts one of three zones off for 40 s. The clients inside it go on writing. With acks=all, no such write is acknowledged; --acks 1 shows what is lost.',
+    'Cuts one of three zones off for 40 s, while the clients inside it keep writing. With acks=all, none of their writes is acknowledged. Add --acks 1 to see how many records would be lost.',
   modes: ['zk', 'kraft'],
   suites: ['zones'],
   sizes: { zones: 3 },
@@ -13,7 +13,7 @@ export default defineExperiment({
     { do: 'heal' },
   ],
   expectations: [
-    { name: 'writes return outside the zone', measure: 'produce.longestMs', atMost: 25_000 },
+    { name: 'writes recover outside the isolated zone', measure: 'produce.longestMs', atMost: 25_000 },
     ...intact,
   ],
 });

@@ -2,7 +2,8 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'zone-lost',
-  shows: 'Kills every node in one of three zones, and starts them again. The other two zones go on.',
+  shows:
+    'Kills every node in one of three availability zones, and then restarts them. Writes recover in the other two zones while the zone is down.',
   modes: ['zk', 'kraft'],
   suites: ['nightly', 'zones'],
   sizes: { zones: 3 },
@@ -14,7 +15,7 @@ export default defineExperiment({
   ],
   expectations: [
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 1_000 },
-    { name: 'writes return while the zone is away', measure: 'produce.longestMs', atMost: 60_000 },
+    { name: 'writes recover while the zone is down', measure: 'produce.longestMs', atMost: 60_000 },
     { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 90_000 },
     ...intact,
   ],

@@ -2,7 +2,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 
 export default defineExperiment({
   name: 'zone-slow',
-  shows: 'Makes every round trip into one of three zones, and out of it, 100 ms longer.',
+  shows: 'Adds 100 ms to every round trip between one of three zones and the other two.',
   modes: ['zk', 'kraft'],
   suites: ['zones'],
   sizes: { zones: 3 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zones-badly-spread',
   shows:
-    'Kills a zone that has two of three voters and two of four brokers, which do not know their racks. Writes return only with the zone.',
+    'Kills a zone that contains two of three quorum members and two of four brokers, with broker.rack not set. Writes recover only when the zone is back.',
   modes: ['zk', 'kraft'],
   suites: ['zones'],
   sizes: { brokers: 4, zones: { brokers: 'aabc', controllers: 'aabc', zookeepers: 'aabc' } },
@@ -14,7 +14,11 @@ export default defineExperiment({
     { do: 'heal' },
   ],
   expectations: [
-    { name: 'writes are unavailable as long as the zone', measure: 'produce.longestMs', atLeast: 40_000 },
+    {
+      name: 'writes are unavailable as long as the zone is down',
+      measure: 'produce.longestMs',
+      atLeast: 40_000,
+    },
     ...intact,
   ],
 });

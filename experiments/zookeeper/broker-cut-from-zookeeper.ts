@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'broker-cut-from-zookeeper',
   shows:
-    'Cuts the leader of partition 0 off from ZooKeeper. When its session expires, another broker leads, but clients wait for the answer of the old one until they give up.',
+    'Cuts the leader of partition 0 off from ZooKeeper. When its session expires, another broker becomes the leader, but clients keep waiting for the old leader until their requests time out.',
   modes: ['zk'],
   method: [
     {

@@ -30,7 +30,7 @@ export default defineExperiment({
       atLeast: 10_000,
       atMost: 22_000,
     },
-    { name: 'admin requests stop', measure: 'admin.longestMs', atLeast: 24_000 },
+    { name: 'admin requests are blocked', measure: 'admin.longestMs', atLeast: 24_000 },
     { name: 'admin requests recover', measure: 'admin.longestMs', atMost: 60_000 },
     { name: 'a new controller is elected', measure: 'controllers.changes', atLeast: 1 },
     // Up to 7 s pass between the first and the last broker that registers again. Then replicas must catch up.

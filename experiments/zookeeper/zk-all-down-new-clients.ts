@@ -8,7 +8,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-all-down-new-clients',
   shows:
-    'Kills all ZooKeeper servers for 25 s, longer than a session. Checks that new clients that know only the bootstrap servers can still connect.',
+    'Kills all ZooKeeper servers for 25 s, longer than the session timeout. Checks that new clients, which know only the bootstrap servers, can still connect.',
   modes: ['zk'],
   workload: { newClients: { intervalMs: 500 } },
   method: [
@@ -20,8 +20,8 @@ export default defineExperiment({
   expectations: [
     { name: 'new clients connect', measure: 'newClients.ok', atLeast: 30 },
     { name: 'new clients can always connect', measure: 'newClients.longestMs', equals: 0 },
-    { name: 'no new client is refused', measure: 'newClients.fail', equals: 0 },
-    { name: 'every new client gets an answer', measure: 'newClients.unknown', equals: 0 },
+    { name: 'no new client is rejected', measure: 'newClients.fail', equals: 0 },
+    { name: 'every new client gets a response', measure: 'newClients.unknown', equals: 0 },
     { name: 'writes of connected clients continue', measure: 'produce.longestMs', atMost: 2_000 },
     { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
     ...intact,

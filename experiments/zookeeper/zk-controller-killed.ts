@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-controller-killed',
   shows:
-    'Kills the broker that is the controller. Until its session expires, there is no new controller, and writes that need this broker wait too.',
+    'Kills the broker that is the controller. No new controller is elected until its session expires, and writes that need this broker wait too.',
   modes: ['zk'],
   workload: { administer: { intervalMs: 500 } },
   method: [
@@ -27,7 +27,7 @@ export default defineExperiment({
       atMost: 24_000,
     },
     {
-      name: 'admin requests wait for the next controller',
+      name: 'admin requests wait for the new controller',
       measure: 'admin.longestMs',
       atLeast: 10_000,
       atMost: 35_000,

@@ -16,7 +16,7 @@ export default defineExperiment({
   ],
   expectations: [
     { name: 'the follower leaves the ensemble', measure: 'processes.leftEnsemble', atLeast: 1 },
-    { name: 'every node runs again', measure: 'processes.down', equals: 0 },
+    { name: 'every node is running again', measure: 'processes.down', equals: 0 },
     // A broker that was connected to this follower must reconnect, perhaps several times, because the follower returns from time
     // to time.
     { name: 'admin requests continue', measure: 'admin.longestMs', atMost: 12_000 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-gc-6s',
   shows:
-    'Pauses the controller for 1, 3 and 9 s, with a session timeout of 6 s. Only the pause of 9 s makes another broker the controller.',
+    'Pauses the controller for 1, 3 and 9 s, with a session timeout of 6 s. Only the 9 s pause causes another broker to become the controller.',
   modes: ['zk'],
   settings: { broker: { 'zookeeper.session.timeout.ms': '6000' } },
   method: [
@@ -23,10 +23,10 @@ export default defineExperiment({
   expectations: [
     // The last ping is up to 2 s old, and ZooKeeper checks sessions every 2 s. A session of 6 s survives 4 s without pings, but
     // not 8 s.
-    { name: 'only one pause moves the controller', measure: 'controllers.changes', equals: 1 },
+    { name: 'only one pause causes a controller change', measure: 'controllers.changes', equals: 1 },
     // The first two pauses, and 3 s of stable writes after each, come before the third pause.
     {
-      name: 'only the longest pause moves the controller',
+      name: 'only the longest pause causes a controller change',
       measure: 'controllers.electedMs',
       atLeast: 14_000,
     },

@@ -14,7 +14,7 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'admin requests stop', measure: 'admin.longestMs', atLeast: 14_000 },
+    { name: 'admin requests are blocked', measure: 'admin.longestMs', atLeast: 14_000 },
     {
       name: 'partitions led by the controller are unavailable',
       measure: 'produce.longestMs',

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-majority-down',
   shows:
-    'Kills two of three ZooKeeper servers for 25 s, longer than a session. No topic can be created, but writes and reads continue, because no session can expire.',
+    'Kills two of three ZooKeeper servers for 25 s, longer than the session timeout. Topics cannot be created, but writes and reads continue, because no session can expire.',
   modes: ['zk'],
   // A request for a new topic blocks a request handler of the controller while it waits for ZooKeeper. With the default of eight
   // handlers, this broker would soon answer no client (zk-majority-down-administered).
@@ -17,7 +17,7 @@ export default defineExperiment({
     { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
-    { name: 'admin requests stop', measure: 'admin.longestMs', atLeast: 24_000 },
+    { name: 'admin requests are blocked', measure: 'admin.longestMs', atLeast: 24_000 },
     // 10 s for the start and the election of the ensemble, 7 s until brokers reconnect, and 5 s for an admin request that fails
     // meanwhile.
     { name: 'admin requests continue when the ensemble is back', measure: 'admin.longestMs', atMost: 50_000 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-restart-all',
   shows:
-    'Restarts all ZooKeeper servers at once, then the broker that is the controller. The next controller reads all metadata from ZooKeeper, and none is missing.',
+    'Restarts all ZooKeeper servers at the same time, and then the broker that is the controller. The new controller loads all metadata from ZooKeeper, and nothing is missing.',
   modes: ['zk'],
   // A request for a new topic blocks a request handler of the controller while it waits for ZooKeeper. More handlers keep the
   // broker available.

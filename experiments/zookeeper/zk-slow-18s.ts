@@ -5,6 +5,6 @@ export default defineExperiment({
   ...slow,
   name: 'zk-slow-18s',
   shows:
-    "Delays ZooKeeper's answers to brokers by 120 ms on average, with peaks of 420 to 540 ms. Checks that sessions of 18 s do not expire and the controller stays.",
+    "Delays ZooKeeper's responses to brokers by 120 ms on average, with peaks of 420 to 540 ms. Checks that sessions of 18 s do not expire and the controller does not change.",
   settings: { broker: { 'zookeeper.session.timeout.ms': '18000' } },
 });

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-slow-6s',
   shows:
-    "Delays ZooKeeper's answers to brokers by 120 ms on average, with peaks of 420 to 540 ms. Checks that sessions of 6 s do not expire and the controller stays.",
+    "Delays ZooKeeper's responses to brokers by 120 ms on average, with peaks of 420 to 540 ms. Checks that sessions of 6 s do not expire and the controller does not change.",
   modes: ['zk'],
   settings: { broker: { 'zookeeper.session.timeout.ms': '6000' } },
   // A long interval, because the controller waits for several ZooKeeper answers, one after another, to create a topic.

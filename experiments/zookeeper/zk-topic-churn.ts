@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-topic-churn',
   shows:
-    'Creates and deletes 100 topics, one after another. Measures how many writes and how much CPU time this costs ZooKeeper, compared with an idle cluster.',
+    'Creates and deletes 100 topics, one at a time. Measures the writes and the CPU time that this causes in ZooKeeper, compared with an idle cluster.',
   suites: ['claims'],
   modes: ['zk'],
   method: [
@@ -21,7 +21,7 @@ export default defineExperiment({
       atMost: 1,
     },
     {
-      name: 'the ensemble of an idle cluster needs hardly any CPU',
+      name: 'ZooKeeper uses almost no CPU in an idle cluster',
       measure: 'ensemble.first.processors',
       atMost: 0.1,
     },

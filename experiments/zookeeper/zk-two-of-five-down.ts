@@ -3,7 +3,7 @@ import { defineExperiment, intact } from '../../src/index.ts';
 export default defineExperiment({
   name: 'zk-two-of-five-down',
   shows:
-    'Kills two of five ZooKeeper servers, one of them the leader. The other three elect a new leader, and admin requests wait only for this election.',
+    'Kills two of five ZooKeeper servers, including the leader. The other three elect a new leader, and admin requests wait only for this election.',
   modes: ['zk'],
   sizes: { zookeepers: 5 },
   // Only once a second, because each request for a new topic that waits for ZooKeeper blocks one of the eight request handlers of

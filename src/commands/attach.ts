@@ -24,7 +24,7 @@ const width = 80;
 /** @returns the exit status: 2 if no node can be broken yet */
 export const attach: Command<'attach'> = async ({ address, out = defaultFile, clientConfig }, { say }) => {
   if (existsSync(out)) {
-    throw new UsageError(`${out} exists; remove it, or write another file with --out`);
+    throw new UsageError(`${out} already exists; remove it, or choose another file with --out`);
   }
   const file = await describeRunningCluster(address, say, clientConfig);
   writeTextFile(out, formatClusterFile(file, dirname(out)));
@@ -43,11 +43,11 @@ export const attach: Command<'attach'> = async ({ address, out = defaultFile, cl
     ].join('\n'),
   );
   if (unreachable.length === 0) return exitStatus.passed;
-  const all = unreachable.length === file.nodes.length ? 'no node' : unreachable.join(', ');
-  const has = unreachable.length === file.nodes.length ? 'runs in a container' : 'without a container';
+  const nodes = unreachable.length === file.nodes.length ? 'any node' : unreachable.join(', ');
+
   say(
     wrapText(
-      `${all} ${has} that kafka-chaos can find. ${out} is written: add commands to it that kill and start the nodes (${docsPath('guides/attached-clusters.md')})`,
+      `kafka-chaos could not find a container for ${nodes}. It wrote ${out}; add the commands that kill and start these nodes to that file (see ${docsPath('guides/attached-clusters.md')})`,
       width,
     ).join('\n'),
   );
@@ -63,10 +63,12 @@ async function recommendNext(cluster: Cluster, out: string): Promise<string> {
     fitting.find(({ suites }) => suites.includes('smoke')) ??
     fitting[0];
   if (chosen !== undefined) {
-    return `${out} is written. Read it, and then break the cluster:\n  ${programName} run ${chosen.name} --cluster ${out}`;
+    return `Wrote ${out}. Review it, and then run an experiment on the cluster:\n  ${programName} run ${chosen.name} --cluster ${out}`;
   }
   const reason = explainFewBrokers(all, cluster) ?? 'see the reasons above';
-  return wrapText(`${out} is written. No experiment of kafka-chaos runs there: ${reason}`, width).join('\n');
+  return wrapText(`Wrote ${out}, but no built-in experiment can run on this cluster: ${reason}`, width).join(
+    '\n',
+  );
 }
 
 const describeNode = ({ name, address, container, rack }: ClusterFile['nodes'][number]): [string, string] => [

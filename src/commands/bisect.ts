@@ -34,14 +34,14 @@ import type { Command, Request } from './definitions/index.ts';
 /** @returns the exit status: inconclusive if the ends do not differ */
 export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, { say, handleSignals }) => {
   const signal = handleSignals();
-  if (name === undefined) throw new UsageError('name one experiment, such as kill-leader');
+  if (name === undefined) throw new UsageError('specify one experiment, such as kill-leader');
   const measure = readMeasure(flags.measure ?? 'produce.longestMs');
   const [named] = await loadExperiments([name]);
   const experiment = (await readWorkloadFlags(flags))(named!);
   const { good, bad, areVersions } = readEnds(flags);
   const kafka = areVersions ? completeVersion(bad) : flags.kafka;
   const cluster = readClusterFlags({ ...flags, kafka }, ['kraft']);
-  requireOneMode(cluster, 'a bisection is of one mode');
+  requireOneMode(cluster, 'bisect works with one mode at a time');
 
   // Which settings Kafka has can be asked only of its image.
   const known = areVersions || flags.dryRun ? undefined : await readKnownSettings(cluster, say, signal);
@@ -58,7 +58,9 @@ export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, 
   if (flags.dryRun) {
     const steps = points.slice(1).map(({ name }) => `  ${name}\n`);
     const last = describeSession(wanted, plans.at(-1)!, cluster);
-    process.stdout.write(`${extent}:\n${steps.join('')}\nEach run is like this one of ${bad}:\n\n${last}`);
+    process.stdout.write(
+      `${extent}:\n${steps.join('')}\nEach run has the same steps as this run with ${bad}:\n\n${last}`,
+    );
     return exitStatus.passed;
   }
   await using session = await openSession(wanted, say, signal);
@@ -74,11 +76,11 @@ export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, 
   const after = await medianOf(found.firstBad);
   const answer = found.isWorse
     ? describeFound(found, points, { experiment: experiment.name, measure, before, after })
-    : `${bad} is not worse than ${good} in ${experiment.name}: ${measure} ${before} and ${after}.`;
+    : `${bad} is not worse than ${good} in ${experiment.name}: ${measure} is ${before} with ${good}, and ${after} with ${bad}.`;
   const remark =
     untested.length === 0
       ? ''
-      : `\nNot tested, because a test cluster does not use it: ${untested.join(', ')}.`;
+      : `\nThese settings were not tested, because the test cluster does not use them: ${untested.join(', ')}.`;
   process.stdout.write(`\n${answer}${remark}\n\n`);
   return found.isWorse ? exitStatus.passed : exitStatus.inconclusive;
 };
@@ -89,11 +91,11 @@ function readEnds({ good, bad }: Pick<Request<'bisect'>, 'good' | 'bad'>): {
   areVersions: boolean;
 } {
   if (good === undefined || bad === undefined) {
-    throw new UsageError('--good and --bad are both needed: two versions, or two server.properties files');
+    throw new UsageError('--good and --bad are both required: two versions, or two server.properties files');
   }
   const areVersions = isVersion(good);
   if (isVersion(bad) !== areVersions) {
-    throw new UsageError(`--good ${good} --bad ${bad}: name two versions, or two files`);
+    throw new UsageError(`--good ${good} --bad ${bad}: specify either two versions or two files`);
   }
   return { good, bad, areVersions };
 }
@@ -150,7 +152,7 @@ function describeFound(
   const doubtful = unclear.map((index) => points[index]!.name).join(', ');
   return [
     `${points[firstBad]!.name} made ${experiment} worse.`,
-    `${measure}: ${before} before, ${after} with it (medians; ${pluralize(steps.length, 'step')} between the ends).`,
-    ...(doubtful === '' ? [] : [`Not certain after ${mostRuns} runs: ${doubtful}.`]),
+    `${measure}: ${before} before this change, ${after} after it (medians; ${pluralize(steps.length, 'step')} measured between --good and --bad).`,
+    ...(doubtful === '' ? [] : [`Still uncertain after ${mostRuns} runs: ${doubtful}.`]),
   ].join('\n');
 }

@@ -15,7 +15,9 @@ import type { Command } from './definitions/index.ts';
 export const check: Command<'check'> = async ({ dir: folder }) => {
   const histories = findHistories(folder);
   if (histories.length === 0)
-    throw new UsageError(`there is no history.ndjson in ${folder} or below; name the folder of a run`);
+    throw new UsageError(
+      `there is no history.ndjson in ${folder} or its subfolders; specify the folder of a run`,
+    );
   const outcomes: Run['outcome'][] = [];
   for (const path of histories) {
     const run = await evaluateHistory(path, histories.length === 1);
@@ -27,10 +29,10 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
     outcomes.push(run.outcome, differences === undefined || differences.length === 0 ? 'passed' : 'failed');
     const beside =
       differences === undefined
-        ? ['there is no run.json beside it to compare with']
+        ? ['there is no run.json in the same folder to compare with']
         : differences.length > 0
           ? differences
-          : ['its run.json has the same numbers'];
+          : ['the recomputed results match run.json'];
     const lines = [formatRun(run, { verbose: true }), '', ...beside.map((line) => `  ${line}`)];
     process.stdout.write(`${lines.join('\n')}\n\n`);
   }
@@ -78,7 +80,7 @@ function* findDifferences(stored: unknown, now: unknown, path: string): Generato
   const isObject = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null;
   if (!isObject(stored) || !isObject(now)) {
-    yield `${path} is ${JSON.stringify(stored)}, the history gives ${JSON.stringify(now)}`;
+    yield `${path} is ${JSON.stringify(stored)}, but recomputing it from the history gives ${JSON.stringify(now)}`;
     return;
   }
   for (const key of new Set([...Object.keys(stored), ...Object.keys(now)])) {

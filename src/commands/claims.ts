@@ -40,7 +40,7 @@ export const claims: Command<'claims'> = async (
     kafkaVersion,
   );
   for (const study of studies) say(`some claims need a sweep: run "${programName} sweep --study ${study}"`);
-  if (experiments.length === 0) say(`every claim has ${minRuns} runs already`);
+  if (experiments.length === 0) say(`no runs are missing: every claim already has ${minRuns} runs`);
   // The runs complete those of this version, even if only runs in KRaft mode are missing.
   const request = { ...flags, kafka: kafkaVersion, experiment: experiments, repeat: minRuns };
   const { status, results } =
@@ -61,4 +61,4 @@ function show(results: readonly Result[], isMarkdown: boolean, file: string | un
   else process.stdout.write(`${claimsInTerminal(decided)}\n\n${hint}\n`);
 }
 
-const hint = `"${programName} claims --format markdown" adds the measurements.`;
+const hint = `"${programName} claims --format markdown" also shows the measurements.`;

@@ -31,7 +31,8 @@ export const clients: Command<'clients'> = async ({ clientConfig, ...flags }, te
     const found = findUnusedSettings(clientSettings, listLibraries(changed.workload), libraries);
     const news = found.filter((name) => !unused.has(name));
     for (const name of news) unused.add(name);
-    if (news.length > 0) terminal.say(`${clientConfig}: no chosen client has ${news.join(', ')}`);
+    if (news.length > 0)
+      terminal.say(`${clientConfig}: none of the selected client libraries supports ${news.join(', ')}`);
     return changed;
   };
   return (await runSelected({ ...defaults, ...flags }, terminal, { change, format: formatClients })).status;

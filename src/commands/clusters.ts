@@ -19,7 +19,7 @@ import type { Command } from './definitions/index.ts';
 export const up: Command<'up'> = async (flags, { say, handleSignals }) => {
   const signal = handleSignals();
   const request = readFlagsOfNodes('up', flags);
-  const mode = requireOneMode(request, '"up" boots one cluster; choose one mode');
+  const mode = requireOneMode(request, '"up" starts one cluster; choose one mode');
   const { kafkaVersion, isVersionOpen, image, sizes } = request;
   const options = {
     mode: mode as StandingMode,
@@ -100,9 +100,13 @@ export const clean: Command<'clean'> = async ({ all = false }, { say }) => {
   const isRemovable = ({ kept, owner }: ClusterResources) => kept || !isOwnerVisible(owner);
   for (const each of alive) {
     const cluster = describeCluster(each);
-    if (!isRemovable(each)) say(`not removed, because a run still uses it: ${cluster}`);
-    else if (!all && each.kept) say(`kept ${cluster}; "down" removes it`);
-    else if (!all) say(`kept ${cluster} of another container; "clean --all" removes it`);
+    if (!isRemovable(each)) say(`did not remove ${cluster}, because a run is still using it`);
+    else if (!all && each.kept)
+      say(`did not remove ${cluster}, which was left running on purpose; "down" removes it`);
+    else if (!all)
+      say(
+        `did not remove ${cluster}, which was started from inside another container; "clean --all" removes it`,
+      );
   }
   const others = all ? await removeKept(docker, alive.filter(isRemovable), say) : { removed: 0, stuck: 0 };
   const stuck = leftovers.stuck + others.stuck;

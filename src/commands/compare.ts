@@ -41,5 +41,7 @@ export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
 function refuseSameRuns(base: string, head: string): void {
   const [inBase, inHead] = [base, head].map((folder) => `${resolve(folder)}${sep}`) as [string, string];
   if (inBase.startsWith(inHead) || inHead.startsWith(inBase))
-    throw new UsageError(`${base} and ${head} have runs in common; name two folders with different results`);
+    throw new UsageError(
+      `${base} and ${head} have runs in common, because they are the same folder or one contains the other; specify two separate folders`,
+    );
 }

@@ -20,10 +20,10 @@ export const compose: Command<'compose'> = async (flags, { say }) => {
   const request = readFlagsOfNodes('compose', flags);
   const { modes, kafkaVersion, sizes, settings, image } = request;
   if (flags.out !== undefined && modes.length > 1) {
-    throw new UsageError('--out names one file; use it with one --mode only');
+    throw new UsageError('--out writes one file, so it works with only one --mode');
   }
   if (settings.cluster !== undefined) {
-    throw new UsageError('--set cluster:…: a compose file would show the passwords; use "up" instead');
+    throw new UsageError('--set cluster:…: a Compose file would expose the passwords; use "up" instead');
   }
   const topologies = modes.map((mode) => createTopology(mode, mergeSizes(sizes)));
   for (const topology of topologies) rejectUnknownSettings(topology, settings, kafkaVersion, undefined);

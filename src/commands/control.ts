@@ -38,7 +38,7 @@ export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
   }
   const cluster = await chooseCluster(flags.cluster, say);
   const healed = await ask(cluster, 'heal', fault === undefined ? {} : { fault });
-  print(flags, healed, healed.length === 0 ? 'there is no active fault\n' : formatFaults(healed, 'healed'));
+  print(flags, healed, healed.length === 0 ? 'there are no active faults\n' : formatFaults(healed, 'healed'));
   return exitStatus.passed;
 };
 
@@ -100,11 +100,13 @@ async function chooseCluster(wanted: string | undefined, say: Say): Promise<stri
   if (wanted !== undefined && clusters.includes(wanted)) return wanted;
   if (wanted !== undefined) {
     const running = clusters.length === 0 ? 'none is running' : `running: ${clusters.join(', ')}`;
-    throw new UsageError(`"up" has started no cluster "${wanted}"; ${running}`);
+    throw new UsageError(`there is no cluster "${wanted}" that was started with "up"; ${running}`);
   }
   const [cluster, ...others] = clusters;
   if (cluster === undefined)
-    throw new EnvironmentError(`no cluster of "up" is running; start one: ${programName} up`);
+    throw new EnvironmentError(
+      `no cluster that was started with "up" is running; start one: ${programName} up`,
+    );
   if (others.length === 0) return cluster;
   throw new UsageError(
     `these clusters are running: ${[cluster, ...others].join(', ')}; choose one with --cluster`,
@@ -112,7 +114,7 @@ async function chooseCluster(wanted: string | undefined, say: Say): Promise<stri
 }
 
 const targetHint =
-  'write a node such as broker-1, a role such as active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, or JSON';
+  'specify a node such as broker-1, a role such as active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, or JSON';
 
 /**
  * Reads a target: JSON as the library writes it, `orders/0`, `leaderOf=orders/0`, `groupCoordinator=billing`, or a short form of
@@ -126,11 +128,11 @@ export function readTarget(text: string | undefined): unknown {
       // The documentation writes targets as TypeScript does: without quotes. YAML only needs a space after each colon.
       return parse(text.replaceAll(/([{,]\s*\w+):/g, '$1: '));
     } catch (error) {
-      throw new UsageError(`${text} cannot be read: ${(error as Error).message}`);
+      throw new UsageError(`the target ${text} cannot be parsed: ${(error as Error).message}`);
     }
   }
   const [, key, value] = /^(?:(\w+)=)?(.+)$/.exec(text) ?? [];
-  if (value === undefined) throw new UsageError(`"${text}" is no target; ${targetHint}`);
+  if (value === undefined) throw new UsageError(`"${text}" is not a valid target; ${targetHint}`);
   const [, topic, partition] = /^(.+)\/(\d+)$/.exec(value) ?? [];
   const named = topic === undefined ? value : { topic, partition: Number(partition) };
   if (key !== undefined) return { [key]: named };
@@ -143,7 +145,7 @@ export function readParameters(texts: readonly string[]): Record<string, unknown
     texts.map((text) => {
       const [, key, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
       if (key === undefined || value === undefined) {
-        throw new UsageError(`--with ${text}: write NAME=VALUE, such as latencyMs=200`);
+        throw new UsageError(`--with ${text}: use the form NAME=VALUE, such as latencyMs=200`);
       }
       return [key, parseValue(value)];
     }),

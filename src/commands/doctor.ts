@@ -11,7 +11,7 @@ import { findLeftovers } from '../docker/engine/leftovers.ts';
 import { findLocalKafkaImage } from '../docker/images/kafka-image.ts';
 import { imageSourceVariable } from '../docker/images/source.ts';
 import { hasToxiproxyImage, toxiproxyReference } from '../docker/images/toxiproxy-image.ts';
-import { wrapText } from '../text/words.ts';
+import { pluralize, wrapText } from '../text/words.ts';
 import type { Command } from './definitions/index.ts';
 import { usualKafkaVersions } from './setup.ts';
 
@@ -53,7 +53,7 @@ function aboutProgram(): Diagnosis[] {
     {
       subject: 'npm packages',
       found: hasPackages() ? 'installed' : 'incomplete',
-      fix: hasPackages() ? undefined : 'run npm ci; npm run chaos does it too',
+      fix: hasPackages() ? undefined : 'run npm ci',
     },
   ];
 }
@@ -78,7 +78,7 @@ async function aboutEngine(): Promise<Diagnosis[]> {
       {
         subject: 'engine',
         found: (error as Error).message,
-        fix: 'make this engine answer, or set DOCKER_HOST to another one',
+        fix: 'make sure that this Docker engine is running and reachable, or set DOCKER_HOST to another engine',
       },
     ];
   }
@@ -89,7 +89,7 @@ async function aboutEngine(): Promise<Diagnosis[]> {
   const { docker, address } = reached;
   const info = await docker.info();
   return [
-    { subject: 'engine', found: `Docker ${info.ServerVersion}, by ${address.how}` },
+    { subject: 'engine', found: `Docker ${info.ServerVersion}, via ${address.how}` },
     {
       subject: 'storage',
       found: `${info.Driver} in ${info.DockerRootDir}`,
@@ -110,7 +110,7 @@ function aboutSize({ cores, memoryBytes }: { cores: number; memoryBytes: number 
       fix:
         cores >= required.cores
           ? undefined
-          : `use at least ${required.cores}; with fewer, results are inconclusive`,
+          : `use a machine with at least ${required.cores} cores; with fewer, results are inconclusive`,
     },
     {
       subject: 'memory',
@@ -118,7 +118,7 @@ function aboutSize({ cores, memoryBytes }: { cores: number; memoryBytes: number 
       fix:
         memoryBytes >= required.memoryBytes
           ? undefined
-          : `six nodes need ${formatGibibytes(required.memoryBytes)}: give the engine more, or use fewer nodes`,
+          : `six nodes need ${formatGibibytes(required.memoryBytes)}: give Docker more memory, or use fewer nodes`,
     },
   ];
 }
@@ -129,7 +129,9 @@ function aboutDisk(folder: string): Diagnosis[] {
     const { bavail, bsize } = statfsSync(folder);
     const free = bavail * bsize;
     const fix =
-      free >= required.diskBytes ? undefined : `free ${formatGibibytes(required.diskBytes)} in ${folder}`;
+      free >= required.diskBytes
+        ? undefined
+        : `make sure that ${folder} has ${formatGibibytes(required.diskBytes)} of free space`;
     return [{ subject: 'disk', found: `${formatGibibytes(free)} free`, fix }];
   } catch {
     return [];
@@ -139,7 +141,7 @@ function aboutDisk(folder: string): Diagnosis[] {
 async function aboutImages(docker: EngineConnection['docker']): Promise<Diagnosis[]> {
   const missing = 'missing';
   const source = process.env[imageSourceVariable];
-  const limit = source ? `, as ${imageSourceVariable}=${source} allows` : '';
+  const limit = source ? `, from the source that ${imageSourceVariable}=${source} allows` : '';
   const fix = `"${programName} setup" installs it${limit}`;
   const findings: Diagnosis[] = [];
   for (const version of usualKafkaVersions) {
@@ -163,7 +165,7 @@ async function aboutLeftovers(docker: EngineConnection['docker']): Promise<Diagn
   const leftovers = await findLeftovers(docker);
   return {
     subject: 'leftovers',
-    found: leftovers.length === 0 ? 'none' : `from ${leftovers.length} interrupted runs`,
+    found: leftovers.length === 0 ? 'none' : `from ${pluralize(leftovers.length, 'interrupted run')}`,
     fix: leftovers.length === 0 ? undefined : `"${programName} clean" removes them, and so does the next run`,
   };
 }

@@ -22,7 +22,9 @@ export const explain: Command<'run'> = async (flags, terminal) => {
   const { status, results } = await runSelected(flags, terminal, { change: gatherEvidence(flags) });
   const runs = chooseRuns(results);
   if (flags.dryRun) {
-    process.stdout.write('If --explain then blames a setting, a second run proves it with another value.\n');
+    process.stdout.write(
+      'If --explain finds a setting that delayed a client, a second run with a different value confirms it.\n',
+    );
   }
   if (runs.length === 0) return status;
   const slowest = findSlowest(runs, flags);
@@ -43,7 +45,9 @@ export const explain: Command<'run'> = async (flags, terminal) => {
     ({ delay, culprit, otherValue }) =>
       `${delay.does === 'writes' ? 'producer' : 'consumer'}:${culprit.setting}=${otherValue}`,
   );
-  terminal.say(`\nto prove it, the same run with ${set.map((each) => `--set ${each}`).join(' ')}`);
+  terminal.say(
+    `\nto confirm the cause, repeating the run with ${set.map((each) => `--set ${each}`).join(' ')}`,
+  );
   const { out, repeat: _, ...others } = flags;
   const changed = {
     ...others,

@@ -35,7 +35,7 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals })
       ? readClusterFlags(flags, ['kraft'])
       : await readRunningCluster(flags.cluster, flags);
   const { running, file, kafkaVersion, settings } = cluster;
-  const mode = requireOneMode(cluster, 'a search is of one mode');
+  const mode = requireOneMode(cluster, 'explore works with one mode at a time');
   if (flags.app === undefined) rejectUnusedDefaults(topicSchema.parse({}), settings);
   const changeWorkload = await readWorkloadFlags(flags);
   const testOf = (use: CheckedUse) => createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]);
@@ -63,8 +63,8 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals })
   const { folder } = session;
   say(
     isResumed
-      ? `continuing after ${pluralize(search.runs.length, 'schedule')}`
-      : `to continue ${session.howToResume}`,
+      ? `resuming after ${pluralize(search.runs.length, 'schedule')}`
+      : `to resume ${session.howToResume}`,
   );
 
   const driver =

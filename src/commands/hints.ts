@@ -27,13 +27,13 @@ export async function findHint(
     return `unknown option '${typed}'; did you mean --help?`;
   const command = args.find((each) => commands.some((other) => other.name() === each));
   if (code === 'commander.unknownOption' && first.startsWith('-') && command !== undefined) {
-    return `write the command first: ${programName} ${command} ${first} …`;
+    return `put the command before its options: ${programName} ${command} ${first} …`;
   }
   const [, option] = /unknown option '(--[\w-]+)/.exec(message) ?? [];
   const owners = commands.filter(({ options }) => options.some(({ long }) => long === option));
   if (option !== undefined && owners.length > 0 && owners.length <= 3) {
     const names = owners.map((each) => `"${each.name()}"`).join(' and ');
-    return `"${first}" has no ${option}; ${names} ${owners.length === 1 ? 'has' : 'have'} it`;
+    return `"${first}" has no option ${option}; it is an option of ${names}`;
   }
   if (code !== 'commander.unknownCommand') return undefined;
   if (suites.some((suite) => suite === first)) {

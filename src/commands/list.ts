@@ -44,7 +44,7 @@ interface Entry {
 const modeSummaries: Record<Mode, string> = {
   zk: 'brokers with a ZooKeeper ensemble (up to Kafka 3.9)',
   kraft: 'brokers with separate KRaft controllers',
-  'kraft-combined': 'nodes that are broker and controller',
+  'kraft-combined': 'KRaft nodes that each act as both broker and controller',
   'zk-to-kraft': 'a ZooKeeper cluster that migrates to KRaft',
 };
 
@@ -115,7 +115,7 @@ const lists: Record<string, () => Promise<Entry[]>> = {
     ...[...nodeTargetForms, ...linkTargetForms].map(({ form, summary }) => ({ name: form, summary })),
     {
       name: '{ partition: PARTITION }',
-      summary: 'a partition of the test topic, for faults with target partition',
+      summary: 'a partition of the test topic, for faults that act on a partition',
     },
   ],
   modes: async () => modes.map((mode) => ({ name: mode, summary: modeSummaries[mode] })),
@@ -137,7 +137,7 @@ const lists: Record<string, () => Promise<Entry[]>> = {
       name,
       summary,
       details: () => [
-        ['Promises', promises],
+        ['Guarantee', promises],
         ['Run it', `${programName} run --suite pipelines --pipeline ${name}`],
       ],
     })),
@@ -227,7 +227,7 @@ export function formatPossibleFaults(cluster: Cluster): string {
 export const list: Command<'list'> = async ({ name, cluster }) => {
   if (cluster !== undefined) {
     if (name !== 'faults')
-      throw new UsageError('--cluster needs the list of faults: list faults --cluster FILE');
+      throw new UsageError('--cluster works only with the list of faults: list faults --cluster FILE');
     process.stdout.write(`${formatPossibleFaults(await previewCluster(readClusterFile(cluster)))}\n`);
     return exitStatus.passed;
   }
@@ -244,7 +244,7 @@ export const list: Command<'list'> = async ({ name, cluster }) => {
   if (entry === undefined) {
     const names = [...listNames, ...entries.map((each) => each.name)];
     throw new UsageError(
-      `there is no "${name}" to list; ${suggestNames(name, names) || `"${programName} list" shows all names`}`,
+      `there is no "${name}" to list; ${suggestNames(name, names) || `"${programName} list experiments" shows all experiments`}`,
     );
   }
   const { summary, details = () => [] } = entry;

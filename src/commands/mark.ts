@@ -1,4 +1,4 @@
-/** `mark`: adds a line to the time line of a watch. */
+/** `mark`: adds a line to the timeline of a watch. */
 
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { addMark, cleanMark } from '../watch/marks.ts';
@@ -8,7 +8,7 @@ import type { Command } from './definitions/index.ts';
 export const mark: Command<'mark'> = async ({ text: words }, { say }) => {
   const text = words.join(' ');
   if (cleanMark(text) === '')
-    throw new UsageError('the mark is empty; write what happened, such as "node drained"');
-  if (addMark(text) === 0) say('no watch is measuring, so the mark is not recorded');
+    throw new UsageError('the mark is empty; describe what happened, such as "node drained"');
+  if (addMark(text) === 0) say('no "watch" is running, so the mark was not recorded');
   return exitStatus.passed;
 };

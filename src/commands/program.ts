@@ -59,7 +59,7 @@ async function execute<Name extends CommandName>(name: Name, request: Request<Na
 async function repair({ say }: Terminal): Promise<void> {
   const { repairInterrupted } = await import('../attached/repair.ts');
   await repairInterrupted(say).catch((error: Error) =>
-    say(`a broken cluster could not be healed: ${error.message}`),
+    say(`could not heal the faults that an interrupted run left in an attached cluster: ${error.message}`),
   );
 }
 
@@ -89,7 +89,7 @@ export function createProgram(act: (command: CommandName, request: object) => Pr
   const width = getTerminalWidth();
   const program = new Command(programName)
     .description(
-      'Boots real Kafka clusters in containers, breaks them, and measures the damage: how long writes and reads were unavailable, which errors clients saw, and whether any acknowledged record was lost. It can also break a cluster that you already run.',
+      'Boots real Kafka clusters in containers, breaks them, and measures the impact: how long writes and reads were unavailable, which errors clients saw, and whether any acknowledged record was lost. It can also test an existing cluster.',
     )
     .usage('COMMAND [options]')
     .version(version, '-V, --version', 'print the version')
@@ -118,12 +118,13 @@ export function createProgram(act: (command: CommandName, request: object) => Pr
         rejectOptionsOfNpm(command);
         const args = command.registeredArguments.map((argument, i) => [argument.name(), given[i]]);
         const [twice] = args.find(([key, value]) => value !== undefined && key in command.opts()) ?? [];
-        if (twice !== undefined) throw new UsageError(`--${twice} is the same as the argument; remove one`);
+        if (twice !== undefined)
+          throw new UsageError(`--${twice} and the argument specify the same thing; remove one of them`);
         return act(name as CommandName, { ...Object.fromEntries(args), ...command.opts() });
       });
     }
   }
-  return program.helpCommand('help [command]', 'Show the help of a command.');
+  return program.helpCommand('help [command]', 'Show help for a command.');
 }
 
 /**
@@ -139,7 +140,7 @@ function rejectOptionsOfNpm(command: Command): void {
   });
   if (taken === undefined) return;
   throw new UsageError(
-    `npm kept ${taken.long} for itself; write "--" before the command: ${programName} ${command.name()} …`,
+    `npm took ${taken.long} as one of its own options; put "--" before the command: ${programName} ${command.name()} …`,
   );
 }
 

@@ -44,13 +44,15 @@ export const recommend: Command<'recommend'> = async (flags) => {
     flags.gcLog !== undefined &&
     folders.some((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
   ) {
-    throw new UsageError('--gc-log takes one path; name the folder of the logs, or repeat the option');
+    throw new UsageError(
+      '--gc-log takes one path; specify the folder that contains the logs, or repeat the option',
+    );
   }
   const { results, sweep, origins } = readSweep(folders);
   const isPauseGiven = (flags.longestPause ?? flags.gcLog) !== undefined;
   if (isPauseGiven && !hasPauses(readPoints(results, sweep).filter(isComplete))) {
     throw new UsageError(
-      `${folders.join(' and ')}: the runs do not say how writes fare in each pause; leave out --longest-pause and --gc-log, or run a new sweep with --against leader-pauses`,
+      `${folders.join(' and ')}: these runs did not measure how pauses affect writes; remove --longest-pause and --gc-log, or run a new sweep with --against leader-pauses`,
     );
   }
   const limits = {
@@ -68,7 +70,9 @@ export const recommend: Command<'recommend'> = async (flags) => {
   const drawing = svg === undefined ? undefined : tradeoffSvg(tradeoff, results.what);
   if (svg !== undefined && drawing !== undefined) writeTextFile(svg, drawing);
   if (svg !== undefined && drawing === undefined) {
-    process.stdout.write(`no chart in ${svg}: no setting has both an outage and false failovers\n`);
+    process.stdout.write(
+      `${svg} was not written: the chart needs a setting for which both the outage and false failovers were measured\n`,
+    );
   }
   return statuses[tradeoff.recommendation.kind];
 };
@@ -77,7 +81,7 @@ export const recommend: Command<'recommend'> = async (flags) => {
 function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): number | undefined {
   if (gcLog === undefined) return longestPause;
   const { ms, file, pauses, files } = readLongestPause(gcLog);
-  const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}: ${file}. If your machines or your network stop for longer, add --longest-pause.`;
+  const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}: ${file}. If your machines or your network can stall for longer than that, add --longest-pause.`;
   process.stdout.write(`${wrapText(text, 80).join('\n')}\n\n`);
   return Math.max(ms, longestPause ?? 0);
 }
@@ -90,7 +94,9 @@ function readSweep(folders: readonly string[]): { results: Results; sweep: Sweep
   const origins = stored.flatMap((name, i) => (name === undefined ? [] : describeOrigin(name, all[i]!)));
   const other = all.findIndex(({ sweep }) => sweep === undefined);
   if (other !== -1) {
-    throw new UsageError(`${folders[other]} has no results of a sweep; run "${programName} sweep" first`);
+    throw new UsageError(
+      `${folders[other]} does not contain the results of a sweep; run "${programName} sweep" first`,
+    );
   }
   const results = mergeResults(all);
   const sweep = comparableSweep(results);

@@ -31,7 +31,9 @@ import type { Command } from './definitions/index.ts';
  */
 export const report: Command<'report'> = async ({ dir: folders, out, since, title }) => {
   if (folders.length > 1 && out === undefined) {
-    throw new UsageError('several folders need a new one for the combined results: add --out FOLDER');
+    throw new UsageError(
+      'to combine several folders, add --out FOLDER with a new folder for the combined results',
+    );
   }
   const sources = separateFolders(
     folders.map((folder) => ({ folder, results: readResults(folder, 'not run') })),

@@ -145,7 +145,9 @@ async function chooseCluster(
     return readClusterFlags(request, ['kraft']);
   const cluster = readClusterFlags(request, defaultModes);
   if (request.mode === undefined && !cluster.modes.includes('zk'))
-    say(`Kafka ${cluster.kafkaVersion} has no ZooKeeper mode, so it runs in ${modeNames.kraft} only`);
+    say(
+      `Kafka ${cluster.kafkaVersion} has no ZooKeeper mode, so the experiments run only in ${modeNames.kraft} mode`,
+    );
   return cluster;
 }
 
@@ -183,13 +185,18 @@ async function planRuns(
   const whole = leaveOutUnfitClients(fitting, cluster.kafkaVersion, say);
   const shard = request.shard === undefined ? undefined : readShard(request.shard);
   const runs = shard === undefined ? whole : selectShard(whole, shard);
-  if (whole.length === 0) throw new UsageError(`none of these experiments runs in mode ${modes.join(', ')}`);
+  if (whole.length === 0)
+    throw new UsageError(`none of these experiments can run in mode ${modes.join(', ')}`);
   if (runs.length === 0) throw new UsageError(`this shard is empty: ${what} has only ${whole.length} runs`);
   if (request.keep && runs.length > 1) {
-    say(`--keep keeps only the cluster of the last of ${runs.length} runs; choose one with --mode`);
+    say(
+      `--keep keeps only the cluster of the last of ${runs.length} runs; use --mode to select a single run`,
+    );
   }
   if (request.app !== undefined && parallel > 1) {
-    throw new UsageError('--app has one address, so its runs cannot be parallel; remove --parallel');
+    throw new UsageError(
+      'runs with --app cannot be parallel, because all copies of your application would use the same address; remove --parallel',
+    );
   }
   return { runs, shard };
 }
@@ -198,10 +205,12 @@ function readAlerts({ alerts, cluster, clusters }: Request<'run'>): RuleFile[] |
   if (alerts === undefined) return undefined;
   const rules = readRuleFiles(alerts);
   if (cluster !== undefined) {
-    throw new UsageError('--alerts: Prometheus can read only the nodes that kafka-chaos has started');
+    throw new UsageError(
+      '--alerts cannot be combined with --cluster: Prometheus can scrape only the nodes that kafka-chaos has started',
+    );
   }
   if (clusters === 'shared') {
-    throw new UsageError('--clusters shared: Prometheus needs a cluster for each run; remove --alerts');
+    throw new UsageError('--alerts needs a new cluster for each run; remove --clusters shared or --alerts');
   }
   return rules;
 }
@@ -227,17 +236,17 @@ interface Selection {
 /** The experiments that are named, or those of a suite. */
 async function selectExperiments(names: readonly string[], suite: Suite | undefined): Promise<Selection> {
   if (suite !== undefined) {
-    if (names.length > 0) throw new UsageError('name experiments or a suite, not both');
+    if (names.length > 0) throw new UsageError('specify either experiments or --suite, not both');
     const experiments = (await loadAllExperiments()).filter(({ suites }) => suites.includes(suite));
     return { experiments: removeDuplicates(experiments), what: `suite ${suite}` };
   }
   if (names.length === 0) {
     throw new UsageError(
-      `which experiment? Try "${programName} run kill-leader"; "${programName} list" shows them all`,
+      `specify an experiment, such as "${programName} run kill-leader"; "${programName} list" shows more`,
     );
   }
   const named = suites.find((each) => names.includes(each));
-  if (named !== undefined) throw new UsageError(`${named} is a suite; write --suite ${named}`);
+  if (named !== undefined) throw new UsageError(`${named} is a suite; use --suite ${named}`);
   const experiments = await loadExperiments(names);
   return { experiments, what: experiments.map(({ name }) => name).join(', ') };
 }

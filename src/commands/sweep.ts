@@ -88,10 +88,10 @@ interface SweepRequest extends Pick<Study, 'repeat' | 'defaults' | 'measure' | '
 async function readSweep(flags: Request<'sweep'>): Promise<SweepRequest> {
   const { experiment: names, set = [], against = [] } = flags;
   if (flags.study !== undefined && names.length + set.length + against.length > 0) {
-    throw new UsageError('name a study, or experiments and settings, not both');
+    throw new UsageError('specify either --study, or experiments with --set, not both');
   }
   const study = flags.study === undefined ? createStudy(names, set, against) : await loadStudy(flags.study);
-  const mode = requireOneMode({ modes: flags.mode ?? [study.mode] }, 'a sweep is of one mode');
+  const mode = requireOneMode({ modes: flags.mode ?? [study.mode] }, 'sweep works with one mode at a time');
   const settings = parseSettings(study.set);
   rejectReservedSettings(settings);
   rejectUnreadSettings(mode, settings);
@@ -116,17 +116,17 @@ async function readSweep(flags: Request<'sweep'>): Promise<SweepRequest> {
 function createStudy(speed: readonly string[], set: readonly string[], steadiness: readonly string[]): Study {
   if (speed.length === 0) {
     throw new UsageError(
-      `which experiment, or which --study? "${programName} list studies" shows sweeps that are ready to run`,
+      `specify an experiment or --study; "${programName} list studies" shows the predefined sweeps`,
     );
   }
   if (set.length === 0) {
     throw new UsageError(
-      'which settings? Add --set with their values: --set controller:broker.session.timeout.ms=4000,9000',
+      'specify the setting and the values to compare, such as --set controller:broker.session.timeout.ms=4000,9000',
     );
   }
   return studySchema.parse({
     name: 'sweep',
-    shows: 'a sweep of the command line',
+    shows: 'a sweep defined on the command line',
     mode: 'kraft',
     speed,
     set,
@@ -162,10 +162,10 @@ function describeExtent(
   const experiments = new Set([...speed, ...steadiness].map(({ name }) => name)).size;
   const sampled =
     points.length < gridSize(axes)
-      ? ` (a Latin hypercube sample of ${gridSize(axes)}; --points n for more)`
+      ? ` (a Latin hypercube sample of all ${gridSize(axes)}; raise --points to measure more)`
       : '';
   const runs = points.length * experiments * repeat;
-  return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${pluralize(repeat, 'time')} in ${mode}: ${pluralize(runs, 'run')} of about a minute`;
+  return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${pluralize(repeat, 'time')} in ${mode}: ${pluralize(runs, 'run')} of about a minute each`;
 }
 
 function formatSweep(results: Results): string {

@@ -24,14 +24,14 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   const { experiment, results } = readArguments(request);
   const measure = readMeasure(request.measure ?? 'produce.longestMs');
   if (svg !== undefined && experiment === undefined) {
-    throw new UsageError('--svg draws one experiment; add its name, such as trend kill-leader');
+    throw new UsageError('--svg draws a chart of one experiment; add its name, such as "trend kill-leader"');
   }
   const folder = resolve(results);
   const suites = findSuites(folder);
   const file = resolve(db ?? join(folder, 'trend.duckdb'));
   const nothing = new UsageError(`there are no results in ${folder} yet`);
   if (suites.length === 0 && !existsSync(file)) throw nothing;
-  if (removeEmptyDatabase(file)) say(`${file} was empty: creating it again from the results folders`);
+  if (removeEmptyDatabase(file)) say(`${file} was empty: rebuilding it from the results folders`);
 
   const points = await withDatabase(file, async (database) => {
     await prepareSchema(database, file);
@@ -71,6 +71,6 @@ function pointsOf(experiment: string, points: readonly TrendPoint[]): TrendPoint
   if (own.length > 0) return own;
   const names = [...new Set(points.map((point) => point.experiment))].sort();
   throw new UsageError(
-    `there are no results of ${experiment}; ${suggestNames(experiment, names) || '"trend" shows all experiments'}`,
+    `there are no results for ${experiment}; ${suggestNames(experiment, names) || '"trend" shows all experiments'}`,
   );
 }

@@ -34,13 +34,13 @@ export function readUpgrade(flags: Request<'upgrade'>): Rehearsal {
   const { from, to, maxOutage: maxOutageMs = defaultMaxOutageMs } = flags;
   if (from === undefined || to === undefined) {
     throw new UsageError(
-      'from which version to which? Use --from 3.9.2 --to 4.3.1, or --from zk --to kraft for a migration',
+      '--from and --to are both required, such as --from 3.9.2 --to 4.3.1, or --from zk --to kraft for a migration',
     );
   }
   const { before, after } = flags;
   if ((before === undefined) !== (after === undefined)) {
     throw new UsageError(
-      '--before and --after belong together: results on the old version and on the new one',
+      '--before and --after must be used together: they are the results on the old and on the new version',
     );
   }
   const isMigration = from === 'zk' || to === 'kraft';
@@ -80,7 +80,7 @@ function readRollingUpgrade(
     );
   }
   const cluster = readClusterFlags({ mode: flags.mode ?? ['kraft'], kafka: from }, []);
-  const mode = requireOneMode(cluster, 'an upgrade has one cluster');
+  const mode = requireOneMode(cluster, 'upgrade works with one mode at a time');
   const rollbackAfter = readRollback(flags.rollbackAfter, rollbackPoints, 'finalize');
   const request = { from, to, mode, rollbackAfter, maxOutageMs };
   const meanwhile = readFaults(flags.faultIn, upgradeParts);
@@ -97,10 +97,13 @@ function readMigration(
 ): Rehearsal {
   if (from !== 'zk' || to !== 'kraft') {
     throw new UsageError(
-      `--from ${from} --to ${to}: a cluster with ZooKeeper migrates to KRaft first; use --from zk --to kraft --then 4.3.1`,
+      `--from ${from} --to ${to}: a ZooKeeper cluster must migrate to KRaft first; use --from zk --to kraft --then 4.3.1`,
     );
   }
-  if (flags.mode !== undefined) throw new UsageError('--mode is not for a migration, which has its own mode');
+  if (flags.mode !== undefined)
+    throw new UsageError(
+      '--mode does not apply to a migration, which always goes from ZooKeeper to KRaft; remove it',
+    );
   const { kafka = defaultKafkaVersion, then } = flags;
   const rollbackAfter = readRollback(flags.rollbackAfter, migrationPhases.filter(isReversible), 'finalized');
   const meanwhile = readFaults(flags.faultIn, migrationPhases);
@@ -151,6 +154,6 @@ function readRollback<Phase extends string>(
   if (text === undefined) return undefined;
   const phase = phases.find((each) => each === text);
   if (phase !== undefined) return phase;
-  const reason = text === last ? 'it cannot be rolled back; ' : '';
+  const reason = text === last ? 'this phase cannot be rolled back; ' : '';
   throw new UsageError(`--rollback-after ${text}: ${reason}choose one of ${phases.join(', ')}`);
 }

@@ -1,4 +1,4 @@
-/** `watch`: measures what clients feel of a change that somebody else makes. */
+/** `watch`: measures how a change that somebody else makes affects clients. */
 
 import { once } from 'node:events';
 import { EnvironmentError, exitStatus, Interruption } from '../base/errors.ts';
@@ -84,10 +84,10 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
     );
     if (status !== null) return { by: stop.signal.aborted ? 'signal' : 'itself', exitStatus: status };
     if (cutShort.signal.aborted) {
-      say(`the command still runs, as process ${running.pid}`);
+      say(`your command is still running as process ${running.pid}`);
       throw cutShort.signal.reason;
     }
-    say('the time of --for is over: stopping the command');
+    say('the --for time limit was reached; stopping your command');
     await running.stop();
     return { by: 'limit', exitStatus: null };
   };
@@ -117,10 +117,10 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
     if (phase === 'before') return interruption.abort(new Interruption(`interrupted by ${name}`));
     void command?.forward(name);
     if (phase === 'after' || stop.signal.aborted) {
-      return cutShort.abort(new EnvironmentError(`interrupted by ${name} before all was checked`));
+      return cutShort.abort(new EnvironmentError(`interrupted by ${name} before all checks were complete`));
     }
     say(
-      `${name}: waiting for ${command === undefined ? '' : 'the command and '}a healthy cluster; another one ends at once`,
+      `${name}: waiting for ${command === undefined ? '' : 'your command to exit and for '}the cluster to become healthy; press Ctrl-C again to exit immediately`,
     );
     stop.abort();
   };

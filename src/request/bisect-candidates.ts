@@ -79,7 +79,7 @@ export function listConfigurations(
     const reason =
       untested.length === 0
         ? 'have the same settings'
-        : `differ only in ${untested.join(', ')}, which a test cluster does not use`;
+        : `differ only in ${untested.join(', ')}, which the test cluster does not use`;
     throw new UsageError(`${files.join(' and ')} ${reason}`);
   }
   const points = Array.from({ length: keys.length + 1 }, (_, count) => {

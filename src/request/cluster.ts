@@ -33,7 +33,9 @@ export function readFlagsOfNodes(command: string, flags: ClusterFlags): WantedCl
   const request = readClusterFlags(flags, ['kraft']);
   const other = [...workloadRoles, 'fault' as const].find((each) => request.settings[each] !== undefined);
   if (other !== undefined)
-    throw new UsageError(`--set ${other}:…: "${command}" creates no ${other}; remove the option`);
+    throw new UsageError(
+      `--set ${other}:…: "${command}" only sets up nodes, so ${other} settings have no effect; remove the option`,
+    );
   if (request.modes.includes('zk-to-kraft')) {
     throw new UsageError(
       `--mode zk-to-kraft is only for migrations; use "${programName} upgrade --from zk --to kraft"`,
@@ -48,6 +50,6 @@ function readZones(text: string): Zones {
   const spread = zonesSchema.safeParse(pairs[0]!.length === 1 ? Number(text) : Object.fromEntries(pairs));
   if (spread.success) return spread.data;
   throw new UsageError(
-    `--zones ${text} is neither a number from 2 to ${maxZones}, nor the zone of each node, such as brokers=aabc,controllers=aab`,
+    `--zones ${text} is not valid; specify a number from 2 to ${maxZones}, or the zone of each node as a letter, such as brokers=aabc,controllers=aab`,
   );
 }

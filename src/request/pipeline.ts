@@ -35,29 +35,29 @@ export function readPipelineFlags(
   const isChosen = (known ?? input ?? output) !== undefined;
   if (known !== undefined && (command ?? input ?? output) !== undefined)
     throw new UsageError(
-      '--pipeline has its own application and topics; remove it, or --app, --input and --output',
+      '--pipeline selects a built-in application with its own topics, so it cannot be combined with --app, --input or --output',
     );
   if ((input === undefined) !== (output === undefined))
-    throw new UsageError('--input and --output belong together');
+    throw new UsageError('--input and --output must be used together');
   if (input !== undefined && command === undefined && !mayRunAlready)
-    throw new UsageError('--input needs --app with the command of your application');
+    throw new UsageError('--input requires --app with the command that starts your application');
   return (ofExperiment) => {
     if (!isChosen && ofExperiment === undefined) {
       if (Object.keys(details).length === 0) return {};
-      throw new UsageError('the options of a pipeline need --input and --output, or --pipeline');
+      throw new UsageError('pipeline options require either --input and --output, or --pipeline');
     }
     if (!isChosen && command !== undefined)
       throw new UsageError(
-        'this experiment tests a pipeline; name the topics of --app with --input and --output',
+        'this experiment tests a pipeline; specify the topics of your application with --input and --output',
       );
     // On a cluster that runs already, the topics may exist.
     if (flags.cluster === undefined && (flags.partitions ?? 0) > maxPartitions)
       throw new UsageError(
-        `--partitions ${flags.partitions}: the topics of a pipeline can have up to ${maxPartitions} partitions`,
+        `--partitions ${flags.partitions}: the topics of a pipeline can have at most ${maxPartitions} partitions`,
       );
     const needed = ofExperiment?.instances ?? 1;
     if (instances !== undefined && instances < needed)
-      throw new UsageError(`--instances ${instances}: the experiment needs ${needed}`);
+      throw new UsageError(`--instances ${instances}: the experiment needs at least ${needed} instances`);
     const chosen = {
       known,
       command,

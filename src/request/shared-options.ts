@@ -19,114 +19,178 @@ import {
   versions,
 } from './values.ts';
 
-export const ownClusters = `"${programName} attach" describes a cluster that runs already, and "run --cluster" breaks it`;
+export const ownClusters = `to test an existing cluster, describe it with "${programName} attach", and then use "run --cluster"`;
 
-export const newFolder = text('<dir>', 'new folder for results (default: results/TIME-NAME)');
+export const newFolder = text('<dir>', 'new folder for the results (default: results/TIME-NAME)');
 
 const kafka = option(
   '<version>',
-  `version (default: ${newestKafkaVersion}, or ${defaultKafkaVersion} with ZooKeeper)`,
+  `Kafka version (default: ${newestKafkaVersion}, or ${defaultKafkaVersion} with ZooKeeper)`,
   versions,
 );
 /** For commands that run in several modes, usually with ZooKeeper and KRaft. */
 export const bothModes = {
-  mode: option('<modes>', 'zk, kraft or kraft-combined (default: zk,kraft)', listOfModes),
+  mode: option(
+    '<modes>',
+    'one or more of zk (ZooKeeper), kraft and kraft-combined (default: zk,kraft)',
+    listOfModes,
+  ),
   kafka,
 };
 export const oneMode = {
-  mode: option('<mode>', 'zk, kraft or kraft-combined (default: kraft)', listOfModes),
+  mode: option('<mode>', 'zk (ZooKeeper), kraft or kraft-combined (default: kraft)', listOfModes),
   kafka,
 };
 
 export const runOptions = {
   repeat: option('<n>', 'run each experiment n times', count),
-  parallel: option('<n>', 'run n clusters at a time; each needs two processors', count),
+  parallel: option('<n>', 'run n clusters at a time; each needs two CPUs', count),
   retry: no('do not retry inconclusive runs'),
-  seed: option('<n>', 'repeat the random choices of the run with this seed', seed),
-  dryRun: yes('print the steps, and start nothing'),
+  seed: option('<n>', 'seed for random choices; use the seed of an earlier run to repeat its choices', seed),
+  dryRun: yes('print the steps without starting anything'),
 };
 
 export const sizeOptions = {
-  brokers: option('<n>', `brokers, or combined nodes (usually ${defaultSizes.brokers})`, (text, name) => {
-    if (text.includes(':')) throw new UsageError(`${name} is a number. ${ownClusters}`);
-    return count(text, name);
-  }),
-  controllers: option('<n>', `KRaft controllers (usually ${defaultSizes.controllers})`, count),
-  zookeepers: option('<n>', `ZooKeeper servers (usually ${defaultSizes.zookeepers})`, count),
+  brokers: option(
+    '<n>',
+    `number of brokers, or of combined nodes (default: ${defaultSizes.brokers})`,
+    (text, name) => {
+      if (text.includes(':'))
+        throw new UsageError(`${name} is the number of brokers, not an address; ${ownClusters}`);
+      return count(text, name);
+    },
+  ),
+  controllers: option('<n>', `number of KRaft controllers (default: ${defaultSizes.controllers})`, count),
+  zookeepers: option('<n>', `number of ZooKeeper servers (default: ${defaultSizes.zookeepers})`, count),
 };
 export const zones = {
-  zones: text('<n>', 'spread the nodes over n zones, or as you say: brokers=aabc,controllers=aab'),
+  zones: text(
+    '<n>',
+    'spread the nodes over n availability zones, or give the zone of each node as a letter: brokers=aabc,controllers=aab',
+  ),
 };
 export const image = {
-  image: option('<image>', 'Docker image of Kafka to use', (text, name) => {
+  image: option('<image>', 'Kafka Docker image to use', (text, name) => {
     // Docker would take it for the question which images there are.
-    if (text === '') throw new UsageError(`${name} is empty; name an image, or remove the option`);
+    if (text === '') throw new UsageError(`${name} is empty; specify an image, or remove the option`);
     return text;
   }),
 };
 export const settings = {
   set: list(
     '<role:key=value>',
-    'setting of a broker, controller, zookeeper, topic, producer or consumer; can be repeated',
+    'override a setting, such as topic:min.insync.replicas=1. The role is broker, controller, zookeeper, topic, producer or consumer. Can be repeated',
   ),
 };
 export const security = {
   security: text(
     '<protocol>',
-    'SSL, or SASL_SSL or SASL_PLAINTEXT with the login, such as SASL_SSL:SCRAM-SHA-512 (default: PLAINTEXT)',
+    'security protocol: SSL, or SASL_SSL or SASL_PLAINTEXT followed by the SASL mechanism, such as SASL_SSL:SCRAM-SHA-512 (default: PLAINTEXT)',
   ),
 };
 export const testCluster = { ...sizeOptions, ...zones, ...settings, ...security, ...image };
 /** For commands that make a cluster, and no topic and no clients. */
 export const nodesOnly = {
-  mode: option('<modes>', 'zk, kraft or kraft-combined (default: kraft)', listOfModes),
+  mode: option(
+    '<modes>',
+    'one or more of zk (ZooKeeper), kraft and kraft-combined (default: kraft)',
+    listOfModes,
+  ),
   kafka,
   ...sizeOptions,
-  set: list('<role:key=value>', 'setting of a broker, controller or zookeeper; can be repeated'),
+  set: list(
+    '<role:key=value>',
+    'override a setting, such as broker:num.io.threads=16. The role is broker, controller or zookeeper. Can be repeated',
+  ),
   ...image,
 };
 export type ClusterFlags = FlagsOf<typeof bothModes & typeof testCluster>;
 
 export const ownCluster = {
-  cluster: text('<file>', 'break the cluster of this file instead of booting one; "attach" writes it'),
-  yes: yes('agree to break it, without a question'),
+  cluster: text(
+    '<file>',
+    'inject the faults into the existing cluster that this file describes, instead of starting a test cluster; "attach" writes the file',
+  ),
+  yes: yes('do not ask for confirmation before injecting faults into that cluster'),
 };
 
 export const clients = {
   client: text(
     '<libraries>',
-    'also measure applications with these client libraries, such as java,librdkafka (see "list clients")',
+    'also measure producers and consumers that use these client libraries, such as java,librdkafka (see "list clients")',
   ),
-  acks: option('<acks>', 'acks of the probe: all, 1 or 0 (usually all)', oneOf(['all', '1', '0'])),
-  partitions: option('<n>', 'partitions of the test topic (usually 3)', partitions),
+  acks: option(
+    '<acks>',
+    'acks setting of the probe, the built-in client that measures availability: all, 1 or 0 (default: all, unless the experiment sets it)',
+    oneOf(['all', '1', '0']),
+  ),
+  partitions: option(
+    '<n>',
+    'number of partitions of the test topic (default: 3, unless the experiment sets it)',
+    partitions,
+  ),
   intervalMs: option(
     '<n>',
-    'how often the probe writes to each partition (default: as often as the cluster can answer, at most every 20 ms)',
+    "milliseconds between the probe's writes to each partition (default: 20, or more if the cluster cannot keep up)",
     interval,
   ),
 };
 export const application = {
-  app: text('<command>', 'start it with the brokers in KAFKA_BOOTSTRAP_SERVERS, and measure it, too'),
-  appHealth: text('<url>', 'an address that answers with a success status while users are served'),
+  app: text(
+    '<command>',
+    'command that starts your application; it gets the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS. Use it with --app-health, or with --input and --output',
+  ),
+  appHealth: text(
+    '<url>',
+    'health check URL of your application, polled to measure its outages; it must return a success status only while the application works',
+  ),
 };
+export const pipelineHeading = 'Your pipeline (from one topic to another):';
 export const ownPipeline = {
-  input: text('<topic>', 'write numbered records to this topic, which your application reads'),
-  output: text('<topic>', 'check that each of them comes out in this topic'),
-  record: text('<template>', `such as '{"id":"{id}","amount":5}', or a file with functions`),
-  expect: option('<guarantee>', 'exactly-once (default) or at-least-once', oneOf(guarantees)),
-  anyOrder: yes('it may change the order of a key'),
-  inputRate: option('<n>', 'inputs a second (default: 50)', inputRate),
-  patience: option('<duration>', 'after this time without output it is stuck (default: 2m)', duration),
+  input: text(
+    '<topic>',
+    'the topic that your application reads; kafka-chaos writes test records with unique ids to it',
+  ),
+  output: text(
+    '<topic>',
+    'the topic that your application writes; kafka-chaos checks that the id of every test record arrives there',
+  ),
+  record: text(
+    '<template>',
+    `template for the test records, such as '{"id":"{id}","amount":5}'; or a file that contains a template, or a .ts file with functions that create and recognize records`,
+  ),
+  expect: option(
+    '<guarantee>',
+    'the guarantee to check: exactly-once (default; duplicates fail the run) or at-least-once (duplicates are allowed)',
+    oneOf(guarantees),
+  ),
+  anyOrder: yes('do not fail if records with the same key arrive in the output in a different order'),
+  inputRate: option(
+    '<n>',
+    'test records per second that are written to the input topic (default: 50)',
+    inputRate,
+  ),
+  patience: option(
+    '<duration>',
+    'how long to wait for output before the pipeline counts as stuck (default: 2m)',
+    duration,
+  ),
 };
 export const pipeline = {
   pipeline: option(
     '<name>',
-    'run a known pipeline, such as streams (see "list pipelines")',
+    'test a built-in pipeline instead of your own, such as streams (see "list pipelines")',
     oneOf(pipelineNames),
   ),
   ...ownPipeline,
-  instances: option('<n>', 'start it n times, to share the work (usually 1)', instances),
-  abortedInput: no('write no aborted transaction to the input'),
+  instances: option(
+    '<n>',
+    'number of instances of the pipeline to start (default: 1, unless the experiment needs 2)',
+    instances,
+  ),
+  abortedInput: no(
+    'do not write an aborted transaction to the input topic; by default, exactly-once tests write one to check that the pipeline ignores it',
+  ),
 };
 export type WorkloadFlags = FlagsOf<typeof clients & typeof application & typeof pipeline>;
 

@@ -14,7 +14,7 @@ const wholeNumber =
 export const count = wholeNumber(99);
 /** More take minutes to create on one machine. */
 export const partitions = wholeNumber(2_000);
-/** Records a second. */
+/** Records per second. */
 export const rate = wholeNumber(5_000);
 export const inputRate = wholeNumber(1_000);
 export const instances = wholeNumber(10);
@@ -55,8 +55,8 @@ export const oneOf =
   (text: string, name: string): Choice => {
     const choice = choices.find((each) => each === text);
     if (choice !== undefined) return choice;
-    if (text === '') throw new UsageError(`${name} has an empty value; write no space after a comma`);
-    throw new UsageError(`${name} ${text} is unknown; there are ${choices.join(', ')}`);
+    if (text === '') throw new UsageError(`${name} has an empty value; do not put a space after a comma`);
+    throw new UsageError(`${name} ${text} is unknown; choose one of ${choices.join(', ')}`);
   };
 
 /** Accepts the names that reports show, such as KRaft, too. */

@@ -102,13 +102,13 @@ function readApp(flags: WorkloadFlags, { mayRunAlready = false } = {}): Workload
   const app = isPipeline ? undefined : flags.app;
   if (app === undefined && appHealth === undefined) return undefined;
   if (flags.app === undefined && !mayRunAlready)
-    throw new UsageError('--app-health needs --app with the command of your application');
+    throw new UsageError('--app-health requires --app with the command that starts your application');
   if (appHealth === undefined) {
     throw new UsageError(
-      '--app needs --app-health with an address such as http://127.0.0.1:3000/health, or --input and --output',
+      '--app requires either --app-health with a URL such as http://127.0.0.1:3000/health, or --input and --output',
     );
   }
   const workload = workloadSchema.safeParse({ app: { command: app, health: appHealth } });
   if (workload.success) return workload.data.app;
-  throw new UsageError(`--app-health ${appHealth} is not an address such as http://127.0.0.1:3000/health`);
+  throw new UsageError(`--app-health ${appHealth} is not a URL such as http://127.0.0.1:3000/health`);
 }

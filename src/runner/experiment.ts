@@ -70,9 +70,9 @@ const experimentSchema = z.strictObject({
   /** How to compute the longest possible outage; see measures/prediction.ts. */
   prediction: z.enum(['broker-death']).optional(),
   /** At least one has to apply to every mode and version: without expectations, a run would always pass. */
-  expectations: z
-    .array(expectationSchema)
-    .refine((all) => all.some(isGeneral), { error: 'none is expected in all modes and versions' }),
+  expectations: z.array(expectationSchema).refine((all) => all.some(isGeneral), {
+    error: 'at least one expectation must apply to all modes and versions',
+  }),
 });
 
 export type ExperimentInput = z.input<typeof experimentSchema>;
@@ -126,7 +126,7 @@ export function validateMode(
   const { replicationFactor } = describeTopic(topic, settings);
   if (replicationFactor > sizes.brokers) {
     const advice = running === undefined ? `; use --brokers ${replicationFactor}` : '';
-    return `it needs ${replicationFactor} brokers for its replicas, not ${sizes.brokers}${advice}`;
+    return `it needs ${replicationFactor} brokers for its replicas, but the cluster has ${sizes.brokers}${advice}`;
   }
   const topology = running ?? createTopology(mode, sizes);
   const lost = workload.applications.find(

@@ -50,7 +50,7 @@ export const stepSchema: z.ZodType<Step, StepInput> = z.lazy(() => {
     error({ input }) {
       const name = String((input as { do?: unknown } | null)?.do);
       const names = stepKinds.map(({ kind }) => kind);
-      return `"${name}" is no step; ${suggestNames(name, names) || `"${programName} list steps" shows all`}`;
+      return `"${name}" is not a known step; ${suggestNames(name, names) || `"${programName} list steps" shows all steps`}`;
     },
   });
 }) as unknown as z.ZodType<Step, StepInput>;
@@ -156,7 +156,7 @@ async function executeStep(step: Step, context: StepContext): Promise<boolean> {
     async start() {
       if (first === undefined) return;
       if (!(await executeStep(first, context)))
-        throw new EnvironmentError('its first step in "meanwhile" failed');
+        throw new EnvironmentError('the first step in "meanwhile" failed');
       running = executeSteps(others, context);
       // An error is thrown by finish().
       running.catch(() => {});

@@ -59,7 +59,7 @@ async function repeatFinding(
 ): Promise<Judged[]> {
   const made = createExperiment(
     name,
-    `These faults broke a guarantee: ${what}.`,
+    `These faults violated a guarantee: ${what}.`,
     shortest?.faults ?? faults,
     // As in the search: not every fault is possible at its time in each run.
     { optional: true, healInOrder: shortest?.healInOrder ?? false, client },

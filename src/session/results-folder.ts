@@ -45,7 +45,9 @@ export async function lockResultsFolder(path: string): Promise<ResultsFolder> {
   const hash = createHash('sha256').update(realpathSync(path)).digest('hex').slice(0, 16);
   const lock = await tryLock(`results-${hash}`);
   if (lock !== undefined) return { path, [Symbol.dispose]: () => lock[Symbol.dispose]() };
-  throw new UsageError(`another kafka-chaos is writing to ${path}; wait for it, or choose another folder`);
+  throw new UsageError(
+    `another kafka-chaos process is writing to ${path}; wait for it, or choose another folder`,
+  );
 }
 
 function createWritable(path: string, isNew: boolean): string {

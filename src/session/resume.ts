@@ -22,7 +22,7 @@ export function findCompletedRuns(
 ): Result[] {
   if (!results.every((each) => each.kafkaVersion === kafkaVersion && isResultOf(planned[each.index], each))) {
     throw new UsageError(
-      `${folder} has the results of a different ${kind}; repeat the options of that ${kind} to resume it, or use another folder`,
+      `${folder} contains the results of a different ${kind}; use the same options as that ${kind} to resume it, or use another folder`,
     );
   }
   return results.filter(({ outcome }) => outcome !== 'not run');

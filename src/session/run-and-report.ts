@@ -82,7 +82,7 @@ function warnIfTooParallel(parallel: number, say: Say): void {
   const most = Math.max(1, Math.floor(processors / processorsPerRun));
   if (parallel <= most) return;
   say(
-    `--parallel ${parallel} is too much for ${processors} processors, so runs may be inconclusive; use at most ${most}`,
+    `--parallel ${parallel} is too high for ${processors} CPUs, so runs may be inconclusive; use at most ${most}`,
   );
 }
 

@@ -39,7 +39,9 @@ export async function readRunningCluster(
 ): Promise<ChosenCluster> {
   const option = ofBootedClusters.find((name) => flags[name] !== undefined);
   if (option !== undefined) {
-    throw new UsageError(`--${option}: the cluster of ${path} runs already; remove the option`);
+    throw new UsageError(
+      `--${option} does not apply to the existing cluster that ${path} describes; remove the option`,
+    );
   }
   const file = readClusterFile(path);
   const running = await previewCluster(file);
@@ -49,7 +51,9 @@ export async function readRunningCluster(
     (role) => wanted.settings[role],
   );
   if (ofNodes !== undefined) {
-    throw new UsageError(`--set ${ofNodes}:…: kafka-chaos does not configure a cluster that runs already`);
+    throw new UsageError(
+      `--set ${ofNodes}:…: kafka-chaos does not change the configuration of an existing cluster`,
+    );
   }
   return { ...wanted, kafkaVersion, sizes: countNodes(topology), running, file };
 }
@@ -81,12 +85,16 @@ export function selectFit(
   }
   const isNoneFit = unfit.length === experiments.length;
   const fewBrokers = isNoneFit ? explainFewBrokers(experiments, cluster) : undefined;
-  if (fewBrokers !== undefined) throw new UsageError(`no experiment of ${suite} runs here: ${fewBrokers}`);
+  if (fewBrokers !== undefined)
+    throw new UsageError(`no experiment of the suite ${suite} can run on this cluster: ${fewBrokers}`);
   for (const [reason, all] of Map.groupBy(unfit, ([, reason]) => reason)) {
     const names = all.map(([{ name }]) => name).join(', ');
     say(wrapText(`left out, because ${reason}: ${names}`, 80).join('\n'));
   }
-  if (isNoneFit) throw new UsageError(`no experiment of ${suite} runs here, for the reasons above`);
+  if (isNoneFit)
+    throw new UsageError(
+      `no experiment of the suite ${suite} can run on this cluster, for the reasons above`,
+    );
   return experiments.filter((each) => reasons.get(each) === undefined);
 }
 
@@ -101,14 +109,14 @@ export async function requireConsent(
 ): Promise<void> {
   const uses = experiments.flatMap(({ method }) => listFaults(method));
   const breaks = new Set(uses.map((use) => describeUse(use, topology)));
-  say(`This breaks the cluster at ${access.bootstrapServers.join(', ')}:`);
+  say(`These faults will be injected into the cluster at ${access.bootstrapServers.join(', ')}:`);
   for (const each of breaks) say(wrapText(`- ${each}`, 80).join('\n  '));
   if (experiments.some(({ method }) => needsProxies(method)))
-    say('- all connections to the nodes are reset when a run begins, and when it ends');
+    say('- all connections to the nodes are reset at the start and at the end of each run');
   if (yes) return;
   if (!process.stdin.isTTY)
-    throw new UsageError('add --yes to agree, because there is no terminal to ask at');
+    throw new UsageError('cannot ask for confirmation without a terminal; add --yes to confirm');
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const answer = await terminal.question('Go on? [y/N] ').finally(() => terminal.close());
-  if (!/^y(es)?$/i.test(answer.trim())) throw new UsageError('nothing was broken');
+  const answer = await terminal.question('Continue? [y/N] ').finally(() => terminal.close());
+  if (!/^y(es)?$/i.test(answer.trim())) throw new UsageError('cancelled; no fault was injected');
 }

@@ -93,7 +93,7 @@ export async function checkConfiguration(
   const gone = mode === 'zk-to-kraft' ? removed.filter((key) => !isOfZooKeeper(key)) : removed;
   if (gone.length > 0) {
     throw new UsageError(
-      `${brokerConfig?.path}: Kafka ${to} does not have ${gone.join(', ')} any more; remove ${gone.length === 1 ? 'it' : 'them'} before you upgrade from ${from}`,
+      `${brokerConfig?.path}: Kafka ${to} no longer supports ${gone.join(', ')}; remove ${gone.length === 1 ? 'it' : 'them'} before you upgrade from ${from}`,
     );
   }
   const findRefused = (version: 'before' | 'after') => [
@@ -101,9 +101,9 @@ export async function checkConfiguration(
     ...findRefusedTopicSettings(selected.topics, ofTopics[version]),
   ];
   const [wrong] = findRefused('before');
-  if (wrong !== undefined) throw new UsageError(`Kafka ${from} refuses this setting: ${wrong}`);
+  if (wrong !== undefined) throw new UsageError(`Kafka ${from} rejects this setting: ${wrong}`);
   const leftOut = [...others.leftOut, ...selected.leftOut];
-  if (leftOut.length > 0) say(`left out, because the test cluster cannot use it: ${leftOut.join(', ')}`);
+  if (leftOut.length > 0) say(`ignoring settings that the test cluster cannot use: ${leftOut.join(', ')}`);
   return {
     settings: {
       ...(security !== undefined && { cluster: { security } }),

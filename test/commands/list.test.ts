@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { list as command, listNames } from '../../src/commands/list.ts';
+import { commands } from '../../src/commands/definitions/index.ts';
+import { list as command, commonExperiments, listNames } from '../../src/commands/list.ts';
+import { loadAllExperiments } from '../../src/runner/load.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 const list = (name?: string) => command({ name }, terminalOf());
@@ -8,15 +10,48 @@ const list = (name?: string) => command({ name }, terminalOf());
 let printed: string;
 beforeEach(() => {
   printed = '';
+  process.stdout.isTTY = true;
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
     printed += text;
     return true;
   });
 });
-afterEach(() => vi.restoreAllMocks());
+const { isTTY } = process.stdout;
+afterEach(() => {
+  vi.restoreAllMocks();
+  process.stdout.isTTY = isTTY;
+});
 
-test('lists the experiments by subject', async () => {
-  expect(await list()).toBe(0);
+const experiments = await loadAllExperiments();
+
+test('a terminal gets the common experiments, and the way to the others', async () => {
+  await list();
+  expect(printed.match(/(?<=^ {2})\S+/gm)).toEqual(commonExperiments);
+  expect(printed).toContain(`list experiments" shows all ${experiments.length} experiments`);
+});
+
+test('a pipe gets every experiment on one line, the common ones first', async () => {
+  process.stdout.isTTY = false;
+  await list();
+  const lines = printed.split('\n').map((line) => line.trim().replace(/ +/, ' '));
+  expect(lines).toEqual(expect.arrayContaining(experiments.map(({ name, shows }) => `${name} ${shows}`)));
+  expect(lines[1]).toMatch(/^kill-leader /);
+});
+
+test('lists the suites with their sizes', async () => {
+  await list('suites');
+  expect(printed).toMatch(/^ {2}smoke +3 experiments\. A quick check/m);
+});
+
+test('the help names every list', () => {
+  const help = commands.list.arguments['[name]'];
+  expect(listNames.filter((name) => !help.includes(name))).toEqual([]);
+});
+
+test('lists all experiments by subject, with whole descriptions', async () => {
+  expect(await list('experiments')).toBe(0);
+  const text = printed.replaceAll(/\s+/g, ' ');
+  expect(experiments.filter(({ shows }) => !text.includes(shows))).toEqual([]);
   expect(printed).toMatch(/^brokers\n {2}broker-disk-full /m);
   expect(printed).toMatch(/^zookeeper\n/m);
 });
@@ -32,6 +67,8 @@ test('shows one experiment in full', async () => {
   expect(printed).toMatch(/^kill-leader\n\n {2}Summary /);
   expect(printed).toMatch(/^ {2}Method +kill: /m);
   expect(printed).toMatch(/safety\.lost = 0$/m);
+  await list('pause-leader');
+  expect(printed).toMatch(/^ {2}Fault lasts +25 s /m);
 });
 
 test('shows a fault with its parameters', async () => {

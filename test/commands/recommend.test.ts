@@ -38,6 +38,32 @@ function written(results: Results, name = 'results'): string {
   return path;
 }
 
+test.each(['broker-session-timeout', 'zookeeper-session-timeout'])(
+  'finds the stored study %s, and says whose runs these are',
+  async (name) => {
+    expect(await recommend([name], {})).toBe(0);
+    const text = printed.replaceAll('\n', ' ');
+    expect(text).toMatch(/not measured on your machine: \d+ runs on Kafka \d/);
+    expect(text).toContain(`sweep --study ${name}`);
+  },
+);
+
+test("prefers the user's folder to a stored study of the same name", async () => {
+  written(timeoutStudy(), 'broker-session-timeout');
+  const before = process.cwd();
+  process.chdir(folder);
+  await recommend(['broker-session-timeout'], {}).finally(() => process.chdir(before));
+  expect(printed).toContain(timeoutStudy().what);
+  expect(printed).not.toContain('come with kafka-chaos');
+});
+
+test.each([[[]], [['missing']], [['replica-lag']]])(
+  'lists the stored studies for the arguments %j',
+  async (dir) => {
+    await expect(recommend(dir, {})).rejects.toThrow(/these studies: broker-session-timeout, /);
+  },
+);
+
 test('refuses results with a different load', async () => {
   const one = written(timeoutStudy(), 'one');
   const other = timeoutStudy();

@@ -64,6 +64,8 @@ const examples: Record<string, readonly string[]> = {
     'run kill-leader',
     'run stop-leader --mode zk',
     'run pause-leader --mode kraft --seed 7 --dry-run',
+    'run pause-leader --mode kraft --seed 7 --fault-for 20s --dry-run',
+    'run leader-pauses --fault-for 20s',
     'run kil-leader',
     'run kill-leader --mode zk --kafka 4.3.1',
     'run kill-leader --out results',
@@ -126,7 +128,7 @@ const examples: Record<string, readonly string[]> = {
     'trend --svg trend.svg',
   ],
   recommend: [
-    'recommend results/reference/broker-session-timeout --longest-pause 5s',
+    'recommend broker-session-timeout --longest-pause 5s',
     'recommend results/reference/broker-session-timeout --max-outage 1s',
     'recommend results/reference/upgrade',
     'recommend results/reference/broker-session-timeout --max-outage 8',
@@ -144,6 +146,7 @@ const examples: Record<string, readonly string[]> = {
   check: ['check', 'check results/missing', 'check results/reference/upgrade'],
   list: [
     'list',
+    'list suites',
     'list faults',
     'list kill-leader',
     'list latency',
@@ -189,10 +192,14 @@ async function show(line: string): Promise<string> {
     vi.spyOn(stream, 'write').mockImplementation(print),
   );
   const args = line.split(' ').filter((word) => word !== '');
+  // Lists are shorter and wrapped in a terminal.
+  const { isTTY } = process.stdout;
+  process.stdout.isTTY = args[0] === 'list';
   const status = await runProgram(
     args.map((word) => word.replace(writtenFolders, `${folder}/$&`)),
     { say: (text) => print(`${text}\n`), handleSignals: () => new AbortController().signal },
   );
+  process.stdout.isTTY = isTTY;
   for (const spy of spies) spy.mockRestore();
   return `$ ${programName} ${line}\n${printed.replaceAll(`${folder}/`, '')}[exit status ${status}]\n`;
 }

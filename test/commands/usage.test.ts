@@ -89,6 +89,17 @@ test.each<[string, string[], RegExp]>([
   ['a space after a comma', ['run', 'none', '--mode', 'zk,', 'kraft'], /write no space after a comma/],
   ['an experiment without "run"', ['kill-leader', '--keep'], /run it: npm run chaos -- run kill-leader/],
   ['a file without "run"', ['./mine.ts'], /run it: npm run chaos -- run \.\/mine\.ts/],
+  ['a fault duration of zero', ['run', 'pause-leader', '--fault-for', '0s'], /from 1ms to 24h/],
+  [
+    'a fault duration for several faults',
+    ['run', 'pause-leader', 'leader-pauses', '--fault-for', '5s'],
+    /duration of leader-pauses cannot be changed/,
+  ],
+  [
+    'a fault duration that fits no experiment of a suite',
+    ['run', '--suite', 'replacements', '--fault-for', '5s'],
+    /never comes back.*no experiment of the suite replacements/,
+  ],
   ['a suite without --suite', ['run', 'nightly'], /nightly is a suite; write --suite nightly/],
   ['a suite without "run"', ['nightly'], /run it: npm run chaos -- run --suite nightly/],
   [
@@ -298,4 +309,11 @@ test('the security of --broker-config decides which faults an upgrade can have',
     file('tls.properties', 'listeners=SSL://:9093'),
   ]);
   expect(secured).toMatchObject({ status: 0, stdout: expect.stringContaining('with cluster:security=SSL') });
+});
+
+test('nightly skips its pipeline experiment for an application that is no pipeline', async () => {
+  const app = ['--app', 'node shop.js', '--app-health', 'http://127.0.0.1:3000/health'];
+  const { status, stderr } = await execute(['run', '--suite', 'nightly', ...app, '--dry-run']);
+  expect(status).toBe(0);
+  expect(stderr).toMatch(/skipped, because it tests a pipeline.*kafkajs-app-dies-before-commit/);
 });

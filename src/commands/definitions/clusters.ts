@@ -5,89 +5,89 @@ import { versions } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
 
 const control = {
-  cluster: text('<cluster>', 'name of the cluster; needed only if several are running'),
+  cluster: text('<cluster>', 'name of the cluster, as printed by "up"; required only if several are running'),
   ...json,
 };
 
 export const clusterCommands = {
   attach: {
-    summary: 'Describe a cluster that runs already, so that "run" can break it.',
-    details: 'It changes nothing in the cluster.',
+    summary: 'Write a file that describes an existing cluster, for "run --cluster".',
+    details: 'This command does not change anything in the cluster.',
     arguments: { '<address>': 'address of any broker, such as localhost:9092' },
     options: {
-      clientConfig: text('<file>', 'client.properties, if clients need certificates or a login'),
-      out: text('<file>', 'name of the file (default: cluster.yaml)'),
+      clientConfig: text('<file>', 'client.properties file, if the cluster requires TLS or SASL'),
+      out: text('<file>', 'file to write (default: cluster.yaml)'),
     },
     examples: ['attach localhost:9092', 'attach kafka1:9093 --client-config client.properties'],
   },
   up: {
-    summary: 'Boot a cluster, and leave it running.',
-    details: 'For tests in any language: "inject", "heal" and "status" work on it.',
+    summary: 'Start a test cluster and leave it running.',
+    details: 'Your own tests, in any language, can then control it with "inject", "heal" and "status".',
     options: {
       'Cluster:': {
         ...nodesOnly,
         ...zones,
         ...security,
-        slowDisks: yes('make disks that can be slow, for the fault slow-disk'),
+        slowDisks: yes('give the nodes disks that can be slowed down; the slow-disk fault requires this'),
       },
       'Output:': json,
     },
     examples: ['up', 'up --mode zk', 'up --kafka 4.3.1 --brokers 5'],
   },
   down: {
-    summary: 'Remove clusters that were left running.',
+    summary: 'Remove the clusters that "up" or "run --keep" left running.',
     arguments: { '[cluster]': 'remove only this cluster; "up" prints its name' },
-    options: { cluster: text('<cluster>', 'the same as the argument'), ...json },
+    options: { cluster: text('<cluster>', 'alternative to the [cluster] argument'), ...json },
     examples: ['down'],
   },
   inject: {
-    summary: 'Inject a fault into a cluster of "up".',
-    details: 'Returns when the effect is proved.',
+    summary: 'Inject a fault into a cluster that "up" started.',
+    details: 'The command returns after it has verified that the fault took effect.',
     arguments: {
-      '<fault>': 'such as kill (see "list faults")',
+      '<fault>': 'the kind of fault, such as kill (see "list faults")',
       '[target]':
-        'a node such as broker-1, active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, TOPIC/PARTITION, or JSON (see "list targets")',
+        'where to inject it: a node such as broker-1, active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, TOPIC/PARTITION, or JSON (see "list targets")',
     },
     options: {
-      with: list('<name=value>', 'parameter of the fault; can be repeated'),
+      with: list('<name=value>', 'set a parameter of the fault, such as latencyMs=200; can be repeated'),
       ...control,
     },
     examples: ['inject kill leaderOf=orders/0', 'inject cut broker-1/controller'],
   },
   heal: {
-    summary: 'Heal the faults of a cluster of "up".',
+    summary: 'Heal the faults in a cluster that "up" started.',
     details:
-      'Returns when the healing is proved. Also heals an attached cluster that an interrupted run has left broken.',
-    arguments: { '[fault]': 'heal only the newest fault of this kind' },
+      'The command returns after it has verified that the faults are gone. It also heals faults that an interrupted run left in an attached cluster.',
+    arguments: { '[fault]': 'heal only the most recent fault of this kind (default: all faults)' },
     options: control,
     examples: ['heal', 'heal kill'],
     repairs: true,
   },
   status: {
-    summary: 'Show the clusters of "up", and their faults.',
+    summary: 'Show the clusters that "up" started, and their active faults.',
     options: control,
     examples: ['status', 'status --json'],
   },
   compose: {
-    summary: 'Write a cluster as a Docker Compose file.',
+    summary: 'Generate a Docker Compose file for a test cluster.',
     options: {
       'Cluster:': nodesOnly,
-      'Output:': { out: text('<file>', 'name of the file (default: compose/MODE-VERSION.yaml)') },
+      'Output:': { out: text('<file>', 'file to write (default: compose/MODE-VERSION.yaml)') },
     },
     examples: ['compose', 'compose --mode zk,kraft', 'compose --brokers 5 --out cluster.yaml'],
   },
   doctor: {
-    summary: 'Check this machine, and say how to fix what is missing.',
+    summary: 'Check that this machine can run experiments, and suggest fixes.',
     examples: ['doctor'],
   },
   setup: {
-    summary: 'Install Docker and the images that runs need.',
-    options: { kafka: option('<versions>', 'Kafka versions, such as 3.9.2,4.3.1', versions) },
+    summary: 'Install Docker and the images that experiments need.',
+    options: { kafka: option('<versions>', 'Kafka versions to install, such as 3.9.2,4.3.1', versions) },
     examples: ['setup', 'setup --kafka 4.3.1'],
   },
   clean: {
-    summary: 'Remove what interrupted runs left in Docker.',
-    options: { all: yes('also remove clusters of "up" and --keep') },
+    summary: 'Remove the Docker resources that interrupted runs left behind.',
+    options: { all: yes('also remove the clusters that "up" or "run --keep" left running') },
     examples: ['clean', 'clean --all'],
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;

@@ -11,6 +11,7 @@ import {
   oneMode,
   ownCluster,
   pipeline,
+  pipelineHeading,
   runOptions,
   security,
   settings,
@@ -24,12 +25,17 @@ import type { CommandDefinition } from './definition.ts';
 
 export const experimentCommands = {
   run: {
-    summary: 'Run experiments, and measure the damage.',
-    details: 'kafka-chaos boots the clusters, breaks them, and removes them.',
-    arguments: { '[experiment...]': 'names (see "list"), or files such as ./mine.ts' },
+    summary: 'Run experiments and measure the impact on clients.',
+    details:
+      'kafka-chaos starts a test cluster, injects the faults of the experiment, checks its expectations, and removes the cluster.',
+    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
     options: {
       'Runs:': {
-        suite: option('<name>', `run all experiments of a suite: ${suites.join(', ')}`, oneOf(suites)),
+        suite: option(
+          '<name>',
+          `run all experiments of a suite: ${suites.join(', ')} (see "list suites")`,
+          oneOf(suites),
+        ),
         faultFor: option(
           '<duration>',
           'heal the fault after this time, such as 20s. Expectations that were written for the original duration are not checked. In a suite, experiments without a single fault duration are skipped',
@@ -38,26 +44,31 @@ export const experimentCommands = {
         ...runOptions,
         clusters: option(
           '<how>',
-          'shared: experiments that leave no traces share one (default); fresh: boot a new one for each run',
+          '"shared" reuses a cluster after experiments that leave it unchanged (default); "fresh" starts a new cluster for every run',
           oneOf(['fresh', 'shared']),
         ),
-        shard: text('<i/n>', 'run only part i of n; "report" combines the parts'),
-        keep: yes('leave the cluster of a single run running; "down" removes it'),
+        shard: text(
+          '<i/n>',
+          'split the runs into n parts and run only part i, such as 1/4; "report" combines the results',
+        ),
+        keep: yes(
+          'leave the cluster running after the last run, so that you can inspect it; "down" removes it',
+        ),
       },
       'Cluster:': { ...bothModes, ...testCluster },
       'Your own cluster:': ownCluster,
       'Clients:': clients,
       'Your application:': application,
-      'Your pipeline:': pipeline,
+      [pipelineHeading]: pipeline,
       'Your alerts:': {
-        alerts: list('<file>', 'let Prometheus evaluate these alert rules during each run; can be repeated'),
+        alerts: list('<file>', 'Prometheus alert rules to evaluate during each run; can be repeated'),
       },
       'Output:': {
         out: newFolder,
         verbose: yes('show all details of each run'),
         json: yes('print the results as JSON'),
         explain: yes(
-          'find the setting that made a client slower than the cluster, and prove it with a second run',
+          'if a client recovers later than the cluster, find the client setting that caused the delay, and confirm it with a second run',
         ),
       },
     },
@@ -69,19 +80,25 @@ export const experimentCommands = {
     ],
   },
   sweep: {
-    summary: 'Measure several values of a setting, such as a timeout.',
+    summary: 'Compare several values of a setting, such as a timeout.',
     details:
-      'The named experiments measure the outage after a fault. Those of --against measure false failovers: no node is dead in them. "recommend" chooses a value from the results.',
-    arguments: { '[experiment...]': 'names (see "list"), or files such as ./mine.ts' },
+      'For each value, the experiments that you specify measure the outage after a failure. The experiments of --against count false failovers: elections that happen although no node has died. "recommend" then chooses a value from the results.',
+    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
     options: {
       'Sweep:': {
-        study: text('<name>', 'run a sweep that comes with the project (see "list studies")'),
+        study: text('<name>', 'run a predefined sweep (see "list studies")'),
         set: list('<role:key=a,b,…>', 'a setting and the values to compare; can be repeated'),
-        against: list('<experiment>', 'an experiment without a dead node; can be repeated'),
-        measure: text('<name>', 'the outage, as run.json names it (usually produce.longestMs)'),
+        against: list(
+          '<experiment>',
+          'an experiment in which no node dies, such as leader-pauses, to count false failovers; can be repeated',
+        ),
+        measure: text(
+          '<name>',
+          'the field of run.json that measures the outage (default: produce.longestMs, unless the study sets another)',
+        ),
         points: option(
           '<n>',
-          'largest number of combinations; of more, a sample is measured (default: 32)',
+          'maximum number of value combinations to measure; if there are more, a random sample is measured (default: 32)',
           count,
         ),
       },
@@ -89,7 +106,7 @@ export const experimentCommands = {
       'Cluster:': {
         mode: option(
           '<mode>',
-          'zk, kraft or kraft-combined (default: that of the study, or kraft)',
+          'zk, kraft or kraft-combined (default: the mode of the study, or kraft)',
           listOfModes,
         ),
         kafka: oneMode.kafka,
@@ -98,7 +115,12 @@ export const experimentCommands = {
         ...image,
       },
       'Clients:': clients,
-      'Output:': { out: text('<dir>', 'folder for the results; an interrupted sweep resumes there') },
+      'Output:': {
+        out: text(
+          '<dir>',
+          'folder for the results; use the same folder again to resume an interrupted sweep',
+        ),
+      },
     },
     examples: [
       'sweep --study zookeeper-session-timeout --out timeouts',
@@ -107,15 +129,18 @@ export const experimentCommands = {
     ],
   },
   explore: {
-    summary: 'Look for combinations of faults that break a guarantee of Kafka.',
+    summary: "Search for combinations of faults that violate Kafka's guarantees.",
     details:
-      'It makes up schedules of faults, and shortens those that lose records, or after which the cluster does not heal.',
+      'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover from it, the schedule is reduced to as few faults as possible.',
     options: {
       'Search:': {
         for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
         seed: runOptions.seed,
-        out: text('<dir>', 'folder for what it finds; an interrupted search continues there'),
-        dryRun: yes('print the first schedule, and start nothing'),
+        out: text(
+          '<dir>',
+          'folder for the findings; use the same folder again to resume an interrupted search',
+        ),
+        dryRun: yes('print the first schedule without starting anything'),
       },
       'Cluster:': { ...oneMode, ...testCluster },
       'Your own cluster:': ownCluster,
@@ -125,21 +150,29 @@ export const experimentCommands = {
     examples: ['explore', 'explore --for 2h --mode zk', 'explore --set topic:min.insync.replicas=1'],
   },
   bisect: {
-    summary: 'Find the release, or the one setting, that made an outage longer.',
-    details: 'It measures both ends, and then as few steps between them as it can.',
-    arguments: { '[experiment]': 'a name (see "list"), or a file such as ./mine.ts' },
+    summary: 'Find the Kafka release or the setting that made an outage longer.',
+    details:
+      'Like git bisect, it measures --good and --bad first, and then does a binary search over the releases or settings between them.',
+    arguments: { '[experiment]': 'an experiment name (see "list"), or a file such as ./mine.ts' },
     options: {
       'Search:': {
-        good: text('<version>', 'version of Kafka, or server.properties, with the shorter outage'),
-        bad: text('<version>', 'version of Kafka, or server.properties, with the longer one'),
-        measure: text('<name>', 'number of run.json that became greater (default: produce.longestMs)'),
+        good: text('<version>', 'the Kafka version or server.properties file that has the shorter outage'),
+        bad: text('<version>', 'the Kafka version or server.properties file that has the longer outage'),
+        measure: text('<name>', 'the field of run.json that got worse (default: produce.longestMs)'),
         seed: runOptions.seed,
-        out: text('<dir>', 'folder for the results; an interrupted search resumes there'),
+        out: text(
+          '<dir>',
+          'folder for the results; use the same folder again to resume an interrupted search',
+        ),
         dryRun: runOptions.dryRun,
       },
       'Cluster:': {
         mode: oneMode.mode,
-        kafka: option('<version>', 'version for two server.properties', versions),
+        kafka: option(
+          '<version>',
+          'Kafka version to use if --good and --bad are server.properties files',
+          versions,
+        ),
         ...sizeOptions,
         ...settings,
       },
@@ -151,12 +184,16 @@ export const experimentCommands = {
     ],
   },
   clients: {
-    summary: 'Compare client libraries: what each one felt of the same failures.',
-    details: 'It runs the suite "clients", or the named experiments, with every library.',
-    arguments: { '[experiment...]': 'names (see "list"), or files such as ./mine.ts' },
+    summary: 'Compare how client libraries handle the same failures.',
+    details:
+      'It runs the "clients" suite, or the experiments that you specify, with every installed library.',
+    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
     options: {
-      client: text('<libraries>', 'only these, such as java,librdkafka (see "list clients")'),
-      clientConfig: text('<file>', 'client.properties with the settings of your clients'),
+      client: text('<libraries>', 'test only these libraries, such as java,librdkafka (see "list clients")'),
+      clientConfig: text(
+        '<file>',
+        'client.properties file with the producer and consumer settings that you use',
+      ),
       repeat: runOptions.repeat,
       ...bothModes,
       ...settings,
@@ -167,69 +204,94 @@ export const experimentCommands = {
     examples: ['clients', 'clients kill-leader --client java,librdkafka', 'clients --mode kraft --repeat 3'],
   },
   alerts: {
-    summary: 'Test alert rules: which ones fire, and how late.',
+    summary: 'Test which of your alert rules fire in a failure, and how soon.',
     details:
-      'It runs a suite, and Prometheus evaluates your rules. Accepts rule files of Prometheus and PrometheusRule resources.',
+      'It runs a suite while Prometheus evaluates your rules. It accepts Prometheus rule files and Kubernetes PrometheusRule resources.',
     arguments: { '<file...>': 'files with alert rules, or patterns such as "rules/*.yml"' },
     options: {
-      suite: option('<name>', `failures to cause: ${suites.join(', ')} (default: smoke)`, oneOf(suites)),
+      suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, oneOf(suites)),
       ...bothModes,
-      gate: yes('exit with status 1 if writes are unavailable for 10 s and no alert notices it'),
+      gate: yes('exit with status 1 if writes are unavailable for 10 s or more and no alert fires'),
       out: newFolder,
       dryRun: runOptions.dryRun,
     },
     examples: [`alerts ${docsPath('alerts/kafka.rules.yml')}`, 'alerts "rules/*.yml" --suite nightly --gate'],
   },
   upgrade: {
-    summary: 'Rehearse an upgrade, or a migration to KRaft: go or no-go.',
-    details: 'It upgrades a test cluster under load, node by node, and writes a report.',
+    summary: 'Rehearse an upgrade or a KRaft migration, and get a Go or No-go.',
+    details:
+      'It upgrades a test cluster one node at a time while clients write and read, and then writes a report. Your own cluster is not touched.',
     options: {
       'Upgrade:': {
-        from: option('<version>', 'the current version, or zk for a migration', versions),
-        to: option('<version>', 'the new version, or kraft for a migration', versions),
-        mode: option('<mode>', 'kraft or kraft-combined (default: kraft)', listOfModes),
+        from: option(
+          '<version>',
+          'the Kafka version that you run now, or "zk" for a migration from ZooKeeper',
+          versions,
+        ),
+        to: option('<version>', 'the Kafka version to upgrade to, or "kraft" for a migration', versions),
+        mode: option(
+          '<mode>',
+          'kraft (separate controllers) or kraft-combined (each node is broker and controller) (default: kraft)',
+          listOfModes,
+        ),
         rollbackAfter: text(
           '<phase>',
-          'also rehearse a rollback: after controllers or brokers, or after a phase of the migration',
+          'also rehearse a rollback after this phase. Upgrade: controllers or brokers. Migration: controllers, migration-mode, copied, dual-write or kraft-brokers',
         ),
         faultIn: list(
           '<phase=fault:target>',
-          'break something during a phase, such as brokers=kill:active-controller; can be repeated',
+          'inject a fault during a phase. For example, brokers=kill:active-controller kills the active controller for 10 s while the brokers are upgraded; append :20s for another duration. Can be repeated',
         ),
-        maxOutage: option('<duration>', 'longest outage of writes that you accept (default: 10s)', duration),
+        maxOutage: option(
+          '<duration>',
+          'No-go if writes are unavailable for longer than this (default: 10s)',
+          duration,
+        ),
         maxReadOutage: option(
           '<duration>',
-          'longest outage of reads that you accept (default: as for writes)',
+          'No-go if reads are unavailable for longer than this (default: same as --max-outage)',
           duration,
         ),
         maxGroupWait: option(
           '<duration>',
-          'longest pause of a consumer group that you accept (default: any)',
+          'No-go if a consumer group receives nothing for longer than this while records are waiting (default: no limit)',
           duration,
         ),
-        brokerConfig: text('<file>', 'server.properties of your brokers'),
-        topics: text('<file>', 'your topics, as kafka-topics.sh --describe prints them'),
-        before: text('<dir>', 'results of experiments on the old version; needs --after'),
-        after: text('<dir>', 'results of the same experiments on the new version'),
+        brokerConfig: text(
+          '<file>',
+          "your brokers' server.properties; the test cluster uses its settings, and they are checked against the new version",
+        ),
+        topics: text(
+          '<file>',
+          'the output of kafka-topics.sh --describe; these topics are created in the test cluster',
+        ),
+        before: text('<dir>', 'results of "run" on the old version, to compare with --after in the report'),
+        after: text('<dir>', 'results of the same experiments on the new version; requires --before'),
       },
       'Migration:': {
         kafka: option(
           '<version>',
-          `version during the migration (default: ${defaultKafkaVersion})`,
+          `Kafka version on which the migration runs (default: ${defaultKafkaVersion})`,
           versions,
         ),
         // biome-ignore lint/suspicious/noThenProperty: an option is no function, so nothing waits for it
-        then: option('<version>', 'upgrade to this version after the migration', versions),
-        skipBroker: text('<broker>', 'do not restart this broker, to see that the migration waits for it'),
+        then: option('<version>', 'after the migration, also upgrade to this Kafka version', versions),
+        skipBroker: text(
+          '<broker>',
+          'do not restart this broker, such as broker-3, in migration mode; shows that the migration waits for it',
+        ),
       },
       'Cluster:': { ...sizeOptions, ...zones, ...settings, ...security },
       'Clients:': clients,
-      'Your pipeline:': {
-        app: text('<command>', 'start it with the brokers in KAFKA_BOOTSTRAP_SERVERS'),
+      [pipelineHeading]: {
+        app: text(
+          '<command>',
+          'command that starts your pipeline; it gets the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS',
+        ),
         ...pipeline,
       },
       'Runs:': {
-        retry: no('do not retry an inconclusive rehearsal'),
+        retry: no('do not repeat the rehearsal if it is inconclusive'),
         seed: runOptions.seed,
         out: newFolder,
         dryRun: runOptions.dryRun,

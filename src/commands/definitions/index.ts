@@ -17,7 +17,7 @@ export type Command<Name extends CommandName> = (
 /** By the heading of their group. */
 export const commandGroups: Readonly<Record<string, Readonly<Record<string, CommandDefinition>>>> = {
   'Run experiments:': experimentCommands,
-  'Measure your own change (without Docker):': watchCommands,
-  'Analyze results (without Docker):': resultCommands,
-  'Clusters and this machine:': clusterCommands,
+  'Measure your own change (no Docker needed):': watchCommands,
+  'Analyze results (no Docker needed):': resultCommands,
+  'Manage clusters and this machine:': clusterCommands,
 };

@@ -6,12 +6,12 @@ import type { CommandDefinition } from './definition.ts';
 
 export const resultCommands = {
   report: {
-    summary: 'Write the reports of results again, or combine shards.',
+    summary: 'Regenerate reports from stored results, or combine shards.',
     arguments: { '<dir...>': 'folders with results' },
     options: {
-      out: text('<dir>', 'new folder for the reports (default: the folder of the results)'),
+      out: text('<dir>', 'new folder for the reports (default: the results folder)'),
       title: text('<text>', 'title of the report'),
-      since: text('<dir>', 'mark what has changed since these results'),
+      since: text('<dir>', 'highlight what has changed since the earlier results in this folder'),
     },
     examples: [
       'report results/nightly',
@@ -20,19 +20,23 @@ export const resultCommands = {
     ],
   },
   compare: {
-    summary: 'Compare two folders of results: what is better, what is worse.',
+    summary: 'Compare two results folders, and show what got better or worse.',
     arguments: { '<base>': 'folder with the old results', '<head>': 'folder with the new results' },
     options: {
-      gate: yes('exit with status 1 if anything is worse'),
-      all: yes('also show experiments without changes'),
+      gate: yes('exit with status 1 if anything got worse; for CI'),
+      all: yes('also show the experiments whose results did not change'),
       smallestPercent: option(
         '<n>',
-        'ignore smaller differences, in % of the old median (default: 10)',
+        'ignore differences below this percentage of the old median (default: 10)',
         decimal,
       ),
-      smallestMs: option('<n>', 'ignore smaller differences of durations, in ms (default: 250)', decimal),
+      smallestMs: option(
+        '<n>',
+        'ignore differences in durations below this many milliseconds (default: 250)',
+        decimal,
+      ),
       format: option('<format>', 'text or markdown (default: text)', readFormat),
-      out: text('<file>', 'also write the comparison as Markdown'),
+      out: text('<file>', 'also write the comparison to this Markdown file'),
     },
     examples: [
       'compare results/monday results/tuesday',
@@ -41,18 +45,21 @@ export const resultCommands = {
     ],
   },
   trend: {
-    summary: 'Show how numbers changed over many nights.',
+    summary: 'Show how results have changed from one nightly run to the next.',
     arguments: {
-      '[experiment]': 'show each night of this experiment (default: a line for each)',
-      '[results]': 'folder that has a folder for each night (default: results)',
+      '[experiment]': 'show every night of this experiment (default: one summary line per experiment)',
+      '[results]': 'folder that contains one results folder per night (default: results)',
     },
     options: {
-      results: text('<dir>', 'the same as the argument'),
-      db: text('<file>', 'database that keeps the numbers (default: trend.duckdb in that folder)'),
-      measure: text('<name>', 'number of run.json (default: produce.longestMs)'),
+      results: text('<dir>', 'alternative to the [results] argument'),
+      db: text(
+        '<file>',
+        'database that keeps the measurements, even after you delete old results (default: trend.duckdb in the results folder)',
+      ),
+      measure: text('<name>', 'the field of run.json to show (default: produce.longestMs)'),
       mode: option('<modes>', 'show only these modes, such as zk,kraft', listOfModes),
       kafka: option('<version>', 'show only this Kafka version', versions),
-      svg: text('<file>', 'also draw a chart of the experiment'),
+      svg: text('<file>', 'also write a chart of the experiment to this SVG file'),
     },
     examples: [
       'trend',
@@ -62,17 +69,36 @@ export const resultCommands = {
     ],
   },
   recommend: {
-    summary: 'Recommend a value from the results of a sweep.',
-    arguments: { '<dir...>': 'folders with results of a sweep' },
+    summary: 'Recommend a value for a setting, based on the results of a sweep.',
+    arguments: {
+      '[dir...]':
+        'folders with the results of a sweep, or the name of a study whose results come with kafka-chaos, such as broker-session-timeout',
+    },
     options: {
-      longestPause: option('<duration>', 'how long your brokers pause at most: 5s, 800ms', duration),
-      gcLog: list('<path>', 'read it from a GC log of a broker, or a folder of them; can be repeated'),
-      maxOutage: option('<duration>', 'longest outage that you accept: 10s, 500ms, 2m', duration),
-      maxFalseFailovers: option('<n>', 'false failovers per round that you accept', decimal),
-      out: text('<file>', 'also write the recommendation as Markdown'),
-      svg: text('<file>', 'also draw outage against false failovers'),
+      longestPause: option(
+        '<duration>',
+        'the longest pause of your brokers, for example for garbage collection, such as 5s or 800ms',
+        duration,
+      ),
+      gcLog: list(
+        '<path>',
+        'read the longest pause from the GC log of a broker, or from a folder of GC logs; can be repeated',
+      ),
+      maxOutage: option(
+        '<duration>',
+        'the longest acceptable outage after a failure, such as 10s, 500ms or 2m',
+        duration,
+      ),
+      maxFalseFailovers: option(
+        '<n>',
+        'the acceptable number of false failovers (elections although no node died) when each --against experiment of the sweep runs once',
+        decimal,
+      ),
+      out: text('<file>', 'also write the recommendation to this Markdown file'),
+      svg: text('<file>', 'also write a chart of outage versus false failovers to this SVG file'),
     },
     examples: [
+      'recommend broker-session-timeout',
       'recommend timeouts',
       'recommend timeouts --gc-log kafkaServer-gc.log',
       'recommend timeouts --longest-pause 5s --max-outage 20s',
@@ -81,33 +107,44 @@ export const resultCommands = {
   },
   claims: {
     summary: 'Check common claims about Kafka against measurements.',
-    arguments: { '[dir...]': 'folders with results (default: those that come with the project)' },
+    arguments: { '[dir...]': 'folders with results (default: the results that come with kafka-chaos)' },
     options: {
-      format: option('<format>', 'text, or markdown with all measurements (default: text)', readFormat),
+      format: option(
+        '<format>',
+        'text, or markdown, which includes all measurements (default: text)',
+        readFormat,
+      ),
       file: text('<file>', 'write the table as Markdown to this file'),
-      run: yes('first run the experiments that a verdict still needs; uses Docker'),
+      run: yes(
+        'first run the experiments of claims that do not have enough runs for a verdict; requires Docker',
+      ),
       'With --run:': {
-        mode: option('<modes>', 'modes of these runs (default: zk,kraft)', listOfModes),
-        kafka: option('<version>', 'Kafka version of these runs', versions),
-        out: text('<dir>', 'new folder for their results'),
-        dryRun: yes('print these runs, and start nothing'),
+        mode: option('<modes>', 'modes for the new runs (default: zk,kraft)', listOfModes),
+        kafka: option('<version>', 'Kafka version for the new runs', versions),
+        out: text('<dir>', 'new folder for the results of the new runs'),
+        dryRun: yes('list the missing runs without starting anything'),
       },
     },
     examples: ['claims', 'claims --run --dry-run', 'claims --run --mode kraft --out for-claims'],
   },
   check: {
-    summary: 'Compute the numbers of stored histories again.',
-    details: 'It compares them with run.json, and exits with status 1 if they differ.',
-    arguments: { '<dir>': 'folder of one run, or of many' },
+    summary: 'Recompute the results of stored runs from their history files.',
+    details: 'It compares the recomputed results with run.json, and exits with status 1 if they differ.',
+    arguments: { '<dir>': 'folder that contains one or more runs' },
     examples: ['check results/nightly', 'check results/nightly/kill-leader'],
   },
   list: {
-    summary: 'List experiments, faults, targets and more.',
+    summary: 'List experiments, suites, faults, targets and more.',
     arguments: {
       '[name]':
-        'experiments (default), steps, faults, targets, clients, studies, modes or claims; or one name in these lists, to show it in full',
+        'what to list: experiments, suites, studies, steps, faults, targets, modes, clients, pipelines or claims; or the name of one entry, to show its details (default: the most common experiments; in a pipe, all experiments)',
     },
-    options: { cluster: text('<file>', 'with faults: those that work in the cluster of this file') },
-    examples: ['list', 'list faults', 'list kill-leader'],
+    options: {
+      cluster: text(
+        '<file>',
+        'with "list faults": show which faults work in the existing cluster that this file describes',
+      ),
+    },
+    examples: ['list', 'list experiments', 'list faults', 'list kill-leader'],
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;

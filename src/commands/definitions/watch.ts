@@ -6,54 +6,59 @@ import type { CommandDefinition } from './definition.ts';
 
 export const watchCommands = {
   watch: {
-    summary: 'Measure a change that you make, on any cluster.',
+    summary: 'Measure how a change that you make to any cluster affects clients.',
     details:
-      'It breaks nothing, and needs no Docker. It writes to a topic of its own until the command ends, until --for, or until Ctrl-C. If the command fails, the exit status is that of the command.',
+      'It injects no faults and does not need Docker. It writes and reads test records in its own topic until your command exits, the time of --for has passed, or you press Ctrl-C. If your command fails, watch exits with the same status.',
     arguments: {
       '<address>': 'address of any broker, such as localhost:9092',
-      '[command...]': 'after "--": the command that makes the change',
+      '[command...]': 'the command that makes the change, such as your upgrade script; put "--" before it',
     },
     options: {
       'Change:': {
         for: option(
           '<duration>',
-          'end after this time, such as 10m; a command is stopped then',
+          'stop watching after this time, such as 10m; if your command is still running, it is stopped',
           atMostOneDay,
         ),
         maxOutage: option(
           '<duration>',
-          'longest outage that you accept (default: 10s with a command, else any)',
+          'No-go if writes or reads are unavailable for longer than this (default: 10s with a command, otherwise no limit)',
           duration,
         ),
         allow: list(
           '<name>',
-          "topic, group or setting that may change or stop, or a pattern such as 'ci-*'; also overlapping-restarts, latency or versions; can be repeated",
+          "accept an expected difference instead of reporting No-go. Specify a topic or consumer group that may stop or change, a setting that may change, or a pattern such as 'ci-*'. Special values: overlapping-restarts (a broker may stop before the previous one is in sync), latency (writes may stay slower), versions (brokers may end up on different versions), lost-records (allowed topics may be truncated). Can be repeated",
         ),
-        requireChange: yes('exit with status 2 if Kafka shows no change: for scripts in CI'),
+        requireChange: yes(
+          'exit with status 2 if no restart, leader change or other difference was seen; use it in CI to catch a script that did nothing',
+        ),
         recoverWithin: option(
           '<duration>',
-          'how long to wait for a healthy cluster (default: 5m)',
+          'how long to wait after the change for the cluster to become healthy (default: 5m)',
           atMostOneDay,
         ),
       },
       'Cluster:': {
-        clientConfig: text('<file>', 'client.properties, if clients need certificates or a login'),
-        topic: text('<name>', 'use this empty topic instead of a new one, and leave it there'),
-        rate: option('<n>', 'records a second, over all partitions (usually 30)', rate),
+        clientConfig: text('<file>', 'client.properties file, if the cluster requires TLS or SASL'),
+        topic: text(
+          '<name>',
+          'write the test records to this existing, empty topic instead of creating one; the topic is not deleted afterwards',
+        ),
+        rate: option('<n>', 'test records per second, in total for all partitions (default: about 30)', rate),
       },
       'Clients:': {
         client: text('<libraries>', 'also measure these client libraries, such as kafkajs,librdkafka'),
         app: application.app,
         appHealth: text(
           '<url>',
-          'an address that answers while users are served; without --app, of a service that runs already',
+          'health check URL of your application, polled to measure its outages; without --app, the application must already be running',
         ),
       },
-      'Your pipeline, which gets test records:': ownPipeline,
+      'Your pipeline (it receives test records):': ownPipeline,
       'Output:': {
         out: newFolder,
-        verbose: yes('print all measures'),
-        dryRun: yes('check the permissions, say what it would do, and write nothing'),
+        verbose: yes('print all measurements'),
+        dryRun: yes('check the permissions and print the plan, without writing to the cluster'),
       },
     },
     examples: [
@@ -63,8 +68,8 @@ export const watchCommands = {
     ],
   },
   mark: {
-    summary: 'Add a line to the time line of a running watch.',
-    arguments: { '<text...>': 'what happened' },
+    summary: 'Add a note to the timeline of a running "watch".',
+    arguments: { '<text...>': 'the text of the note, such as the step that your script has reached' },
     examples: ['mark "node drained"'],
     isQuick: true,
   },

@@ -5,13 +5,17 @@ import { defineStep } from './step.ts';
 
 export const awaitOutput = defineStep({
   kind: 'await-output',
-  summary: 'waits until the pipeline puts out new inputs of every partition',
+  summary: 'waits until the pipeline produces output for new records of every input partition',
   schema: z.strictObject({ do: z.literal('await-output'), atMostMs: milliseconds }),
-  describe: ({ atMostMs }) => `wait until the pipeline puts out new inputs, at most ${atMostMs / 1000} s`,
+  describe: ({ atMostMs }) =>
+    `wait until the pipeline produces output for new records, at most ${atMostMs / 1000} s`,
   async execute({ atMostMs }, { pipeline, emit }) {
     if (pipeline === undefined)
       throw new UsageError('await-output needs a pipeline; add --pipeline or --input');
     if (!(await pipeline.untilFlowing(atMostMs)))
-      emit({ kind: 'note', what: `the pipeline has not put out new inputs within ${atMostMs / 1000} s` });
+      emit({
+        kind: 'note',
+        what: `the pipeline did not produce output for new records within ${atMostMs / 1000} s`,
+      });
   },
 });

@@ -14,14 +14,14 @@ const printedAtMost = 100_000;
 
 export const command = defineStep({
   kind: 'command',
-  summary: 'runs a command of yours, such as a script that changes the cluster, and waits until it ends',
+  summary: 'runs your own command, such as a script that changes the cluster, and waits until it exits',
   schema: z.strictObject({
     do: z.literal('command'),
     run: z
       .string()
       .min(1)
       .describe(
-        'for the shell; it gets the brokers in KAFKA_BOOTSTRAP_SERVERS, and the measured topic in KAFKA_CHAOS_TOPIC',
+        'a shell command; it gets the broker addresses in KAFKA_BOOTSTRAP_SERVERS, and the test topic in KAFKA_CHAOS_TOPIC',
       ),
     atMostMs: milliseconds,
   }),
@@ -45,14 +45,14 @@ export const command = defineStep({
       const limit = AbortSignal.any([signal, AbortSignal.timeout(atMostMs)]);
       const [status, ending] = await once(child, 'close', { signal: limit });
       if (status !== 0) {
-        const how = ending === null ? `with status ${status}` : `by ${ending}`;
-        throw new EnvironmentError(`"${run}" ended ${how}: ${findError(printed)}`);
+        const how = ending === null ? `exited with status ${status}` : `was killed by ${ending}`;
+        throw new EnvironmentError(`"${run}" ${how}: ${findError(printed)}`);
       }
     } catch (error) {
       await endGroup(child);
       signal.throwIfAborted();
       if (error instanceof EnvironmentError) throw error;
-      throw new EnvironmentError(`"${run}" had not ended after ${atMostMs / 1000} s`);
+      throw new EnvironmentError(`"${run}" was still running after ${atMostMs / 1000} s`);
     }
     const tookMs = Math.round((clock.now() - beganNs) / 1e6);
     emit({ kind: 'action', what: 'command', tookMs, detail: run });

@@ -9,16 +9,16 @@ import { defineStep, type StepContext } from './step.ts';
 
 export const compareInventory = defineStep({
   kind: 'compare-inventory',
-  summary: 'compares topics, configurations, ACLs, quotas and offsets with those of seed',
+  summary: 'compares topics, configurations, ACLs, quotas and offsets with their state after the seed step',
   schema: z.strictObject({
     do: z.literal('compare-inventory'),
-    judged: z.boolean().default(true).describe('whether differences count in the result'),
+    judged: z.boolean().default(true).describe('whether differences affect the outcome of the run'),
   }),
-  describe: () => 'compare topics, configurations, ACLs, quotas and offsets with the seeded ones',
+  describe: () => 'compare topics, configurations, ACLs, quotas and offsets with their state after seeding',
   phase: 'fault',
   async execute({ judged }, { admin, cluster, seeded, emit }) {
     if (seeded === undefined) {
-      throw new EnvironmentError('there is nothing to compare with; write a step `seed` before this one');
+      throw new EnvironmentError('there is nothing to compare with; add a `seed` step before this step');
     }
     const inventory = await takeComparableInventory({ admin, cluster });
     const differences = compareInventories(seeded, inventory);

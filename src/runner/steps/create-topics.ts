@@ -14,11 +14,11 @@ type Topics = z.output<z.ZodObject<typeof topicsShape>>;
 
 export const createTopics = defineStep({
   kind: 'create-topics',
-  summary: 'creates topics, and waits for their leaders',
+  summary: 'creates topics, and waits until every partition has a leader',
   leavesTraces: true,
   schema: z.strictObject({ do: z.literal('create-topics'), ...topicsShape }),
   describe: (topics) =>
-    `create ${describeTopics(topics)}, 100 in a request, and wait until every partition has a leader`,
+    `create ${describeTopics(topics)}, 100 per request, and wait until every partition has a leader`,
   validate: (topics, topology) => validateReplication('create-topics', topics, topology),
   phase: 'fault',
   execute: (topics, context) =>

@@ -24,7 +24,10 @@ export const finalize = defineStep({
     const raised = [...after]
       .filter(([name, level]) => level !== before.get(name))
       .map(([name, level]) => `${name} from ${before.get(name) ?? 0} to ${level}`);
-    recordAction({ what: 'finalize', detail: raised.join(', ') || 'all features had their default level' });
+    recordAction({
+      what: 'finalize',
+      detail: raised.join(', ') || 'all features were already at their default level',
+    });
   },
 });
 
@@ -43,7 +46,7 @@ async function readDefaultLevels(context: StepContext<'java'>): Promise<Features
 /** @throws EnvironmentError if the command failed for another reason than its age */
 export function parseDefaultLevels(exitCode: number | null, printed: string): Features {
   if (exitCode !== 0 && !/version-mapping|find or load main class/.test(printed)) {
-    throw new EnvironmentError(`the default levels of features are unknown: ${printed.trim().slice(-200)}`);
+    throw new EnvironmentError(`could not read the default feature levels: ${printed.trim().slice(-200)}`);
   }
   const levels = exitCode === 0 ? printed.matchAll(/^([\w.]+)=(\d+)/gm) : [];
   return new Map(Array.from(levels, ([, name, level]) => [name!, Number(level)]));

@@ -4,13 +4,13 @@ import { defineStep } from './step.ts';
 
 export const heal = defineStep({
   kind: 'heal',
-  summary: 'heals all faults, or the newest of one kind',
+  summary: 'heals all faults, or only the most recent fault of one kind',
   schema: z.strictObject({
     do: z.literal('heal'),
     only: z.enum(faults.map(({ kind }) => kind)).optional(),
   }),
   describe: ({ only }) =>
-    only === undefined ? 'heal all faults, the newest first' : `heal the newest ${only}`,
+    only === undefined ? 'heal all faults, the most recent first' : `heal the most recent ${only} fault`,
   phase: 'healing',
   execute: ({ only }, context) => context.faults.heal(only),
 });

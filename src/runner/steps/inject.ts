@@ -7,12 +7,13 @@ import { attempt, defineStep, type StepContext } from './step.ts';
 
 export const inject = defineStep({
   kind: 'inject',
-  summary: 'injects a fault, and waits until its effect is proved',
+  summary: 'injects a fault, and verifies that it has taken effect',
   schema: useSchema({
     do: z.literal('inject'),
-    optional: z.boolean().default(false).describe('go on without the fault if no target is left'),
+    optional: z.boolean().default(false).describe('skip the fault if no healthy target is left'),
   }),
-  describe: (step, topology) => describeUse(step, topology) + (step.optional ? ', if a target is left' : ''),
+  describe: (step, topology) =>
+    describeUse(step, topology) + (step.optional ? ', if a healthy target is left' : ''),
   validate: validateUse,
   faults: (step) => [step],
   execute: (step, context) =>

@@ -4,9 +4,9 @@ import { defineStep } from './step.ts';
 
 export const measureEnsemble = defineStep({
   kind: 'measure-ensemble',
-  summary: 'measures the work of the ZooKeeper ensemble',
+  summary: 'measures the writes and the CPU time of the ZooKeeper ensemble',
   schema: z.strictObject({ do: z.literal('measure-ensemble') }),
-  describe: () => 'measure how much work the ZooKeeper ensemble has done so far',
+  describe: () => 'measure the writes and the CPU time of the ZooKeeper ensemble so far',
   modes: ['zk'],
   needs: ['cpus', 'pings'],
   phase: 'fault',

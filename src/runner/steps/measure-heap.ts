@@ -8,7 +8,7 @@ export const measureHeap = defineStep({
   summary: 'measures the live heap of the active controller',
   leavesTraces: true,
   schema: z.strictObject({ do: z.literal('measure-heap') }),
-  describe: () => 'collect the garbage of the active controller and measure its live heap',
+  describe: () => 'trigger a garbage collection on the active controller and measure its live heap',
   // Only the nodes that kafka-chaos starts print their heap.
   needs: ['processes', 'logs', 'java'],
   phase: 'fault',

@@ -8,7 +8,7 @@ import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { attempt, createTrouble, defineStep } from './step.ts';
 
 const descriptions: Record<MigrationPhase, string> = {
-  controllers: 'start the KRaft controllers beside ZooKeeper',
+  controllers: 'start the KRaft controllers alongside ZooKeeper',
   'migration-mode': 'restart every broker in migration mode, one at a time',
   copied: 'wait until the controllers have copied the metadata from ZooKeeper',
   'dual-write': 'check that metadata changes are written to ZooKeeper as well',
@@ -27,7 +27,9 @@ export const migrate = defineStep({
     expectStuck: z
       .boolean()
       .optional()
-      .describe('the phase has to get stuck; then the method goes on after the rollback'),
+      .describe(
+        'whether the phase is expected to get stuck; if it does, the experiment continues after a rollback',
+      ),
     withinMs: milliseconds.optional().describe('how long the phase may take after the last restart'),
   }),
   nested: 'meanwhile',
@@ -35,7 +37,7 @@ export const migrate = defineStep({
   needs: upgradeNeeds,
   describe({ phase, skippedNodes = [], expectStuck }) {
     const except = skippedNodes.length === 0 ? '' : `, except ${skippedNodes.join(', ')}`;
-    return `${descriptions[phase]}${except}${expectStuck ? '; this has to get stuck' : ''}`;
+    return `${descriptions[phase]}${except}${expectStuck ? '; this phase is expected to get stuck' : ''}`;
   },
   validate({ skippedNodes = [] }, topology) {
     const unknown = skippedNodes.find((name) => !topology.nodes.some((node) => node.name === name));
@@ -51,7 +53,7 @@ export const migrate = defineStep({
     const isComplete = await attempt(context, task, run, { isFailureExpected: expectStuck });
     const areOthersDone = await meanwhile.finish();
     if (isComplete && !expectStuck) return areOthersDone;
-    if (isComplete) context.emit(createTrouble(task, 'it completed, but had to get stuck'));
+    if (isComplete) context.emit(createTrouble(task, 'the phase completed, but was expected to get stuck'));
     await context.faults.heal();
     if (!isReversible(phase)) return false;
     context.enter('fault');

@@ -64,7 +64,7 @@ export const random = defineStep({
     atOnce: z.int().positive().default(2).describe('how many faults may be active at the same time'),
     waitMs: z
       .strictObject({ atLeast: milliseconds, atMost: milliseconds })
-      .refine(({ atLeast, atMost }) => atLeast <= atMost, { error: 'atLeast is more than atMost' })
+      .refine(({ atLeast, atMost }) => atLeast <= atMost, { error: 'atLeast is greater than atMost' })
       .default({ atLeast: 2_000, atMost: 6_000 })
       .describe('how long to wait after each fault'),
     choices: z

@@ -3,7 +3,7 @@ import { defineStep } from './step.ts';
 
 export const repeat = defineStep({
   kind: 'repeat',
-  summary: 'repeats its steps',
+  summary: 'repeats a list of steps several times',
   schema: z.strictObject({ do: z.literal('repeat'), times: z.int().positive() }),
   nested: 'steps',
   expand: ({ times }, _, expandNested) => Array.from({ length: times }, expandNested).flat(),

@@ -10,7 +10,7 @@ import { defineStep } from './step.ts';
 
 export const replace = defineStep({
   kind: 'replace',
-  summary: 'replaces a dead node for good by a new machine, as in production',
+  summary: 'permanently replaces a dead node with a new machine, as you would in production',
   leavesTraces: true,
   schema: z.strictObject({
     do: z.literal('replace'),
@@ -19,7 +19,7 @@ export const replace = defineStep({
   modes: ['zk', 'kraft'],
   needs: upgradeNeeds,
   describe: ({ role }, topology) =>
-    `replace the dead ${role} by ${findSpare(topology, role)!.name}, with ${role === 'broker' ? 'a new' : 'the same'} id`,
+    `replace the dead ${role} with ${findSpare(topology, role)!.name}, which gets ${role === 'broker' ? 'a new' : 'the same'} id`,
   validate: ({ role }, topology) =>
     findSpare(topology, role) === undefined
       ? `replace: the cluster has no spare ${role}; add it to sizes.spares`
@@ -31,7 +31,7 @@ export const replace = defineStep({
     const nodes = listMembers(cluster, role);
     const states = await Promise.all(nodes.map((node) => cluster.processes.state(node)));
     const dead = nodes.find((_, index) => !states[index]!.running);
-    if (dead === undefined) throw new EnvironmentError(`no ${role} is dead`);
+    if (dead === undefined) throw new EnvironmentError(`there is no dead ${role} to replace`);
     faults.abandon(dead);
     const replacement = { dead, spare: findSpare(cluster.topology, role)! };
     await replaceNode(upgradeContext(context), role, replacement);

@@ -18,7 +18,7 @@ export const roll = defineStep({
     kafka: z
       .string()
       .regex(/^\d+\.\d+\.\d+$/, 'is not a Kafka version such as 4.3.1')
-      .describe('the version that the nodes get'),
+      .describe('the Kafka version to restart the nodes with'),
   }),
   nested: 'meanwhile',
   needs: upgradeNeeds,

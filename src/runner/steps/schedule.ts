@@ -9,7 +9,7 @@ import { attempt, defineStep } from './step.ts';
 
 const times = {
   atMs: z.int().nonnegative().describe('when the fault starts, counted from the start of the step'),
-  forMs: milliseconds.describe('how long it lasts'),
+  forMs: milliseconds.describe('how long the fault lasts'),
 };
 export type ScheduledFault = CheckedUse & { atMs: number; forMs: number };
 
@@ -18,14 +18,17 @@ const settleMs = 5_000;
 
 export const schedule = defineStep({
   kind: 'schedule',
-  summary: 'injects faults at certain times, and heals each after a certain time',
+  summary: 'injects faults at specified times, and heals each one after its own duration',
   schema: z.strictObject({
     do: z.literal('schedule'),
-    optional: z.boolean().default(false).describe('go on without faults that are impossible at their time'),
+    optional: z
+      .boolean()
+      .default(false)
+      .describe('skip faults that cannot be injected at their scheduled time'),
     healInOrder: z
       .boolean()
       .default(false)
-      .describe('let each fault last until the one before is healed, however long that takes'),
+      .describe('keep each fault active until the previous fault is healed, however long that takes'),
     faults: z
       .array(useSchema(times) as z.ZodType<ScheduledFault, FaultUse & { atMs: number; forMs: number }>)
       .nonempty(),
@@ -33,7 +36,7 @@ export const schedule = defineStep({
   describe: ({ faults, healInOrder }, topology) =>
     faults
       .map((each) => `after ${each.atMs / 1000} s for ${each.forMs / 1000} s: ${describeUse(each, topology)}`)
-      .join('\n') + (healInOrder ? '\neach until the one before is healed' : ''),
+      .join('\n') + (healInOrder ? '\neach fault stays active until the previous fault is healed' : ''),
   validate: ({ faults }, topology, partitions) =>
     faults.map((use) => validateUse(use, topology, partitions)).find((problem) => problem),
   faults: ({ faults }) => faults,

@@ -5,7 +5,7 @@ import { findError } from './try-program.ts';
 
 export const tryConfiguration = defineStep({
   kind: 'try-configuration',
-  summary: 'passes a configuration to the tool that formats storage',
+  summary: 'passes a configuration to kafka-storage format, and records whether it is accepted',
   leavesTraces: true,
   schema: z.strictObject({
     do: z.literal('try-configuration'),
@@ -27,7 +27,7 @@ export const tryConfiguration = defineStep({
       { [file]: content },
     );
     const works = exitCode === 0;
-    const found = works ? 'its storage can be formatted' : findError(printed);
+    const found = works ? 'the storage was formatted successfully' : findError(printed);
     context.emit({ kind: 'trial', what: name, works, found });
   },
 });

@@ -4,15 +4,17 @@ import { defineStep, findActiveController } from './step.ts';
 
 export const tryProgram = defineStep({
   kind: 'try-program',
-  summary: "runs one of Kafka's programs, and notes whether it works",
+  summary: "runs one of Kafka's command-line tools, and records whether it succeeds",
   leavesTraces: true,
   schema: z.strictObject({
     do: z.literal('try-program'),
     mainClass: z.string(),
-    movedTo: z.string().optional().describe('the name of the class in versions of Kafka that lack mainClass'),
+    movedTo: z.string().optional().describe('the class to run in Kafka versions that do not have mainClass'),
     arguments: z
       .array(z.string())
-      .describe("ADDRESS stands for the address of the node, LOG for the file of the cluster's metadata"),
+      .describe(
+        'ADDRESS is replaced with the address of the node, and LOG with the path of the metadata log',
+      ),
     on: z.literal('broker').optional().describe('run it on a broker instead of the active controller'),
   }),
   describe: ({ mainClass, on }) =>
@@ -40,7 +42,7 @@ export const tryProgram = defineStep({
         ' ',
       ),
       works,
-      found: works ? 'it ends with status 0' : findError(printed),
+      found: works ? 'it exited with status 0' : findError(printed),
     });
   },
 });

@@ -5,7 +5,7 @@ import { defineStep, findActiveController } from './step.ts';
 
 export const trySettings = defineStep({
   kind: 'try-settings',
-  summary: 'checks whether this version of Kafka has these settings',
+  summary: 'checks whether the given settings exist in this Kafka version',
   leavesTraces: true,
   schema: z.strictObject({ do: z.literal('try-settings'), keys: z.array(z.string()).nonempty() }),
   describe: ({ keys }) => `check whether Kafka has the settings ${keys.join(', ')}`,
@@ -16,10 +16,11 @@ export const trySettings = defineStep({
     const node = await findActiveController(context);
     const { printed } = await context.cluster.java.run(node, 'kafka.server.KafkaConfig', []);
     const known = parseDocumentedSettings(printed);
-    if (known.size === 0) throw new EnvironmentError(`${node.name} does not list Kafka's settings`);
+    if (known.size === 0)
+      throw new EnvironmentError(`${node.name} did not print the list of Kafka's settings`);
     for (const key of keys) {
       const works = known.has(key);
-      const found = works ? 'it is documented' : 'no broker and no controller has it';
+      const found = works ? 'it is documented' : 'neither brokers nor controllers have this setting';
       context.emit({ kind: 'trial', what: key, works, found });
     }
   },

@@ -5,7 +5,7 @@ import { defineStep } from './step.ts';
 
 export const wait = defineStep({
   kind: 'wait',
-  summary: 'waits',
+  summary: 'waits for a fixed time',
   schema: z.strictObject({ do: z.literal('wait'), durationMs: milliseconds }),
   describe: ({ durationMs }) => `wait ${durationMs / 1000} s`,
   execute: ({ durationMs }, { signal }) => sleep(durationMs, undefined, { signal }),

@@ -31,6 +31,17 @@ describe('cells', () => {
     });
   });
 
+  test('match only if the fault lasted equally long', () => {
+    const lasting = (ms: number) => [repeats([1], { set: [`fault:forMs=${ms}`] })];
+    expect(found([repeats([1])], lasting(20_000))).toEqual({
+      both: [],
+      onlyBase: ['kill-leader kraft (no settings)'],
+      onlyHead: ['kill-leader kraft fault:forMs=20000'],
+    });
+    expect(found(lasting(5_000), lasting(20_000)).both).toEqual([]);
+    expect(found(lasting(20_000), lasting(20_000)).both).toEqual(['kill-leader kraft: 1, 1']);
+  });
+
   test('match only if the probe gave up after the same time', () => {
     const { workload } = literalRun();
     const patient = { workload: { ...workload, probeTimeoutMs: 30_000 } };
