@@ -22,7 +22,7 @@ export async function findHint(
     return `unknown option '-v'; did you mean ${verbose ? '--verbose' : '--version (-V)'}?`;
   }
   // Commander never suggests --help, because the help does not list it.
-  const [, typed] = /unknown option '(-{1,2}[hH][a-z]{2,4})'$/.exec(message) ?? [];
+  const [, typed] = /unknown option '(-{1,2}[hH][a-z]{2,4})'/.exec(message) ?? [];
   if (typed !== undefined && suggestNames(typed.replace(/^-+/, ''), ['help']) !== '')
     return `unknown option '${typed}'; did you mean --help?`;
   const command = args.find((each) => commands.some((other) => other.name() === each));

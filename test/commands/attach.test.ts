@@ -37,11 +37,15 @@ async function attachTo(brokers: number): Promise<string> {
 }
 
 test('recommends an experiment that runs on the cluster', async () => {
-  expect(await attachTo(3)).toMatch(/break the cluster: npm run chaos -- run kill-leader --cluster \S+ $/);
+  expect(await attachTo(3)).toMatch(
+    /run an experiment on the cluster: npm run chaos -- run kill-leader --cluster \S+ $/,
+  );
 });
 
 test('with one broker, says why no experiment runs there, and what does', async () => {
   const text = await attachTo(1);
-  expect(text).toContain('runs there: the cluster has 1 broker, and they need 3; write your own');
+  expect(text).toContain(
+    'can run on this cluster: the cluster has 1 broker, and they need 3; write your own',
+  );
   expect(text).not.toContain('chaos -- run');
 });

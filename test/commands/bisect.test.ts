@@ -43,5 +43,5 @@ test.each([
   ['another mode', { experiment: 'kill-leader', mode: ['kraft-combined' as const] }],
 ])('the runs of a bisection do not answer for %s', async (_, other) => {
   const answer = bisect({ ...other, ...ends, out: storeEnds() }, terminalOf());
-  await expect(answer).rejects.toThrow('has the results of a different bisection');
+  await expect(answer).rejects.toThrow('contains the results of a different bisection');
 });

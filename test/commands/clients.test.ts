@@ -25,5 +25,5 @@ test('the clients get the settings of a file, and a setting that none of them ha
   const changed = change!({ ...experiment, workload: withApplications(workload, [{ client: 'kafkajs' }]) });
   expect(changed.workload.applications).toMatchObject([{ acks: 'all', idempotent: true }]);
   expect(changed.workload.clientSettings).toMatchObject({ 'request.timeout.ms': '5000' });
-  expect(said).toEqual([`${clientConfig}: no chosen client has socket.a`]);
+  expect(said).toEqual([`${clientConfig}: none of the selected client libraries supports socket.a`]);
 });

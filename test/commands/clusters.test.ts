@@ -47,7 +47,7 @@ const removed = () => vi.mocked(removeClusterResources).mock.calls.map(([, { con
 test('"clean" removes only what an interrupted run left', async () => {
   expect(await clean({}, terminalOf(say))).toBe(0);
   expect(removed()).toEqual(['interrupted']);
-  expect(said).toMatch(/not removed, because a run still uses it: cluster running/);
+  expect(said).toMatch(/did not remove cluster running.*, because a run is still using it/);
   expect(said).toContain('removed the files of 1 unfinished build');
 });
 

@@ -109,7 +109,7 @@ test('refuses a folder that contains the other one', async () => {
     [place, there],
   ] as const) {
     await expect(() => compare(base, head, { gate: true })).rejects.toThrow(
-      /have runs in common; name two folders/,
+      /have runs in common, .* specify two separate folders/,
     );
   }
 });

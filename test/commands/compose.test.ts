@@ -37,7 +37,7 @@ test('uses the image of --image', async () => {
 
 test.each<[string, Request<'compose'>, RegExp]>([
   ['a Kafka version without the mode', { mode: ['zk'], kafka: '4.3.1' }, /no ZooKeeper mode/],
-  ['two modes in one file', { mode: ['zk', 'kraft'] }, /--out names one file/],
+  ['two modes in one file', { mode: ['zk', 'kraft'] }, /--out writes one file/],
   ['an unknown ZooKeeper setting', { mode: ['zk'], set: ['zookeeper:ticktime=1'] }, /knows no setting/],
   [
     'a role that the mode does not have',

@@ -26,7 +26,7 @@ describe('targets on the command line', () => {
   });
 
   test('that are incomplete', () => {
-    expect(() => readTarget('{leaderOf')).toThrow(/cannot be read/);
+    expect(() => readTarget('{leaderOf')).toThrow(/cannot be parsed/);
   });
 });
 
@@ -36,7 +36,7 @@ test('parameters are JSON, or else text', () => {
     direction: 'requests',
     topic: { a: '1' },
   });
-  expect(() => readParameters(['latencyMs'])).toThrow('write NAME=VALUE');
+  expect(() => readParameters(['latencyMs'])).toThrow('use the form NAME=VALUE');
 });
 
 test('a cluster whose background process has ended can only be removed', async () => {

@@ -159,7 +159,7 @@ describe('nothing is recommended', () => {
     const svg = join(folder, 'trade.svg');
     expect(await recommend([written(timeoutStudy({ steadiness: [] }))], { svg })).toBe(2);
     expect(printed).toContain('No recommendation: the sweep measured only outages');
-    expect(printed).toContain('no setting has both an outage and false failovers');
+    expect(printed).toContain('was not written: the chart needs a setting');
     expect(existsSync(svg)).toBe(false);
   });
 
@@ -187,13 +187,13 @@ describe('wrong usage', () => {
   test('a folder without a sweep', async () => {
     const plain = written(literalResults([literalResult()]));
     expect(await refusal([plain])).toBe(
-      `${plain} has no results of a sweep; run "npm run chaos -- sweep" first`,
+      `${plain} does not contain the results of a sweep; run "npm run chaos -- sweep" first`,
     );
   });
 
   test('a pause for runs that do not say what each pause has cost', async () => {
     expect(await refusal([written(timeoutStudy())], { longestPause: 5_000 })).toMatch(
-      /leave out --longest-pause and --gc-log, or run a new sweep/,
+      /remove --longest-pause and --gc-log, or run a new sweep/,
     );
   });
 

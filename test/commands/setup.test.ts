@@ -35,6 +35,6 @@ test.each([['newest'], ['2.8.2'], ['']])(
 
 test('refuses an empty name of an image', () => {
   expect(() => image.image.read('', '--image')).toThrow(
-    new UsageError('--image is empty; name an image, or remove the option'),
+    new UsageError('--image is empty; specify an image, or remove the option'),
   );
 });

@@ -90,7 +90,7 @@ test('creates an empty database again, as a full disk leaves it', async () => {
   writeFileSync(db, '');
   for (let i = 0; i < 2; i++) expect(await call('kill-leader', { mode: ['kraft'] })).toBe(0);
   expect(printed()).toEqual([notWorse + inKraft, notWorse + inKraft]);
-  expect(said).toEqual([`${db} was empty: creating it again from the results folders`]);
+  expect(said).toEqual([`${db} was empty: rebuilding it from the results folders`]);
 });
 
 test('shows one line for each experiment by default', async () => {
@@ -124,7 +124,7 @@ test.each<[string, string | undefined, Partial<Request<'trend'>>, RegExp]>([
     'an experiment without runs',
     'kill-header',
     {},
-    /^there are no results of kill-header; did you mean kill-leader or stop-leader\?$/,
+    /^there are no results for kill-header; did you mean kill-leader or stop-leader\?$/,
   ],
   [
     'an unknown measure',
@@ -148,7 +148,7 @@ test.each<[string, string | undefined, Partial<Request<'trend'>>, RegExp]>([
     'a chart of all experiments',
     undefined,
     { svg: 'x.svg' },
-    /^--svg draws one experiment; add its name, such as trend kill-leader$/,
+    /^--svg draws a chart of one experiment; add its name, such as "trend kill-leader"$/,
   ],
   [
     'a chart that cannot be written',

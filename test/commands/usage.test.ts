@@ -73,7 +73,11 @@ test.each<[string, string[], RegExp]>([
     ['run', 'none', '--client', 'java', '--set', 'producer:linger.ms=4s', '--dry-run'],
     /linger\.ms=4s: expected a whole number of milliseconds/,
   ],
-  ['an option of another command', ['clients', '--explain'], /"clients" has no --explain; "run" has it/],
+  [
+    'an option of another command',
+    ['clients', '--explain'],
+    /"clients" has no option --explain; it is an option of "run"/,
+  ],
   ['a broken experiment file', ['run', file('broken.ts', 'export default {')], /broken\.ts cannot be loaded/],
   [
     'an experiment file with a wrong field',
@@ -86,7 +90,7 @@ test.each<[string, string[], RegExp]>([
     /cannot be written/,
   ],
   ['an unknown mode', ['run', 'none', '--mode', 'raft'], /--mode raft is unknown/],
-  ['a space after a comma', ['run', 'none', '--mode', 'zk,', 'kraft'], /write no space after a comma/],
+  ['a space after a comma', ['run', 'none', '--mode', 'zk,', 'kraft'], /do not put a space after a comma/],
   ['an experiment without "run"', ['kill-leader', '--keep'], /run it: npm run chaos -- run kill-leader/],
   ['a file without "run"', ['./mine.ts'], /run it: npm run chaos -- run \.\/mine\.ts/],
   ['a fault duration of zero', ['run', 'pause-leader', '--fault-for', '0s'], /from 1ms to 24h/],
@@ -100,25 +104,33 @@ test.each<[string, string[], RegExp]>([
     ['run', '--suite', 'replacements', '--fault-for', '5s'],
     /never comes back.*no experiment of the suite replacements/,
   ],
-  ['a suite without --suite', ['run', 'nightly'], /nightly is a suite; write --suite nightly/],
+  ['a suite without --suite', ['run', 'nightly'], /nightly is a suite; use --suite nightly/],
   ['a suite without "run"', ['nightly'], /run it: npm run chaos -- run --suite nightly/],
   [
     'an option before the command',
     ['--mode', 'kraft', 'run', 'kill-leader'],
-    /write the command first: npm run chaos -- run --mode …/,
+    /put the command before its options: npm run chaos -- run --mode …/,
   ],
-  ['a cluster of the user', ['run', 'none', '--bootstrap-server=a:9092'], /"run --cluster" breaks it/],
-  ['the brokers of the user', ['up', '--brokers', 'a:9092'], /attach" describes a cluster that runs already/],
+  ['a cluster of the user', ['run', 'none', '--bootstrap-server=a:9092'], /then use "run --cluster"/],
+  ['the brokers of the user', ['up', '--brokers', 'a:9092'], /not an address; to test an existing cluster/],
   [
     'two folders of nights',
     ['trend', 'kill-leader', 'a', '--results', 'b'],
-    /--results is the same as the argument/,
+    /--results and the argument specify the same thing/,
   ],
   ['an empty argument', ['list', ''], /there is no "" to list/],
-  ['two clusters to remove', ['down', 'a', '--cluster', 'b'], /--cluster is the same as the argument/],
-  ['no experiment', ['run'], /which experiment\?/],
-  ['a suite that does not exist', ['run', '--suite', 'weekly'], /--suite weekly is unknown; there are smoke/],
-  ['a suite and names', ['run', 'none', '--suite', 'smoke'], /experiments or a suite, not both/],
+  [
+    'two clusters to remove',
+    ['down', 'a', '--cluster', 'b'],
+    /--cluster and the argument specify the same thing/,
+  ],
+  ['no experiment', ['run'], /specify an experiment, such as/],
+  [
+    'a suite that does not exist',
+    ['run', '--suite', 'weekly'],
+    /--suite weekly is unknown; choose one of smoke/,
+  ],
+  ['a suite and names', ['run', 'none', '--suite', 'smoke'], /experiments or --suite, not both/],
   ['an invalid shard', ['run', 'none', '--shard', '3/2'], /--shard 3\/2 is not valid/],
   [
     'a report of a folder without results',
@@ -180,7 +192,7 @@ test.each<[string, string[], RegExp]>([
   [
     'an unknown client library',
     ['run', 'none', '--client', 'kafka-python'],
-    /--client kafka-python is unknown; there are kafkajs, platformatic, librdkafka, java/,
+    /--client kafka-python is unknown; choose one of kafkajs, platformatic, librdkafka, java/,
   ],
   [
     'a client library that is not installed',
@@ -197,13 +209,13 @@ test.each<[string, string[], RegExp]>([
     ['sweep', 'none', '--set', 'producer:linger.ms=5,50', '--dry-run'],
     /no application uses it; add one with --client/,
   ],
-  ['unknown acks', ['run', 'none', '--acks', '2'], /--acks 2 is unknown; there are all, 1, 0/],
-  ['a sweep without experiments', ['sweep'], /which experiment, or which --study/],
+  ['unknown acks', ['run', 'none', '--acks', '2'], /--acks 2 is unknown; choose one of all, 1, 0/],
+  ['a sweep without experiments', ['sweep'], /specify an experiment or --study/],
   ['a sweep with an empty value', ['sweep', 'none', '--set', 'broker:a='], /a value is empty/],
   [
     'a sweep of two modes',
     ['sweep', 'none', '--set', 'broker:a=1', '--mode', 'zk,kraft'],
-    /a sweep is of one mode/,
+    /sweep works with one mode at a time/,
   ],
   [
     'a study and settings',
@@ -289,7 +301,9 @@ test('refuses a command whose options npm has kept: without --dry-run, it would 
   vi.stubEnv('npm_config_dry_run', 'true');
   const { status, stderr } = await execute(['run', 'kill-leader']);
   expect(status).toBe(64);
-  expect(stderr).toMatch(/npm kept --dry-run for itself; write "--" before the command: .* run …/);
+  expect(stderr).toMatch(
+    /npm took --dry-run as one of its own options; put "--" before the command: .* run …/,
+  );
 });
 
 test('does not mind --yes of npm, which many machines set', async () => {

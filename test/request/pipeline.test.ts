@@ -18,9 +18,9 @@ test('without options, a run has no pipeline', () => {
 });
 
 test.each([
-  [{ input: 'orders' }, '--input and --output belong together'],
-  [{ ...own, app: undefined }, '--input needs --app'],
-  [{ ...own, pipeline: 'streams' as const }, '--pipeline has its own application'],
+  [{ input: 'orders' }, '--input and --output must be used together'],
+  [{ ...own, app: undefined }, '--input requires --app'],
+  [{ ...own, pipeline: 'streams' as const }, '--pipeline selects a built-in application'],
   [{ ...own, output: 'orders' }, 'orders is both input and output'],
   [{ ...own, output: 'my invoices' }, '--output: is no name of a topic'],
   [{ ...own, record: '{"id":1}' }, 'a record is a template with {id}'],
@@ -28,9 +28,9 @@ test.each([
   [{ ...own, record: '{"id":"{{ id }}"}' }, 'the template has {{ id }}; write {id}'],
   [{ ...own, record: '{"id":{id},"at":{timestamp}}' }, 'has {timestamp}, but only {id}, {number} and {key}'],
   [{ ...own, patience: 0 }, '--patience: must be more than 0, not 0'],
-  [{ ...own, partitions: 201 }, '--partitions 201: the topics of a pipeline can have up to 200 partitions'],
-  [{ ...own, instances: 1 }, '--instances 1: the experiment needs 2'],
-  [{ app: './billing' }, 'name the topics of --app'],
+  [{ ...own, partitions: 201 }, '--partitions 201: the topics of a pipeline can have at most 200 partitions'],
+  [{ ...own, instances: 1 }, '--instances 1: the experiment needs at least 2'],
+  [{ app: './billing' }, 'specify the topics of your application'],
 ])('refuses %j', (flags, message) => {
   expect(() => readPipelineFlags(flags)(ofExperiment)).toThrow(message);
 });

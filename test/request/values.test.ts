@@ -21,8 +21,8 @@ test.each([
   [seed, '1.5', '--x 1.5 is not a whole number'],
   [duration, '-1s', '--x -1s is not a duration such as 10s, 500ms or 2m'],
   [duration, '10', '--x 10 is not a duration such as 10s, 500ms or 2m'],
-  [listOfModes, 'raft', '--x raft is unknown; there are zk, kraft, kraft-combined, zk-to-kraft'],
-  [listOfModes, 'zk,', '--x has an empty value; write no space after a comma'],
+  [listOfModes, 'raft', '--x raft is unknown; choose one of zk, kraft, kraft-combined, zk-to-kraft'],
+  [listOfModes, 'zk,', '--x has an empty value; do not put a space after a comma'],
 ] as const)('%o refuses "%s"', (read, text, message) => {
   expect(() => read(text, '--x')).toThrow(new UsageError(message));
 });

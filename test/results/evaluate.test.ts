@@ -218,7 +218,7 @@ describe('"check"', () => {
     const lines = printed();
     writeFileSync(join(folder, 'run.json'), serializeRun(await evaluate(history([...whole, ...ending]))));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(/its run\.json has the same numbers/);
+    expect(lines.join('')).toMatch(/the recomputed results match run\.json/);
   });
 
   test('fails if run.json differs, and names the differences', async () => {
@@ -244,7 +244,7 @@ describe('"check"', () => {
     const lines = printed();
     history([...whole, ...ending]);
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(/there is no run\.json beside it to compare with/);
+    expect(lines.join('')).toMatch(/there is no run\.json in the same folder to compare with/);
   });
 
   test('reports an unreadable history, and continues with the next one', async () => {

@@ -41,7 +41,9 @@ describe('an expectation', () => {
 
   test('is required for every mode and version', () => {
     const experiment = { name: 'x', shows: 'x', method: [], expectations: [{ ...lost, since: '4.1' }] };
-    expect(() => checkExperiment(experiment, 'x.ts')).toThrow(/none is expected in all modes and versions/);
+    expect(() => checkExperiment(experiment, 'x.ts')).toThrow(
+      /at least one expectation must apply to all modes and versions/,
+    );
     const wrong = { ...experiment, expectations: [lost, { ...lost, before: 'four' }] };
     expect(() => checkExperiment(wrong, 'x.ts')).toThrow(/is not a release of Kafka such as 4.1/);
   });

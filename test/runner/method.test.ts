@@ -79,7 +79,7 @@ describe('names the field and the problem:', () => {
       { do: 'roll', role: 'broker', kafka: '4' },
       '.kafka: is not a Kafka version such as 4.3.1',
     ],
-    ['an unknown step', { do: 'zzz' }, /^\.do: "zzz" is no step; ".* list steps" shows all/],
+    ['an unknown step', { do: 'zzz' }, /^\.do: "zzz" is not a known step; ".* list steps" shows all/],
     ['nothing to repeat', { do: 'repeat', times: 2, steps: [] }, '.steps: must not be empty'],
     [
       'no repetition',
@@ -94,7 +94,7 @@ describe('names the field and the problem:', () => {
     [
       'a range upside down',
       { do: 'random', waitMs: { atLeast: 5, atMost: 2 } },
-      '.waitMs: atLeast is more than atMost',
+      '.waitMs: atLeast is greater than atMost',
     ],
     ['no choices', { do: 'random', choices: [] }, '.choices: must not be empty'],
     [
@@ -235,12 +235,12 @@ describe('a method', () => {
       { do: 'heal' },
     );
     expect(steps.map((step) => describeStep(step, topology))).toEqual([
-      'latency (latencyMs 5, jitterMs 0, direction answers): links from clients to broker-1 (clients->broker-1), if a target is left',
-      'create 1,000 topics of 1 partition, 1 replica each, 100 in a request, and wait until every partition has a leader',
+      'latency (latencyMs 5, jitterMs 0, direction answers): links from clients to broker-1 (clients->broker-1), if a healthy target is left',
+      'create 1,000 topics of 1 partition, 1 replica each, 100 per request, and wait until every partition has a leader',
       'restart broker-1, broker-2, broker-3 with Kafka 3.9.3, one at a time',
       'wait 1.5 s',
-      'heal the newest kill',
-      'heal all faults, the newest first',
+      'heal the most recent kill fault',
+      'heal all faults, the most recent first',
     ]);
   });
 });
@@ -300,7 +300,7 @@ describe('migration steps', () => {
   test('is described for a dry run', () => {
     const words = (step: StepInput) => describeStep(parse(step), migrating);
     expect(migrationPhases.map((phase) => words({ do: 'migrate', phase }))).toEqual([
-      'start the KRaft controllers beside ZooKeeper',
+      'start the KRaft controllers alongside ZooKeeper',
       'restart every broker in migration mode, one at a time',
       'wait until the controllers have copied the metadata from ZooKeeper',
       'check that metadata changes are written to ZooKeeper as well',
@@ -315,11 +315,11 @@ describe('migration steps', () => {
         expectStuck: true,
       }),
     ).toBe(
-      'restart every broker in migration mode, one at a time, except broker-2, broker-3; this has to get stuck',
+      'restart every broker in migration mode, one at a time, except broker-2, broker-3; this phase is expected to get stuck',
     );
     const meanwhile: StepInput[] = [kill('broker-1'), { do: 'wait', durationMs: 9_000 }, { do: 'heal' }];
     expect(words({ do: 'migrate', phase: 'copied', meanwhile })).toBe(
-      'wait until the controllers have copied the metadata from ZooKeeper; meanwhile kill: broker-1, then wait 9 s, then heal all faults, the newest first',
+      'wait until the controllers have copied the metadata from ZooKeeper; meanwhile kill: broker-1, then wait 9 s, then heal all faults, the most recent first',
     );
     expect(words({ do: 'revert', from: 'dual-write' })).toBe('roll back to ZooKeeper from phase dual-write');
   });

@@ -30,7 +30,9 @@ test('locks a folder for one program, also under another name', async () => {
       using mine = await create(place);
       expect(mine.path).toBe(place);
       await expect(create(place)).rejects.toThrow(
-        new UsageError(`another kafka-chaos is writing to ${place}; wait for it, or choose another folder`),
+        new UsageError(
+          `another kafka-chaos process is writing to ${place}; wait for it, or choose another folder`,
+        ),
       );
       await expect(lockResultsFolder(other)).rejects.toThrow(UsageError);
     }

@@ -31,7 +31,7 @@ test.each([
   async (brokers, has) => {
     const { selectAll, said } = await select('smoke', brokers);
     expect(selectAll).toThrow(
-      `no experiment of smoke runs here: the cluster has ${has}, and they need 3; write your own experiment with topic: { replicationFactor: ${brokers} }`,
+      `no experiment of the suite smoke can run on this cluster: the cluster has ${has}, and they need 3; write your own experiment with topic: { replicationFactor: ${brokers} }`,
     );
     expect(said).toEqual([]);
   },
@@ -39,7 +39,9 @@ test.each([
 
 test('does not ask for more brokers if they would not help', async () => {
   const { selectAll, said } = await select('disks', 1);
-  expect(selectAll).toThrow('no experiment of disks runs here, for the reasons above');
+  expect(selectAll).toThrow(
+    'no experiment of the suite disks can run on this cluster, for the reasons above',
+  );
   expect(said.join('\n')).toContain('left out, because kafka-chaos has not started its nodes: ');
 });
 

@@ -72,7 +72,7 @@ test('says what it leaves out', async () => {
 
 test('refuses values that no version accepts', async () => {
   await expect(check('log.segment.bytes=many')).rejects.toThrow(
-    new UsageError('Kafka 3.9.2 refuses this setting: log.segment.bytes=many is not a whole number'),
+    new UsageError('Kafka 3.9.2 rejects this setting: log.segment.bytes=many is not a whole number'),
   );
 });
 

@@ -48,7 +48,9 @@ test('breaks the cluster of a compose project, which is whole afterwards', async
 
   const options = ['--cluster', file, '--out', resultsFolder()];
   const unasked = await execute(['run', quickKill, ...options]);
-  expect(unasked.stderr).toMatch(/This breaks the cluster at .*kill: .*add --yes to agree/s);
+  expect(unasked.stderr).toMatch(
+    /These faults will be injected into the cluster at .*kill: .*add --yes to confirm/s,
+  );
   expect(unasked.status).toBe(64);
 
   const run = await execute(['run', quickKill, '--yes', ...options]);

@@ -14,8 +14,8 @@ test('a command gets the brokers, and counts as an action', async () => {
 });
 
 test.each([
-  ['echo "Error: no such topic" >&2; exit 3', 'ended with status 3: Error: no such topic'],
-  ['kill -9 $$', 'ended by SIGKILL: it printed nothing'],
+  ['echo "Error: no such topic" >&2; exit 3', 'exited with status 3: Error: no such topic'],
+  ['kill -9 $$', 'was killed by SIGKILL: it printed nothing'],
 ])('a command that fails is a trouble of the run: %s', async (run, reason) => {
   const { succeeded, last } = await take(run);
   expect(succeeded).toBe(false);
@@ -25,5 +25,7 @@ test.each([
 test('a command that never ends is killed with everything that it has started', async () => {
   const { succeeded, last } = await take('sleep 1234.5 & sleep 1234.5', 300);
   expect(succeeded).toBe(false);
-  expect(last).toMatchObject({ what: 'command: "sleep 1234.5 & sleep 1234.5" had not ended after 0.3 s' });
+  expect(last).toMatchObject({
+    what: 'command: "sleep 1234.5 & sleep 1234.5" was still running after 0.3 s',
+  });
 });

@@ -58,7 +58,7 @@ test('ends the method if there is nothing to compare with', async () => {
   expect(await step({ do: 'compare-inventory' })).toBe(false);
   expect(events.filter(({ kind }) => kind === 'trouble')).toMatchObject([
     { what: expect.stringMatching(/^seed: .*NOT_CONTROLLER/) },
-    { what: expect.stringContaining('write a step `seed` before this one') },
+    { what: expect.stringContaining('add a `seed` step before this step') },
   ]);
 });
 

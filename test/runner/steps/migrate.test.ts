@@ -156,7 +156,7 @@ describe('`meanwhile` of a migration phase', () => {
     expect(await go({ meanwhile: [kill, wait(5_000), heal] })).toBe(false);
     expect(history()).toEqual([
       expect.stringMatching(/^trouble kill: broker-2: .*cannot be killed/),
-      'trouble migrate copied: its first step in "meanwhile" failed',
+      'trouble migrate copied: the first step in "meanwhile" failed',
       'revert copied',
     ]);
   });
@@ -187,7 +187,7 @@ describe('a phase that has to get stuck', () => {
     expect(await go(expectStuck)).toBe(false);
     expect(history()).toEqual([
       'migrate copied',
-      'trouble migrate copied: it completed, but had to get stuck',
+      'trouble migrate copied: the phase completed, but was expected to get stuck',
       'revert copied',
     ]);
   });
@@ -250,6 +250,6 @@ describe('`meanwhile` of a roll', () => {
     world.failure = () => new EnvironmentError('cannot be killed');
     expect(await go()).toBe(false);
     expect(world.operations.filter((operation) => operation.includes('→'))).toEqual([]);
-    expect(history().at(-1)).toBe('trouble roll: its first step in "meanwhile" failed');
+    expect(history().at(-1)).toBe('trouble roll: the first step in "meanwhile" failed');
   });
 });

@@ -50,14 +50,14 @@ test('try-settings finds settings in the documentation that Kafka prints', async
   java.answer.printed = setting('a.known') + setting('another.known');
   expect(await execute({ do: 'try-settings', keys: ['a.known', 'no.such'] })).toEqual([
     { what: 'a.known', works: true, found: 'it is documented' },
-    { what: 'no.such', works: false, found: 'no broker and no controller has it' },
+    { what: 'no.such', works: false, found: 'neither brokers nor controllers have this setting' },
   ]);
 });
 
 test('try-settings fails if Kafka prints no documentation', async () => {
   java.answer.printed = 'Error: could not find or load main class';
   await expect(execute({ do: 'try-settings', keys: ['a.known'] })).rejects.toThrow(
-    /does not list Kafka's settings/,
+    /did not print the list of Kafka's settings/,
   );
 });
 
@@ -78,7 +78,7 @@ describe('try-program', () => {
     expect(trial).toEqual({
       what: 'a.Tool --at ADDRESS --file LOG',
       works: true,
-      found: 'it ends with status 0',
+      found: 'it exited with status 0',
     });
   });
 
@@ -121,7 +121,7 @@ test('try-configuration passes the lines to the formatting tool, with an own log
     lines: ['node.id=1', 'process.roles=broker'],
   };
   expect(await execute(step)).toEqual([
-    { what: 'two lines', works: true, found: 'its storage can be formatted' },
+    { what: 'two lines', works: true, found: 'the storage was formatted successfully' },
   ]);
   expect(written).toEqual([
     { '/tmp/tried.properties': 'node.id=1\nprocess.roles=broker\nlog.dirs=/tmp/tried\n' },

@@ -41,7 +41,7 @@ describe('a plan', () => {
   });
 
   test.each([
-    ['broker:default.replication.factor=4', 'not 3; use --brokers 4'],
+    ['broker:default.replication.factor=4', 'but the cluster has 3; use --brokers 4'],
     ['broker:log.retention.hours=1', 'it has no effect here'],
   ])('uses %s for the topic under test, or refuses it', (setting, refusal) => {
     expect(() => plan([experiment('a')], asked, { set: [setting] })).toThrow(refusal);

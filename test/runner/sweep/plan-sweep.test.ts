@@ -105,7 +105,9 @@ describe('a resumed sweep', async () => {
     ['another topic', await changed({ partitions: 1 })],
     ['an application beside it', await changed({ client: 'java' })],
   ])('is refused with %s', (_, other, version = '3.9.2') => {
-    expect(() => findCompletedRuns(other, version, before)).toThrow(/x has the results of a different sweep/);
+    expect(() => findCompletedRuns(other, version, before)).toThrow(
+      /x contains the results of a different sweep/,
+    );
   });
 });
 
