@@ -101,8 +101,7 @@ export const clean: Command<'clean'> = async ({ all = false }, { say }) => {
   for (const each of alive) {
     const cluster = describeCluster(each);
     if (!isRemovable(each)) say(`did not remove ${cluster}, because a run is still using it`);
-    else if (!all && each.kept)
-      say(`did not remove ${cluster}, which was left running on purpose; "down" removes it`);
+    else if (!all && each.kept) say(`kept ${cluster}; "down" removes it`);
     else if (!all)
       say(
         `did not remove ${cluster}, which was started from inside another container; "clean --all" removes it`,

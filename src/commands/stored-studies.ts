@@ -29,13 +29,12 @@ export function findStoredStudy(argument: string): string | undefined {
   const name = argument.replace(/^results\/reference\/|\/$/g, '');
   if (listStoredStudies().includes(name)) return name;
   const problem = studyNames().includes(name)
-    ? `the study ${name} has no stored results; measure it first: ${formatSweep(name)}`
+    ? `the study ${name} has no stored results; to measure it, run:\n${formatSweep(name)}`
     : `there is no folder ${argument}, and no study with this name`;
   throw new UsageError(`${problem}\n${describeStoredStudies()}`);
 }
 
-/** With this folder, the same `recommend` command uses the new results. */
-const formatSweep = (name: string) => `${programName} sweep --study ${name} --out ${name}`;
+const formatSweep = (name: string) => `${programName} sweep --study ${name}`;
 
 /** The reader must not take these numbers for measurements of their own cluster. */
 export function describeOrigin(name: string, { results, startedAt }: Results): string {

@@ -165,7 +165,7 @@ function describeExtent(
       ? ` (a Latin hypercube sample of all ${gridSize(axes)}; raise --points to measure more)`
       : '';
   const runs = points.length * experiments * repeat;
-  return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${pluralize(repeat, 'time')} in ${mode}: ${pluralize(runs, 'run')} of about a minute each`;
+  return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${pluralize(repeat, 'time')} in ${mode}: ${pluralize(runs, 'run')} of ~1 min each`;
 }
 
 function formatSweep(results: Results): string {

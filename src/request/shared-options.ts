@@ -131,7 +131,7 @@ export const clients = {
   ),
   intervalMs: option(
     '<n>',
-    "milliseconds between the probe's writes to each partition (default: 20, or more if the cluster cannot keep up)",
+    "milliseconds between the probe's writes to each partition (default: adapted to the speed of the cluster, at least 20)",
     interval,
   ),
 };

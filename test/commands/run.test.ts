@@ -121,3 +121,12 @@ test('an upgrade in KRaft mode does not begin with the newest version', async ()
   await run({ experiment: ['rolling-upgrade'], dryRun: true }, terminalOf());
   expect(printed.stdout.match(/links,\s+Kafka\s+(\d\S+)/)?.[1]).toBe(defaultKafkaVersion);
 });
+
+test('--fault-for is stored with each run, and the result lists the expectations that were not checked', async () => {
+  await runLeader({ faultFor: 20_000 });
+  const { planned } = vi.mocked(runAndReport).mock.lastCall![0];
+  expect(planned.map(({ set }) => set)).toEqual([['fault:forMs=20000'], ['fault:forMs=20000']]);
+  expect(printed.stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /Note kill-leader: with a fault duration of 20 s, .* not checked.*"a new leader is elected"/,
+  );
+});

@@ -55,5 +55,5 @@ test('resumes after kill -9 without repeating finished runs', async () => {
 
   const other = await execute(args(2));
   expect(other.status).toBe(64);
-  expect(other.stderr).toMatch(/has\s+the\s+results\s+of\s+a\s+different\s+sweep/);
+  expect(other.stderr).toMatch(/contains\s+the\s+results\s+of\s+a\s+different\s+sweep/);
 });

@@ -20,7 +20,7 @@ const masks: readonly [RegExp, string][] = [
   [/(?<=pid: )\d+/g, 'PID'],
   [/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'TIME'],
   [/(?<=Docker )\d[\w.+~-]*/g, 'VERSION'],
-  [/(?<=engine.*, by )\S.*/g, 'ADDRESS'],
+  [/(?<=engine.*, via )\S.*/g, 'ADDRESS'],
 ];
 
 test('a cluster of "up" serves, breaks and heals; "clean" keeps it, and "down" removes it', async () => {

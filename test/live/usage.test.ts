@@ -47,7 +47,7 @@ test.concurrent.each<[string, string[], RegExp]>([
       '--broker-config',
       file('server.properties', 'num.io.threads=8\ninter.broker.protocol.version=3.9\n'),
     ],
-    /does not have inter\.broker\.protocol\.version any more/,
+    /no longer supports inter\.broker\.protocol\.version/,
   ],
 ])('refuses %s', async (_, args, sentence) => {
   const { status, stdout, stderr } = await execute([...args, '--out', mkdtempSync(join(folder, 'results-'))]);

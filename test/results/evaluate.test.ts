@@ -235,7 +235,7 @@ describe('"check"', () => {
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
     expect(lines.join('')).toMatch(
       new RegExp(
-        `run.json differs: produce.ok is ${run.produce.ok + 1}, the history gives ${run.produce.ok}`,
+        `run.json differs: produce.ok is ${run.produce.ok + 1}, but recomputing it from the history gives ${run.produce.ok}`,
       ),
     );
   });

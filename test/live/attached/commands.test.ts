@@ -29,7 +29,7 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
     machines = running.machines;
     await untilHealthy();
     const { status, stderr } = await execute(['attach', machines[0]!.address, '--out', file], env);
-    expect(stderr).toMatch(/no node runs in a container .* add commands/s);
+    expect(stderr).toMatch(/could not find a container for any node.*add\s+the\s+commands/s);
     expect(status).toBe(2);
     const cluster = yaml.parse(readFileSync(file, 'utf8'));
     for (const node of cluster.nodes)
