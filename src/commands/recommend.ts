@@ -1,6 +1,7 @@
 /** `recommend`: which settings of a sweep to use, with their outage and their false failovers. */
 
 import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { readLongestPause } from '../analysis/tradeoff/gc-log.ts';
 import { isComplete, readPoints } from '../analysis/tradeoff/points.ts';
 import {
@@ -19,6 +20,8 @@ import { mergeResults, readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import { formatDuration, pluralize, wrapText } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
+import { wrapForTerminal } from './layout.ts';
+import { describeOrigin, describeStoredStudies, findStoredStudy, referenceFolder } from './stored-studies.ts';
 
 const statuses: Record<Recommendation['kind'], number> = {
   recommended: exitStatus.passed,
@@ -31,18 +34,25 @@ const statuses: Record<Recommendation['kind'], number> = {
 /** @returns the exit status: 1 if no setting meets the limits, 2 if there are not enough measurements */
 export const recommend: Command<'recommend'> = async (flags) => {
   const { dir: folders } = flags;
+  if (folders.length === 0) {
+    throw new UsageError(
+      `specify a folder with the results of a sweep, or the name of a study\n${describeStoredStudies()}`,
+    );
+  }
   // The shell has expanded a pattern.
   if (
     flags.gcLog !== undefined &&
     folders.some((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
   ) {
-    throw new UsageError('--gc-log takes one path; name the folder of the logs, or repeat the option');
+    throw new UsageError(
+      '--gc-log takes one path; specify the folder that contains the logs, or repeat the option',
+    );
   }
-  const { results, sweep } = readSweep(folders);
+  const { results, sweep, origins } = readSweep(folders);
   const isPauseGiven = (flags.longestPause ?? flags.gcLog) !== undefined;
   if (isPauseGiven && !hasPauses(readPoints(results, sweep).filter(isComplete))) {
     throw new UsageError(
-      `${folders.join(' and ')}: the runs do not say how writes fare in each pause; leave out --longest-pause and --gc-log, or run a new sweep with --against leader-pauses`,
+      `${folders.join(' and ')}: these runs did not measure how pauses affect writes; remove --longest-pause and --gc-log, or run a new sweep with --against leader-pauses`,
     );
   }
   const limits = {
@@ -51,14 +61,18 @@ export const recommend: Command<'recommend'> = async (flags) => {
     longestPauseMs: findLongestPauseMs(flags),
   };
   const tradeoff = analyzeTradeoff(results, sweep, limits);
-  process.stdout.write(`${formatTradeoff(results.what, tradeoff)}\n`);
+  process.stdout.write(
+    `${[formatTradeoff(results.what, tradeoff), ...origins.map(wrapForTerminal)].join('\n\n')}\n`,
+  );
   const { out: file, svg } = flags;
   if (file !== undefined)
-    writeTextFile(file, `${[`# ${results.what}`, ...tradeoffMarkdown(tradeoff)].join('\n\n')}\n`);
+    writeTextFile(file, `${[`# ${results.what}`, ...origins, ...tradeoffMarkdown(tradeoff)].join('\n\n')}\n`);
   const drawing = svg === undefined ? undefined : tradeoffSvg(tradeoff, results.what);
   if (svg !== undefined && drawing !== undefined) writeTextFile(svg, drawing);
   if (svg !== undefined && drawing === undefined) {
-    process.stdout.write(`no chart in ${svg}: no setting has both an outage and false failovers\n`);
+    process.stdout.write(
+      `${svg} was not written: the chart needs a setting for which both the outage and false failovers were measured\n`,
+    );
   }
   return statuses[tradeoff.recommendation.kind];
 };
@@ -67,21 +81,27 @@ export const recommend: Command<'recommend'> = async (flags) => {
 function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): number | undefined {
   if (gcLog === undefined) return longestPause;
   const { ms, file, pauses, files } = readLongestPause(gcLog);
-  const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}: ${file}. If your machines or your network stop for longer, add --longest-pause.`;
+  const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}: ${file}. If your machines or your network can stall for longer than that, add --longest-pause.`;
   process.stdout.write(`${wrapText(text, 80).join('\n')}\n\n`);
   return Math.max(ms, longestPause ?? 0);
 }
 
-function readSweep(folders: readonly string[]): { results: Results; sweep: Sweep } {
-  const all = folders.map((folder) => readResults(folder));
+function readSweep(folders: readonly string[]): { results: Results; sweep: Sweep; origins: string[] } {
+  const stored = folders.map(findStoredStudy);
+  const all = stored.map((name, i) =>
+    readResults(name === undefined ? folders[i]! : join(referenceFolder, name)),
+  );
+  const origins = stored.flatMap((name, i) => (name === undefined ? [] : describeOrigin(name, all[i]!)));
   const other = all.findIndex(({ sweep }) => sweep === undefined);
   if (other !== -1) {
-    throw new UsageError(`${folders[other]} has no results of a sweep; run "${programName} sweep" first`);
+    throw new UsageError(
+      `${folders[other]} does not contain the results of a sweep; run "${programName} sweep" first`,
+    );
   }
   const results = mergeResults(all);
   const sweep = comparableSweep(results);
   if (sweep === undefined) {
     throw new UsageError(`${folders.join(' and ')}: ${explainIncomparable(results)}`);
   }
-  return { results, sweep };
+  return { results, sweep, origins };
 }

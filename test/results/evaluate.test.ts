@@ -218,7 +218,7 @@ describe('"check"', () => {
     const lines = printed();
     writeFileSync(join(folder, 'run.json'), serializeRun(await evaluate(history([...whole, ...ending]))));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(/its run\.json has the same numbers/);
+    expect(lines.join('')).toMatch(/the recomputed results match run\.json/);
   });
 
   test('accepts a run.json in which an earlier version has worded a finding differently', async () => {
@@ -245,7 +245,7 @@ describe('"check"', () => {
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
     expect(lines.join('')).toMatch(
       new RegExp(
-        `run.json differs: produce.ok is ${run.produce.ok + 1}, the history gives ${run.produce.ok}`,
+        `run.json differs: produce.ok is ${run.produce.ok + 1}, but recomputing it from the history gives ${run.produce.ok}`,
       ),
     );
   });
@@ -254,7 +254,7 @@ describe('"check"', () => {
     const lines = printed();
     history([...whole, ...ending]);
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(/there is no run\.json beside it to compare with/);
+    expect(lines.join('')).toMatch(/there is no run\.json in the same folder to compare with/);
   });
 
   test('reports an unreadable history, and continues with the next one', async () => {
