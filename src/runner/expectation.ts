@@ -38,7 +38,7 @@ export type WrittenExpectation = z.output<typeof expectationSchema>;
 /** For every experiment that does not damage records on purpose. */
 export const intact = [
   { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
-  { name: 'no refused record is in the log', measure: 'safety.phantom', equals: 0 },
+  { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
   { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
   { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
 ] satisfies WrittenExpectation[];

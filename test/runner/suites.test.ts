@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hasDynamicQuorum } from '../../src/cluster/cluster-settings.ts';
 import { loadAbout, loadAllExperiments } from '../../src/runner/load.ts';
@@ -16,6 +17,12 @@ test('nightly has an experiment of every subject, except for those with a reason
     new Set(some.map(({ name }) => about.get(name)!.subject));
   const missing = listSubjects(experiments).difference(listSubjects(nightly));
   expect([...missing].sort()).toEqual(Object.keys(notInNightly));
+});
+
+test('the guide to nightly runs states the size of nightly', () => {
+  const guide = readFileSync(new URL('../../docs/guides/nightly-runs.md', import.meta.url), 'utf8');
+  const runs = nightly.flatMap(({ modes }) => modes);
+  expect(guide).toContain(`${nightly.length} experiments in ${runs.length} runs`);
 });
 
 test('nightly needs neither a JDK nor the dynamic quorum of Kafka 3.9', () => {
