@@ -13,6 +13,9 @@ export class EnvironmentError extends Error {
   override name = 'EnvironmentError';
 }
 
+/** The user's application exits whenever it is started, so a retry of the run would not help. */
+export class StartError extends EnvironmentError {}
+
 /** Somebody has ended the program, such as by Ctrl-C. Exit status 2. */
 export class Interruption extends Error {
   override name = 'Interruption';

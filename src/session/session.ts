@@ -35,7 +35,7 @@ export interface SessionRequest {
 /** By default, a suite has the name, the folder and the start of the session, and its runs are not parallel. */
 type SuiteOptions = {
   [Name in 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep']?: Results[Name] | undefined;
-} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason'> & {
+} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
     folder?: string;
     retry?: boolean | undefined;
     /** Shows each run; by default in the terminal. */

@@ -32,7 +32,7 @@ export async function startApp(
             for (const wait of readLoggedWaits(line)) emit({ kind: 'app-wait', ...wait });
           },
           onRestart(reason) {
-            const what = `the application ended (${reason}), and was started again`;
+            const what = `the application exited (${reason}) and was restarted`;
             emit({ kind: 'note', what });
           },
         });

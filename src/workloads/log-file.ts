@@ -3,11 +3,12 @@ import { createWriteStream, type WriteStream } from 'node:fs';
 interface LogFile {
   write(line: string): void;
   /** The last lines, for error messages. */
-  last(): string;
+  last(): readonly string[];
   close(): void;
 }
 
-const lastLines = 20;
+/** Enough to reach the first line of a Java stack trace. */
+const lastLines = 300;
 
 /**
  * Writes lines with a time, in the format of Kafka's logs, so that reports find those around a fault. Without a line, there is no file.
@@ -24,7 +25,7 @@ export function openLogFile(path: string | undefined): LogFile {
       recent.push(line);
       if (recent.length > lastLines) recent.shift();
     },
-    last: () => recent.join('\n') || '(none)',
+    last: () => recent,
     close: () => file?.end(),
   };
 }

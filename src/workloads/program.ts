@@ -1,9 +1,10 @@
 /** A service of the user that gets the addresses of the brokers, and has an address that shows its health. */
 import { writeClientFiles } from '../access/client-files.ts';
-import { EnvironmentError, UsageError } from '../base/errors.ts';
+import { EnvironmentError, StartError, UsageError } from '../base/errors.ts';
 import { tryLock } from '../base/lock.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { Access } from '../cluster/access.ts';
+import { explainFailedStart } from './start-failure.ts';
 import { supervise } from './supervise.ts';
 
 export interface ProgramOptions {
@@ -29,27 +30,27 @@ const maxStarts = 3;
 /**
  * Returns when the address answers.
  * @throws UsageError if another program answers there already, or is being started there
- * @throws EnvironmentError with the last output if the program ends three times, or does not answer within a minute
+ * @throws EnvironmentError with the cause from its output if the program exits three times, or does not respond within a minute
  */
 export async function startProgram(options: ProgramOptions): Promise<{ stop(): Promise<void> }> {
-  const { command, health, onLine, onRestart, signal } = options;
+  const { command, health, access, logFile, onLine, onRestart, signal } = options;
   if (!/^https?:$/.test(URL.parse(health)?.protocol ?? ''))
-    throw new UsageError(`"${health}" is no address such as http://127.0.0.1:3000/health`);
+    throw new UsageError(`"${health}" is not a valid URL, such as http://127.0.0.1:3000/health`);
   const { host } = new URL(health);
   // Otherwise, two test files that run at the same time would measure the same program.
   const lock = await tryLock(`program-${host.replaceAll(/[^\w.]/g, '-')}`);
   if (lock === undefined) {
-    throw new UsageError(`another test runs its program at ${host}; give each test file a port of its own`);
+    throw new UsageError(`another test is running its program at ${host}; give each test file its own port`);
   }
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.use(lock);
   if (await answers(health, signal))
-    throw new UsageError(`another program answers at ${health} already; end it first`);
-  const files = cleanUp.use(writeClientFiles(options.access));
+    throw new UsageError(`another program is already responding at ${health}; stop it first`);
+  const files = cleanUp.use(writeClientFiles(access));
   let isReady = false;
   const failedStarts: string[] = [];
   const program = supervise({
-    ...{ command, onLine, logFile: options.logFile, environment: files.environment },
+    ...{ command, onLine, logFile, environment: files.environment },
     onExit(reason) {
       if (isReady) onRestart?.(reason);
       return isReady || failedStarts.push(reason) < maxStarts;
@@ -63,13 +64,18 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
   };
   const state = await waitUntil(findState, { atMostMs: readyWithinMs, pollMs: readyPollMs, signal });
   if (state !== 'ready') {
-    const problem =
-      state === 'failed'
-        ? `ended ${maxStarts} times, with ${failedStarts.at(-1)}`
-        : `does not answer at ${health} within ${readyWithinMs / 1000} s`;
-    throw new EnvironmentError(
-      `the application "${command}" ${problem}; its last output:\n${program.lastOutput()}`,
-    );
+    const explain = (what: string) =>
+      explainFailedStart({
+        problem: `the application "${command}" ${what}`,
+        output: program.lastOutput(),
+        logFile,
+        access,
+      });
+    throw state === 'failed'
+      ? new StartError(explain(`exited ${maxStarts} times during startup (${failedStarts.at(-1)})`))
+      : new EnvironmentError(
+          explain(`did not return a success status at ${health} within ${readyWithinMs / 1000} s`),
+        );
   }
   isReady = true;
   const running = cleanUp.move();
@@ -79,7 +85,9 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
 /** @throws EnvironmentError if a program that should run already does not answer */
 export async function requireAnswer(health: string, signal: AbortSignal): Promise<void> {
   if (await waitUntil(() => answers(health, signal), { atMostMs: 3_000, pollMs: readyPollMs })) return;
-  throw new EnvironmentError(`your application does not answer at ${health} with a success status`);
+  throw new EnvironmentError(
+    `your application does not return a success status at ${health}; check that it is running`,
+  );
 }
 
 async function answers(url: string, signal: AbortSignal): Promise<boolean> {

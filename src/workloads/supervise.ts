@@ -21,7 +21,7 @@ export interface SuperviseOptions {
 }
 
 export interface Supervised extends AppInstance {
-  lastOutput(): string;
+  lastOutput(): readonly string[];
   /** Ends it for good. */
   close(): Promise<void>;
 }

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
+import { StartError } from '../../src/base/errors.ts';
 import { startClock } from '../../src/history/clock.ts';
 import type { Entry } from '../../src/history/entry.ts';
 import { startApp } from '../../src/workloads/app.ts';
@@ -61,7 +62,7 @@ test.concurrent('starts the application with the addresses of the brokers, calls
   expect(entries).toContainEqual(
     expect.objectContaining({
       kind: 'note',
-      what: 'the application ended (exit code 7), and was started again',
+      what: 'the application exited (exit code 7) and was restarted',
     }),
   );
   const calls = entries.filter((entry) => entry.type === 'operation');
@@ -72,7 +73,9 @@ test.concurrent('starts the application with the addresses of the brokers, calls
 test.concurrent('an application that does not start says why', async () => {
   const port = await freePort();
   await expect(start('echo no such table; exit 3', port).app).rejects.toThrow(
-    /"echo no such table; exit 3" ended 3 times, with exit code 3; its last output:\nno such table\n/,
+    new StartError(
+      `the application "echo no such table; exit 3" exited 3 times during startup (exit code 3)\nFrom its output: no such table\nLog: ${join(folder, `${port}.log`)}`,
+    ),
   );
 });
 
@@ -87,6 +90,6 @@ test.concurrent('an address that another program uses', async () => {
   const server = createServer((_, response) => response.end('ok')).listen(0, '127.0.0.1');
   await new Promise((done) => server.once('listening', done));
   const { port } = server.address() as AddressInfo;
-  await expect(start('true', port).app).rejects.toThrow(/another program answers at .* already/);
+  await expect(start('true', port).app).rejects.toThrow(/another program is already responding at /);
   server.close();
 });

@@ -2,7 +2,7 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explainError } from '../../base/defect.ts';
-import { causes, isDiskFull, UsageError } from '../../base/errors.ts';
+import { causes, isDiskFull, StartError, UsageError } from '../../base/errors.ts';
 import type { Driver } from '../../cluster/driver.ts';
 import { type Result, type Results, serializeSuite } from '../../results/results.ts';
 import { runFolder } from '../../results/run-folder.ts';
@@ -19,6 +19,8 @@ export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
   folder: string;
   /** Whether an inconclusive run is retried once. A run that was wrongly requested is not. */
   retry: boolean;
+  /** Whether the caller prints a summary with the reason of each run that could not start. */
+  hasSummary?: boolean | undefined;
   /** Results of the same plan from an interrupted suite. These runs are not executed again. */
   completed?: readonly Result[] | undefined;
   /** @returns why a run should be skipped, considering the results so far; undefined if it should not */
@@ -76,8 +78,13 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
       const run = await execute(each, suite, ownFolder, display, signal);
       return { ...description, outcome: run.outcome, tookMs: getTookMs(), run };
     } catch (error) {
-      reportFailure(error, ownFolder, display, signal);
-      const [cause] = causes(error);
+      const [cause, ...further] = causes(error);
+      // The usage error of a single run is thrown below.
+      const isPrintedLater =
+        cause instanceof UsageError ? planned.length === 1 : cause instanceof StartError && suite.hasSummary;
+      if (!isPrintedLater || further.length > 0 || signal.aborted)
+        reportFailure(error, ownFolder, display, signal);
+      if (cause instanceof StartError) invalid.add(each);
       if (cause instanceof UsageError) {
         usageError ??= cause;
         invalid.add(each);

@@ -1,11 +1,12 @@
 /** The processes of a pipeline's application. */
 import { writeClientFiles } from '../../access/client-files.ts';
-import { EnvironmentError } from '../../base/errors.ts';
+import { StartError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../cluster/access.ts';
 import type { AppInstance, PipelineControl } from '../../cluster/pipeline-control.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import { listForeignGroups } from '../../kafka/foreign-clients.ts';
+import { explainFailedStart } from '../start-failure.ts';
 import { type Supervised, supervise } from '../supervise.ts';
 
 interface InstancesOptions {
@@ -22,11 +23,12 @@ interface InstancesOptions {
 }
 
 export interface Instances extends Pick<PipelineControl, 'instances' | 'join'> {
-  /** @throws EnvironmentError if the first instance ends again and again */
+  /** @throws StartError if the first instance exits again and again */
   requireStarting(): void;
   /** Starts the other instances, when the first one works. */
   startOthers(): Promise<void>;
-  lastOutput(): string;
+  /** Adds to a problem what the output of the first instance says about it. */
+  explain(problem: string): string;
   close(): Promise<void>;
 }
 
@@ -36,8 +38,8 @@ const joinWithinMs = 60_000;
 
 /** Starts the first instance. */
 export function startInstances(options: InstancesOptions): Instances {
-  const { command, count, admin, logFileOf, onRestart, note, signal } = options;
-  const files = writeClientFiles(options.access);
+  const { command, count, access, admin, logFileOf, onRestart, note, signal } = options;
+  const files = writeClientFiles(access);
   const instances: Supervised[] = [];
   const endings: string[] = [];
   const add = () => {
@@ -62,23 +64,26 @@ export function startInstances(options: InstancesOptions): Instances {
     start();
     const hasJoined = async () => signal.aborted || (await listMembers()).some((id) => !before.has(id));
     if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 })))
-      note('no consumer group got a new member when an instance started, so it may have had no work');
+      note(
+        'no consumer group gained a member when an instance of the application started, so that instance may have been idle',
+      );
   };
-  const lastOutput = () => `the last output of "${command}":\n${instances[0]!.lastOutput()}`;
+  const explain = (problem: string) =>
+    explainFailedStart({ problem, output: instances[0]!.lastOutput(), logFile: logFileOf?.(1), access });
   add();
   return {
     instances,
     join: (instance: AppInstance) => join(instance.start),
     requireStarting() {
       if (endings.length < maxStarts) return;
-      throw new EnvironmentError(
-        `the application ended ${maxStarts} times, with ${endings.at(-1)}; ${lastOutput()}`,
+      throw new StartError(
+        explain(`the application "${command}" exited ${maxStarts} times during startup (${endings.at(-1)})`),
       );
     },
     async startOthers() {
       while (instances.length < count) await join(add);
     },
-    lastOutput,
+    explain,
     async close() {
       await Promise.all(instances.map((instance) => instance.close()));
       files[Symbol.dispose]();

@@ -42,7 +42,7 @@ export async function requireFlowing(parts: PipelineParts): Promise<void> {
   if (await untilFlowing(parts, atMostMs, requireStarting)) return await outputs.followNewPartitions();
   requireReadable(unreadable.count);
   const problem = explainSilence(parts, `within ${formatDuration(atMostMs)}`);
-  throw new EnvironmentError(app === undefined ? problem : `${problem}; ${app.lastOutput()}`);
+  throw new EnvironmentError(app?.explain(problem) ?? problem);
 }
 
 function explainSilence({ inputs, outputs, progress, format }: PipelineParts, within: string): string {

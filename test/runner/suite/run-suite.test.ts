@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
+import { EnvironmentError, StartError, UsageError } from '../../../src/base/errors.ts';
 import { defaultSizes } from '../../../src/cluster/mode.ts';
 import type { Result } from '../../../src/results/results.ts';
 import type { Run } from '../../../src/results/run-json.ts';
@@ -37,17 +37,18 @@ type Ending = Run['outcome'] | Error;
 interface Changes extends Partial<Omit<Suite, 'planned'>> {
   parallel?: number;
   signal?: AbortSignal;
+  /** Gets the printed lines, also if the suite throws. */
+  said?: string[];
 }
 
 /** Runs the plan. `endings` has the results of each attempt; by default, a run passes. */
 async function suite(
   planned: Planned[],
   endings: Record<string, Ending[]>,
-  { parallel = 1, signal = new AbortController().signal, ...changes }: Changes = {},
+  { parallel = 1, signal = new AbortController().signal, said = [], ...changes }: Changes = {},
   before: (name: string) => Promise<void> | void = () => {},
 ) {
   const stored: number[] = [];
-  const said: string[] = [];
   const made: string[] = [];
   vi.mocked(runExperiment).mockImplementation(async (_, { experiment: { name } }) => {
     const attempt = made.filter((each) => each.startsWith(name)).length + 1;
@@ -168,6 +169,18 @@ describe('a suite', () => {
     const { results, said } = await suite(planned('a'), { a: [error] }, { retry: false });
     expect(results[0]!.reason).toBe('does not boot');
     expect(said).toEqual(['ended without a result: does not boot', 'cannot remove']);
+  });
+
+  test('does not print an error that is printed later, and does not retry an application that cannot start', async () => {
+    const endings = { a: [new StartError('it crashed')] };
+    const summarized = await suite(planned('a'), endings, { hasSummary: true });
+    expect(summarized).toMatchObject({ said: [], results: [{ reason: 'it crashed' }] });
+    expect((await suite(planned('a'), endings)).said).toEqual([expect.stringContaining('it crashed')]);
+
+    const said: string[] = [];
+    const refused = suite(planned('a'), { a: [new UsageError('it filters')] }, { said });
+    await expect(refused).rejects.toThrow('it filters');
+    expect(said).toEqual([]);
   });
 
   test('throws a usage error only if every run was refused', async () => {
