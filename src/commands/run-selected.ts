@@ -73,6 +73,7 @@ export async function runSelected(
     shard,
     retry: retry && !keep,
     keep,
+    hasSummary: true,
   });
 
   const { results, ...about } = ended.suite;
@@ -115,7 +116,9 @@ async function planRuns(
   const { suite, repeat, parallel = 1 } = request;
   const { running, modes } = cluster;
   const changeWorkload = await readWorkloadFlags(request);
-  const changed = selected.experiments.map((each) => change(changeWorkload(each)));
+  const changed = selected.experiments.map((each) =>
+    limitAppOutage(change(changeWorkload(each)), request.maxOutage),
+  );
   const experiments = running === undefined ? changed : selectFit(changed, running, { suite, say });
   const fitting = plan(experiments, cluster, {
     useOwnModes: request.mode === undefined,
@@ -136,6 +139,15 @@ async function planRuns(
     throw new UsageError('--app has one address, so its runs cannot be parallel; remove --parallel');
   }
   return { runs, shard };
+}
+
+/** @throws UsageError if the experiment has no application */
+function limitAppOutage(experiment: Experiment, atMost: number | undefined): Experiment {
+  if (atMost === undefined) return experiment;
+  if (experiment.workload.app === undefined)
+    throw new UsageError('--max-outage limits the outage of your application; add --app and --app-health');
+  const limit = { name: "the application's longest outage", measure: 'app.longestMs', atMost } as const;
+  return { ...experiment, expectations: [...experiment.expectations, limit] };
 }
 
 function readAlerts({ alerts, cluster, clusters }: Request<'run'>): RuleFile[] | undefined {

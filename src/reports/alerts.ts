@@ -54,12 +54,12 @@ export const findUnnoticed = (results: readonly Result[]) =>
 export function findGateObstacle(results: readonly Result[]): string | undefined {
   const noticeable = listRuns(results).filter(isNoticeable);
   if (noticeable.length === 0) {
-    return `no failure stopped writes for ${formatLongDuration(noticeableOutageMs)}, so --gate is inconclusive; cause more failures with --suite nightly`;
+    return `no failure made writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, so --gate is inconclusive; use --suite nightly to test more failures`;
   }
   const unknown = noticeable.filter(({ alerts }) => alerts === null).map(nameRun);
   return unknown.length === 0
     ? undefined
-    : `the alerts are unknown of ${unknown.join(', ')}, so --gate is inconclusive`;
+    : `the alerts could not be evaluated for ${unknown.join(', ')}, so --gate is inconclusive`;
 }
 
 /** Failures, each with its repeats and the alerts that noticed it, the longest outage first. */
@@ -90,7 +90,7 @@ function formatTimes(found: readonly Alert[]): string {
 const aboutMatrix = {
   title: 'Alerts by failure',
   notes: [
-    'When each alert fired, since the failure. In parentheses: when it would have fired if the failure had lasted.',
+    'The time from the failure until each alert fired. A time in parentheses means that the alert was still pending, and would have fired then if the failure had lasted.',
   ],
 };
 
@@ -110,12 +110,15 @@ export function alertTables(results: readonly Result[]): Table[] {
   return [...(failures.length < 2 ? [] : [matrix]), ...listProblems(results)];
 }
 
-/** "18.4 s; first alert after 62.0 s", "32.0 s and 1,041 records lost; no alert". */
+/** "18.4 s; the first alert would have fired after 62.0 s", "32.0 s and 1,041 records lost; no alert". */
 function describeSilence(run: JudgedRun): string {
   const { lost } = run.safety;
   const firstMs = getFirstAlertMs(run);
   const loss = lost ? ` and ${pluralize(lost, 'record')} lost` : '';
-  const first = firstMs === undefined ? 'no alert' : `first alert after ${formatLongDuration(firstMs)}`;
+  const first =
+    firstMs === undefined
+      ? 'no alert'
+      : `the first alert would have fired after ${formatLongDuration(firstMs)}`;
   return `${formatLongDuration(run.produce.longestMs!)}${loss}; ${first}`;
 }
 
@@ -134,7 +137,7 @@ function listProblems(results: readonly Result[]): Table[] {
     {
       title: `Writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, and no alert fired`,
       notes: [
-        `An alert fired in ${noticeable.filter(hasFired).length} of ${pluralize(noticeable.length, 'such failure')}. In the others, writes were back before: the table says when the first alert would have come. Yours come later, if Prometheus reads your nodes less often or groups alerts.`,
+        `An alert fired in ${noticeable.filter(hasFired).length} of ${pluralize(noticeable.length, 'failure')} with an outage this long. In the failures below, writes recovered before any alert fired. Your own alerts arrive later than shown here if your Prometheus scrapes less often or your alerts are grouped.`,
       ],
       heads: ['failure', 'writes unavailable'],
       rows: findSilent(results).map((run) => [nameRun(run), describeSilence(run)]),
@@ -149,7 +152,7 @@ function listProblems(results: readonly Result[]): Table[] {
     },
     {
       title: 'Alerts without data',
-      heads: ['alert', 'missing'],
+      heads: ['alert', 'missing metrics'],
       // A rule for ZooKeeper has no data with KRaft, and is still right.
       rows: alerts
         .filter(([, rules]) => rules.every(({ state }) => state === 'no data'))

@@ -21,11 +21,11 @@ export function introduceChange(run: Run, change: MeasuredChange): Row[] {
   return [
     ...describeSuccess(run, change),
     ...labelRows('What to do', advice),
-    ...labelRows('Take note', [...notes, ...describeWaitingGroups(run, change)]),
+    ...labelRows('Note', [...notes, ...describeWaitingGroups(run, change)]),
     ...labelRows('Not checked', gaps),
     command === null
       ? ['Watched', took[0] ?? 'until it was interrupted']
-      : ['Command', `${command} (${[...took, ...status].join(', ') || 'not ended'})`],
+      : ['Command', `${command} (${[...took, ...status].join(', ') || 'still running'})`],
   ];
 }
 
@@ -34,8 +34,8 @@ function describeSuccess({ decision }: Run, { command, maxOutageMs }: MeasuredCh
   if (decision?.verdict !== 'go' && decision?.verdict !== 'no change') return [];
   const gaps = describeGaps(decision.notChecked);
   if (decision.verdict === 'no change') {
-    const question = command === null ? '' : '; does the command wait until its work is done?';
-    const nothing = `Kafka shows no restart, no new leader and no difference${question}`;
+    const question = command === null ? '' : '; check that the command waits until its work is done';
+    const nothing = `no broker restarted, no leader changed, and the cluster is the same as before${question}`;
     return labelRows('No change', [...gaps.map((text) => `but ${text}`), nothing]);
   }
   // Without a limit, nobody has asked whether to go on.
@@ -57,7 +57,7 @@ function describeWaitingGroups(run: Run, { maxOutageMs }: MeasuredChange): strin
     .filter(([, { longestMs }]) => (longestMs ?? 0) > (maxOutageMs ?? Infinity))
     .map(
       ([client, { longestMs }]) =>
-        `a ${client} group waited for ${formatDuration(longestMs!)}, so test your own consumers`,
+        `a ${client} consumer group received no records for ${formatDuration(longestMs!)}; check how your own consumers behave`,
     );
 }
 
@@ -69,11 +69,11 @@ export function describeDifferences({ inventory }: Run, { changed: all, incident
   const changed = all.filter((text) => !incidental.includes(text));
   const others =
     incidental.length > 1
-      ? [`${incidental.length} everyday differences, such as "${incidental[0]}"`]
+      ? [`${incidental.length} routine differences, such as "${incidental[0]}"`]
       : incidental;
   const more = changed.length - mostDifferences;
   const shown = more > 1 ? [...changed.slice(0, mostDifferences), `and ${more} more`] : changed;
-  return [['Compared', inventory.compared], ...labelRows('Different', [...shown, ...others])];
+  return [['Compared', inventory.compared], ...labelRows('Differences', [...shown, ...others])];
 }
 
 interface Absence {
@@ -106,7 +106,7 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
     change.happenings.some(
       ({ what, atMs }) => what === wanted && atMs > fromMs && atMs < toMs + seenWithinMs,
     );
-  if (has('silent')) return 'no broker answered: all were down, or the network to them';
+  if (has('silent')) return 'no broker responded: all brokers were down or unreachable';
   const away = listAbsences(change).filter((each) => each.fromMs < toMs + seenWithinMs && each.toMs > fromMs);
   const dead = away.filter(
     (each) => !ongoing && each.fromMs > fromMs + shortestSessionMs && each.fromMs > toMs - electedWithinMs,
@@ -118,10 +118,11 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
     return `until ${hasElected ? 'a new controller' : 'the cluster'} declared ${name(dead)} dead`;
   // In a controlled shutdown, a broker leaves after its leaders have moved.
   const gone = away.filter((each) => each.fromMs < toMs);
-  if (gone.length > 0) return `while the cluster was without ${name(gone)}`;
-  if (has('leaders-moved')) return 'while leaders moved';
+  if (gone.length > 0)
+    return `while ${name(gone)} ${new Set(gone.map(({ broker }) => broker)).size > 1 ? 'were' : 'was'} out of the cluster`;
+  if (has('leaders-moved')) return 'while partition leaders changed';
   if (has('out-of-sync')) return 'while a replica fell out of sync';
-  return 'metadata shows no cause: a broker was slow or frozen, or the network to it';
+  return 'the metadata shows no cause; a broker was slow, frozen or unreachable';
 }
 
 export function describeHappening(
@@ -133,9 +134,9 @@ export function describeHappening(
     mark: `mark: ${text}`,
     left: `${name} left the cluster`,
     joined: awayMs === undefined ? `${name} joined` : `${name} is back after ${formatDuration(awayMs)}`,
-    moved: `${name} has another address`,
-    silent: 'no broker answers',
-    answering: 'a broker answers again',
+    moved: `${name} has a new address`,
+    silent: 'no broker responds',
+    answering: 'a broker responds again',
     'leaders-moved': `new leader for ${pluralize(partitions, 'partition')}`,
     'out-of-sync': 'replicas out of sync',
     'in-sync': 'all replicas in sync',

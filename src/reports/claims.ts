@@ -48,8 +48,8 @@ export function claimsMd(decided: readonly DecidedClaim[]): string {
 
 ${[...counts].map(([verdict, { length }]) => `${length} ${verdict}`).join(', ')}.
 
-A verdict needs at least ${minRuns} runs in each mode. A claim is *confirmed* if all runs confirm it, *refuted* if none does, and *mixed* if runs or modes differ. If a claim has several parts, all of them have to be confirmed, and one refuted part refutes it. If it may still be true elsewhere, such as in a large cluster, it is *inconclusive* instead of refuted.
-"Measured" is the median with its 95 % confidence interval; with fewer than six runs, the interval has all values.
+A verdict needs at least ${minRuns} runs in each mode. A claim is *confirmed* if all runs confirm it, *refuted* if none does, and *mixed* if runs or modes differ. A claim with several parts is confirmed only if every part is confirmed, and is refuted if any part is refuted. A claim that may still be true under other conditions, such as in a large cluster, is *inconclusive* instead of refuted.
+"Measured" is the median with its 95 % confidence interval; with fewer than six runs, the interval goes from the minimum to the maximum.
 
 ${markdownTable({ heads: ['claim', 'statement', 'expected', 'measured', 'verdict'], rows })}
 `;

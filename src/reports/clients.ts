@@ -39,7 +39,7 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
   const resolutionMs = Math.max(
     ...runs.flatMap(({ clients }) => Object.values(clients).map((each) => each.produce.thresholdMs)),
   );
-  const note = `The longest outage: medians of ${Math.min(...failures.map(([, each]) => each.length))} or more runs. ${none} is none over ${formatDuration(resolutionMs)}.`;
+  const note = `The longest outage in a run, as the median of ${Math.min(...failures.map(([, each]) => each.length))} or more runs. "${none}" means no outage longer than ${formatDuration(resolutionMs)}. The "cluster" column is measured by the probe.`;
   return [
     {
       title: `Writes unavailable, ${cluster}`,
@@ -53,7 +53,7 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
     },
     {
       title: `Consumer groups waited, ${cluster}`,
-      notes: ['While records were in the log that the group had not received.'],
+      notes: ['The longest time in which a group received nothing although unread records were in the log.'],
       heads: ['', 'cluster', ...groups],
       rows: failures.map(([failure, runs]) => [
         failure,

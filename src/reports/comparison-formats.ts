@@ -48,7 +48,7 @@ export function formatP(p: number | null): string {
   return p < 0.0001 ? '< 0.0001' : String(Number(p.toPrecision(2)));
 }
 
-/** "worse", "inconclusive: may be chance", "no difference: within ± 840 ms". The p value is the reason of a plain "worse". */
+/** "worse", "inconclusive: may be due to chance", "no difference: within ± 840 ms". The p value is the reason of a plain "worse". */
 export function formatVerdict(comparison: JudgedComparison, neededRuns: number): string {
   const { verdict, doubt, isSame, margin, measure, base, head, adjustedP } = comparison;
   const bound = formatValue(margin, measure);
@@ -60,17 +60,17 @@ export function formatVerdict(comparison: JudgedComparison, neededRuns: number):
   }
   const reasons = {
     'too few runs': `${formatSizes(base.values.length, head.values.length)}, each side needs at least ${neededRuns}`,
-    'may be chance': 'may be chance',
-    'may be too small': `may be smaller than ${bound}`,
+    'may be chance': 'may be due to chance',
+    'may be too small': `the difference may be smaller than ${bound}`,
     ongoing: 'the outage was ongoing at the end of a run',
     'machine stalled': 'the test machine stalled and may have missed a longer outage',
   };
   return `${verdict}: ${reasons[doubt]}`;
 }
 
-/** "1 run against 1". */
+/** "1 run vs. 1". */
 export function formatSizes(base: number, head: number): string {
-  return `${pluralize(base, 'run')} against ${formatCount(head)}`;
+  return `${pluralize(base, 'run')} vs. ${formatCount(head)}`;
 }
 
 /** "312 comparisons need at least 8 runs on each side". */
@@ -96,6 +96,6 @@ export function explainDiffering(differing: ComparedFolders['differing']): strin
   if (first === undefined) return undefined;
   const [was, is] = [getPatienceMs(first.base), getPatienceMs(first.head)];
   const older = is === defaultProbeTimeoutMs ? 'BASE' : 'HEAD';
-  const cells = `${pluralize(differing.length, 'cell')} ${differing.length === 1 ? 'is' : 'are'}`;
-  return `${cells} not compared: the probe gave up an attempt after ${formatDuration(was)} in BASE and after ${formatDuration(is)} in HEAD, and a patient client sees longer outages. Run ${older} again to compare them.`;
+  const cells = `${pluralize(differing.length, 'experiment')} ${differing.length === 1 ? 'is' : 'are'}`;
+  return `${cells} not compared: the probe timeout was ${formatDuration(was)} in BASE and ${formatDuration(is)} in HEAD, and a longer timeout results in longer outages. Run ${older} again to compare them.`;
 }

@@ -35,7 +35,7 @@ export function reportSections(compared: ComparedFolders, all: boolean, isBrief 
   );
   const footer = [
     hidden.length > 0 &&
-      `${pluralize(hidden.length, 'cell')} without changes: ${countVerdicts(hidden.flatMap(({ comparisons }) => comparisons))} (--all shows them)`,
+      `${pluralize(hidden.length, 'experiment')} without changes: ${countVerdicts(hidden.flatMap(({ comparisons }) => comparisons))} (--all shows them)`,
     describeTooFewRuns(compared),
     onlyBase !== '' && `only in BASE: ${onlyBase}`,
     onlyHead !== '' && `only in HEAD: ${onlyHead}`,
@@ -62,8 +62,10 @@ function describeFolders(
     `HEAD: ${describeSide(head)}`,
     ...(notCompared === undefined ? [] : [notCompared]),
     ...describeDifferences(cells, all),
-    `${pluralize(cells.length, 'cell')} (experiment × mode), ${pluralize(comparisons.length, 'comparison')}: ${countVerdicts(comparisons) || 'nothing to compare'}`,
-    ...(tests === 0 || isBrief ? [] : [`p values are corrected for ${pluralize(tests, 'test')}`]),
+    `${pluralize(cells.length, 'experiment')} (counted per mode), ${pluralize(comparisons.length, 'comparison')}: ${countVerdicts(comparisons) || 'nothing to compare'}`,
+    ...(tests === 0 || isBrief
+      ? []
+      : [`p-values are adjusted for multiple testing (${pluralize(tests, 'test')})`]),
   ];
 }
 
@@ -84,7 +86,7 @@ function describeDifferences(cells: readonly ComparedCell[], all: boolean): stri
   return [...byExtent]
     .sort(([one], [other]) => other - one)
     .map(([extent, differences]) => {
-      const where = extent === cells.length ? '' : ` in ${pluralize(extent, 'cell')}`;
+      const where = extent === cells.length ? '' : ` in ${pluralize(extent, 'experiment')}`;
       return `changed${where}: ${formatList(differences, '; ', all)}`;
     });
 }
@@ -110,11 +112,11 @@ function expectationSection(cells: readonly ComparedCell[]): Table {
       cellName(cell),
       failure.name,
       `${failure.runs} of ${pluralize(cell.head.length, 'run')}`,
-      certain.includes(failure) ? 'worse' : 'may be chance',
+      certain.includes(failure) ? 'worse' : 'may be due to chance',
     ]);
   });
   return {
-    title: 'Expectations failed only in HEAD',
+    title: 'Expectations that failed only in HEAD',
     heads: ['', 'expectation', 'failed in HEAD', ''],
     rows,
   };
@@ -127,9 +129,17 @@ function overallSection({ overall }: ComparedFolders, isBrief: boolean): Table {
     formatMedianDifference(difference, measure, !isBrief),
     verdict,
   ]);
-  const heads = ['', 'experiments', `median difference${isBrief ? '' : ' (95 %)'}`, ''];
+  const heads = ['', 'experiments', `median difference${isBrief ? '' : ' (95 % CI)'}`, ''];
   return { title: 'All experiments together', heads, rows };
 }
+
+const briefDoubts: Record<NonNullable<JudgedComparison['doubt']>, string> = {
+  'too few runs': 'too few runs',
+  'may be chance': 'not significant',
+  'may be too small': 'may be negligible',
+  ongoing: 'outage did not end',
+  'machine stalled': 'machine stalled',
+};
 
 function cellSection(
   { cell, comparisons, differences }: ComparedCell,
@@ -141,7 +151,7 @@ function cellSection(
   return {
     title: `${cellName(cell)}, ${formatSizes(cell.base.length, cell.head.length)}`,
     notes: own.length === 0 ? [] : [`changed: ${formatList(own, '; ', false)}`],
-    heads: ['', 'BASE', 'HEAD', ...(isBrief ? ['difference', ''] : ['difference (95 %)', 'p', ''])],
+    heads: ['', 'BASE', 'HEAD', ...(isBrief ? ['difference', ''] : ['difference (95 % CI)', 'p', ''])],
     rows: comparisons.toSorted(worstFirst).map((each) => {
       const { measure, base, head, adjustedP, verdict, doubt } = each;
       return [
@@ -149,7 +159,7 @@ function cellSection(
         formatMedian(base, measure),
         formatMedian(head, measure),
         ...(isBrief
-          ? [formatDifference(each, false), doubt ?? verdict]
+          ? [formatDifference(each, false), doubt === undefined ? verdict : briefDoubts[doubt]]
           : [formatDifference(each), formatP(adjustedP), formatVerdict(each, neededRuns)]),
       ];
     }),
@@ -233,5 +243,5 @@ export function reportInMarkdown(tables: readonly Table[]): string {
       rows.length === 0 ? '' : markdownTable({ heads, rows: signed }),
     ];
   });
-  return `${['# HEAD against BASE', ...parts.filter((part) => part !== '')].join('\n\n')}\n`;
+  return `${['# HEAD compared with BASE', ...parts.filter((part) => part !== '')].join('\n\n')}\n`;
 }

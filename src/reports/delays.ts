@@ -1,4 +1,4 @@
-/** Whose seconds were these? The outages that lasted longer for a client than for the cluster, in words. */
+/** Why was my client slower than Kafka? The outages that lasted longer for a client than for the cluster, in words. */
 import type { Delay, DelayCause, DelayPart } from '../history/measures/delays.ts';
 import type { Run } from '../results/run-json.ts';
 import { findFaultsOf } from '../results/several-faults.ts';
@@ -7,18 +7,18 @@ import { formatRows, type Row } from './rows.ts';
 import { nameTimeOfFaults } from './run-names.ts';
 
 const phrases: Record<DelayCause, string> = {
-  detection: 'until the cluster declared the broker dead',
-  election: 'until the partition had a new leader that served',
-  cluster: 'in which the cluster did not serve',
-  cut: 'cut off by the fault',
-  coordinator: 'until its group had a new coordinator',
-  answer: 'waiting for the answer of a dead broker',
-  retries: 'pausing between retries',
-  'idle-fetch': 'waiting for the end of an empty fetch before it asked the new leader',
-  metadata: 'sending to the old leader, because of old metadata',
-  session: 'waiting for the session of its old member',
-  rebalancing: 'rebalancing its group',
-  silence: 'in which it asked Kafka nothing',
+  detection: 'waiting for the cluster to declare the broker dead',
+  election: 'waiting for a new partition leader',
+  cluster: 'waiting for the cluster to become available',
+  cut: 'disconnected by the fault',
+  coordinator: 'waiting for a new group coordinator',
+  answer: 'waiting for a broker that did not respond',
+  retries: 'backing off between retries',
+  'idle-fetch': 'waiting for an empty fetch to return before it switched to the new leader',
+  metadata: 'sending requests to the old leader because of stale metadata',
+  session: 'waiting for the session of a former group member to expire',
+  rebalancing: 'waiting for a group rebalance',
+  silence: 'not sending any requests to Kafka',
   unknown: 'unexplained',
 };
 
@@ -52,11 +52,11 @@ const findLongest = (delay: Delay): DelayPart | undefined =>
 
 function blame(longest: DelayPart | undefined): string {
   if (longest?.cause === 'silence') {
-    return 'Most of the difference to the cluster was time in which your application asked Kafka nothing.';
+    return 'For most of the extra time, your application sent no requests to Kafka.';
   }
   return longest?.setting == null
-    ? 'The evidence does not suffice to blame a setting.'
-    : `Most of the difference to the cluster was because of ${longest.setting}.`;
+    ? 'There is not enough evidence to attribute the extra time to a setting.'
+    : `Most of the extra time was caused by ${longest.setting}.`;
 }
 
 /** The longest part of the client's own time, if a setting decides it; undefined if no setting is to blame. */
@@ -75,11 +75,12 @@ function nameClient({ client, does }: Pick<Delay, 'client' | 'does'>): string {
 
 function describeCause({ cause, setting, value, isLogged }: DelayPart, { does }: Delay): string {
   if (setting === null) return phrases[cause];
-  if (isLogged) return `${phrases[cause]} (${setting}${value === null ? '' : `=${value}`}, by its log)`;
+  if (isLogged)
+    return `${phrases[cause]} (${setting}${value === null ? '' : `=${value}`}, according to its log)`;
   return `${phrases[cause]} (${setting}=${value}${does === 'serves' ? ' by default' : ''})`;
 }
 
-/** "java 20.9 s longer than the cluster: 20.9 s waiting for the answer of a dead broker (request.timeout.ms=30000)". */
+/** "java was unavailable 20.9 s longer than the cluster: 20.9 s waiting for a broker that did not respond (request.timeout.ms=30000)". */
 export function describeDelays({ delays, ...run }: Pick<Run, 'delays'> & Explainable): string[] {
   return delays.map((delay) => {
     const own = sumOwnParts(delay);
@@ -87,7 +88,7 @@ export function describeDelays({ delays, ...run }: Pick<Run, 'delays'> & Explain
     const atLeast = delay.toMs === null ? 'at least ' : '';
     const { faults = [], phases = [] } = run;
     const when = faults.length > 1 ? `${nameTimeOfFaults(findFaultsOf({ faults, phases }, delay))}: ` : '';
-    const longer = `${when}${nameClient(delay)} ${atLeast}${formatDuration(getOwnMs(delay))} longer than the cluster`;
+    const longer = `${when}${nameClient(delay)} was unavailable ${atLeast}${formatDuration(getOwnMs(delay))} longer than the cluster`;
     if (own.every(isUnexplained)) return `${longer}, ${describeUnknown(run)}`;
     return own.length === 1
       ? `${longer}, ${describeCause(own[0]!, delay)}`
@@ -102,7 +103,7 @@ export function summarizeDelays(run: Run): string[] {
     const [only, ...others] = sumOwnParts(delay);
     const isInTable = isOfKafkajsGroup(delay) && run.faults.length === 1;
     if (!isInTable || only === undefined || others.length > 0) return text;
-    return `${nameClient(delay)}, ${isUnexplained(only) ? describeUnknown(run) : describeCause(only, delay)}`;
+    return `${nameClient(delay)} was ${isUnexplained(only) ? `delayed ${describeUnknown(run)}` : describeCause(only, delay)}`;
   });
 }
 
@@ -114,20 +115,20 @@ type Explainable = Partial<Pick<Run, 'change' | 'faults' | 'phases'>> & {
 
 /** `watch` has no --explain, because that needs the logs of the brokers. */
 const describeUnknown = ({ workload, change }: Explainable): string =>
-  `for an unknown reason${workload?.requestLog || change ? '' : '; --explain looks for it'}`;
+  `for an unknown reason${workload?.requestLog || change ? '' : '; --explain can find the cause'}`;
 
-/** The answer to "Whose seconds were these?": a line for each part of an outage. */
+/** The answer to "Why was my client slower than Kafka?": a line for each part of an outage. */
 export function formatDivision(delay: Delay | undefined): string {
   if (delay === undefined) {
     return wrapParagraph(
-      'No client was noticeably slower than the cluster, so no setting of a client is to blame.',
+      'No client was noticeably slower than the cluster, so no client setting caused a delay.',
     );
   }
   const { parts } = delay;
   const total = formatDuration(getTotalMs(parts));
   const longest = findLongest(delay);
   return [
-    wrapParagraph(`Whose seconds were these? The outage of ${nameClient(delay)} lasted ${total}:`),
+    wrapParagraph(`Why was my client slower than Kafka? The outage of ${nameClient(delay)} lasted ${total}:`),
     formatRows(parts.map((part): Row => [formatDuration(part.ms), describeCause(part, delay)])),
     wrapParagraph(blame(longest)),
   ].join('\n\n');
@@ -163,7 +164,9 @@ export function describeProof({ delay, culprit, otherValue, measuredMs }: Proof)
       [`${setting}=${otherValue}`, `${measured} (predicted: ${formatDuration(predictedMs)})`],
     ]),
     wrapParagraph(
-      isProven ? `${setting} was to blame.` : `${setting} alone does not explain it: another cause remains.`,
+      isProven
+        ? `This confirms that ${setting} caused the delay.`
+        : `${setting} alone does not explain the delay, so there is another cause.`,
     ),
   ].join('\n\n');
 }

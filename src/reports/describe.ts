@@ -7,11 +7,11 @@ import { formatLongDuration, pluralize } from '../text/words.ts';
 import { brokerName, type WithNodes } from './run-names.ts';
 
 const actionPhrases: Record<Run['actions'][number]['what'], string> = {
-  command: 'a command was run',
-  'create-topics': 'topics created',
-  'churn-topics': 'topics created and deleted',
-  roll: 'nodes upgraded',
-  finalize: 'features upgraded',
+  command: 'ran a command',
+  'create-topics': 'created topics',
+  'churn-topics': 'created and deleted topics',
+  roll: 'upgraded the nodes',
+  finalize: 'upgraded the features',
   migrate: 'migrated',
   replace: 'replaced a dead node',
   revert: 'rolled back',
@@ -21,7 +21,7 @@ const actionPhrases: Record<Run['actions'][number]['what'], string> = {
 export function describeActions({ actions, trials }: Pick<Run, 'actions' | 'trials'>): string | undefined {
   const phrases = [
     ...new Set(actions.map(({ what }) => actionPhrases[what])),
-    ...(trials === null ? [] : [`${trials.made} tried`]),
+    ...(trials === null ? [] : [`ran ${pluralize(trials.made, 'check')}`]),
   ];
   return phrases.length === 0 ? undefined : phrases.join(', ');
 }
@@ -42,14 +42,14 @@ export function describeServerLoad({ heap, ensemble }: Pick<Run, 'heap' | 'ensem
 }
 
 function describeHeap({ node, liveBytes, grownBytes }: NonNullable<Run['heap']>): string {
-  const growth = grownBytes === null ? '' : `, ${formatMegabytes(grownBytes)} more than at first`;
+  const growth = grownBytes === null ? '' : `, ${formatMegabytes(grownBytes)} more than at the start`;
   return `live heap of ${node}: ${formatMegabytes(liveBytes)}${growth}`;
 }
 
 function describeEnsemble({ first, last }: NonNullable<Run['ensemble']>): string {
   const describe = ({ writesPerSecond, processors }: typeof first) =>
     `${writesPerSecond ?? 'unknown'} writes/s with ${processors ?? 'unknown'} CPUs`;
-  return `ZooKeeper ensemble: ${describe(first)} at first, ${describe(last)} at the end`;
+  return `ZooKeeper ensemble: ${describe(first)} at the start, ${describe(last)} at the end`;
 }
 
 /** "52.3 MB". */
@@ -97,7 +97,7 @@ export function describeAlerts({ alerts, faults }: Pick<Run, 'alerts' | 'faults'
   const hasTimes = select('fired').length + select('pending').length > 0;
   return [
     ...(texts.length === 0 ? [`none of ${pluralize(alerts.rules.length, 'alert')} fired`] : texts),
-    ...(hasTimes && faults.length > 1 ? ['times since fault 1'] : []),
+    ...(hasTimes && faults.length > 1 ? ['times are measured from fault 1'] : []),
     ...(withoutData === 0 ? [] : [`${pluralize(withoutData, 'alert')} without data`]),
   ].join('; ');
 }

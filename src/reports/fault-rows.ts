@@ -21,8 +21,8 @@ const faultVerbs: Record<string, string> = {
   'stop-app': 'shut down',
   latency: 'delayed',
   'lose-metadata': 'deleted the metadata log of',
-  'out-of-memory': 'ran out of memory:',
-  'packet-loss': 'lost packets of',
+  'out-of-memory': 'caused an out-of-memory error in',
+  'packet-loss': 'dropped packets of',
   partition: 'partitioned',
   pause: 'paused',
   reassign: 'reassigned a partition',
@@ -50,7 +50,7 @@ export function listFaultRows({ faults }: Pick<Run, 'faults'>): Row[] {
   }
   if (groups.length > maxRows) {
     const { first } = groups[maxRows - 1]!;
-    groups.splice(maxRows - 1, Infinity, { first, last: faults.length, text: '--verbose lists them' });
+    groups.splice(maxRows - 1, Infinity, { first, last: faults.length, text: 'use --verbose to list them' });
   }
   return groups.map(({ text, ...range }) => [`F${nameFaults(range).slice(1)}`, text]);
 }

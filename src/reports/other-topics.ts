@@ -14,7 +14,7 @@ export function describeOtherTopics({ otherTopics, change }: Pick<Run, 'otherTop
     return [
       [
         'Other topics',
-        texts.join('; ') || `${pluralize(otherTopics.partitions, 'partition')} in sync all the time`,
+        texts.join('; ') || `${pluralize(otherTopics.partitions, 'partition')} stayed in sync`,
       ],
     ];
   }
@@ -25,9 +25,9 @@ export function describeOtherTopics({ otherTopics, change }: Pick<Run, 'otherTop
   const lags = describeLags(otherTopics.groups.filter(({ lastLag = 0, longestLag }) => lastLag < longestLag));
   const topics = [
     describeOutages(otherTopics),
-    ...(broken === '' ? [] : [`${broken} could not be written before the change either`]),
+    ...(broken === '' ? [] : [`${broken} already rejected writes before the change`]),
     ...(resolutionMs > exactResolutionMs
-      ? [`polled every ${formatDuration(resolutionMs)}, so a shorter time without a leader can be missed`]
+      ? [`polled every ${formatDuration(resolutionMs)}, so shorter periods without a leader can be missed`]
       : []),
   ];
   return [...labelRows('Your topics', topics), ...labelRows('Your groups', lags)];
@@ -37,7 +37,7 @@ const mostTopics = 4;
 /** Shorter waits are within the time that polling takes. */
 const shortestWaitMs = 500;
 
-/** "no writes to orders (21.0 s), payments (9.2 s)". */
+/** "writes unavailable for orders (21.0 s), payments (9.2 s)". */
 function describeOutages({ affected, partitions }: OtherTopics): string {
   const noticeable = affected.filter(
     (each) => each.offlineMs + each.refusedMs > 0 || getOutageMs(each) >= shortestWaitMs,
@@ -49,10 +49,10 @@ function describeOutages({ affected, partitions }: OtherTopics): string {
   const rest = noticeable.slice(mostTopics);
   const more =
     rest.length === 0 ? [] : [`and ${rest.length} more (up to ${formatDuration(getOutageMs(rest[0]!))})`];
-  return `no writes to ${[...shown, ...more].join(', ')}`;
+  return `writes unavailable for ${[...shown, ...more].join(', ')}`;
 }
 
-/** "up to 5 of 12 partitions without a leader, 8.9 s in all": the largest number at a time, and the time in which there were any. */
+/** "up to 5 of 12 partitions without a leader, for 8.9 s in total": the largest number at a time, and the time in which there were any. */
 function describePartitions({ partitions, offline, underMinIsr, underReplicated }: OtherTopics): string[] {
   const troubles = [
     [offline, 'without a leader'],
@@ -67,7 +67,7 @@ function describePartitions({ partitions, offline, underMinIsr, underReplicated 
       .filter(([trouble], i) => trouble.partitions > 0 && !isSame(trouble, troubles[i - 1]?.[0]))
       .map(
         ([trouble, what]) =>
-          `up to ${formatCount(trouble.partitions)} of ${formatCount(partitions)} partitions ${what}, ${formatDuration(trouble.forMs)} in all`,
+          `up to ${formatCount(trouble.partitions)} of ${formatCount(partitions)} partitions ${what}, for ${formatDuration(trouble.forMs)} in total`,
       )
   );
 }

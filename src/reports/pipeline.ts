@@ -11,21 +11,19 @@ export function summarizePipeline({ pipeline, faults, actions, change }: Run): R
   const hasSeveral = !isChange && faults.length > 1;
   const what = isChange ? 'the change' : hasSeveral ? 'the faults' : 'the fault';
   const times = [
-    ...(before.medianMs === null ? [] : [`${formatDuration(before.medianMs)} before (median)`]),
+    ...(before.medianMs === null ? [] : [`${formatDuration(before.medianMs)} before ${what} (median)`]),
     ...(during.maxMs === null ? [] : [`up to ${formatDuration(during.maxMs)} during ${what}`]),
-    ...(after.maxMs === null
-      ? []
-      : [`up to ${formatDuration(after.maxMs)} after ${hasSeveral ? 'the last one' : 'it'}`]),
+    ...(after.maxMs === null ? [] : [`up to ${formatDuration(after.maxMs)} afterwards`]),
   ];
-  const ofAll = state === 'caught-up' ? '' : '; without those that have not come out';
-  const restarted = `ended ${pluralize(restarts, 'time')} by itself, and was started again`;
+  const ofAll = state === 'caught-up' ? '' : '; inputs with no output yet are not included';
+  const restarted = `exited ${pluralize(restarts, 'time')} and was restarted`;
   return [
     [
       'Pipeline',
       describePipeline(pipeline, faults[0]?.injectedAtMs, faults.length > 1 ? 'fault 1' : 'the fault'),
     ],
-    ['No output', `for up to ${formatDuration(silenceMs)} from one input partition`],
-    ...labelRows('Input to output', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
+    ['Longest stall', `no output for ${formatDuration(silenceMs)} from an input partition`],
+    ...labelRows('Pipeline latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     ...labelRows('Application', restarts === 0 ? [] : restarted),
   ];
 }

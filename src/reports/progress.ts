@@ -17,7 +17,8 @@ export function progress(
 ): string {
   const { experiment, outcome, run } = newest;
   const outage = run?.produce.longestMs ? `, writes unavailable ${formatOutage(run.produce)}` : '';
-  const reason = explainOutcome(newest);
+  // A run that ended with an error has printed it, or its summary will.
+  const reason = run === undefined && newest.tookMs > 0 ? '' : explainOutcome(newest);
   const done = getFinalResults(results).length;
   const tookMs = results.reduce((sum, each) => sum + each.tookMs, 0);
   const leftMs = ((tookMs / done) * (planned - done)) / parallel;

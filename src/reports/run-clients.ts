@@ -19,7 +19,7 @@ export type ClientRow = [name: string, format: (client: Client) => string];
 export function listClients(run: Omit<Run, 'cluster'>): Client[] {
   const { client, workload, produce, errors, latencyMs, recovery } = run;
   const longestSendMs = Math.max(...Object.values(latencyMs).map(({ max }) => max ?? 0));
-  const sends = `single attempts, every ${workload.intervalMs} ms`;
+  const sends = `no retries, every ${workload.intervalMs} ms`;
   return [
     { name: `probe (${client})`, sends, produce, errors, latencyMs, longestSendMs, recovery },
     ...listApplications(run).map(({ client: name, intervalMs, acks, measured }) => ({

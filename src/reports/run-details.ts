@@ -17,7 +17,7 @@ export function detailRun(run: Run): Row[] {
     ['Action', actions.map(describeAction)],
     ['Evidence', faults.map(describeEvidence)],
     ['Healed', healed === null ? [] : [formatEvidence(healed.evidence)]],
-    ['Trial', (trials?.tried ?? []).map(describeTrial)],
+    ['Check', (trials?.tried ?? []).map(describeTrial)],
     ['Servers', describeServerLoad(run)],
     ['Outage bounds', listServices([run]).flatMap((service) => describeBounds(run, service))],
     ['Recovery', describeRecovery(run, true)],
@@ -25,7 +25,7 @@ export function detailRun(run: Run): Row[] {
     [
       'Write attempts',
       [
-        `${formatCount(produce.ok)} acknowledged, ${formatCount(produce.fail)} refused, ${formatCount(produce.unknown)} unknown`,
+        `${formatCount(produce.ok)} acknowledged, ${formatCount(produce.fail)} rejected, ${formatCount(produce.unknown)} with unknown outcome`,
         `errors: ${formatCounts(errors)}`,
       ],
     ],
@@ -76,7 +76,7 @@ function describeBounds(run: Run, service: Service): string[] {
   const longest = findLongestOutage(getServiceAvailability(run, service)!);
   if (longest === null) return [];
   if (longest.ongoing)
-    return [`${service}: at least ${formatDuration(longest.atMostMs)}, not over at the end`];
+    return [`${service}: at least ${formatDuration(longest.atMostMs)}, still unavailable when the run ended`];
   return [
     `${service}: at least ${formatDuration(longest.atLeastMs)}, at most ${formatDuration(longest.atMostMs)}`,
   ];
@@ -91,8 +91,8 @@ export function describeChanges({
   const { isrShrinks, leaderChanges } = replication;
   const when = [
     ...(electedMs === null ? [] : [`elected after ${formatDuration(electedMs)}`]),
-    ...(servesMs === null ? [] : [`serving after ${formatDuration(servesMs)}`]),
-    ...(faults.length > 1 && (electedMs ?? servesMs) !== null ? ['counted from fault 1'] : []),
+    ...(servesMs === null ? [] : [`active after ${formatDuration(servesMs)}`]),
+    ...(faults.length > 1 && (electedMs ?? servesMs) !== null ? ['measured from fault 1'] : []),
   ].join(', ');
   const texts = [
     ...(changes ? [`${pluralize(changes, 'new controller')}${when === '' ? '' : ` (${when})`}`] : []),
@@ -107,6 +107,6 @@ export function describeStalls({ harness: { stalls } }: Pick<Run, 'harness'>): s
   const lengths = stalls.map(({ fromMs, toMs }) => toMs - fromMs);
   const totalMs = lengths.reduce((a, b) => a + b);
   return [
-    `stalled ${pluralize(stalls.length, 'time')}, ${formatDuration(totalMs)} in total, ${formatDuration(Math.max(...lengths))} at most; this widens the bounds of outages`,
+    `stalled ${pluralize(stalls.length, 'time')}, ${formatDuration(totalMs)} in total, ${formatDuration(Math.max(...lengths))} at most; this makes the measured outages less precise`,
   ];
 }

@@ -14,9 +14,13 @@ export const outageLabels: Record<Service, string> = {
   reads: 'Reads unavailable',
   'kafkajs group': 'kafkajs group waited',
   administration: 'Admin unavailable',
-  'new clients': 'New clients refused',
+  'new clients': 'New clients failed',
   'the application': 'App unavailable',
 };
+
+/** Beside the user's own records or outages, those of kafka-chaos must not be mistaken for them. */
+export const nameRecords = (runs: readonly Pick<Run, 'change' | 'pipeline' | 'app'>[]): string =>
+  runs.some(({ change, pipeline, app }) => change ?? pipeline ?? app) ? 'Test records' : 'Records';
 
 /** "broker-1, broker-2", "clients->broker-3", "4 links of broker-3"; empty for a fault of the whole cluster. */
 export function nameTargets({ nodes, links }: Pick<Run['faults'][number], 'nodes' | 'links'>): string {
@@ -49,7 +53,7 @@ export const recoverySteps = [
   ['detectedMs', 'detected'],
   ['electedMs', 'new leader'],
   ['clientMs', 'client found the new leader'],
-  ['firstAckMs', 'all writable'],
+  ['firstAckMs', 'all partitions writable'],
   ['steadyMs', 'back to normal'],
   ['lagDrainedMs', 'consumer caught up'],
   ['fullIsrMs', 'full ISR'],
@@ -60,7 +64,7 @@ export const findingNames = {
   duplicates: 'duplicated',
   undelivered: 'not delivered to the consumer',
   reordered: 'out of order',
-  phantom: 'written although refused',
+  phantom: 'written although rejected',
   corrupted: 'corrupted',
   divergent: 'different between replicas',
   offsetRewinds: 'committed offsets moved back',

@@ -1,6 +1,5 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
-import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../results/outages.ts';
 import { listReasons } from '../results/outcomes.ts';
 import type { Run } from '../results/run-json.ts';
@@ -13,15 +12,17 @@ import {
 } from '../results/services.ts';
 import { getRecoveryAfter, groupOutagesByFault, listFaultStartsMs } from '../results/several-faults.ts';
 import { formatCount, formatDuration, pluralize } from '../text/words.ts';
+import { summarizeApplication } from './application.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
 import { listFaultRows } from './fault-rows.ts';
 import { describeOtherTopics } from './other-topics.ts';
 import { summarizePipeline } from './pipeline.ts';
+import { summarizeProbeTimeout } from './probe-timeout.ts';
 import { describeRecovery } from './recovery.ts';
 import { labelRows, type Row } from './rows.ts';
-import { findingNames, nameTimeOfFaults, outageLabels } from './run-names.ts';
+import { findingNames, nameRecords, nameTimeOfFaults, outageLabels } from './run-names.ts';
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
 export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
@@ -37,19 +38,17 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...labelRows('Actions', actions),
     ...labelRows('Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
     ...summarizePipeline(run),
-    ...listServices([run])
+    ...summarizeApplication(run),
+    ...listServices([run], ['the application'])
       .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
       .flatMap((service) => labelRows(outageLabels[service], describeOutages(run, service))),
-    ...labelRows('Patience', describePatience(run)),
+    ...summarizeProbeTimeout(run),
     ...labelRows('Groups waited', describeGroups(run)),
     ...labelRows('Clients in zones', describeZones(run)),
     ...labelRows('Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run)),
-    ...labelRows('Slower clients', listDelays({ ...run, delays })),
+    ...labelRows('Client delays', listDelays({ ...run, delays })),
     ...labelRows('Client crashed', describeCrashes(run)),
-    [
-      change === null ? 'Records' : 'Test records',
-      `${describeRecords(run)}${run.pipeline === null ? '' : ' (of the probe)'}`,
-    ],
+    [nameRecords([run]), describeRecords(run)],
     ...describeOtherTopics(run),
     ...(change === null ? [] : describeDifferences(run, change)),
     ...labelRows('Alerts', describeAlerts(run)),
@@ -71,14 +70,15 @@ function isGroupSaid({ groups, delays }: Run): boolean {
 
 /** What a table of several runs does not say about a run that passed. It has no times if they differ from run to run anyway. */
 export function summarizeBesideTable(run: Run): Row[] {
-  const { produce, predicted, safety } = run;
-  const isIntact =
-    describeRecords(run) === `${formatCount(safety.acknowledged)} acknowledged, 0 lost, 0 duplicated`;
+  const { produce, predicted, app } = run;
+  const isIntact = listFindings(run, false).every(({ number }) => number === 0);
+  // The table has only the longest outage.
+  const hasAppTotal = app !== null && app.unavailableMs !== app.longestMs;
   const isAsPredicted = predicted === null || (produce.longestMs ?? 0) <= predicted.atMostMs;
   const known = new Set<string>([
-    ...listServices([run]).map((service) => outageLabels[service]),
+    ...listServices([run], hasAppTotal ? ['the application'] : []).map((service) => outageLabels[service]),
     'Recovery',
-    ...(isIntact ? ['Records'] : []),
+    ...(isIntact ? [nameRecords([run])] : []),
     ...(isAsPredicted ? ['Expected'] : []),
   ]);
   const outages = describeOutages(run, 'writes');
@@ -86,8 +86,8 @@ export function summarizeBesideTable(run: Run): Row[] {
     run.faults.length > 1 ? outages : outages[0]!.replace(`${formatOutage(produce)} on `, 'on ');
   const timeout = run.recovery.detectedMs === null ? undefined : findTimeout(predicted);
   const reasons = [
-    ...labelRows('Declared dead', timeout?.includes('session') ? `after ${timeout}` : []),
-    ...labelRows('No writes', produce.longestMs ? partitions : []),
+    ...labelRows('Session timeout', timeout?.includes('session') ? timeout : []),
+    ...labelRows('Write outage', produce.longestMs ? partitions : []),
   ];
   let label = '';
   return summarizeRun(run, summarizeDelays).flatMap((row) => {
@@ -98,22 +98,14 @@ export function summarizeBesideTable(run: Run): Row[] {
   });
 }
 
-/** A client that waits longer for an answer can notice later that the cluster is back. */
-function describePatience({ workload: { probeTimeoutMs }, errors }: Run): string[] {
-  const hasWaited = errors.CLIENT_TIMEOUT !== undefined || errors.UNANSWERED !== undefined;
-  if (probeTimeoutMs === defaultProbeTimeoutMs || !hasWaited) return [];
-  const [waited, usual] = [probeTimeoutMs, defaultProbeTimeoutMs].map(formatDuration);
-  return [`attempts waited up to ${waited} for an answer, not ${usual}, which can lengthen outages`];
-}
-
-/** "java-share 14.7 s, 3 records delivered again": the groups of applications. */
+/** "java-share 14.7 s, 3 records redelivered": the groups of applications. */
 function describeGroups({ groups }: Run): string[] {
   const { kafkajs: _, ...ofApplications } = groups;
   return Object.entries(ofApplications).map(([client, group]) => {
     const { undelivered, redelivered } = group.safety ?? {};
     const records = [
       ...(undelivered ? [`${pluralize(undelivered, 'record')} not delivered`] : []),
-      ...(redelivered ? [`${pluralize(redelivered, 'record')} delivered again`] : []),
+      ...(redelivered ? [`${pluralize(redelivered, 'record')} redelivered`] : []),
     ];
     return [`${client} ${formatOutage(group)}`, ...records].join(', ');
   });
@@ -127,11 +119,11 @@ function describeCrashes({ harness: { notes } }: Run): string[] {
   return Array.from(crashes, ([what, { length }]) => (length > 1 ? `${what} (${length} times)` : what));
 }
 
-/** "a: writes unavailable 13.8 s, reads 13.4 s". */
+/** "a: writes unavailable 13.8 s, reads unavailable 13.4 s". */
 const describeZones = ({ zones }: Run): string[] =>
   Object.entries(zones).map(([zone, { produce, consume, safety }]) =>
     [
-      `${zone}: writes unavailable ${formatOutage(produce)}, reads ${formatOutage(consume)}`,
+      `${zone}: writes unavailable ${formatOutage(produce)}, reads unavailable ${formatOutage(consume)}`,
       ...(safety.lost ? [`${pluralize(safety.lost, 'record')} lost`] : []),
     ].join(', '),
   );
@@ -142,7 +134,7 @@ const noticeableShare = 0.02;
 function describeStolenTime({ harness: { processors } }: Run): string[] {
   const { stolen } = processors;
   if (stolen === null || stolen < noticeableShare) return [];
-  return [`its host took away ${Math.round(stolen * 100)} % of the processor time`];
+  return [`the hypervisor withheld ${Math.round(stolen * 100)} % of the CPU time (steal time)`];
 }
 
 /** Why a run did not pass, failed expectations first; empty if it passed. */
@@ -184,7 +176,7 @@ function describeOutage(run: Run, service: Service, availability: Run['produce']
   const outage = formatOutage(availability);
   const { partitions, longestMs } = availability;
   if (!longestMs) return outage;
-  const ongoing = isOngoing(availability) ? ', not over at the end' : '';
+  const ongoing = isOngoing(availability) ? ', still unavailable when the run ended' : '';
   if (!isPerPartition(service)) return `${outage}${ongoing}`;
   const affected = partitions.filter(({ windows }) => windows.length > 0).length;
   // The errors of a run are counted as a whole, so they explain only its longest outage.
@@ -199,7 +191,8 @@ function describeOutage(run: Run, service: Service, availability: Run['produce']
 function explainWriteOutage(run: Run, affected: number, faultNumber: number): string {
   const refused = run.errors.NOT_ENOUGH_REPLICAS ?? 0;
   const failed = Object.values(run.errors).reduce((a, b) => a + b, 0);
-  if (refused > (failed * 2) / 3) return ' (refused with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
+  if (refused > (failed * 2) / 3)
+    return ' (rejected with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
   if (run.change !== null) return ` (${explainLongestOutage(run, run.change)})`;
   if (!hasWaitedForReplica(run, affected, faultNumber)) return '';
   const replica = run.faults[faultNumber - 1]!.kind === 'kill' ? 'dead' : 'missing';
@@ -233,14 +226,21 @@ function hasWaitedForReplica(run: Run, affected: number, faultNumber: number): b
 /** "3,922 acknowledged, 0 lost, 0 duplicated", and whatever else was found. Redelivery is normal, so only the details have it. */
 export function describeRecords(run: Run, hasDetails = false): string {
   const { acknowledged } = run.safety;
-  const findings = Object.entries(findingNames).flatMap(([key, name]) => {
-    const number = run.safety[key as keyof typeof findingNames];
-    const isAlways = key === 'lost' || key === 'duplicates';
-    if (!isAlways && (number === 0 || (!hasDetails && (number === null || key === 'redelivered')))) return [];
+  const findings = listFindings(run, hasDetails).map(({ key, name, number }) => {
     const expected = listExpectedFindings(run).includes(key) ? ' (expected)' : '';
     return number === null ? `${name}: unknown` : `${formatCount(number)} ${name}${expected}`;
   });
   return [`${formatCount(acknowledged)} acknowledged`, ...findings].join(', ');
+}
+
+/** Lost and duplicated records always, and the other findings if there are any. */
+function listFindings({ safety }: Run, hasDetails: boolean) {
+  return Object.entries(findingNames)
+    .map(([key, name]) => ({ key, name, number: safety[key as keyof typeof findingNames] }))
+    .filter(({ key, number }) => {
+      if (key === 'lost' || key === 'duplicates') return true;
+      return number !== 0 && (hasDetails || (number !== null && key !== 'redelivered'));
+    });
 }
 
 /** The keys of `safety` whose findings the experiment demands: some experiments must lose records. */
@@ -259,7 +259,7 @@ function describePrediction({ produce, faults }: Run, predicted: NonNullable<Run
   const when = faults.length > 1 ? ' after a broker dies' : '';
   const bound = `at most ${formatDuration(atMostMs)}${when} (${timeout === undefined ? because : `${timeout} + election`})`;
   if ((produce.longestMs ?? 0) <= atMostMs) return bound;
-  return `${bound}; writes were unavailable for longer`;
+  return `${bound}, but writes were unavailable for longer`;
 }
 
 /** "broker.session.timeout.ms=9000": the setting with which a prediction begins. */

@@ -8,9 +8,17 @@ import { getRecoveryAfter, type RecoveryAfterFault, selectFaults } from '../resu
 import { dividedTable } from '../text/table.ts';
 import { isOfKafkajsGroup } from './delays.ts';
 import { labelRows, type Row } from './rows.ts';
-import { nameCluster, outageLabels } from './run-names.ts';
+import { nameCluster, nameRecords, outageLabels } from './run-names.ts';
 import { summarizeBesideTable } from './run-summary.ts';
-import { formatOutages, formatOutcomes, formatSpread, formatTotal, selectMeasured } from './tables.ts';
+import {
+  formatOutages,
+  formatOutcomes,
+  formatSpread,
+  formatTotal,
+  listPipelineColumns,
+  selectMeasured,
+  sortAppFirst,
+} from './tables.ts';
 
 /** Whether any run was repeated. An inconclusive attempt and its retry are no repeats. */
 export function hasRepeats(runs: readonly Run[]): boolean {
@@ -25,11 +33,12 @@ export function compareRuns(runs: readonly Run[]): string {
   const hasOneFault = runs.every(({ faults }) => faults.length === 1);
   const rows = [
     ...(runs.every(({ outcome }) => outcome === 'passed') ? [] : [row('Result', formatResult)]),
-    ...listServices(runs, hasOneFault ? ['kafkajs group'] : []).map((service) =>
+    ...listPipelineColumns(runs).map(([name, format]) => row(name, format)),
+    ...sortAppFirst(listServices(runs, hasOneFault ? ['kafkajs group'] : [])).map((service) =>
       row(outageLabels[service], (column) => formatOutages(column, service)),
     ),
-    row('Records lost', (column) => formatTotal(column, 'lost')),
-    row('Records acknowledged', (column) => formatTotal(column, 'acknowledged')),
+    row(`${nameRecords(runs)} lost`, (column) => formatTotal(column, 'lost')),
+    row(`${nameRecords(runs)} acknowledged`, (column) => formatTotal(column, 'acknowledged')),
     ...listSections(runs).flatMap(([title, events]) => {
       const times = tabulateEvents(columns, events);
       return times.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...times];
@@ -98,14 +107,14 @@ function listEvents(runs: readonly Run[]): RunEvent[] {
   const hasEnded = runs.every(({ faults }) => faults[0]!.kind === 'kill' || faults[0]!.kind === 'stop');
   return [
     ...steps,
-    [hasEnded ? 'started again' : 'fault healed', (run) => sinceFault(run, run.faults[0]!.healedAtMs)],
+    [hasEnded ? 'node restarted' : 'fault healed', (run) => sinceFault(run, run.faults[0]!.healedAtMs)],
     [
-      'kafkajs group reads on',
+      'kafkajs group resumed',
       (run) => {
         const delay = run.delays.find(isOfKafkajsGroup);
         return delay === undefined ? null : sinceFault(run, delay.toMs);
       },
-      'not late',
+      'no delay',
     ],
   ];
 }

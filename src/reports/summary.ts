@@ -17,9 +17,19 @@ import { escapeMarkdown } from '../text/markup.ts';
 import { markdownTable } from '../text/table.ts';
 import { formatUtc, pluralize, shortenList } from '../text/words.ts';
 import { alertTables } from './alerts.ts';
+import { appLimitAdvice, describeAppOutages, hasUnjudgedAppOutage, noAppLimit } from './application.ts';
 import { clientTables } from './clients.ts';
-import { nameCluster, outageLabels } from './run-names.ts';
-import { formatOutages, formatOutcomes, formatStep, formatTotal } from './tables.ts';
+import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from './probe-timeout.ts';
+import { nameCluster, nameRecords, outageLabels } from './run-names.ts';
+import {
+  formatOutages,
+  formatOutcomes,
+  formatStep,
+  formatTotal,
+  listPipelineColumns,
+  selectMeasured,
+  sortAppFirst,
+} from './tables.ts';
 import { describeTime } from './time-spent.ts';
 import { sweepMarkdown } from './tradeoff-text.ts';
 import { listWorsened } from './worsened.ts';
@@ -46,6 +56,10 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
     ...sweep,
     ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),
     runsTable(repeats),
+    ...(listRuns(last).some(hasUnjudgedAppOutage)
+      ? [`App unavailable: ${noAppLimit}; ${appLimitAdvice}.`]
+      : []),
+    ...explainSilentLeaders(repeats),
     ...(repeats.some(({ length }) => length > 1) ? [aboutRepeats] : []),
     ...(last.some(({ run }) => run !== undefined && run.faults.length > 1) ? [aboutSeveralFaults] : []),
     ...[...clientTables(results), ...alertTables(results)].flatMap((table) => [
@@ -64,32 +78,61 @@ function worsenedMd(compared: ComparedFolders): string[] {
 }
 
 const aboutRepeats =
-  'Repeated runs share a row: the median, and in parentheses its 95 % confidence interval (with fewer than six runs: the smallest and the largest value). Inconclusive runs are left out of both. Acknowledged and lost records are totals.';
+  'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from both. Record counts are totals.';
 
 const aboutSeveralFaults =
-  'In runs with several faults, an outage is the longest after any of them, and "Full ISR after" counts from the first.';
+  'In runs with several faults, the table shows the longest outage after any fault, and "Full ISR after" is measured from the first fault.';
+
+const listRuns = (results: readonly Result[]) => results.flatMap(({ run }) => run ?? []);
+
+const nameExperiment = ({ experiment, set = [] }: Result) => [experiment, ...set].join(' ');
+
+/** Marks the outages that are longer for clients with default settings. */
+const footnoteSign = '†';
+
+function explainSilentLeaders(repeats: readonly Result[][]): string[] {
+  const affected = repeats
+    .map((results) => ({ first: results[0]!, runs: selectMeasured(listRuns(results)) }))
+    .filter(({ runs }) => runs.some(hasSilentLeader));
+  if (affected.length === 0) return [];
+  const outages = affected.flatMap(({ first, runs }) =>
+    describeClientOutages(runs).map(
+      (text) => `- ${escapeMarkdown(`${nameExperiment(first)}, ${nameCluster(first)}: ${text}`)}`,
+    ),
+  );
+  const warning = warnOfSilentLeader(affected.flatMap(({ runs }) => runs.filter(hasSilentLeader)));
+  return [`${footnoteSign} ${warning}`, ...(outages.length === 0 ? [] : [outages.join('\n')])];
+}
 
 function runsTable(repeats: readonly Result[][]): string {
   const always = ['writes', 'reads'] as const;
-  const runs = repeats.flat().flatMap(({ run }) => run ?? []);
-  const services = [...always, ...listServices(runs, always)];
+  const runs = listRuns(repeats.flat());
+  const services = sortAppFirst([...always, ...listServices(runs, always)]);
+  const ofPipelines = listPipelineColumns(runs);
+  const records = nameRecords(runs);
   const heads = [
     ...['', 'Experiment', 'Cluster'],
+    ...ofPipelines.map(([head]) => head),
     ...services.map((service) => outageLabels[service]),
-    ...['Full ISR after', 'Acknowledged', 'Lost'],
+    ...['Full ISR after', `${records} acknowledged`, `${records} lost`],
   ];
   const rows = repeats.map((results) => {
     const [first] = results as [Result];
-    const runs = results.flatMap(({ run }) => run ?? []);
+    const runs = listRuns(results);
+    const footnote = selectMeasured(runs).some(hasSilentLeader) ? ` ${footnoteSign}` : '';
     const numbers = [
-      ...services.map((service) => tellApart(runs, service) ?? formatOutages(runs, service)),
+      ...ofPipelines.map(([, format]) => format(runs)),
+      ...services.map(
+        (service) =>
+          `${tellApart(runs, service) ?? formatOutages(runs, service)}${service === 'writes' ? footnote : ''}`,
+      ),
       formatStep(runs, 'fullIsrMs'),
       formatTotal(runs, 'acknowledged'),
       formatTotal(runs, 'lost'),
     ];
     return [
       `${signs[first.outcome]} ${formatOutcomes(results)}`,
-      [first.experiment, ...(first.set ?? [])].join(' '),
+      nameExperiment(first),
       nameCluster(first),
       ...(runs.length === 0 ? numbers.map(() => '–') : numbers),
     ];
@@ -100,7 +143,9 @@ function runsTable(repeats: readonly Result[][]): string {
 /** "22.0 s on 1 of 3 partitions, 8.1 s on 2"; undefined if they do not differ, or for repeated runs. */
 function tellApart([run, ...repeats]: readonly Run[], service: Service): string | undefined {
   const availability = run && getServiceAvailability(run, service);
-  if (!availability || repeats.length > 0 || !isPerPartition(service)) return undefined;
+  if (!availability || repeats.length > 0) return undefined;
+  if (service === 'the application') return describeAppOutages(availability);
+  if (!isPerPartition(service)) return undefined;
   return groupOutages(availability).length > 1 ? formatOutageOfPartitions(availability) : undefined;
 }
 

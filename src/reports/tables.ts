@@ -46,6 +46,31 @@ export function formatTotal(runs: readonly Run[], finding: 'acknowledged' | 'los
   return `${formatFound(sumFindings(runs.map(({ safety }) => safety))[finding])}${isExpected ? ' (expected)' : ''}`;
 }
 
+type Column = readonly [head: string, format: (runs: readonly Run[]) => string];
+
+/** What happened to the inputs of pipelines, as totals; empty if none of the runs has a pipeline. */
+export function listPipelineColumns(all: readonly Run[]): Column[] {
+  if (all.every(({ pipeline }) => pipeline === null)) return [];
+  const total =
+    (count: (pipeline: NonNullable<Run['pipeline']>) => number | null) => (runs: readonly Run[]) => {
+      const counts = runs.flatMap(({ pipeline }) => (pipeline === null ? [] : [count(pipeline)]));
+      if (counts.length === 0) return '–';
+      const sum = counts.reduce<number>((a, b) => a + (b ?? 0), 0);
+      if (!counts.includes(null)) return formatCount(sum);
+      return sum === 0 ? 'unknown' : `≥ ${formatCount(sum)}`;
+    };
+  return [
+    [
+      'Pipeline inputs lost',
+      total(({ lost, lostByKafka }) => (lostByKafka > 0 ? (lost ?? 0) + lostByKafka : lost)),
+    ],
+    ['Pipeline inputs duplicated', total(({ duplicated }) => duplicated)],
+  ];
+}
+
+export const sortAppFirst = (services: readonly Service[]): Service[] =>
+  services.toSorted((a, b) => Number(b === 'the application') - Number(a === 'the application'));
+
 /** "8.4 s (8.1 to 8.6 s)": the median, and the interval that it lies in. */
 export function formatSpread(spread: Spread | undefined, nothing = '0 ms'): string {
   if (spread === undefined) return '–';
@@ -56,7 +81,7 @@ export function formatSpread(spread: Spread | undefined, nothing = '0 ms'): stri
 const formatFound = (number: number | null | undefined) =>
   number === undefined ? '–' : formatKnown(number, formatCount);
 
-/** What each client felt of the same faults. Empty if only the probe ran. */
+/** How the same faults affected each client. Empty if only the probe ran. */
 export function compareClients(run: Run): string {
   const clients = listClients(run);
   if (clients.length === 1) return '';
@@ -72,8 +97,8 @@ export function compareClients(run: Run): string {
     // These count from the first fault, and may end after any other.
     ...(run.faults.length > 1 ? [] : recovery),
     ['Acknowledged', (each) => formatCount(each.produce.ok)],
-    ['Refused', (each) => formatCount(each.produce.fail)],
-    ['Unknown', (each) => formatCount(each.produce.unknown)],
+    ['Rejected', (each) => formatCount(each.produce.fail)],
+    ['Outcome unknown', (each) => formatCount(each.produce.unknown)],
     [
       'Lost',
       ({ safety }) =>

@@ -5,14 +5,17 @@
 
 import { stripVTControlCharacters, styleText } from 'node:util';
 import type { Event } from '../history/entry.ts';
+import { groupRepeats } from '../results/repeats.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatCount, formatDuration, formatLongDuration } from '../text/words.ts';
+import { summarizeApplication } from './application.ts';
 import { describeHappening, formatHappenings } from './change.ts';
 import { describeTrial, formatMegabytes } from './describe.ts';
 import { listMeasures } from './measures.ts';
 import { summarizePipeline } from './pipeline.ts';
-import { formatRows, type Row } from './rows.ts';
+import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from './probe-timeout.ts';
+import { formatRows, labelRows, type Row } from './rows.ts';
 import { describeAction, detailRun } from './run-details.ts';
 import { nameCluster, nameTargets } from './run-names.ts';
 import { summarizeRun } from './run-summary.ts';
@@ -45,7 +48,10 @@ export function formatResults(results: readonly Result[], format: ResultsFormat 
   if (areAlike && runs.length > 1 && !isBrief && !format.verbose) return formatTogether(runs);
   const tables = [...byExperiment.values()]
     .filter((runs) => runs.length > 1 && (!isBrief || byExperiment.size === 1))
-    .map((runs) => `\n${byExperiment.size === 1 ? '' : `${runs[0]!.experiment}\n`}${compareRuns(runs)}\n`);
+    .map(
+      (runs) =>
+        `\n${byExperiment.size === 1 ? '' : `${runs[0]!.experiment}\n`}${compareRuns(runs)}\n${isBrief ? formatSilentLeader(runs) : ''}`,
+    );
   const summaries = sorted.map((result) =>
     isBrief && isPassed(result) ? formatBriefly(result) : `\n${formatResult(result, format)}\n`,
   );
@@ -53,10 +59,20 @@ export function formatResults(results: readonly Result[], format: ResultsFormat 
   return `${[...summaries, ...tables, ...time].join('\n').replaceAll(/\n{3,}/g, '\n\n')}\n`;
 }
 
-/** A pipeline that has passed may still have duplicated records. */
-function formatBriefly(result: Result): string {
-  const answer = result.run === undefined ? [] : summarizePipeline(result.run).slice(0, 1);
-  return [formatHeader(result), ...answer.map((row) => formatTexts([row]))].join('\n');
+/** A run can pass although its pipeline duplicated records, or its application was unavailable. */
+function formatBriefly({ run, ...result }: Result): string {
+  const rows = run === undefined ? [] : [...summarizePipeline(run).slice(0, 1), ...summarizeApplication(run)];
+  return [formatHeader(result), ...(rows.length === 0 ? [] : [formatTexts(rows)])].join('\n');
+}
+
+/** For a table whose runs have no summaries. */
+function formatSilentLeader(runs: readonly Run[]): string {
+  const affected = runs.filter(hasSilentLeader);
+  if (affected.length === 0) return '';
+  const outages = groupRepeats(affected).flatMap((repeats) =>
+    describeClientOutages(repeats).map((text) => `${nameCluster(repeats[0]!)}: ${text}`),
+  );
+  return `\n${formatTexts([['Client timeout', warnOfSilentLeader(affected)], ...labelRows('Client libraries', outages)])}\n`;
 }
 
 function formatTogether(runs: readonly Run[]): string {
@@ -90,7 +106,7 @@ export function formatRun(
     formatTexts(summarizeRun(run)),
     ...(happenings === '' ? [] : [stripVTControlCharacters(happenings)]),
     ...(clients === '' ? [] : [clients]),
-    ...(verbose ? [formatTexts(detailRun(run)), `  All measures\n${formatRows(listMeasures(run))}`] : []),
+    ...(verbose ? [formatTexts(detailRun(run)), `  All metrics\n${formatRows(listMeasures(run))}`] : []),
   ].join('\n\n');
 }
 
@@ -150,7 +166,7 @@ export function describeEvent(event: Event): string {
         ? `unchanged: ${event.compared}`
         : `changed: ${event.differences.join('; ')}`;
     case 'change-began':
-      return event.command === null ? 'measuring; Ctrl-C ends it' : `running ${event.command}`;
+      return event.command === null ? 'measuring; press Ctrl-C to stop' : `running ${event.command}`;
     case 'mark':
       return describeHappening({ what: 'mark', text: event.text });
     case 'brokers':

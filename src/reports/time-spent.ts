@@ -52,7 +52,7 @@ const timeLabels: Record<keyof TimeSpent, string> = {
   warmUp: 'warm-up',
   steady: 'steady phase',
   broken: 'faults and recovery',
-  watched: 'healed cluster',
+  watched: 'observation after recovery',
   catchUp: 'consumer catch-up',
   readBack: 'final read',
   rest: 'other',

@@ -20,10 +20,10 @@ export function tradeoffChart(
   if (complete.length === 0) return undefined;
   const failover = failoverNoun(tradeoff.sweep);
   return scatter({
-    title: `${title}: outage against ${failover}s`,
+    title: `${title}: outage vs. ${failover}s`,
     // It has to fit beside the title of the axis.
     pointsTitle: shortenText(settingNames(tradeoff).join(' / '), Math.floor((width - 90) / 7)),
-    x: { title: 'outage, s', format: (ms) => String(ms / 1_000) },
+    x: { title: 'outage (s)', format: (ms) => String(ms / 1_000) },
     y: { title: `${failover}s per round`, format: String },
     points: complete.map((point) => asPoint(point, tradeoff)),
     width,

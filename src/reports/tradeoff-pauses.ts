@@ -22,7 +22,7 @@ const formatOutage = ({ outage }: Pick<SilenceEffect, 'outage'>) =>
   outage.median.ms === 0 ? 'none' : formatTime(outage.median);
 
 const nameSilence = ({ kind, lengthMs }: SilenceEffect) =>
-  `${kind === 'pause' ? 'pause of' : 'links cut for'} ${formatDuration(lengthMs)}`;
+  `${kind === 'pause' ? 'pause of' : 'network cut of'} ${formatDuration(lengthMs)}`;
 
 /** A column for each point, and a row for each thing that can happen to a broker. Undefined unless the sweep paused brokers. */
 export function lossTable({
@@ -47,7 +47,9 @@ export function lossTable({
   ]);
   return {
     title: `Writes unavailable, by ${complete[0]!.settings.map(({ key }) => key).join(' / ')}`,
-    notes: ['Medians. (2/3): it cost an election in 2 of 3 runs, although no broker died.'],
+    notes: [
+      'All times are medians. "(2/3)" means that 2 of 3 runs had a leader election although no broker died.',
+    ],
     heads: ['', ...points.map(headOf)],
     rows: [...afterFaults, ...duringSilences],
   };
@@ -75,12 +77,10 @@ export function describeChoiceByPause(
         ];
   return [
     ...reasons,
-    ...(excluded.length === 0
-      ? []
-      : [`Your limits leave out ${excluded.map(({ name }) => name).join(', ')}.`]),
+    ...(excluded.length === 0 ? [] : [`Your limits exclude ${excluded.map(({ name }) => name).join(', ')}.`]),
     ...(standard === undefined || standard === point ? [] : [describePrice(point, standard)]),
     ...adviseHeartbeat(point),
-    'An election moves all partitions that the broker leads, and back later. Clients get errors and retry, and writes with acks=1 can be lost. The more partitions, the longer it takes: "sweep --partitions" measures it.',
+    'An election moves the leadership of all partitions that the broker leads, and later moves it back. Clients get errors and retry, and writes with acks=1 can be lost. Elections take longer with more partitions; measure that with "sweep --partitions".',
   ];
 }
 
@@ -88,12 +88,15 @@ const formatDeath = ({ outage }: CompletePoint) => `${formatTime(outage.median)}
 
 function describeRanges({ ranges, point }: RecommendedByPause): string[] {
   const outage = `Writes are unavailable for ${formatDeath(point)}.`;
-  if (ranges.length === 1) return [`${outage} The pauses of your brokers do not change this choice.`];
+  if (ranges.length === 1)
+    return [`${outage} This recommendation does not depend on how long your brokers pause.`];
   const choices = ranges.map(({ upToMs, point: { name } }) =>
-    upToMs === Infinity ? `${name} if it is longer` : `${name} if it is at most ${formatDuration(upToMs)}`,
+    upToMs === Infinity
+      ? `${name} if it is longer than that`
+      : `${name} if it is at most ${formatDuration(upToMs)}`,
   );
   return [
-    `${outage} The longest pause of your brokers decides whether a shorter outage is safe: ${choices.join(', ')}. Give it to "recommend" with --gc-log or --longest-pause.`,
+    `${outage} Whether a shorter timeout is safe depends on the longest pause of your brokers: use ${choices.join(', ')}. Pass that pause to "recommend" with --gc-log or --longest-pause.`,
   ];
 }
 
@@ -101,15 +104,15 @@ function describeTolerance({ point, candidates }: RecommendedByPause, pauseMs: n
   const pause = formatDuration(pauseMs);
   if (getToleratedPauseMs(point) >= pauseMs) {
     const [shortest] = candidates.filter((each) => getToleratedPauseMs(each) >= pauseMs);
-    const others = `the values with which a pause of ${pause} costs no election`;
+    const others = `the values that tolerate a pause of ${pause} without an election`;
     return shortest === point
-      ? `Of ${others}, it has the shortest outage: ${formatDeath(point)}.`
-      : `Its outage lasts ${formatDeath(point)}. Of ${others}, none is shorter by more than chance.`;
+      ? `Among ${others}, it has the shortest outage: ${formatDeath(point)}.`
+      : `Its outage lasts ${formatDeath(point)}. Among ${others}, none has a significantly shorter outage.`;
   }
   const measuredMs = listPauses(point).at(-1)!.lengthMs;
   return pauseMs > measuredMs
-    ? `The sweep measured no pause longer than ${formatDuration(measuredMs)}, so a pause of ${pause} can cost an election. Writes are unavailable for ${formatDeath(point)}.`
-    : `Writes are unavailable for ${formatDeath(point)}. A pause of ${pause} can cost an election, and only a value with a longer outage could avoid that.`;
+    ? `The sweep measured no pause longer than ${formatDuration(measuredMs)}, so a pause of ${pause} can trigger an election. Writes are unavailable for ${formatDeath(point)}.`
+    : `Writes are unavailable for ${formatDeath(point)}. A pause of ${pause} can trigger an election, and only a value with a longer outage could avoid that.`;
 }
 
 /** Measured pauses are a little longer than planned. */
@@ -119,7 +122,7 @@ function describeNearestPause(point: SweepPoint, pauseMs: number): string[] {
   const { lengthMs } = findPause(point, pauseMs);
   if (lengthMs - pauseMs <= samePauseMs) return [];
   return [
-    `The sweep has no pause of ${formatDuration(pauseMs)}, so the next longer one counts: ${formatDuration(lengthMs)}.`,
+    `The sweep did not test a pause of ${formatDuration(pauseMs)}, so the next longer pause (${formatDuration(lengthMs)}) is used instead.`,
   ];
 }
 
@@ -129,7 +132,7 @@ function compareOutages(other: CompletePoint, chosen: CompletePoint, pauseMs: nu
   const inPause = isOverlapping(pause.outage, ofChosen.outage)
     ? `about as long (${formatOutage(pause)})`
     : `${formatOutage(pause)} instead of ${formatOutage(ofChosen)}`;
-  return `With ${other.name}, writes would be unavailable for ${formatOutage(other)} instead of ${formatDeath(chosen)}, and for ${inPause} in a ${nameSilence(pause)}.`;
+  return `With ${other.name}, writes would be unavailable for ${formatOutage(other)} instead of ${formatDeath(chosen)}, and for ${inPause} during a ${nameSilence(pause)}.`;
 }
 
 function describeFaster(chosen: CompletePoint, fastest: CompletePoint, pauseMs: number): string[] {
@@ -137,8 +140,8 @@ function describeFaster(chosen: CompletePoint, fastest: CompletePoint, pauseMs: 
   const { elections, outage } = findPause(fastest, pauseMs);
   const price =
     elections === 0
-      ? 'But a pause that begins just before a heartbeat would cost an election.'
-      : `But this pause cost an election in ${elections} of ${outage.runs} runs.`;
+      ? 'But a pause that begins just before a heartbeat would trigger an election.'
+      : `But this pause triggered an election in ${elections} of ${outage.runs} runs.`;
   return [`${compareOutages(fastest, chosen, pauseMs)} ${price}`];
 }
 
@@ -147,7 +150,7 @@ function describeSlower(chosen: CompletePoint, all: readonly CompletePoint[], pa
   const slower = all.find((point) => getToleratedPauseMs(point) >= pauseMs);
   if (slower === undefined || getLength(slower.outage) <= getLength(chosen.outage)) return [];
   return [
-    `${compareOutages(slower, chosen, pauseMs)} It would avoid the election, but every death would cost more.`,
+    `${compareOutages(slower, chosen, pauseMs)} That value would avoid the election, but every broker crash would cause a longer outage.`,
   ];
 }
 
@@ -161,17 +164,17 @@ function describePrice(point: CompletePoint, standard: CompletePoint): string {
     const outages = isOverlapping(silence.outage, usual.outage)
       ? ''
       : ` (writes unavailable: ${formatOutage(silence)} instead of ${formatOutage(usual)})`;
-    return `${silence.kind === 'pause' ? 'a ' : ''}${nameSilence(silence)}${outages}`;
+    return `a ${nameSilence(silence)}${outages}`;
   });
-  const gain = `Kafka's default (${standard.name}) has ${formatDeath(standard)}.`;
+  const gain = `With Kafka's default (${standard.name}), writes are unavailable for ${formatDeath(standard)}.`;
   if (prices.length === 0) return gain;
-  return `${gain} Unlike the default, ${point.name} costs an election with ${prices.join(', and with ')}.`;
+  return `${gain} Unlike the default, ${point.name} triggers an election after ${prices.join(', and after ')}.`;
 }
 
 function adviseHeartbeat(point: SweepPoint): string[] {
   const needed = findNeededHeartbeat(point);
   if (needed === undefined) return [];
   return [
-    `Also set ${needed.key}=${needed.value}, or a single lost heartbeat costs an election. The runs did not have it: it brings the outage closer to the whole timeout.`,
+    `Also set ${needed.key}=${needed.value}, because otherwise a single lost heartbeat triggers an election. The sweep ran without this setting; with it, the outage is closer to the full timeout.`,
   ];
 }

@@ -37,7 +37,7 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
           ...others,
           ...warnOfFewRuns(
             tradeoff,
-            `So a rare election can be missing: "sweep --repeat ${minRuns}" is more certain.`,
+            `A rare election may have been missed; use "sweep --repeat ${minRuns}" for a more reliable result.`,
           ),
         ];
       }
@@ -55,8 +55,8 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
     case 'one side only':
       return [
         recommendation.measured === 'speed'
-          ? 'No recommendation: the sweep measured only outages. Name an experiment without faults with --against to measure false failovers too.'
-          : 'No recommendation: the sweep measured only false failovers. Name an experiment with a fault to measure outages too.',
+          ? 'No recommendation: the sweep measured only outages. To measure false failovers too, use --against with an experiment in which no node dies.'
+          : 'No recommendation: the sweep measured only false failovers. To measure outages too, add an experiment with a fault.',
       ];
     case 'nothing measured':
       return ['No recommendation: no setting has conclusive runs of every experiment.'];
@@ -81,7 +81,9 @@ export function describeSweep({ sweep, points }: Tradeoff): string[] {
     isSameSet(alarms, usualMeasures.alarms) ? [] : `${failoverNoun(sweep)} means ${alarms.join(' or ')}`,
   ].flat();
   return [
-    gridSize === undefined ? [] : `Sample: ${points.length} of the ${gridSize} combinations of these values.`,
+    gridSize === undefined
+      ? []
+      : `The sweep tested a sample of ${points.length} of the ${gridSize} possible combinations.`,
     meanings.length === 0 ? [] : `In this sweep, ${meanings.join(' and ')}.`,
   ].flat();
 }
@@ -106,7 +108,7 @@ function describeChoice(recommended: Recommended, { limits, sweep }: Tradeoff): 
     steadier: `it has fewer ${noun}s (${formatRate(point.falseFailovers.value)} per round instead of ${formatRate(shortest.falseFailovers.value)})`,
     'longer timeout': `its timeout is longer and it has no more ${noun}s`,
   }[reason];
-  return `${choice} Of the settings ${within}, ${shortest.name} has the shortest outage: ${formatOutageInterval(shortest.outage)}. The difference to ${point.name} (${formatOutageInterval(point.outage)}) may be chance, and ${point.name} is preferred because ${why}.`;
+  return `${choice} Among the settings ${within}, ${shortest.name} has the shortest outage: ${formatOutageInterval(shortest.outage)}. The difference from ${point.name} (${formatOutageInterval(point.outage)}) may be due to chance, and ${point.name} is preferred because ${why}.`;
 }
 
 /** Without a limit, the reader has to know what a shorter outage costs. */
@@ -118,10 +120,10 @@ function describeFaster(chosen: CompletePoint, { front, limits, sweep }: Tradeof
   const noun = failoverNoun(sweep);
   const points = faster.map(
     ({ name, outage, falseFailovers }) =>
-      `${name} has ${formatTime(outage.median)} and ${formatFailovers(falseFailovers.value, noun)}`,
+      `${name} has an outage of ${formatTime(outage.median)} and ${formatFailovers(falseFailovers.value, noun)}`,
   );
   return [
-    `Shorter outages: ${points.join('; ')}. Which is best depends on how long your brokers pause. "recommend --max-outage" chooses by the longest outage that you accept.`,
+    `Other settings have shorter outages: ${points.join('; ')}. The best choice depends on how long your brokers pause. To choose by the longest outage that you accept, use "recommend --max-outage".`,
   ];
 }
 
@@ -160,11 +162,13 @@ function compareWithDefault(
 ): string[] {
   const { defaults } = sweep;
   if (point.isDefault) return [];
-  if (defaults === undefined) return ["Not compared with Kafka's default: the sweep does not name it."];
+  if (defaults === undefined)
+    return ["Not compared with Kafka's default: the sweep does not specify the default."];
   if (comparedWithDefault === undefined) {
     const tried = points.find(({ set }) => isSameSet(set, defaults));
     const name = tried?.name ?? defaults.map((text) => parseSetting(text).value).join(' / ');
-    const why = tried === undefined ? 'it was not tried' : 'it has no conclusive run of some experiment';
+    const why =
+      tried === undefined ? 'it was not tested' : 'at least one experiment has no conclusive run with it';
     return [`Not compared with Kafka's default (${name}): ${why}.`];
   }
   const { outageMs, falseFailovers, point: standard } = comparedWithDefault;
@@ -198,7 +202,7 @@ function describeClosest({ closest }: LimitsNotMet, { limits, sweep }: Tradeoff)
     const isOfPause = ms > getLongestOutageMs(point, undefined);
     return ms === Infinity
       ? formatTime(point.outage.median)
-      : `up to ${formatDuration(ms)}${isOfPause ? ' in a pause' : ''}`;
+      : `up to ${formatDuration(ms)}${isOfPause ? ' during a pause' : ''}`;
   };
   const points = closest.map(
     (point) =>
@@ -242,8 +246,8 @@ export function failoverNoun({ alarms }: Sweep): string {
 /** Why the results cannot be compared, and what to do. */
 export function explainIncomparable({ results }: Results): string {
   if (haveSamePatience(results))
-    return 'these results cannot be compared; they need the same sweep, mode, version, load and nodes';
-  return 'these results cannot be compared, because the probe of some runs gave up an attempt after another time, which changes how long outages are; run the older sweep again';
+    return 'these results cannot be compared; they must come from the same sweep, with the same mode, Kafka version, load and nodes';
+  return 'these results cannot be compared, because the runs used different probe timeouts, which affects the measured outages; run the older sweep again';
 }
 
 const files: Record<string, string> = {

@@ -93,8 +93,8 @@ export function detailTables(tradeoff: Tradeoff): Table[] {
     ]),
   );
   return [
-    { title: 'Steadiness of each setting', ...steadiness },
-    ...(sweep.speed.length > 1 ? [{ title: 'Outages of each setting', ...speed }] : []),
+    { title: 'Stability with each setting', ...steadiness },
+    ...(sweep.speed.length > 1 ? [{ title: 'Outages with each setting', ...speed }] : []),
   ].filter(({ rows }) => rows.length > 0);
 }
 
@@ -139,7 +139,7 @@ function describePoint(point: SweepPoint, tradeoff: Tradeoff): string {
   if (!isComplete(point)) return describeMissingRuns(point);
   const better = tradeoff.front.find((other) => dominates(other, point));
   if (better !== undefined) return describeDominated(point, better, failoverNoun(tradeoff.sweep));
-  return stateOf(point, tradeoff) === 'recommended' ? 'recommended' : 'fair trade';
+  return stateOf(point, tradeoff) === 'recommended' ? 'recommended' : 'valid trade-off';
 }
 
 /** "2.1 s slower than 12000, no fewer false failovers". */

@@ -38,7 +38,7 @@ export function tradeoffMarkdown(tradeoff: Tradeoff): string[] {
   const losses = lossTable(tradeoff);
   return [
     ...(losses === undefined ? [] : markdownSection(losses)),
-    '## Outage against false failovers',
+    '## Outage vs. false failovers',
     ...describeSweep(tradeoff).map(escapeMarkdown),
     markdownTable(tradeoffTable(tradeoff, 'markdown')),
     ...describeRecommendation(tradeoff).map(escapeMarkdown),

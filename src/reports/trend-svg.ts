@@ -91,7 +91,7 @@ export function trendSvg(all: readonly Series[], measure: Measure): string {
     },
     shape('title', {}, title),
     text(from, 30, title, { class: 'title' }),
-    text(from, 52, 'line: median of the night; ● run, × failed run, ○ inconclusive run'),
+    text(from, 52, 'line: median of each night; ● run, × failed run, ○ inconclusive run'),
     ...[...legend, ...grid, ...dates],
     shape('line', { class: 'axis', x1: from, x2: to, y1: bottom, y2: bottom }),
     ...drawn,

@@ -15,7 +15,7 @@ const maxSparklineWidth = 7;
 
 /** What got worse, in the words of `report --since`. */
 export function formatLastNights({ last, before, compared }: LastNights): string {
-  return `${formatWorsened(compared)}  The night of ${formatTimestamp(last)} against that of ${formatTimestamp(before)}.\n\n`;
+  return `${formatWorsened(compared)}  Compared the night of ${formatTimestamp(last)} with the night of ${formatTimestamp(before)}.\n\n`;
 }
 
 export function formatTrend(all: readonly Series[], measure: Measure): string {
@@ -39,7 +39,7 @@ export function formatTrend(all: readonly Series[], measure: Measure): string {
 function explainApart(all: readonly Series[]): string[] {
   if (!all.some(({ isApart }) => isApart)) return [];
   const text =
-    'The probe of some runs gave up an attempt after another time, which changes how long outages are. These runs have lines of their own: compare only nights of the same line.';
+    'The runs used different probe timeouts, which affects the measured outages. Each timeout is shown as a separate series; only compare nights within the same series.';
   return [wrapParagraph(text)];
 }
 
@@ -63,7 +63,7 @@ export function formatTrends(all: readonly Series[], measure: Measure): string {
     ];
   });
   const heads = ['experiment', '', 'last', 'before', '', ''];
-  const title = `${nameMeasure(measure)}\nlast: the last night; before: the median of the nights before`;
+  const title = `${nameMeasure(measure)}\nlast: the most recent night; before: the median of the earlier nights`;
   const parts = [title, ...explainApart(all), terminalTable({ heads, rows })];
   return `${parts.join('\n\n')}\n`;
 }
@@ -79,7 +79,7 @@ export function seriesName({ mode, kafkaVersion, settings, probeTimeoutMs, isApa
   return [
     `${mode} ${kafkaVersion}`,
     ...(settings === '' ? [] : settings.split(' ')),
-    ...(isApart ? [`given up after ${formatDuration(probeTimeoutMs)}`] : []),
+    ...(isApart ? [`probe timeout ${formatDuration(probeTimeoutMs)}`] : []),
   ].join(', ');
 }
 
@@ -90,7 +90,7 @@ export function formatNight({ startedAt }: Pick<Night, 'startedAt'>): string {
 
 function compareLastNight(series: Series, measure: Measure): string {
   const last = series.nights.at(-1)!;
-  const now = `last night ${last.numbers === null ? 'no number' : formatMedian(last, measure)}`;
+  const now = `last night ${last.numbers === null ? 'not measured' : formatMedian(last, measure)}`;
   const previous = previousNights(series);
   if (previous === null) return `${now}; no earlier night to compare with`;
   const { nights, interval } = previous;
@@ -98,7 +98,7 @@ function compareLastNight(series: Series, measure: Measure): string {
   const atLeast = ongoing ? '≥ ' : '';
   const format = (value: number) => formatMeasure(measure, value);
   if (nights === 1) return `${now}; ${atLeast}${format(median)} the night before`;
-  return `${now}; median of ${nights} nights before ${atLeast}${formatInterval(median, from, to, format)}`;
+  return `${now}; median of the previous ${nights} nights ${atLeast}${formatInterval(median, from, to, format)}`;
 }
 
 function formatMedian({ numbers }: Night, measure: Measure): string {

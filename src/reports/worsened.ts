@@ -27,13 +27,13 @@ export function listWorsened({ cells, onlyBase }: Pick<ComparedFolders, 'cells' 
   const nothing =
     doubtful === 0
       ? `Nothing got worse in ${count}.`
-      : `Nothing is certainly worse in ${count}. In ${doubtful}, an outage was longer, which may be chance.`;
+      : `Nothing got significantly worse in ${count}. An outage was longer in ${doubtful} of them, but that may be due to chance.`;
   return [
     worse.length === 0 ? nothing : `Worse than before: ${worse.length} of ${count}.`,
     ...worse.map(({ line }) => line),
     ...(onlyBase.length === 0
       ? []
-      : [`Without a conclusive run now: ${shortenList(onlyBase.map(cellName).join(', '))}`]),
+      : [`No conclusive run this time: ${shortenList(onlyBase.map(cellName).join(', '))}`]),
     ...(changed === undefined ? [] : [`Changed since then: ${changed}`]),
   ];
 }
@@ -49,14 +49,14 @@ export function listWorsenedOf(compared: ComparedCell): string[] {
   const { cell, brokenGuarantees, comparisons } = compared;
   const failed = listCertainFailures(compared).map(({ name, runs }) => {
     const { length } = cell.head;
-    return `"${name}" failed${length === 1 ? '' : ` in ${runs} of ${length} runs`}, and not before`;
+    return `"${name}" failed${length === 1 ? '' : ` in ${runs} of ${length} runs`} (new failure)`;
   });
   const longer = comparisons
     .filter(({ verdict, measure }) => verdict === 'worse' && measure.measure !== 'outcome')
     .map(({ measure, base, head }) => {
       return `${measure.label} ${formatMedian(head, measure)} instead of ${formatMedian(base, measure)}`;
     });
-  return [...brokenGuarantees.map(({ violation }) => `${violation}, and not before`), ...failed, ...longer];
+  return [...brokenGuarantees.map(({ violation }) => `${violation} (new violation)`), ...failed, ...longer];
 }
 
 /** Those that all of these cells have: one cause for all of them. */

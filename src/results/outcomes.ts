@@ -5,6 +5,7 @@ import { merge, toSpan } from '../history/measures/time.ts';
 import type { Window } from '../history/measures/windows.ts';
 import { formatBound, formatMeasure, isDuration } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
+import { describePipelineFailure } from './pipeline-failure.ts';
 import type { Result } from './results.ts';
 import type { Run } from './run-json.ts';
 
@@ -83,7 +84,8 @@ export function listReasons({
   errors,
   harness,
   decision,
-}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness' | 'decision'>): {
+  pipeline,
+}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness' | 'decision' | 'pipeline'>): {
   outcome: Outcome;
   reason: string;
 }[] {
@@ -113,7 +115,7 @@ export function listReasons({
         troubles.length + noiseBeforeFault.length === 0;
       return {
         outcome: each.outcome,
-        reason: `${describeExpectation(each, errors)}${isInexact ? `, but ${disturbance}` : ''}`,
+        reason: `${describeExpectation(each, errors, pipeline)}${isInexact ? `, but ${disturbance}` : ''}`,
       };
     }),
   ];
@@ -133,11 +135,13 @@ function describeNoise(windows: readonly Window[]): string {
 export function describeExpectation(
   { name, measure, bound, measured }: Run['expectations'][number],
   { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
+  pipeline: Run['pipeline'] = null,
 ): string {
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
-  // The row of the pipeline says how.
-  if (measure === 'pipeline.violations')
-    return `${measured === null ? 'unknown whether' : 'not true that'} ${name}`;
+  if (measure === 'pipeline.violations') {
+    if (measured === null) return `could not check whether ${name}`;
+    return (pipeline && describePipelineFailure(pipeline)) ?? `expectation not met: ${name}`;
+  }
   if (measured === null) return `${name}: not measured, ${expected}`;
   const error = /^errors\.(\w+)$/.exec(measure ?? '')?.[1];
   if (error === undefined) {

@@ -58,7 +58,7 @@ export function readEncodedText(
   // `cat` leaves byte-order marks in the middle.
   const content = text && stripVTControlCharacters(text.replaceAll('\ufeff', '').replaceAll(/\r\n?/g, '\n'));
   const binary = allowLatin1 ? controlCharacterInLatin1 : controlCharacter;
-  if (content === undefined || binary.test(content)) throw refuse('this is no text file');
+  if (content === undefined || binary.test(content)) throw refuse('this is not a text file');
   if (content.trim() === '') throw refuse('the file is empty');
   const isMarked = start.startsWith('\xef\xbb\xbf');
   return { text: content, isUnmarkedUtf8: isUtf8(bytes) && !bytes.includes(0) && !isMarked };

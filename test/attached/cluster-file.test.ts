@@ -57,7 +57,7 @@ test.each([
   [formatClusterFile(file).replace('id: 2\n', 'id: two\n'), /nodes\.1\.id: must be a number, not "two"/],
   [formatClusterFile(file).replace('node-2', 'node-1'), /has two nodes of the same name/],
   [formatClusterFile(file).replace('    address: localhost:29092\n', ''), /has a broker without an address/],
-  [formatClusterFile(file).replace('container:', 'contaner:'), /has no field "contaner"/],
+  [formatClusterFile(file).replace('container:', 'contaner:'), /has an unknown field "contaner"/],
   [formatClusterFile(file).replace('cluster/1', 'cluster/2'), /was written by a newer kafka-chaos/],
 ])('refuses a wrong file in one sentence: %#', (text, message) => {
   expect(() => readClusterFile(write(text))).toThrow(message);

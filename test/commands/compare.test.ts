@@ -86,7 +86,7 @@ test('is inconclusive if the folders have no experiment in common', async () => 
   const base = written(folder(repeats([1])), 'base');
   const head = written(folder(repeats([1], { mode: 'zk' })), 'head');
   expect(await compare(base, head, { gate: true })).toBe(2);
-  expect(printed).toContain('0 cells (experiment × mode), 0 comparisons: nothing to compare\n');
+  expect(printed).toContain('0 experiments (counted per mode), 0 comparisons: nothing to compare\n');
   expect(printed).toContain('only in BASE: kill-leader kraft\n');
 });
 

@@ -47,7 +47,7 @@ test('refuses results with a different load', async () => {
     run.workload.partitions = 12;
   }
   await expect(recommend([one, written(other, 'other')], {})).rejects.toThrow(
-    /they need the same sweep, mode, version, load and nodes/,
+    /they must come from the same sweep, with the same mode, Kafka version, load and nodes/,
   );
 });
 
@@ -60,7 +60,7 @@ test('refuses runs whose probe gave up after another time, and says what to do',
     run.workload.probeTimeoutMs = 30_000;
   }
   await expect(recommend([one, written(other, 'other')], {})).rejects.toThrow(
-    /gave up an attempt after another time, .*; run the older sweep again$/,
+    /used different probe timeouts, .*; run the older sweep again$/,
   );
 });
 
@@ -71,16 +71,17 @@ describe('a recommendation', () => {
 
    zookeeper.session.timeout.ms  outage  false failovers
 →  18000                         15.5 s  0                recommended, default
-●  6000                          5.5 s   2                fair trade
-●  12000                         10.5 s  0.4              fair trade
-●  15000                         13.0 s  0.2              fair trade
+●  6000                          5.5 s   2                valid trade-off
+●  12000                         10.5 s  0.4              valid trade-off
+●  15000                         13.0 s  0.2              valid trade-off
 
 Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). It is the
 only setting with no false failover. Its outage lasts 15.5 s (15.0 to 16.4 s).
-Shorter outages: 6000 has 5.5 s and 2 false failovers per round; 12000 has
-10.5 s and 0.4 false failovers per round; 15000 has 13.0 s and 0.2 false
-failovers per round. Which is best depends on how long your brokers pause.
-"recommend --max-outage" chooses by the longest outage that you accept.
+Other settings have shorter outages: 6000 has an outage of 5.5 s and 2 false
+failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per
+round; 15000 has an outage of 13.0 s and 0.2 false failovers per round. The best
+choice depends on how long your brokers pause. To choose by the longest outage
+that you accept, use "recommend --max-outage".
 It had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a
 false failover (95 % confidence).
 
@@ -102,7 +103,7 @@ server.properties of the brokers:
     const [file, svg] = [join(folder, 'trade.md'), join(folder, 'trade.svg')];
     await recommend([written(timeoutStudy())], { out: file, svg });
     const md = readFileSync(file, 'utf8');
-    expect(md).toMatch(/^# study zookeeper-session-timeout\n\n## Outage against false failovers\n/);
+    expect(md).toMatch(/^# study zookeeper-session-timeout\n\n## Outage vs. false failovers\n/);
     expect(md).toContain("| → | 18000 | 15.5 s (15.0 to 16.4 s) | 0 | 10 | recommended; Kafka's default |");
     const { texts } = parsedXml(readFileSync(svg, 'utf8').trim());
     expect(texts).toEqual(expect.arrayContaining(['18000', 'recommended', 'default']));
@@ -181,7 +182,7 @@ describe('wrong usage', () => {
   test('folders of different sweeps', async () => {
     const [one, two] = [written(timeoutStudy(), 'one'), written(timeoutStudy({ speed: ['cut'] }), 'two')];
     expect(await refusal([one, two])).toBe(
-      `${one} and ${two}: these results cannot be compared; they need the same sweep, mode, version, load and nodes`,
+      `${one} and ${two}: these results cannot be compared; they must come from the same sweep, with the same mode, Kafka version, load and nodes`,
     );
   });
 
@@ -192,7 +193,7 @@ describe('wrong usage', () => {
       sweep!,
     );
     expect(await refusal([written(timeoutStudy(), 'zk'), written(kraft, 'kraft')])).toMatch(
-      /they need the same sweep, mode, version, load and nodes$/,
+      /they must come from the same sweep, with the same mode, Kafka version, load and nodes$/,
     );
   });
 

@@ -46,7 +46,7 @@ const threeNights = () => {
 };
 
 const notWorse = `Nothing got worse in 1 experiment.
-  The night of 2026-11-25 02:00 against that of 2026-11-24 02:00.
+  Compared the night of 2026-11-25 02:00 with the night of 2026-11-24 02:00.
 
 `;
 
@@ -56,7 +56,7 @@ kraft 3.9.2
 2026-11-23 02:00   1 run   8.0 s      ████████████████████▉
 2026-11-24 02:00   1 run   8.4 s      █████████████████████▉
 2026-11-25 02:00   1 run   9.2 s      ████████████████████████
-last night 9.2 s; median of 2 nights before 8.2 s (8.0 to 8.4 s)
+last night 9.2 s; median of the previous 2 nights 8.2 s (8.0 to 8.4 s)
 `;
 
 test('shows an experiment night by night, also after the folders are deleted', async () => {

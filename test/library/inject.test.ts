@@ -81,7 +81,7 @@ describe('inject', () => {
       /of one topic, not of a and b/,
     ],
     ['kill', 'group-coordinator', undefined, /write { groupCoordinator: 'your-group' }/],
-    ['kill', { node: 'broker-1' }, { after: 1 }, /inject kill: with: has no field "after"/],
+    ['kill', { node: 'broker-1' }, { after: 1 }, /inject kill: with: has an unknown field "after"/],
     ['kill', 'zookeeper-leader', undefined, /mode kraft has no such node/],
   ])('%s of %j (%j) says in a sentence what is wrong', async (kind, target, parameters, message) => {
     await expect(sceneOf().inject(kind as FaultKind, target, parameters)).rejects.toThrow(message);

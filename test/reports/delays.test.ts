@@ -23,18 +23,18 @@ const delay: Delay = {
   ],
 };
 
-describe('whose seconds', () => {
+describe('why a client was slower than Kafka', () => {
   test('names the parts and the setting', () => {
     expect(describeDelays({ delays: [delay] })).toEqual([
-      'java 22.0 s longer than the cluster: 21.0 s waiting for the answer of a dead broker (request.timeout.ms=30000), 1.0 s pausing between retries',
+      'java was unavailable 22.0 s longer than the cluster: 21.0 s waiting for a broker that did not respond (request.timeout.ms=30000), 1.0 s backing off between retries',
     ]);
-    expect(formatDivision(delay)).toBe(`Whose seconds were these? The outage of java lasted 31.0 s:
+    expect(formatDivision(delay)).toBe(`Why was my client slower than Kafka? The outage of java lasted 31.0 s:
 
-  9.0 s   until the cluster declared the broker dead
-  21.0 s  waiting for the answer of a dead broker (request.timeout.ms=30000)
-  1.0 s   pausing between retries
+  9.0 s   waiting for the cluster to declare the broker dead
+  21.0 s  waiting for a broker that did not respond (request.timeout.ms=30000)
+  1.0 s   backing off between retries
 
-Most of the difference to the cluster was because of request.timeout.ms.`);
+Most of the extra time was caused by request.timeout.ms.`);
   });
 
   test('names no culprit without evidence', () => {
@@ -43,10 +43,10 @@ Most of the difference to the cluster was because of request.timeout.ms.`);
       parts: [part('detection', 9_000), part('unknown', 21_000), ...delay.parts.slice(2)],
     };
     expect(findCulprit(unexplained)).toBeUndefined();
-    expect(formatDivision(unexplained)).toContain('The evidence does not suffice');
+    expect(formatDivision(unexplained)).toContain('There is not enough evidence');
     const [short] = describeDelays({ delays: [{ ...delay, parts: unexplained.parts.slice(0, 2) }] });
-    expect(short).toMatch(/longer than the cluster, for an unknown reason; --explain looks for it$/);
-    expect(formatDivision(undefined)).toMatch(/no setting of a client is\s+to blame/);
+    expect(short).toMatch(/longer than the cluster, for an unknown reason; --explain can find the cause$/);
+    expect(formatDivision(undefined)).toMatch(/^No client was noticeably slower/);
   });
 
   test('says that the defaults of an application may not be its values', () => {
@@ -57,8 +57,8 @@ Most of the difference to the cluster was because of request.timeout.ms.`);
 
   const culprit = findCulprit(delay)!;
   test.each([
-    [11_500, /11\.5 s \(predicted: 11\.0 s\)\n\nrequest\.timeout\.ms was to blame/],
-    [30_000, /30\.0 s \(predicted: 11\.0 s\)\n\nrequest\.timeout\.ms alone does not explain it/],
+    [11_500, /11\.5 s \(predicted: 11\.0 s\)\n\nThis confirms that request\.timeout\.ms caused the delay/],
+    [30_000, /30\.0 s \(predicted: 11\.0 s\)\n\nrequest\.timeout\.ms alone does not explain the delay/],
     [null, /unknown \(predicted/],
   ])('judges a second run with an outage of %s ms', (measuredMs, sentence) => {
     expect(describeProof({ delay, culprit, otherValue: 10_000, measuredMs })).toMatch(sentence);
@@ -69,7 +69,7 @@ test('adds up the time of one cause before and after an outage of the cluster', 
   const backoff = part('retries', 6_000, 'retry.backoff.ms', 12_000);
   const divided = { ...delay, parts: [backoff, part('cluster', 2_400), backoff, part('unknown', 7_000)] };
   expect(describeDelays({ delays: [divided] })).toEqual([
-    'java 19.0 s longer than the cluster: 12.0 s pausing between retries (retry.backoff.ms=12000), 7.0 s unexplained',
+    'java was unavailable 19.0 s longer than the cluster: 12.0 s backing off between retries (retry.backoff.ms=12000), 7.0 s unexplained',
   ]);
   expect(findCulprit(divided)).toMatchObject({ setting: 'retry.backoff.ms', ms: 12_000 });
 });

@@ -15,7 +15,7 @@ describe('server load', () => {
 
   test('shows the heap of the controller and its growth', () => {
     expect(describeServerLoad({ heap, ensemble: null })).toEqual([
-      'live heap of controller-2: 52.3 MB, 10.6 MB more than at first',
+      'live heap of controller-2: 52.3 MB, 10.6 MB more than at the start',
     ]);
     expect(describeServerLoad({ heap: { ...heap, grownBytes: null }, ensemble: null })).toEqual([
       'live heap of controller-2: 52.3 MB',
@@ -24,7 +24,7 @@ describe('server load', () => {
 
   test('shows the work of the ZooKeeper ensemble at first and at the end', () => {
     expect(describeServerLoad({ heap: null, ensemble: { first, last } })).toEqual([
-      'ZooKeeper ensemble: 0.1 writes/s with 0.01 CPUs at first, 48.25 writes/s with 0.4 CPUs at the end',
+      'ZooKeeper ensemble: 0.1 writes/s with 0.01 CPUs at the start, 48.25 writes/s with 0.4 CPUs at the end',
     ]);
     const changedLeader = { first, last: { ...last, writesPerSecond: null } };
     expect(describeServerLoad({ heap: null, ensemble: changedLeader })[0]).toMatch(
@@ -41,7 +41,7 @@ test('names each kind of action once', () => {
   const action = (what: 'migrate' | 'revert') => ({ atMs: 1, what, tookMs: 1, detail: '' });
   const actions = [action('migrate'), action('migrate'), action('revert')];
   expect(describeActions({ actions, trials: null })).toBe('migrated, rolled back');
-  expect(describeActions({ actions: [], trials: { made: 1, failed: 0, tried: [] } })).toBe('1 tried');
+  expect(describeActions({ actions: [], trials: { made: 1, failed: 0, tried: [] } })).toBe('ran 1 check');
   expect(describeActions({ actions: [], trials: null })).toBeUndefined();
 });
 

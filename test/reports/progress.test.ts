@@ -32,9 +32,11 @@ test('leaves out the outage if there was none', () => {
   expect(progress(calm, [calm], suite)).toMatch(/kraft 3\.9\.2 passed; about/);
 });
 
-test('gives the reason why a run did not start', () => {
-  const { run: _, ...rest } = one({ outcome: 'not run', reason: 'broker-2 did not start' });
+test('gives the reason why a run was skipped, but does not repeat an error', () => {
+  const { run: _, ...rest } = one({ outcome: 'not run', reason: 'broker-2 did not start', tookMs: 0 });
+  const crashed = { ...rest, tookMs: 5_000 };
+  expect(progress(crashed, [crashed], suite)).toMatch(/ not run; about/);
   expect(progress(rest, [rest], suite)).toMatch(
-    /^1 of 11: kill-leader kraft 3\.9\.2 not run \(broker-2 did not start\); about/,
+    /^1 of 11: kill-leader kraft 3\.9\.2 not run \(broker-2 did not start\)$/,
   );
 });

@@ -25,7 +25,7 @@ test('names the target of a fault and its role', () => {
   const different = Array.from({ length: 7 }, (_, i) => ({ ...fault, nodes: [`broker-${i}`] }));
   expect(summary({ faults: different })).toMatchObject({
     'Fault 5': 'killed broker-4',
-    'Faults 6 and 7': '--verbose lists them',
+    'Faults 6 and 7': 'use --verbose to list them',
   });
 });
 
@@ -59,20 +59,20 @@ test('blames a replica only if the outage ended when the cluster declared the br
 test('says that writes were refused if most of them were', () => {
   const errors = { CONNECTION_CLOSED: 400, NOT_ENOUGH_REPLICAS: 13_000 };
   expect(summary({ errors }, 95_000)['Writes unavailable']).toBe(
-    '95.0 s on 1 of 1 partitions (refused with NOT_ENOUGH_REPLICAS: too few replicas were in sync)',
+    '95.0 s on 1 of 1 partitions (rejected with NOT_ENOUGH_REPLICAS: too few replicas were in sync)',
   );
   expect(summary({ errors: { ...errors, CONNECTION_CLOSED: 13_000 } })['Writes unavailable']).not.toMatch(
     /refused/,
   );
 });
 
-test('marks an outage that was not over at the end', () => {
+test('marks an outage that was still unavailable when the run ended', () => {
   const { produce } = literalRun();
   const [partition] = produce.partitions;
   const windows = [{ ...partition!.windows[0]!, toMs: null, ongoing: true }];
   const ongoing = { ...produce, partitions: [{ ...partition!, windows }] };
   expect(summary({ produce: ongoing })['Writes unavailable']).toMatch(
-    /^≥ 9\.2 s on 1 of 1 partitions, not over at the end/,
+    /^≥ 9\.2 s on 1 of 1 partitions, still unavailable when the run ended/,
   );
 });
 
@@ -98,12 +98,14 @@ test('tells partitions apart that were unavailable for different times', () => {
 test('says when an outage was longer than expected, and when attempts waited longer than usual', () => {
   const predicted = { atMostMs: 12_000, because: 'broker.session.timeout.ms 9000 ms' };
   expect(summary({ predicted }, 12_000).Expected).toMatch(/election\)$/);
-  expect(summary({ predicted }, 12_001).Expected).toMatch(/; writes were unavailable for longer$/);
+  expect(summary({ predicted }, 12_001).Expected).toMatch(/, but writes were unavailable for longer$/);
   const { workload } = literalRun();
-  expect(summary({})).not.toHaveProperty('Patience');
+  expect(summary({})).not.toHaveProperty('Probe timeout');
   const patient = { workload: { ...workload, probeTimeoutMs: 30_000 } };
-  expect(summary(patient)).not.toHaveProperty('Patience');
-  expect(summary({ ...patient, errors: { CLIENT_TIMEOUT: 3 } }).Patience).toMatch(/up to 30\.0 s/);
+  expect(summary(patient)).not.toHaveProperty('Probe timeout');
+  expect(summary({ ...patient, errors: { CLIENT_TIMEOUT: 3 } })['Probe timeout']).toMatch(
+    /^30 s instead of the default 2 s/,
+  );
 });
 
 test('shows how short an outage can be without being seen', () => {
@@ -116,22 +118,22 @@ test('shows how short an outage can be without being seen', () => {
 test('shows administration and new clients if they were measured', () => {
   expect(summary({})).not.toHaveProperty('Admin unavailable');
   const measured = summary({ admin: literalRun().produce, newClients: literalRun({}, 0).produce });
-  expect(measured).toMatchObject({ 'Admin unavailable': '9.2 s', 'New clients refused': 'none over 250 ms' });
+  expect(measured).toMatchObject({ 'Admin unavailable': '9.2 s', 'New clients failed': 'none over 250 ms' });
 });
 
 test('leaves out recovery steps that were not needed, and puts unreached steps last', () => {
   const { recovery } = literalRun();
   const noElection = { ...recovery, detectedMs: null, electedMs: null };
-  expect(summary({ recovery: noElection }).Recovery).toBe('all writable 9.2 s → full ISR 16.3 s');
+  expect(summary({ recovery: noElection }).Recovery).toBe('all partitions writable 9.2 s → full ISR 16.3 s');
   const noRecovery = { ...recovery, firstAckMs: null, electedMs: null };
   expect(summary({ recovery: noRecovery }).Recovery).toBe(
-    'detected 9.0 s → full ISR 16.3 s → new leader not seen → all writable not seen',
+    'detected 9.0 s → full ISR 16.3 s → new leader not seen → all partitions writable not seen',
   );
 });
 
 test('says in words that the ISR never shrank', () => {
   const recovery = { ...literalRun().recovery, detectedMs: null, electedMs: null, fullIsrMs: 0 };
-  expect(summary({ recovery }).Recovery).toBe('all writable 9.2 s; the ISR stayed full');
+  expect(summary({ recovery }).Recovery).toBe('all partitions writable 9.2 s; the ISR stayed full');
   expect(summary({ recovery }, 0).Recovery).toBe('the ISR stayed full');
 });
 
@@ -171,7 +173,7 @@ test('details have the bounds of outages, elections and stalls', () => {
   for (const line of [
     'create-topics: 1,000 topics (2.5 s)',
     'writes: at least 9.2 s, at most 9.2 s',
-    '1 new controller (elected after 1.4 s, serving after 2.6 s), 2 partition leader changes, 6 ISR shrinks',
+    '1 new controller (elected after 1.4 s, active after 2.6 s), 2 partition leader changes, 6 ISR shrinks',
     'stalled 1 time, 300 ms in total, 300 ms at most',
   ]) {
     expect(text).toContain(line);

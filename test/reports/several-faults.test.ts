@@ -57,14 +57,14 @@ test('each line says which fault it is about', () => {
   Writes unavailable  after fault 1: 300 ms on 1 of 1 partitions
                       after fault 2: 20.4 s on 1 of 1 partitions
   Reads unavailable   none over 250 ms
-  Recovery            after fault 1: new leader 200 ms → all writable 400 ms → full ISR 31.0 s
-                      after fault 2: new leader 300 ms → all writable 20.5 s → full ISR 21.0 s
+  Recovery            after fault 1: new leader 200 ms → all partitions writable 400 ms → full ISR 31.0 s
+                      after fault 2: new leader 300 ms → all partitions writable 20.5 s → full ISR 21.0 s
   Records             4,812 acknowledged, 0 lost, 0 duplicated`);
 });
 
 test('results of earlier versions show only the steps whose fault is certain', () => {
   expect(summarize({ ...twoStops, faultRecoveries: undefined })).toMatch(
-    /after fault 1: all writable 400 ms → new leader 2\.5 s\n +after fault 2: all writable 20\.5 s → full ISR 21\.0 s\n/,
+    /after fault 1: all partitions writable 400 ms → new leader 2\.5 s\n +after fault 2: all partitions writable 20\.5 s → full ISR 21\.0 s\n/,
   );
 });
 
@@ -83,7 +83,7 @@ test('of many faults, the summary has the longest outages, and the recovery afte
   expect(text).toMatch(
     /after fault 2: 4\.0 s .*\n +after fault 3: 5\.0 s .*\n +at other times: up to 2\.0 s\n/,
   );
-  expect(text).toMatch(/Recovery +after fault 3: all writable 5\.0 s\n {2}Records/);
+  expect(text).toMatch(/Recovery +after fault 3: all partitions writable 5\.0 s\n {2}Records/);
 });
 
 test('a slower client names its fault', () => {
@@ -98,7 +98,7 @@ test('a slower client names its fault', () => {
     parts,
   } as const;
   expect(summarize({ ...twoStops, delays: [delay] })).toMatch(
-    /Slower clients +after fault 2: the java group 5\.0 s longer/,
+    /Client delays +after fault 2: the java group was unavailable 5\.0 s longer/,
   );
 });
 
@@ -126,10 +126,10 @@ test('runs side by side have a section for each fault', () => {
         all partitions writable   20.5 s             20.5 s
         all replicas in sync      21.0 s             21.0 s
 
-      Fault 1    shut down broker-1
-      Fault 2    shut down broker-2
-      No writes  after fault 1: 300 ms on 1 of 1 partitions
-                 after fault 2: 20.4 s on 1 of 1 partitions
+      Fault 1       shut down broker-1
+      Fault 2       shut down broker-2
+      Write outage  after fault 1: 300 ms on 1 of 1 partitions
+                    after fault 2: 20.4 s on 1 of 1 partitions
 
     "
   `);
@@ -137,6 +137,6 @@ test('runs side by side have a section for each fault', () => {
 
 test('summary.md says from which fault its times count', () => {
   const format = (run: Run): string => summaryMd(literalResults([literalResult({ run })]));
-  expect(format(literalRun(twoStops))).toContain('"Full ISR after" counts from the first');
+  expect(format(literalRun(twoStops))).toContain('"Full ISR after" is measured from the first');
   expect(format(base)).not.toContain('several faults');
 });

@@ -44,12 +44,12 @@ test('events are in the order of time, and a late group is an event instead of a
     });
   const text = compareRuns([{ ...late(24_000), mode: 'zk' }, late(25_000)]);
   expect(text.match(/(?<=^ {4})\w.*?(?= {2})/gm)).toEqual([
-    ...['broker declared dead', 'new leader', 'all partitions writable', 'started again'],
-    ...['kafkajs group reads on', 'all replicas in sync'],
+    ...['broker declared dead', 'new leader', 'all partitions writable', 'node restarted'],
+    ...['kafkajs group resumed', 'all replicas in sync'],
   ]);
-  expect(text).toMatch(/reads on +14\.0 s +15\.0 s/);
+  expect(text).toMatch(/resumed +14\.0 s +15\.0 s/);
   expect(text).not.toContain('group waited');
-  expect(compareRuns([literalRun({ mode: 'zk' }), late(25_000)])).toMatch(/reads on +not late +15\.0 s/);
+  expect(compareRuns([literalRun({ mode: 'zk' }), late(25_000)])).toMatch(/resumed +no delay +15\.0 s/);
 });
 
 test('a table that would be wider than 80 columns is split', () => {

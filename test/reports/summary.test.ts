@@ -248,7 +248,7 @@ describe('the time of a suite', () => {
 
   test('has the overhead of each run', () => {
     expect(describeTime([result, result])).toBe(
-      '2 runs took 96.0 s: boot 10.0 s, warm-up 20.0 s, steady phase 10.0 s, faults and recovery 30.0 s, healed cluster 10.0 s, ' +
+      '2 runs took 96.0 s: boot 10.0 s, warm-up 20.0 s, steady phase 10.0 s, faults and recovery 30.0 s, observation after recovery 10.0 s, ' +
         'consumer catch-up 1.8 s, final read 4.2 s, other 10.0 s. Overhead per run: 17.1 s',
     );
   });

@@ -20,8 +20,8 @@ test('a run that passed fits one screen', () => {
   Writes unavailable  9.2 s on 1 of 1 partitions
                       (acks=all waited until the dead replica left the ISR)
   Reads unavailable   none over 250 ms
-  Recovery            detected 9.0 s → new leader 9.1 s → all writable 9.2 s →
-                      full ISR 16.3 s
+  Recovery            detected 9.0 s → new leader 9.1 s → all partitions
+                      writable 9.2 s → full ISR 16.3 s
   Records             4,812 acknowledged, 0 lost, 0 duplicated
   Expected            at most 12.1 s (broker.session.timeout.ms=9000 + election)
 
@@ -89,7 +89,7 @@ test('verbose output has the details of every run, and where the time went', () 
   const text = format([literalResult({ run: literalRun({ phases }) })], { verbose: true });
   expect(text).toMatch(/Evidence +kill: broker-2 exitCode 137\n/);
   expect(text).toMatch(
-    /Write attempts +4,812 acknowledged, 0 refused, 450 unknown\n +errors: CONNECTION_CLOSED 450\n/,
+    /Write attempts +4,812 acknowledged, 0 rejected, 450 with unknown outcome\n +errors: CONNECTION_CLOSED 450\n/,
   );
   expect(text).toMatch(/Time +1 run took 60\.0 s: boot 5\.0 s/);
 });

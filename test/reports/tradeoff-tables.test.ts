@@ -44,9 +44,9 @@ describe('the tables of a sweep', () => {
     ]);
     expect(rows).toEqual([
       ['→', '18000', '15.5 s (15.0 to 16.4 s)', '0', '10', "recommended; Kafka's default"],
-      ['●', '6000', '5.5 s (5.2 to 5.9 s)', '2 (1.4 to 2.6)', '10', 'fair trade'],
-      ['●', '12000', '10.5 s (10.1 to 11.2 s)', '0.4 (0 to 0.8)', '10', 'fair trade'],
-      ['●', '15000', '13.0 s (12.6 to 13.9 s)', '0.2 (0 to 0.6)', '10', 'fair trade'],
+      ['●', '6000', '5.5 s (5.2 to 5.9 s)', '2 (1.4 to 2.6)', '10', 'valid trade-off'],
+      ['●', '12000', '10.5 s (10.1 to 11.2 s)', '0.4 (0 to 0.8)', '10', 'valid trade-off'],
+      ['●', '15000', '13.0 s (12.6 to 13.9 s)', '0.2 (0 to 0.6)', '10', 'valid trade-off'],
       [
         ...['○', '13000', '13.1 s (12.9 to 13.4 s)', '0.6 (0.2 to 1)', '10'],
         '2.6 s slower than 12000, 0.2 false failovers per round more',
@@ -67,10 +67,10 @@ describe('the tables of a sweep', () => {
 
   it('have the measurements of each experiment without faults', () => {
     const [{ title, heads, rows }, ...others] = detailTables(tradeoff()) as [Table];
-    expect([title, others]).toEqual(['Steadiness of each setting', []]);
+    expect([title, others]).toEqual(['Stability with each setting', []]);
     expect(heads.slice(1)).toEqual([
       ...['experiment without faults', 'runs', 'false failovers per run', 'ISR shrinks'],
-      ...['failed writes', 'unknown writes', 'writes unavailable', 'p99'],
+      ...['failed writes', 'writes with unknown outcome', 'writes unavailable', 'p99'],
     ]);
     expect(rows.slice(0, 2)).toEqual([
       ['18000', 'controller-broker-pauses', '5', '0', '0', '0', '450', '0 ms', '48 ms'],

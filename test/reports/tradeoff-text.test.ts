@@ -8,8 +8,8 @@ describe('a sweep in summary.md', () => {
   test('has the trade-off and the recommendation before the runs', () => {
     const md = summaryMd(timeoutStudy());
     const order = [
-      '## Outage against false failovers',
-      '| ● | 6000 | 5.5 s (5.2 to 5.9 s) | 2 (1.4 to 2.6) | 10 | fair trade |',
+      '## Outage vs. false failovers',
+      '| ● | 6000 | 5.5 s (5.2 to 5.9 s) | 2 (1.4 to 2.6) | 10 | valid trade-off |',
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default).",
       'server.properties of the brokers:\n\n    zookeeper.session.timeout.ms=18000\n',
       '| 6000 | controller-broker-pauses | 5 | 2 | 4 | 0 | 450 | 1.8 s | 48 ms |',
@@ -22,7 +22,7 @@ describe('a sweep in summary.md', () => {
 
   test('says how many combinations were sampled', () => {
     expect(sweepMarkdown(timeoutStudy({ gridSize: 64 }))[1]).toBe(
-      'Sample: 4 of the 64 combinations of these values.',
+      'The sweep tested a sample of 4 of the 64 possible combinations.',
     );
   });
 

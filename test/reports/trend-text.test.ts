@@ -27,7 +27,7 @@ test('shows the nights of an experiment for each series', () => {
     '2026-11-23 02:00   3 runs   8.4 s   8.0 s to 8.6 s   ████████████',
     '2026-11-24 02:00   1 run    8.0 s                    ███████████▍',
     '2026-11-25 02:00   2 runs   9.2 s                    █████████████▏   1 failed, 1 inconclusive',
-    'last night 9.2 s; median of 2 nights before 8.2 s (8.0 to 8.4 s)',
+    'last night 9.2 s; median of the previous 2 nights 8.2 s (8.0 to 8.4 s)',
     '',
     'kraft 3.9.2, broker:broker.session.timeout.ms=4000, topic:min.insync.replicas=2',
     '2026-11-24 02:00   1 run   4.6 s      ██████▋',
@@ -46,7 +46,7 @@ test('marks nights without a number and ongoing outages', () => {
     '2026-11-23 02:00   1 run   8.0 s         ████████████████',
     '2026-11-24 02:00   1 run   ≥ 12.0 s      ████████████████████████',
     '2026-11-25 02:00   1 run   –',
-    'last night no number; median of 2 nights before ≥ 10.0 s (8.0 to 12.0 s)',
+    'last night not measured; median of the previous 2 nights ≥ 10.0 s (8.0 to 12.0 s)',
     '',
   ]);
 });
@@ -70,7 +70,7 @@ test('shows all experiments with one line for each series', () => {
   ]);
   expect(formatTrends(all, 'produce.longestMs').split('\n')).toEqual([
     'writes unavailable (produce.longestMs)',
-    'last: the last night; before: the median of the nights before',
+    'last: the most recent night; before: the median of the earlier nights',
     '',
     'experiment                  last     before',
     'kill-leader   kraft 3.9.2   8.0 s    6.0 s    █▅█   1 failed',
@@ -83,9 +83,9 @@ test('keeps runs apart whose probe gave up after another time', () => {
   const patient = { probeTimeoutMs: 30_000 };
   const all = groupIntoSeries([point(23, 30_200, patient), point(24, 30_100, patient), point(25, 9_300)]);
   const text = formatTrends(all, 'produce.longestMs');
-  expect(text.replaceAll('\n', ' ')).toContain('compare only nights of the same line');
-  expect(text).toMatch(/given up after +30\.1 s +30\.2 s +██ +on 2026-11-24\n +30\.0 s\n/);
-  expect(text).toMatch(/given up after +9\.3 s +– +█\n +2\.0 s\n/);
+  expect(text.replaceAll('\n', ' ')).toContain('only compare nights within the same series');
+  expect(text).toMatch(/probe timeout +30\.1 s +30\.2 s +██ +on 2026-11-24\n +30\.0 s\n/);
+  expect(text).toMatch(/probe timeout 2\.0 s +9\.3 s +– +█\n/);
   expect(formatTrend(all, 'produce.longestMs')).toContain(
     'last night 9.3 s; no earlier night to compare with',
   );

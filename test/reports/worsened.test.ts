@@ -16,7 +16,7 @@ test.each([
     'an outage that may be longer by chance',
     [8_000, 9_000],
     [12_000, 9_000],
-    'Nothing is certainly worse in 2 experiments. In 1, an outage was longer, which may be chance.',
+    'Nothing got significantly worse in 2 experiments. An outage was longer in 1 of them, but that may be due to chance.',
   ],
   [
     'an outage that is longer for certain',
@@ -32,6 +32,6 @@ test.each([
 test('experiments that lack a conclusive run are no good news', () => {
   expect(since([8_000, 9_000], [8_000])).toEqual([
     'Nothing got worse in 1 experiment.',
-    'Without a conclusive run now: experiment-1 kraft',
+    'No conclusive run this time: experiment-1 kraft',
   ]);
 });

@@ -60,8 +60,12 @@ describe('names the field and the problem:', () => {
       '.with.latencyMs: must be more than 0, not -5',
     ],
     ['no latency', use('latency', link), '.with.latencyMs: is missing'],
-    ['an unknown parameter', use('kill', { ...leader, with: { hard: true } }), '.with: has no field "hard"'],
-    ['a parameter beside "with"', use('kill', { ...leader, hard: true }), ': has no field "hard"'],
+    [
+      'an unknown parameter',
+      use('kill', { ...leader, with: { hard: true } }),
+      '.with: has an unknown field "hard"',
+    ],
+    ['a parameter beside "with"', use('kill', { ...leader, hard: true }), ': has an unknown field "hard"'],
     [
       'nothing to reconfigure',
       use('reconfigure'),

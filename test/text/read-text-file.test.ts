@@ -50,8 +50,8 @@ test.each([
   [gzipSync(text), 'this is an archive; unpack it first'],
   [Buffer.from('PK\x03\x04\x14'), 'this is a ZIP archive or an Office document; save its content as text'],
   ['<!DOCTYPE html>\n<html>', 'this is a web page; download the file itself'],
-  [Buffer.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0, 0, 0]), 'this is no text file'],
-  [Buffer.from('retention.ms=\x01\x02'), 'this is no text file'],
+  [Buffer.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0, 0, 0]), 'this is not a text file'],
+  [Buffer.from('retention.ms=\x01\x02'), 'this is not a text file'],
   [Buffer.alloc(32e6 + 1, 'a'), 'the file is larger than 32 MB'],
 ])('refuses a file of the wrong kind: case %#', (content, why) => {
   expect(() => read(content)).toThrow(new UsageError(`mine: ${why}`));

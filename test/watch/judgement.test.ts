@@ -145,7 +145,9 @@ test('kafkajs stays out of the answer of a team that has not asked for it', () =
   expect(answer([], { groups, verdicts }).join()).toMatch(/^Go(?!.*kafkajs)/);
   const applications = [{ client: 'kafkajs', intervalMs: 100, acks: 'all' as const }];
   const workload = { ...base.workload, applications };
-  expect(answer([], { groups, workload }).join()).toContain('a kafkajs group waited for 40.0 s');
+  expect(answer([], { groups, workload }).join()).toContain(
+    'a kafkajs consumer group received no records for 40.0 s',
+  );
 });
 
 test('a stall of this machine is neither a go nor a no-go', () => {
@@ -173,6 +175,6 @@ test('a broker was declared dead only if writes had waited for that', () => {
       { ...change, happenings: [{ atMs, what: 'left', broker: 2 }] },
     );
   expect(explain(13_700)).toBe('until the cluster declared broker-2 dead');
-  expect(explain(5_200)).toBe('while the cluster was without broker-2');
-  expect(explain(30_000)).toMatch(/^metadata shows no cause/);
+  expect(explain(5_200)).toBe('while broker-2 was out of the cluster');
+  expect(explain(30_000)).toMatch(/^the metadata shows no cause/);
 });

@@ -31,9 +31,9 @@ export function countsMode({ modes }: ClaimEvidence, mode: Mode): boolean {
 }
 
 export const openReasons = {
-  largeClusters: 'refuted only for few partitions',
+  largeClusters: 'refuted only for clusters with few partitions',
   otherTimeouts: 'refuted only for the default timeouts',
-  otherMachines: 'the seconds depend on the machine',
+  otherMachines: 'the times depend on the hardware',
 };
 
 /** Shorter outages count as none: a busy test machine can delay an acknowledgement by up to a second. */

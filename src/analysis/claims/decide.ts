@@ -84,7 +84,7 @@ function explainInconclusive(
   }
   return [
     names.length === 0 ? [] : `no conclusive run of ${names.join(', ')}`,
-    counts.length === 0 ? [] : `${Math.min(...counts)} of ${minRuns} runs`,
+    counts.length === 0 ? [] : `only ${Math.min(...counts)} of the ${minRuns} required runs`,
   ]
     .flat()
     .join('; ');

@@ -124,7 +124,7 @@ function listFacts({ kafkaVersion, harness, client, workload, cluster }: Run): [
     ['kafka-chaos', harness.version],
     ['client', client],
     ['acks', workload.acks],
-    ['interval', `${workload.intervalMs} ms`],
+    ['probe interval', `${workload.intervalMs} ms`],
     ['partitions', String(workload.partitions)],
     ['applications', workload.applications.map((each) => each.client).join(', ') || 'none'],
     ['pipeline', workload.pipeline?.known ?? workload.pipeline?.command ?? 'none'],

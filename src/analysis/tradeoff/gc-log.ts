@@ -50,7 +50,7 @@ export function readLongestPause(paths: readonly string[]): LongestPause {
     }
     if (longest.pauses === pausesBefore) {
       throw new UsageError(
-        `${path}: no pause of a garbage collector is in it; name kafkaServer-gc.log of a broker, or use --longest-pause`,
+        `${path}: no GC pauses found; specify a broker's kafkaServer-gc.log, or use --longest-pause`,
       );
     }
   }

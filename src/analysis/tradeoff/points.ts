@@ -26,7 +26,7 @@ const median = (values: readonly number[]) => computeMedianInterval(values).medi
 export const steadinessMeasures = [
   { label: 'ISR shrinks', measure: 'replication.isrShrinks', combine: mean },
   { label: 'failed writes', measure: 'produce.fail', combine: mean },
-  { label: 'unknown writes', measure: 'produce.unknown', combine: mean },
+  { label: 'writes with unknown outcome', measure: 'produce.unknown', combine: mean },
   { label: 'writes unavailable', measure: 'produce.longestMs', combine: median },
   { label: 'p99', measure: 'latencyMs.during.p99', combine: median },
 ] as const;

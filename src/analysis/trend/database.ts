@@ -1,4 +1,4 @@
-/** The DuckDB database of `trend`. docs/trend.md describes its tables. */
+/** The DuckDB database of `trend`. docs/guides/nightly-runs.md describes its tables. */
 import { existsSync, realpathSync, rmSync, statSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
@@ -53,7 +53,9 @@ async function loadDuckDB() {
     return await import('@duckdb/node-api');
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_MODULE_NOT_FOUND') {
-      throw new EnvironmentError('this command needs DuckDB (70 MB): npm install @duckdb/node-api');
+      throw new EnvironmentError(
+        'this command needs DuckDB (70 MB); install it with: npm install @duckdb/node-api',
+      );
     }
     throw new EnvironmentError(`DuckDB does not run on this machine: ${firstLine(error as Error)}`);
   }
@@ -67,11 +69,13 @@ function explainError(file: string, error: Error): Error {
   const lock = /Conflicting lock is held.*?(?:\(PID (\d+)\)|$)/.exec(message);
   if (lock !== null) {
     const process = lock[1] === undefined ? '' : ` (process ${lock[1]})`;
-    return new EnvironmentError(`${file} is in use by another program${process}: wait for it, or end it`);
+    return new EnvironmentError(
+      `${file} is in use by another program${process}: wait for it to finish, or stop it`,
+    );
   }
   if (/not a valid DuckDB database|^IO Error: Extension/.test(message)) {
     return new UsageError(
-      `${file} is not a DuckDB database, or is damaged: name another file with --db, restore a backup, or move this file away`,
+      `${file} is not a DuckDB database, or is damaged: specify another file with --db, restore a backup, or move this file away`,
     );
   }
   if (/corrupt|checksum|enough bytes|^(Serialization|INTERNAL)/i.test(message)) {
@@ -206,11 +210,13 @@ async function renameValues(
 export async function prepareSchema(db: DuckDBConnection, file: string): Promise<void> {
   const current = await readSchemaVersion(db);
   if (current === undefined) {
-    throw new UsageError(`${file} is a database of another program: name another file with --db`);
+    throw new UsageError(
+      `${file} is a database that belongs to another program: specify another file with --db`,
+    );
   }
   if (current > migrations.length) {
     throw new UsageError(
-      `${file} was written by a newer kafka-chaos: use that version, or name another file with --db`,
+      `${file} was written by a newer kafka-chaos: use that version, or specify another file with --db`,
     );
   }
   if (current === migrations.length) return;

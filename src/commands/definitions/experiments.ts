@@ -42,7 +42,14 @@ export const experimentCommands = {
       'Cluster:': { ...bothModes, ...testCluster },
       'Your own cluster:': ownCluster,
       'Clients:': clients,
-      'Your application:': application,
+      'Your application:': {
+        ...application,
+        maxOutage: option(
+          '<duration>',
+          'fail if the application is unavailable for longer than this, such as 10s (default: no limit)',
+          duration,
+        ),
+      },
       'Your pipeline:': pipeline,
       'Your alerts:': {
         alerts: list('<file>', 'let Prometheus evaluate these alert rules during each run; can be repeated'),

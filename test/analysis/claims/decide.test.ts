@@ -65,7 +65,7 @@ describe('a claim', () => {
   test('is inconclusive with fewer runs, in any mode', () => {
     expect(decideClaim(claim, outages('kraft', 1, 2, 3, 4))).toMatchObject({
       verdict: 'inconclusive',
-      reason: '4 of 5 runs',
+      reason: 'only 4 of the 5 required runs',
     });
     expect(verdict([...outages('kraft', 1, 2, 3, 4, 5), ...outages('zk', 1)])).toBe('inconclusive');
     expect(decideClaim(claim, [])).toMatchObject({
@@ -170,7 +170,7 @@ describe('a claim', () => {
   });
 
   test('is not refuted by runs under conditions that its author may not have meant', () => {
-    const open = 'refuted only for few partitions';
+    const open = 'refuted only for clusters with few partitions';
     const ofModes: Claim = {
       ...claim,
       evidence: [

@@ -40,7 +40,7 @@ describe('cells', () => {
     expect(both.map(cellName)).toEqual(['kill-leader zk']);
     expect([onlyBase, onlyHead]).toEqual([[], []]);
     expect(explainDiffering(differing)).toBe(
-      '1 cell is not compared: the probe gave up an attempt after 30.0 s in BASE and after 2.0 s in HEAD, and a patient client sees longer outages. Run BASE again to compare them.',
+      '1 experiment is not compared: the probe timeout was 30.0 s in BASE and 2.0 s in HEAD, and a longer timeout results in longer outages. Run BASE again to compare them.',
     );
     const alike = matchCells(base.results, base.results);
     expect(alike.both).toHaveLength(2);

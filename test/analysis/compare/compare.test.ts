@@ -34,9 +34,9 @@ describe('a folder of results', () => {
     expect(isWorse(compared)).toBe(false);
     expect(text(nine, nine)).toBe(`BASE: suite nightly, started 2026-11-25 02:00: 8 runs
 HEAD: suite nightly, started 2026-11-25 02:00: 8 runs
-1 cell (experiment × mode), 5 comparisons: 5 no difference
+1 experiment (counted per mode), 5 comparisons: 5 no difference
 
-1 cell without changes: 5 no difference (--all shows them)
+1 experiment without changes: 5 no difference (--all shows them)
 `);
   });
 
@@ -44,9 +44,9 @@ HEAD: suite nightly, started 2026-11-25 02:00: 8 runs
     expect(text(nine, four)).toBe(`BASE: suite nightly, started 2026-11-25 02:00: 8 runs
 HEAD: suite nightly, started 2026-11-25 02:00: 8 runs
 changed: broker.session.timeout.ms 9000 -> 4000
-1 cell (experiment × mode), 5 comparisons: 2 better, 3 no difference
+1 experiment (counted per mode), 5 comparisons: 2 better, 3 no difference
 
-kill-leader kraft, 8 runs against 8
+kill-leader kraft, 8 runs vs. 8
                                 BASE     HEAD     difference
   writes unavailable            8.4 s    3.5 s    −5.0 s       better
   writes unavailable in total   8.4 s    3.5 s    −5.0 s       better
@@ -80,8 +80,8 @@ test('shows the worst cell first and only counts cells without changes', () => {
   const twice = fourSeconds.map((ms) => 2 * ms);
   const head = folder(...others, repeats(fourSeconds), repeats(twice, { mode: 'zk' }));
   const titles = reportSections(compareFolders(base, head), false).flatMap(({ title }) => title ?? []);
-  expect(titles).toEqual(['kill-leader zk, 8 runs against 8', 'kill-leader kraft, 8 runs against 8']);
-  expect(text(base, head)).toContain('2 cells without changes: 10 no difference');
+  expect(titles).toEqual(['kill-leader zk, 8 runs vs. 8', 'kill-leader kraft, 8 runs vs. 8']);
+  expect(text(base, head)).toContain('2 experiments without changes: 10 no difference');
   const all = reportSections(compareFolders(base, head), true).flatMap(({ title }) => title ?? []);
   expect(all).toHaveLength(4);
 });
@@ -112,9 +112,9 @@ describe('an expectation that passed in every run of BASE', () => {
   test('may fail once in HEAD by chance', () => {
     const compared = compareFolders(nine, failing(1));
     expect(isWorse(compared)).toBe(false);
-    expect(text(nine, failing(1))).toContain(`Expectations failed only in HEAD
+    expect(text(nine, failing(1))).toContain(`Expectations that failed only in HEAD
                       expectation    failed in HEAD
-  kill-leader kraft   back in 12 s   1 of 8 runs      may be chance
+  kill-leader kraft   back in 12 s   1 of 8 runs      may be due to chance
 `);
   });
 
@@ -138,7 +138,7 @@ test('reports too few runs and how many are needed', () => {
   const base = folder(repeats([8_000]));
   const head = folder(repeats([12_000]));
   expect(text(base, head)).toContain(
-    '2 comparisons with too few runs (1 run against 1): 2 comparisons need at least 5\nruns on each side\n',
+    '2 comparisons with too few runs (1 run vs. 1): 2 comparisons need at least 5\nruns on each side\n',
   );
   expect(text(base, head, true)).toMatch(/writes unavailable +8\.0 s +12\.0 s +\+4\.0 s +too few runs\n/);
 });
@@ -179,15 +179,15 @@ test('reports which cells have a difference if not all do', () => {
   const newer = { kafkaVersion: '4.3.1' };
   const base = folder(repeats(nineSeconds), repeats([1], { mode: 'zk' }));
   const head = folder(repeats(fourSeconds, newer), repeats([1], { mode: 'zk' }));
-  expect(text(base, head)).toContain('changed in 1 cell: Kafka 3.9.2 -> 4.3.1\n');
-  expect(text(base, head)).toContain('kill-leader kraft, 8 runs against 8\nchanged: Kafka 3.9.2 -> 4.3.1\n');
+  expect(text(base, head)).toContain('changed in 1 experiment: Kafka 3.9.2 -> 4.3.1\n');
+  expect(text(base, head)).toContain('kill-leader kraft, 8 runs vs. 8\nchanged: Kafka 3.9.2 -> 4.3.1\n');
 });
 
 test('Markdown has signs instead of colours', () => {
   const md = reportInMarkdown(reportSections(compareFolders(four, nine), false));
-  expect(md).toMatch(/^# HEAD against BASE\n\n- BASE: suite nightly/);
+  expect(md).toMatch(/^# HEAD compared with BASE\n\n- BASE: suite nightly/);
   expect(md).toContain(
-    '## kill-leader kraft, 8 runs against 8\n\n|  | BASE | HEAD | difference (95 %) | p |  |\n| --- |',
+    '## kill-leader kraft, 8 runs vs. 8\n\n|  | BASE | HEAD | difference (95 % CI) | p |  |\n| --- |',
   );
   expect(md).toContain(
     '| writes unavailable | 3.5 s | 8.4 s | +5.0 s (+4.9 to +5.0 s) | 0.00031 | ❌ worse |\n',

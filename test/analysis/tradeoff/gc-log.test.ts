@@ -78,5 +78,5 @@ test("reads the rotated logs in a folder and below, and not the broker's other l
 
 test('refuses a file without a pause, which would look like a broker that never pauses', () => {
   const other = write('[2026-03-02 10:00:00,000] INFO Kafka Server started', 'server.log');
-  expect(() => readLongestPause([write(young), other])).toThrow(`${other}: no pause of a garbage collector`);
+  expect(() => readLongestPause([write(young), other])).toThrow(`${other}: no GC pauses found`);
 });

@@ -92,19 +92,19 @@ describe('the timeout for a team', () => {
 
   test('is never longer than the default to avoid an election, and the reader learns why', () => {
     expect(describeFor({ longestPauseMs: 10_000 })).toContain(
-      'With 18000, writes would be unavailable for 17.8 s instead of 8.8 s after kill-leader, and for 10.2 s instead of 9.0 s in a pause of 10.2 s.',
+      'With 18000, writes would be unavailable for 17.8 s instead of 8.8 s after kill-leader, and for 10.2 s instead of 9.0 s during a pause of 10.2 s.',
     );
   });
 
   test('names the measured pause that stands for that of the team', () => {
     expect(describeFor({ longestPauseMs: 2_000 })).toContain(
-      'no pause of 2.0 s, so the next longer one counts: 5.2 s',
+      'did not test a pause of 2.0 s, so the next longer pause (5.2 s',
     );
     expect(describeFor({ longestPauseMs: 5_000 })).not.toContain('next longer');
   });
 
   test('names the values that its limits leave out', () => {
-    expect(describeFor({ maxOutageMs: 6_000 })).toContain('Your limits leave out 9000, 18000.');
+    expect(describeFor({ maxOutageMs: 6_000 })).toContain('Your limits exclude 9000, 18000.');
   });
 
   test('says that longer pauses were not measured', () => {

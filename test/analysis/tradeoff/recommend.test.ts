@@ -26,7 +26,7 @@ describe('the recommendation', () => {
   it('is the shortest outage without false failovers', () => {
     expect(texts()).toEqual([
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). It is the only setting with no false failover. Its outage lasts 15.5 s (15.0 to 16.4 s).",
-      'Shorter outages: 6000 has 5.5 s and 2 false failovers per round; 12000 has 10.5 s and 0.4 false failovers per round; 15000 has 13.0 s and 0.2 false failovers per round. Which is best depends on how long your brokers pause. "recommend --max-outage" chooses by the longest outage that you accept.',
+      'Other settings have shorter outages: 6000 has an outage of 5.5 s and 2 false failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per round; 15000 has an outage of 13.0 s and 0.2 false failovers per round. The best choice depends on how long your brokers pause. To choose by the longest outage that you accept, use "recommend --max-outage".',
       'It had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
     ]);
   });
@@ -35,8 +35,8 @@ describe('the recommendation', () => {
     const { 18000: _, ...rest } = measured;
     expect(texts({}, study(rest))).toEqual([
       'Recommended: zookeeper.session.timeout.ms=15000. It is the only setting with at most 0.2 false failovers per round. Its outage lasts 13.0 s (12.6 to 13.9 s).',
-      'Shorter outages: 6000 has 5.5 s and 2 false failovers per round; 12000 has 10.5 s and 0.4 false failovers per round. Which is best depends on how long your brokers pause. "recommend --max-outage" chooses by the longest outage that you accept.',
-      "Not compared with Kafka's default (18000): it was not tried.",
+      'Other settings have shorter outages: 6000 has an outage of 5.5 s and 2 false failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per round. The best choice depends on how long your brokers pause. To choose by the longest outage that you accept, use "recommend --max-outage".',
+      "Not compared with Kafka's default (18000): it was not tested.",
     ]);
   });
 
@@ -68,7 +68,7 @@ describe('the recommendation', () => {
       18000: measured[18000]!,
     });
     expect(texts({}, alike)).toEqual([
-      "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). Of the settings with no false failover, 17000 has the shortest outage: 15.1 s (14.8 to 15.9 s). The difference to 18000 (15.5 s (15.0 to 16.4 s)) may be chance, and 18000 is preferred because it is Kafka's default.",
+      "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). Among the settings with no false failover, 17000 has the shortest outage: 15.1 s (14.8 to 15.9 s). The difference from 18000 (15.5 s (15.0 to 16.4 s)) may be due to chance, and 18000 is preferred because it is Kafka's default.",
       'It had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
     ]);
   });
@@ -81,7 +81,7 @@ describe('the recommendation', () => {
   it('is the steadiest of the settings with similar outages', () => {
     const alike = study({ 12000: measured[12000]!, 13000: near, 18000: measured[18000]! });
     expect(texts({ maxFalseFailovers: 1 }, alike)[0]).toBe(
-      'Recommended: zookeeper.session.timeout.ms=13000. Of the settings with at most 1 false failover per round, 12000 has the shortest outage: 10.5 s (10.1 to 11.2 s). The difference to 13000 (10.9 s (10.4 to 11.4 s)) may be chance, and 13000 is preferred because it has fewer false failovers (0.2 per round instead of 0.4).',
+      'Recommended: zookeeper.session.timeout.ms=13000. Among the settings with at most 1 false failover per round, 12000 has the shortest outage: 10.5 s (10.1 to 11.2 s). The difference from 13000 (10.9 s (10.4 to 11.4 s)) may be due to chance, and 13000 is preferred because it has fewer false failovers (0.2 per round instead of 0.4).',
     );
   });
 
@@ -166,7 +166,7 @@ describe('the recommendation', () => {
 
   it('needs experiments with and without faults', () => {
     expect(texts({}, timeoutStudy({ steadiness: [] }))).toEqual([
-      'No recommendation: the sweep measured only outages. Name an experiment without faults with --against to measure false failovers too.',
+      'No recommendation: the sweep measured only outages. To measure false failovers too, use --against with an experiment in which no node dies.',
     ]);
     expect(tradeoff({}, timeoutStudy({ speed: [] })).recommendation).toEqual({
       kind: 'one side only',
@@ -188,7 +188,7 @@ describe('the recommendation', () => {
 
   it('says that the default is unknown', () => {
     expect(texts({}, timeoutStudy({ defaults: undefined })).at(-1)).toBe(
-      "Not compared with Kafka's default: the sweep does not name it.",
+      "Not compared with Kafka's default: the sweep does not specify the default.",
     );
   });
 });
@@ -196,7 +196,7 @@ describe('the recommendation', () => {
 it('names the measures of a sweep if they are not the usual ones', () => {
   const other = tradeoff({}, timeoutStudy({ alarms: ['produce.fail'], gridSize: 9 }));
   expect(describeSweep(other)).toEqual([
-    'Sample: 4 of the 9 combinations of these values.',
+    'The sweep tested a sample of 4 of the 9 possible combinations.',
     'In this sweep, false alarm means produce.fail.',
   ]);
   expect(tradeoffTable(other, 'page').heads[2]).toBe('false alarms per round');

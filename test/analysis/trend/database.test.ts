@@ -70,7 +70,7 @@ describe('with two programs at once', () => {
     const error = await refusal();
     expect(error).toBeInstanceOf(EnvironmentError);
     expect(error.message).toBe(
-      `${file} is in use by another program (process ${other.pid}): wait for it, or end it`,
+      `${file} is in use by another program (process ${other.pid}): wait for it to finish, or stop it`,
     );
   });
 });
@@ -86,7 +86,7 @@ describe('rejects a file that is not a database and keeps it:', () => {
     const error = await refusal();
     expect(error).toBeInstanceOf(UsageError);
     expect(error.message).toBe(
-      `${file} is not a DuckDB database, or is damaged: name another file with --db, restore a backup, or move this file away`,
+      `${file} is not a DuckDB database, or is damaged: specify another file with --db, restore a backup, or move this file away`,
     );
     expect(readFileSync(file, 'utf8')).toBe(content);
   });
@@ -140,7 +140,9 @@ test('rejects a database of another program', async () => {
   await withDatabase(file, (db) => db.run('CREATE TABLE sales (price DOUBLE)'));
   const error = await refusal();
   expect(error).toBeInstanceOf(UsageError);
-  expect(error.message).toBe(`${file} is a database of another program: name another file with --db`);
+  expect(error.message).toBe(
+    `${file} is a database that belongs to another program: specify another file with --db`,
+  );
 });
 
 test('rejects a database of a newer kafka-chaos', async () => {

@@ -2,8 +2,8 @@ question: An article says that KRaft creates topics much faster, and that a slow
 command: claims
 results: results/reference/kill-leader
 answer:
-  - Creating 1,000 topics takes 15 s with ZooKeeper and 2 s with KRaft. (the seconds depend on the machine)
-  - A slow ZooKeeper causes frequent controller changes. (refuted only for answers up to 0.5 s late)
+  - Creating 1,000 topics takes 15 s with ZooKeeper and 2 s with KRaft. (the times depend on the hardware)
+  - A slow ZooKeeper causes frequent controller changes. (refuted only for responses delayed by up to 0.5 s)
   - after 1 to 3 s with KRaft. (refuted only for the default timeouts)
   - 7 inconclusive
 reason: Other seconds on another machine, shorter delays and other timeouts refute none of these claims.

@@ -8,4 +8,4 @@ reason: >-
   One run of each night is enough here: of 3,440 pairs of stored runs of the same experiment, one differs by so much.
 never:
   - Nothing got worse
-  - may be chance
+  - may be due to chance

@@ -22,7 +22,7 @@ const detection = (mode: Mode) =>
 export const controllers: readonly Claim[] = [
   {
     id: 'controller-loss-no-data-impact',
-    says: 'Losing the controller does not affect reads and writes. Only metadata changes wait.',
+    says: 'Losing the controller does not affect reads and writes. Only metadata changes are delayed.',
     evidence: [
       { ...inMode('kill-controller', 'kraft'), measure: 'produce.longestMs', atMost: negligibleMs },
       { ...inMode('kill-controller', 'kraft'), measure: 'groups.kafkajs.longestMs', atMost: negligibleMs },
@@ -31,7 +31,7 @@ export const controllers: readonly Claim[] = [
   },
   {
     id: 'no-controller-no-topics',
-    says: 'Without a controller no topic is created and no leader is elected.',
+    says: 'Without a controller, topics cannot be created and leaders cannot be elected.',
     evidence: [
       { experiment: 'all-controllers-down', measure: 'admin.longestMs', atLeast: 12_000 },
       { experiment: 'leader-dies-without-quorum', measure: 'produce.longestMs', atLeast: 24_000 },
@@ -39,7 +39,7 @@ export const controllers: readonly Claim[] = [
   },
   {
     id: 'kraft-quorum-lost',
-    says: 'Without a majority of controllers metadata cannot change and the cluster is unavailable.',
+    says: 'Without a majority of controllers, metadata cannot change and the cluster is unavailable.',
     evidence: [
       { experiment: 'controller-majority-down', measure: 'admin.longestMs', atLeast: 10_000 },
       { experiment: 'controller-majority-down', measure: 'produce.longestMs', atLeast: 10_000 },
@@ -47,7 +47,7 @@ export const controllers: readonly Claim[] = [
   },
   {
     id: 'failover-30-120-vs-1',
-    says: 'Another controller takes over after 30 to 120 s with ZooKeeper, in less than 1 s with KRaft.',
+    says: 'Controller failover takes 30 to 120 s with ZooKeeper, and less than 1 s with KRaft.',
     evidence: [
       { ...electionWithZooKeeper, atLeast: 30_000, atMost: 120_000, open: openReasons.largeClusters },
       { ...electionWithKRaft, atMost: 1_000 },
@@ -55,7 +55,7 @@ export const controllers: readonly Claim[] = [
   },
   {
     id: 'failover-seconds-vs-ms',
-    says: 'Another controller takes over after seconds with ZooKeeper, after milliseconds with KRaft.',
+    says: 'Controller failover takes seconds with ZooKeeper, and milliseconds with KRaft.',
     evidence: [
       { ...electionWithZooKeeper, atLeast: 1_000, atMost: 60_000 },
       { ...electionWithKRaft, atMost: 999 },
@@ -63,14 +63,14 @@ export const controllers: readonly Claim[] = [
   },
   {
     id: 'election-timeouts',
-    says: 'With controller.quorum.election.timeout.ms=1000 and fetch.timeout.ms=2000 another controller takes over within 1 to 2 s.',
+    says: 'With controller.quorum.election.timeout.ms=1000 and fetch.timeout.ms=2000, controller failover takes 1 to 2 s.',
     evidence: [
       { experiment: 'election-timeouts', measure: 'controllers.electedMs', atLeast: 500, atMost: 2_500 },
     ],
   },
   {
     id: 'detection-6-12-vs-1-3',
-    says: 'A dead broker is detected after 6 to 12 s with ZooKeeper, after 1 to 3 s with KRaft.',
+    says: 'A dead broker is detected after 6 to 12 s with ZooKeeper, and after 1 to 3 s with KRaft.',
     evidence: [
       { ...detection('zk'), atLeast: 6_000, atMost: 12_000 },
       { ...detection('kraft'), atLeast: 1_000, atMost: 3_000 },
@@ -111,7 +111,7 @@ export const controllers: readonly Claim[] = [
   {
     id: 'load-partitions',
     // For 3,000 partitions that would be 1.35 s and 0.15 s.
-    says: 'A new controller loads 100,000 partitions in 45 s with ZooKeeper and in 5 s with KRaft (measured with 3,000).',
+    says: 'A new controller loads 100,000 partitions in 45 s with ZooKeeper and in 5 s with KRaft (tested with 3,000 partitions).',
     evidence: [
       {
         ...inMode('load-3000-partitions', 'zk'),
@@ -124,14 +124,14 @@ export const controllers: readonly Claim[] = [
         ...inMode('load-3000-partitions', 'kraft'),
         measure: 'controllers.servesMs',
         atMost: 300,
-        open: 'KRaft does not report the loading without the election',
+        open: 'KRaft does not report the loading time separately from the election',
       },
     ],
   },
   {
     id: 'controller-memory',
     // 20 and 5 KB for each partition.
-    says: 'For 100,000 partitions the controller needs 2 GB with ZooKeeper and 500 MB with KRaft (measured with 3,000, which would need 60 and 15 MB).',
+    says: 'For 100,000 partitions, the controller needs 2 GB of memory with ZooKeeper and 500 MB with KRaft (tested with 3,000 partitions, which would need 60 and 15 MB).',
     evidence: [
       { ...inMode('controller-memory', 'zk'), measure: 'heap.grownBytes', atLeast: 60_000_000 },
       { ...inMode('controller-memory', 'kraft'), measure: 'heap.grownBytes', atMost: 15_000_000 },

@@ -10,7 +10,7 @@ const electionMs = 3_000;
 export const operation: readonly Claim[] = [
   {
     id: 'metadata-corrupt-controller',
-    says: 'A controller with a damaged metadata log does not start; it recovers from the others.',
+    says: 'A controller with a damaged metadata log does not start, but it can be restored from the other controllers.',
     evidence: [
       { experiment: 'metadata-log-corrupt', measure: 'processes.crashes', atLeast: 1 },
       { experiment: 'metadata-log-corrupt', measure: 'processes.down', atMost: 0 },
@@ -18,7 +18,7 @@ export const operation: readonly Claim[] = [
   },
   {
     id: 'metadata-copy-newest',
-    says: 'A lost quorum is recovered by copying the newest metadata log to the others.',
+    says: 'A lost quorum is recovered by copying the newest metadata log to the other controllers.',
     evidence: [
       { experiment: 'quorum-lost-for-good', measure: 'admin.longestMs', atMost: 60_000 },
       { experiment: 'quorum-lost-for-good', measure: 'safety.lost', atMost: 0 },
@@ -26,7 +26,7 @@ export const operation: readonly Claim[] = [
   },
   {
     id: 'metadata-backup',
-    says: 'A tar of the metadata log directory brings a lost quorum back, without the changes since then.',
+    says: 'A tar backup of the metadata log directory restores a lost quorum, but changes made after the backup are lost.',
     evidence: [
       { experiment: 'metadata-backup', measure: 'admin.longestMs', atMost: 120_000 },
       { experiment: 'metadata-backup', measure: 'safety.lost', atMost: 0 },
@@ -34,7 +34,7 @@ export const operation: readonly Claim[] = [
   },
   {
     id: 'reformat-loses-all',
-    says: 'Formatting the storage again loses all records.',
+    says: 'Reformatting the storage loses all records.',
     evidence: [
       { experiment: 'reformat', measure: 'safety.lost', atLeast: 1 },
       { experiment: 'reformat', measure: 'safety.kept', atMost: 0 },
@@ -47,7 +47,7 @@ export const operation: readonly Claim[] = [
   },
   {
     id: 'migration-without-downtime',
-    says: 'Migrating from ZooKeeper to KRaft needs no downtime except the leader elections of a rolling restart.',
+    says: 'Migrating from ZooKeeper to KRaft needs no downtime, apart from the leader elections of a rolling restart.',
     evidence: [
       { experiment: 'migration', measure: 'produce.longestMs', atMost: electionMs },
       { experiment: 'migration', measure: 'safety.lost', atMost: 0 },
@@ -81,13 +81,13 @@ export const operation: readonly Claim[] = [
   },
   {
     id: 'cluster-size',
-    says: 'ZooKeeper supports about 200 brokers and 200,000 partitions, KRaft 1,000 brokers and millions of partitions.',
+    says: 'ZooKeeper supports about 200 brokers and 200,000 partitions; KRaft supports 1,000 brokers and millions of partitions.',
     evidence: [],
-    undecidable: 'needs more than one machine',
+    undecidable: 'cannot be tested on a single machine',
   },
   {
     id: 'settings-exist',
-    says: 'The settings and tools in the articles exist.',
+    says: 'The settings and tools that the articles mention exist.',
     evidence: [{ experiment: 'settings-exist', measure: 'trials.failed', atMost: 0 }],
   },
   {

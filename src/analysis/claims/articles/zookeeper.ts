@@ -10,7 +10,7 @@ const pausesAt = (ms: number) => ({ experiment: 'controller-broker-pauses', at: 
 export const zookeeper: readonly Claim[] = [
   {
     id: 'quorum-size',
-    says: 'Three ZooKeeper servers tolerate the loss of one, five the loss of two.',
+    says: 'Three ZooKeeper servers tolerate the loss of one server, and five tolerate the loss of two.',
     evidence: [
       { experiment: 'zk-one-of-three-down', measure: 'admin.longestMs', atMost: 15_000 },
       { experiment: 'zk-two-of-five-down', measure: 'admin.longestMs', atMost: 15_000 },
@@ -19,7 +19,7 @@ export const zookeeper: readonly Claim[] = [
   },
   {
     id: 'zk-minority-harmless',
-    says: 'Losing one ZooKeeper server of three or five has no effect on clients.',
+    says: 'Losing one of three or five ZooKeeper servers has no effect on clients.',
     evidence: [
       { experiment: 'zk-one-of-three-down', measure: 'produce.longestMs', atMost: negligibleMs },
       { experiment: 'zk-one-of-three-down', measure: 'admin.longestMs', atMost: negligibleMs },
@@ -29,7 +29,7 @@ export const zookeeper: readonly Claim[] = [
   },
   {
     id: 'zk-majority-total-outage',
-    says: 'Without a majority of ZooKeeper servers the whole cluster is down: reads and writes fail.',
+    says: 'Without a majority of ZooKeeper servers, the whole cluster is down: reads and writes fail.',
     evidence: [
       { experiment: 'zk-majority-down', measure: 'produce.longestMs', atLeast: 15_000 },
       { experiment: 'zk-majority-down', measure: 'groups.kafkajs.longestMs', atLeast: 15_000 },
@@ -70,7 +70,7 @@ export const zookeeper: readonly Claim[] = [
         at: sessionOf(6_000, 'zookeeper-jitter'),
         measure: 'controllers.changes',
         atLeast: 1,
-        open: 'refuted only for answers up to 0.5 s late',
+        open: 'refuted only for responses delayed by up to 0.5 s',
       },
     ],
   },
@@ -98,7 +98,7 @@ export const zookeeper: readonly Claim[] = [
   },
   {
     id: 'zk-restart-recovers',
-    says: 'A restarted ensemble restores all metadata from its snapshots and logs.',
+    says: 'A restarted ZooKeeper ensemble restores all metadata from its snapshots and logs.',
     evidence: [
       { experiment: 'zk-restart-all', measure: 'safety.lost', atMost: 0 },
       { experiment: 'zk-restart-all', measure: 'admin.longestMs', atMost: 60_000 },
@@ -106,7 +106,7 @@ export const zookeeper: readonly Claim[] = [
   },
   {
     id: 'zk-ephemeral',
-    says: "A dead broker's node in ZooKeeper disappears when its session expires, and the controller is notified.",
+    says: "A dead broker's ephemeral znode disappears when its session expires, and the controller is notified.",
     evidence: [
       {
         experiment: 'kill-follower',
