@@ -15,16 +15,12 @@ const formatSeconds = (ms: number) => `${ms / 1_000} s`;
 
 /** Whether clients with default settings can be unavailable for longer than the probe was, because a leader did not respond. */
 export function hasSilentLeader(run: Run): boolean {
-  const { workload, produce, errors, faults, replication } = run;
+  const { workload, produce, faults, replication } = run;
   const outageMs = produce.longestMs ?? 0;
   if (outageMs === 0 || Math.max(outageMs, workload.probeTimeoutMs) >= defaultRequestTimeoutMs) return false;
-  if (!errors.CLIENT_TIMEOUT) return false;
   const isClientLinkBroken = faults.some(({ links }) => links.some((link) => link.startsWith('clients')));
   // A leader that resumes before it is replaced responds to all clients at the same time.
-  return (
-    (isClientLinkBroken && countConnectionErrors(run) === 0) ||
-    (replication.leaderChanges !== 0 && haveReadsTimedOut(run))
-  );
+  return (replication.leaderChanges !== 0 || isClientLinkBroken) && haveReadsTimedOut(run);
 }
 
 /** A dead process closes or refuses connections, and every client notices that at once. */

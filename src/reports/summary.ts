@@ -101,7 +101,10 @@ function explainSilentLeaders(repeats: readonly Result[][]): string[] {
     ),
   );
   const warning = warnOfSilentLeader(affected.flatMap(({ runs }) => runs.filter(hasSilentLeader)));
-  return [`${footnoteSign} ${warning}`, ...(outages.length === 0 ? [] : [outages.join('\n')])];
+  return [
+    `${footnoteSign} ${warning}${warning.endsWith('.') ? '' : '.'}`,
+    ...(outages.length === 0 ? [] : [outages.join('\n')]),
+  ];
 }
 
 function runsTable(repeats: readonly Result[][]): string {
