@@ -6,7 +6,7 @@ import { merge, toSpan } from '../history/measures/time.ts';
 import type { Window } from '../history/measures/windows.ts';
 import { formatBound, formatMeasure, isDuration } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
-import { describePipeline } from './checks/pipeline.ts';
+import { describePipelineFailure } from './pipeline-failure.ts';
 import type { Result } from './results.ts';
 import type { Run } from './run-json.ts';
 
@@ -142,7 +142,7 @@ export function describeExpectation(
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
   if (measure === 'pipeline.violations') {
     if (measured === null) return `could not check whether ${name}`;
-    if (pipeline !== null && measured > 0) return `pipeline: ${describePipeline(pipeline)}`;
+    return (pipeline && describePipelineFailure(pipeline)) ?? `expectation not met: ${name}`;
   }
   if (measured === null) return `${name}: not measured, ${expected}`;
   const error = /^errors\.(\w+)$/.exec(measure ?? '')?.[1];
