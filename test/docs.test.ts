@@ -5,6 +5,8 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { createProgram } from '../src/commands/program.ts';
+import { formatResults } from '../src/reports/terminal.ts';
+import { readResults } from '../src/results/read-results.ts';
 import { checkExperiment } from '../src/runner/experiment.ts';
 import { loadAllExperiments, loadExperiment } from '../src/runner/load.ts';
 
@@ -42,6 +44,13 @@ test.each(pages)('the links of %s resolve', (page) => {
       return anchor !== undefined && !anchorsOf(target).includes(anchor);
     });
   expect(broken).toEqual([]);
+});
+
+test('the sample output in the README, and its duration, are those of the stored runs', () => {
+  const { results } = readResults(join(root, 'results/reference/kill-leader'));
+  expect(read('README.md')).toContain(formatResults(results).trim());
+  const tookMs = results.reduce((sum, each) => sum + each.tookMs, 0);
+  expect(read('README.md')).toContain(`take about ${Math.round(tookMs / 10_000) * 10} seconds`);
 });
 
 test('the code in the README needs no horizontal scrolling', () => {

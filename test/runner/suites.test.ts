@@ -21,7 +21,7 @@ test('nightly has an experiment of every subject, except for those with a reason
 
 test('the guide to nightly runs states the size of nightly', () => {
   const guide = readFileSync(new URL('../../docs/guides/nightly-runs.md', import.meta.url), 'utf8');
-  const runs = nightly.flatMap(({ modes }) => modes);
+  const runs = nightly.flatMap(({ modes }) => modes.filter((mode) => mode === 'zk' || mode === 'kraft'));
   expect(guide).toContain(`${nightly.length} experiments in ${runs.length} runs`);
 });
 

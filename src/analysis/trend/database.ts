@@ -2,6 +2,7 @@
 import { existsSync, realpathSync, rmSync, statSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
+import { describeInstallCommand } from '../../base/program-name.ts';
 import {
   renameExperiment,
   renameField,
@@ -54,7 +55,7 @@ async function loadDuckDB() {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_MODULE_NOT_FOUND') {
       throw new EnvironmentError(
-        'this command needs DuckDB (70 MB); install it with: npm install @duckdb/node-api',
+        `this command needs DuckDB (70 MB); install it with: ${describeInstallCommand('@duckdb/node-api')}`,
       );
     }
     throw new EnvironmentError(`DuckDB does not run on this machine: ${firstLine(error as Error)}`);
