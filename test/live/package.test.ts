@@ -63,7 +63,7 @@ test('the package has the pages that its messages name, and every file that its 
   const pages = globSync(join(folder, 'node_modules/kafka-chaos/{README.md,docs/**/*.md}'));
   const linked = pages.flatMap((each) =>
     Array.from(readFileSync(each, 'utf8').matchAll(/\]\((?!https?:)([^)#\s]+)/g), ([, link]) =>
-      join(dirname(each), link),
+      join(dirname(each), link!),
     ),
   );
   expect(linked.length).toBeGreaterThan(50);
