@@ -1,7 +1,7 @@
 question: Does it matter which client library our consumers use, if a broker dies?
-page: docs/guides/clients.md
+page: docs/findings.md
 answer:
-  - "**For consumers it does.**"
-reason: Groups waited for 15.6 s with kafkajs, and not at all with Java.
+  - the library hardly matters for producers, but it matters for consumers.
+reason: Groups of kafkajs and @platformatic/kafka resumed many seconds after the cluster was back, and Java groups within a second.
 never:
-  - If a broker dies or restarts, the library hardly matters.**
+  - the library hardly matters.**

@@ -1,5 +1,5 @@
 question: Our producers hang for 30 s when a machine freezes. Shall we lower their request timeout?
-page: docs/guides/clients.md
+page: docs/findings.md
 answer:
   - Lower the request timeout only for idempotent producers.
   - above `replica.lag.time.max.ms` (30 s)

@@ -1,0 +1,58 @@
+/**
+ * Every number in docs/findings.md and in the findings of the README is computed from results/reference, or declared as a version, a
+ * setting or a parameter. To add a figure, write its sentence in the page, and a template for it in sections/.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { brokerTraces } from './sections/brokers.ts';
+import { clientTraces } from './sections/clients.ts';
+import { operationTraces } from './sections/operations.ts';
+import { overviewTraces, traceReadme } from './sections/overview.ts';
+import { method, select } from './stored-runs.ts';
+import { figure, findMismatches, splitSections, type Trace, type Traces } from './trace.ts';
+
+const readSections = (page: string) =>
+  splitSections(readFileSync(join(import.meta.dirname, '../..', page), 'utf8'));
+
+const findings = readSections('docs/findings.md');
+const traces: Traces = { ...overviewTraces, ...brokerTraces, ...clientTraces, ...operationTraces };
+
+test.each([...new Set([...findings.keys(), ...Object.keys(traces)])])(
+  'the section "%s" of the findings agrees with the stored runs',
+  (heading) => {
+    expect(findMismatches(findings.get(heading) ?? '', traces[heading]?.() ?? {})).toEqual([]);
+  },
+);
+
+test('the findings in the README agree with the stored runs', () => {
+  expect(findMismatches(readSections('README.md').get('Findings') ?? '', traceReadme())).toEqual([]);
+});
+
+describe('the trace', () => {
+  const text = 'With `acks=1`, writes stopped\nfor 8.6 s (KIP-966). The default is 9 s.';
+  const trace: Trace = { figures: [figure`stopped for ${'8.6 s'}`], settings: ['default is 9 s'] };
+
+  test('accepts figures, declared numbers and names', () => {
+    expect(findMismatches(text, trace)).toEqual([]);
+  });
+
+  test.each([
+    ['a changed figure', text.replace('8.6', '8.4'), 'found 0 times: stopped for 8.6 s'],
+    ['a repeated figure', `${text} Reads stopped for 8.6 s.`, 'found 2 times'],
+    ['a new figure that equals a declared number', `${text} Reads took 9 s.`, '9 is neither traced'],
+    ['a figure in words', `${text} It lost ten records.`, 'ten is neither traced'],
+    ['a figure written as code', `${text} It lost \`12\` records.`, '12 is neither traced'],
+  ])('finds %s', (_, changed, mismatch) => {
+    expect(findMismatches(changed, trace)).toContainEqual(expect.stringContaining(mismatch));
+  });
+
+  test('finds a number that was typed into a template', () => {
+    expect(findMismatches('It took 8.6 s.', { figures: [figure`took 8.6 s`] })).toHaveLength(1);
+  });
+
+  test('refuses a method that mixes probe timeouts', () => {
+    const [impatient, patient] = [select('kill-leader', 'kill-leader'), select('reads', 'kill-leader')];
+    expect(() => method(impatient, patient)).toThrow('2000, 30000');
+  });
+});
