@@ -34,7 +34,7 @@ export const selectSessions = (experiment: string, ms: number): Run[] =>
 const selectZkSessions = (experiment: string, ms: number): Run[] =>
   select('zookeeper-session-timeout', experiment, { set: [`${zkSession}=${ms}`] });
 
-/** All runs of kill-leader with Kafka's default session and a probe timeout of 2 s. */
+/** All runs of kill-leader with the default session and a probe timeout of 2 s, except those of pipelines on an overloaded machine. */
 export function selectDeadLeaders(): Record<'kraft' | 'zk', Run[]> {
   const runs = select(['kill-leader', 'unavailable', 'clients'], 'kill-leader');
   return {
@@ -132,7 +132,7 @@ export const brokerTraces: Traces = {
         figure`${formatSilences('the controller broker pauses', zkPauses)}`,
         figure`${formatSilences('no broker reaches ZooKeeper', zkCuts)}`,
         figure`${method(...zkDeaths, ...zkPauses, ...zkCuts)}`,
-        figure`With ${formatCount(common(manyShort, ({ workload }) => workload.topicPartitions))} partitions`,
+        figure`With ${formatCount(common(manyShort, ({ workload }) => workload.topicPartitions!))} partitions`,
         figure`stopped writes for ${formatSpan(withElection.map(({ outage }) => outage.ms))}`,
         figure`followed a pause of ${formatDuration(worst.lengthMs)}`,
         figure`stopped writes for ${formatDuration(tolerated.outage.ms)}.`,
