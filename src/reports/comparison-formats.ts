@@ -59,11 +59,11 @@ export function formatVerdict(comparison: JudgedComparison, neededRuns: number):
     return `${verdict}: by at least ${formatDuration(beyondChance.ms)} and a factor of ${beyondChance.ratio} in every run`;
   }
   const reasons = {
-    'too few runs': `${formatSizes(base.values.length, head.values.length)}, each side needs at least ${neededRuns}`,
+    'too few runs': `${formatSizes(base.values.length, head.values.length)}, each side needs at least ${neededRuns} runs`,
     'may be chance': 'may be due to chance',
     'may be too small': `the difference may be smaller than ${bound}`,
     ongoing: 'the outage was ongoing at the end of a run',
-    'machine stalled': 'the test machine stalled and may have missed a longer outage',
+    'machine stalled': 'the test machine stalled, which may hide a longer outage',
   };
   return `${verdict}: ${reasons[doubt]}`;
 }

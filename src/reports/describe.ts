@@ -71,7 +71,9 @@ export function describeFirstLoss(run: Pick<Run, 'verdicts'> & WithNodes): strin
       `first lost record: ${value}, acknowledged at ${place} of partition ${partition} (${epoch(acknowledgedInEpoch)})`,
       ...(nextLeader === null ? [] : [`next leader ${nameBroker(nextLeader)} (${epoch(nextEpoch)})`]),
       ...(offset === null ? [] : [now]),
-      ...(heldBy === null ? [] : [`replicas that have it: ${heldBy.map(nameBroker).join(', ') || 'none'}`]),
+      ...(heldBy === null
+        ? []
+        : [`replicas that have the record: ${heldBy.map(nameBroker).join(', ') || 'none'}`]),
     ].join('; '),
   ];
 }

@@ -46,8 +46,8 @@ export function warnOfSilentLeader(runs: readonly Run[]): string {
   const timeouts = [...new Set(runs.map(({ workload }) => formatSeconds(workload.probeTimeoutMs)))];
   const hasClients = runs.every(({ clients }) => Object.keys(clients).length > 0);
   return [
-    `The write and read outages are for a client that times out after ${timeouts.join(' or ')}.`,
-    `A leader stopped responding. Clients with default settings keep waiting for it, for ${formatSeconds(defaultRequestTimeoutMs)} or more if it stays silent${hasClients ? '.' : ' (measure that with --client java)'}`,
+    `Outages were measured with a ${timeouts.join(' or ')} client timeout.`,
+    `Clients with default settings can wait ${formatSeconds(defaultRequestTimeoutMs)} or more for the unresponsive leader.${hasClients ? '' : ' Measure their outage with --client java.'}`,
   ].join(' ');
 }
 

@@ -92,8 +92,8 @@ function describeRanges({ ranges, point }: RecommendedByPause): string[] {
     return [`${outage} This recommendation does not depend on how long your brokers pause.`];
   const choices = ranges.map(({ upToMs, point: { name } }) =>
     upToMs === Infinity
-      ? `${name} if it is longer than that`
-      : `${name} if it is at most ${formatDuration(upToMs)}`,
+      ? `${name} if the pause is longer`
+      : `${name} if the pause is at most ${formatDuration(upToMs)}`,
   );
   return [
     `${outage} Whether a shorter timeout is safe depends on the longest pause of your brokers: use ${choices.join(', ')}. Pass that pause to "recommend" with --gc-log or --longest-pause.`,
@@ -106,8 +106,8 @@ function describeTolerance({ point, candidates }: RecommendedByPause, pauseMs: n
     const [shortest] = candidates.filter((each) => getToleratedPauseMs(each) >= pauseMs);
     const others = `the values that tolerate a pause of ${pause} without an election`;
     return shortest === point
-      ? `Among ${others}, it has the shortest outage: ${formatDeath(point)}.`
-      : `Its outage lasts ${formatDeath(point)}. Among ${others}, none has a significantly shorter outage.`;
+      ? `Among ${others}, the recommended value has the shortest outage: ${formatDeath(point)}.`
+      : `With the recommended value, writes are unavailable for ${formatDeath(point)}. Among ${others}, none has a significantly shorter outage.`;
   }
   const measuredMs = listPauses(point).at(-1)!.lengthMs;
   return pauseMs > measuredMs

@@ -106,7 +106,7 @@ function describeChoice(recommended: Recommended, { limits, sweep }: Tradeoff): 
   const why = {
     default: "it is Kafka's default",
     steadier: `it has fewer ${noun}s (${formatRate(point.falseFailovers.value)} per round instead of ${formatRate(shortest.falseFailovers.value)})`,
-    'longer timeout': `its timeout is longer and it has no more ${noun}s`,
+    'longer timeout': `its timeout is longer and its rate of ${noun}s is not higher`,
   }[reason];
   return `${choice} Among the settings ${within}, ${shortest.name} has the shortest outage: ${formatOutageInterval(shortest.outage)}. The difference from ${point.name} (${formatOutageInterval(point.outage)}) may be due to chance, and ${point.name} is preferred because ${why}.`;
 }
@@ -140,11 +140,14 @@ function describeZeroRate({ falseFailovers, steadiness }: CompletePoint, noun: s
   if (falseFailovers.value > 0) return [];
   const rounds = Math.min(...steadiness.map((each) => each.falseFailovers.length));
   return [
-    `It had no ${noun} in ${pluralize(rounds, 'round')}. Still, up to ${Math.round(100 * (1 - 0.05 ** (1 / rounds)))} % of all rounds may have a ${noun} (95 % confidence).`,
+    `The recommended setting had no ${noun} in ${pluralize(rounds, 'round')}. Still, up to ${Math.round(100 * (1 - 0.05 ** (1 / rounds)))} % of all rounds may have a ${noun} (95 % confidence).`,
   ];
 }
 
-function warnOfFewRuns({ points }: Tradeoff, advice = `A comparison needs at least ${minRuns}.`): string[] {
+function warnOfFewRuns(
+  { points }: Tradeoff,
+  advice = `A comparison needs at least ${minRuns} runs.`,
+): string[] {
   const runs = points
     .filter(isComplete)
     .flatMap(({ speed, steadiness }) => [
@@ -168,7 +171,9 @@ function compareWithDefault(
     const tried = points.find(({ set }) => isSameSet(set, defaults));
     const name = tried?.name ?? defaults.map((text) => parseSetting(text).value).join(' / ');
     const why =
-      tried === undefined ? 'it was not tested' : 'at least one experiment has no conclusive run with it';
+      tried === undefined
+        ? 'it was not tested'
+        : 'at least one experiment has no conclusive run with the default';
     return [`Not compared with Kafka's default (${name}): ${why}.`];
   }
   const { outageMs, falseFailovers, point: standard } = comparedWithDefault;

@@ -97,7 +97,7 @@ export function listReasons({
     notes.find(({ disturbs }) => disturbs)?.what ??
     (isOverloaded({ harness })
       ? 'the CPUs of the test machine were saturated'
-      : 'the measurement is not precise enough to decide');
+      : 'the measurement is not precise enough to decide whether the limit was met');
   // What broke the run off explains all that was not measured.
   const isBrokenOff = troubles.some(({ task }) => task === 'environment');
   const notPassed = expectations.filter(

@@ -48,7 +48,10 @@ const workload = z.object({
         program: z.string().optional().describe('The external program that acted as the client library'),
         writes: z.boolean().optional().describe('false if the application only consumed'),
         reads: z.boolean().optional().describe('true if the application had its own consumer group'),
-        isOrdered: z.boolean().optional().describe('false if its group does not deliver records in order'),
+        isOrdered: z
+          .boolean()
+          .optional()
+          .describe('false if the consumer group of the application does not deliver records in order'),
       }),
     )
     .default([]),
@@ -200,7 +203,7 @@ export const runSchema = z
       duplicates: findings('Extra copies of records in the log'),
       redelivered: findings('Repeated deliveries to the consumer group (allowed)'),
       reordered: findings(
-        'Writes that appear in the log after a write that was sent only once they had been acknowledged',
+        'Writes that are out of order: write A was acknowledged before write B was sent, but A comes after B in the log',
       ),
       phantom: findings('Writes that failed but are in the log'),
       corrupted: findings('Records whose checksum does not match their value'),

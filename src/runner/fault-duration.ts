@@ -86,9 +86,9 @@ export function explainFixedDuration({ method, expectations }: Experiment): stri
   const momentary = listFaults(method).find(({ fault }) => momentaryFaults.includes(fault));
   if (momentary !== undefined) return `its fault "${momentary.fault}" is a single event without a duration`;
   if (expectations.some((each) => isAboutRecords(each) && getMinimum(each) > 0))
-    return 'it expects lost, duplicated or damaged records, and their number can depend on the duration';
+    return 'it expects lost, duplicated or damaged records, and the number of these records can depend on the duration';
   if (!expectations.filter(isValidForAnyDuration).some(isGeneral))
-    return 'all its expectations can depend on the duration, so nothing would be checked (add ...intact to them)';
+    return 'all its expectations can depend on the duration, so nothing would be checked (add "...intact" to the expectations in the experiment file)';
   return undefined;
 }
 

@@ -128,7 +128,7 @@ async function resolveLinks(
   ).filter(isUndamaged);
   if (links.length === 0) {
     throw new NoTargetError(
-      `${describeLinkTarget(target)}: no matching link is free of faults at the moment`,
+      `${describeLinkTarget(target)}: there is currently no matching link without a fault`,
     );
   }
   const facts = [...ends].map(([each, nodes]) => [

@@ -3,7 +3,7 @@ export const suitePurposes = {
   smoke: 'A quick check before a merge: a killed broker, a controlled shutdown and a killed controller.',
   nightly:
     'Regular runs that cover failures of brokers, controllers, ZooKeeper, networks, disks, zones, security, requests and pipelines, and the replacement of nodes.',
-  claims: 'Tests common claims about Kafka whose answer depends only on the Kafka version.',
+  claims: 'Tests common claims about Kafka. The results depend only on the Kafka version.',
   upgrades: 'Rolling upgrades and migrations to KRaft, including rollbacks and failures along the way.',
   controls:
     'Tests kafka-chaos itself: it must detect deliberate data loss and duplicates, and report nothing for a healthy cluster.',

@@ -45,6 +45,6 @@ function explainUnfit(
     return `needs Kafka ${since} or newer in KRaft mode`;
   const isCopy = application.client === 'java4' && kafkaVersion === newestKafkaVersion;
   return isCopy && all.some(({ client }) => client === 'java')
-    ? 'is the same as java with this Kafka version'
+    ? 'is the same as the client "java" with this Kafka version'
     : undefined;
 }

@@ -97,7 +97,7 @@ async function raiseControllerEpoch({ cluster }: UpgradeContext): Promise<string
   // A quorum that was never active has written nothing.
   if (zooKeeper === undefined || quorum === undefined || zooKeeper > quorum) return undefined;
   await writeZnode(cluster, '/controller_epoch', `${quorum + 1}`);
-  return `/controller_epoch was raised from ${zooKeeper} to ${quorum + 1}, above the quorum's ${quorum}`;
+  return `/controller_epoch was raised from ${zooKeeper} to ${quorum + 1}, above the KRaft quorum's epoch ${quorum}`;
 }
 
 async function waitForElection({ cluster, signal }: UpgradeContext): Promise<Node> {

@@ -26,7 +26,9 @@ function describeVersions({ brokers }: Stock): { text: string; isMixed: boolean 
 
 export function compareVersions(before: Stock, after: Stock): string[] {
   const [was, is] = [describeVersions(before), describeVersions(after)];
-  return was.text === is.text || is.isMixed ? [] : [`Kafka is ${is.text}, was ${was.text}`];
+  return was.text === is.text || is.isMixed
+    ? []
+    : [`the Kafka version changed from ${was.text} to ${is.text}`];
 }
 
 /** Such as after a script that has skipped a broker. */

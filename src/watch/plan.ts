@@ -145,13 +145,13 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
   const ofGroups = 'Read permission on groups with the prefix kafka-chaos-';
   return [
     `Watching ${pluralize(cluster.brokers.length, 'broker')} with Kafka ${cluster.release}. kafka-chaos injects no faults.`,
-    `It writes ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
+    `kafka-chaos writes ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
     ...(pipeline === undefined
       ? []
       : [
-          `To test your pipeline, it will also ${describePipelineLoad(pipeline)}. These records are not deleted, and every consumer of these topics will receive them.`,
+          `To test your pipeline, kafka-chaos will also ${describePipelineLoad(pipeline)}. These records are not deleted, and every consumer of these topics will receive them.`,
         ]),
-    `It needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because that would need ${ofGroups}.`}`,
+    `kafka-chaos needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because that would need ${ofGroups}.`}`,
     ...(invisible === ''
       ? []
       : [

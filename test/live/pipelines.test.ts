@@ -59,8 +59,8 @@ test('each planted error is found, and a correct pipeline raises no alarm', asyn
   expect(results.map(({ answer }) => answer)).toEqual([
     expect.stringMatching(/^exactly once in this run: [\d,]+ inputs, in order for each key$/),
     expect.stringMatching(/^\d+ of [\d,]+ inputs lost, all sent between/),
-    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs came out twice$/),
-    expect.stringMatching(/^3 inputs of an aborted transaction came out/),
+    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs appeared in the output twice$/),
+    expect.stringMatching(/^3 inputs of an aborted transaction appeared in the output/),
     expect.stringMatching(/^out of order: /),
     expect.stringMatching(/^wrong output: key-[\d-]+: \d+ instead of \d+/),
   ]);
@@ -79,8 +79,8 @@ test('a duplicate that comes seconds after the last output is found, and so are 
 
   const results = await Promise.all(pipelines.map((each) => each.result()));
   expect(results.map(({ answer }) => answer)).toEqual([
-    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs came out twice$/),
-    expect.stringMatching(/^wrong output: \d+ of [\d,]+ inputs came out with an empty value$/),
+    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs appeared in the output twice$/),
+    expect.stringMatching(/^wrong output: \d+ of [\d,]+ inputs appeared with an empty value$/),
   ]);
 });
 

@@ -77,7 +77,7 @@ describe('the first lost record', () => {
 
   test('is shown with its offset, the next leader, and what replaced it', () => {
     expect(describeFirstLoss(lossy({ ...witness, forensics }))).toEqual([
-      'first lost record: probe-0/7, acknowledged at offset 7 of partition 0 (epoch 0); next leader broker-3 (epoch 1); the offset now holds probe-0/17; replicas that have it: none',
+      'first lost record: probe-0/7, acknowledged at offset 7 of partition 0 (epoch 0); next leader broker-3 (epoch 1); the offset now holds probe-0/17; replicas that have the record: none',
     ]);
   });
 

@@ -34,7 +34,9 @@ test('a probe that waits as long as clients do needs no warning', () => {
 test('a summary and a table name the option that measures it, once', () => {
   const results = select('frozen-leader');
   for (const shown of [results.slice(0, 1), results])
-    expect(inOneLine(formatResults(shown)).match(/times out after 2 s\..*?--client java/g)).toHaveLength(1);
+    expect(
+      inOneLine(formatResults(shown)).match(/with a 2 s client timeout\..*?--client java/g),
+    ).toHaveLength(1);
 });
 
 test('with client libraries, their outages take the place of the option', () => {

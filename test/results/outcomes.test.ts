@@ -9,7 +9,7 @@ test('an inconclusive expectation says that the measurement is not precise enoug
     expectations: [{ ...bound, measured: 0, outcome: 'inconclusive' }],
   });
   expect(explainOutcome(literalResult({ outcome: 'inconclusive', run }))).toBe(
-    'writes continue: measured 0 ms, expected ≤ 1.0 s, but the measurement is not precise enough to decide',
+    'writes continue: measured 0 ms, expected ≤ 1.0 s, but the measurement is not precise enough to decide whether the limit was met',
   );
   run.harness.processors.busy = 0.99;
   expect(explainOutcome(literalResult({ outcome: 'inconclusive', run }))).toMatch(

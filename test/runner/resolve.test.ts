@@ -151,7 +151,7 @@ describe.each(standingModes)('in %s', (mode) => {
     const all = [broker(1), broker(2), broker(3)];
     const nothingLeft = cut(target, mode, { damagedNodes: all, careful: true });
     await expect(nothingLeft).rejects.toThrow(NoTargetError);
-    await expect(nothingLeft).rejects.toThrow(/no matching link is free of faults at the moment/);
+    await expect(nothingLeft).rejects.toThrow(/there is currently no matching link without a fault/);
   });
 
   test('the seed decides which broker is the bridge', async () => {

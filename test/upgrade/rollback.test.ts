@@ -64,7 +64,7 @@ describe('rollBackToZooKeeper', () => {
       };
       cluster.znodes.set('/controller', JSON.stringify(controller));
       await rollBackToZooKeeper(cluster.context, 'dual-write');
-      const remark = `/controller_epoch was raised from ${zookeeper} to ${raised}, above the quorum's ${quorum}`;
+      const remark = `/controller_epoch was raised from ${zookeeper} to ${raised}, above the KRaft quorum's epoch ${quorum}`;
       expect(cluster.changes).toEqual([
         ...ended,
         ...(raised === undefined ? [] : [`set /controller_epoch ${raised}`]),

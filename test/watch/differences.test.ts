@@ -164,7 +164,7 @@ describe('only lists', () => {
     expect(compare({}, { brokers: upgraded, features: new Map([['metadata.version', 30]]) })).toEqual({
       differences: [],
       changed: [
-        'Kafka is 4.3, was 3.9',
+        'the Kafka version changed from 3.9 to 4.3',
         'feature metadata.version is 30, was 21',
         'all brokers: log.retention.hours is missing, was 720',
       ],

@@ -127,22 +127,22 @@ test.each<[string, Application, RegExp]>([
       write(input);
       if (input.offset % 5 === 0) write(input, 20_000);
     }),
-    /^at least once: 20 of \d+ inputs came out twice$/,
+    /^at least once: 20 of \d+ inputs appeared in the output twice$/,
   ],
   [
     'values become null, and the headers are forwarded',
     changeTo(({ headers }, { write }) => write({ headers })),
-    /^wrong output: 100 of \d+ inputs came out with an empty value$/,
+    /^wrong output: 100 of \d+ inputs appeared with an empty value$/,
   ],
   [
     'values lose the id, and the headers are forwarded',
     changeTo(({ headers }, { write }) => write({ headers, ...text('{"error":true}') })),
-    /^wrong output: 100 of \d+ inputs came out without their id in the value$/,
+    /^wrong output: 100 of \d+ inputs appeared without their id in the value$/,
   ],
   [
     'the id was always only in a header, and values become null',
     ({ headers }, { write, isChanged }) => write({ headers, ...text(isChanged ? '' : 'paid') }),
-    /^wrong output: 100 of \d+ inputs came out with an empty value$/,
+    /^wrong output: 100 of \d+ inputs appeared with an empty value$/,
   ],
   ['the id is always only in a header', ({ headers }, { write }) => write({ headers }), /^exactly once/],
   [

@@ -58,7 +58,10 @@ export function trackLeaderEpochs(): LeaderEpochs {
 }
 
 export const forensics = z.object({
-  offset: z.int().nullable().describe('The acknowledged offset; null if the acknowledgement had none'),
+  offset: z
+    .int()
+    .nullable()
+    .describe('The acknowledged offset; null if the acknowledgement contained no offset'),
   acknowledgedInEpoch: z
     .int()
     .nullable()

@@ -36,7 +36,7 @@ export const pipeline = z
       'Inputs that were not yet in the output when the run ended, if the pipeline had not caught up',
     ),
     malformed: count(
-      'Inputs whose outputs all had an empty value, or lacked the id in the place where it was before any fault',
+      'Inputs whose outputs all had an empty value, or did not have the input id in the same place (key or value) as the outputs before the first fault',
     ).default(0),
     defect: z
       .enum(outputDefects)

@@ -88,7 +88,8 @@ function judge(
   { steadyNs, stepNs, faultNs, healings, startedNs, recoveredNs }: Times,
 ): Alert {
   const judged = active.filter(({ toNs }) => toNs >= steadyNs);
-  const problems = error === undefined ? missing : [...missing, `Prometheus cannot evaluate it: ${error}`];
+  const problems =
+    error === undefined ? missing : [...missing, `Prometheus cannot evaluate the rule: ${error}`];
   const healingNs = healings.at(-1) ?? Infinity;
   /** A node that starts again can trigger alerts of its own. Others are late: a broker may hear only then that its session expired. */
   const endNs = startedNs >= healingNs ? healingNs + latencyNs : Infinity;

@@ -7,7 +7,7 @@ import { count, ms, msOrNull } from './schema.ts';
 import { ceilMs } from './time.ts';
 
 const happening = z.object({
-  atMs: ms('When it was seen, counted from the start of the run'),
+  atMs: ms('When the event was seen, counted from the start of the run'),
   what: z.enum([...brokerEvents, 'mark', 'leaders-moved', 'out-of-sync', 'in-sync']),
   broker: z.int().optional().describe('The broker that left, joined or moved'),
   text: z.string().optional().describe('The text that was passed to "mark"'),
@@ -19,7 +19,7 @@ const finding = z.object({
   statement: z.enum(statementNames),
   state: z.enum(findingStates),
   text: z.string().describe('What was found, or what was not checked'),
-  reason: z.string().optional().describe('Why it was not checked'),
+  reason: z.string().optional().describe('Why the check was not possible'),
 });
 
 const emptyStop = z.object({
@@ -44,7 +44,7 @@ export const change = z
     maxOutageMs: msOrNull('The longest outage that the user accepts; null if there is no limit'),
     allowed: z
       .array(z.string())
-      .describe('The names passed to --allow, which may change or become unavailable'),
+      .describe('The names passed to --allow; the named items may change or become unavailable'),
     happenings: z.array(happening).describe("The events seen in Kafka and the user's marks, in order"),
     unwritableBefore: z.array(z.string()).describe('Topics that could not be written to before the change'),
     changed: z
@@ -55,7 +55,10 @@ export const change = z
       .default([])
       .describe('The entries of "changed" that other users of the cluster cause routinely'),
     notCompared: z.array(z.string()).describe('What kafka-chaos had no permission to read'),
-    findings: z.array(finding).default([]).describe('Evidence for and against the statements of the verdict'),
+    findings: z
+      .array(finding)
+      .default([])
+      .describe('The findings on which the checks of the verdict are based'),
     resolutionMs: msOrNull('The longest time between two polls of the other topics; null if unknown'),
     brokenBefore: z
       .array(z.string())

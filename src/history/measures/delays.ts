@@ -39,11 +39,13 @@ export type DelayCause = (typeof delayCauses)[number];
 
 const part = z.object({
   cause: z.enum(delayCauses),
-  ms: ms('How long this part took'),
+  ms: ms('How long this part of the outage lasted'),
   setting: z
     .string()
     .nullable()
-    .describe('The setting that determines the length of this part, named as in the client library'),
+    .describe(
+      'The setting that determines the length of this part of the outage, named as in the client library',
+    ),
   value: z
     .number()
     .nullable()

@@ -12,12 +12,14 @@ import { msOrNull } from './schema.ts';
 import { ceilMs, nsPerMs, type Span } from './time.ts';
 
 const faultRecovery = z.object({
-  detectedMs: msOrNull('Time from this fault until the cluster declared its broker dead; null if it did not'),
+  detectedMs: msOrNull(
+    'Time from this fault until the cluster declared its broker dead; null if the broker was not declared dead',
+  ),
   electedMs: msOrNull(
-    'Time from this fault until new leaders, or a new controller, were elected; null if none were',
+    'Time from this fault until new leaders, or a new controller, were elected; null if there was no election',
   ),
   fullIsrMs: msOrNull(
-    'Time from this fault until all replicas were in sync; 0 if they stayed so, null if never',
+    'Time from this fault until all replicas were in sync; 0 if they stayed in sync, null if they never caught up',
   ),
 });
 export type FaultRecovery = z.output<typeof faultRecovery>;

@@ -94,7 +94,9 @@ const fault = z.object({
     'Number of partition leader changes before the next fault; missing if unknown',
   ).optional(),
   evidence: evidence.describe('Proof that the fault took effect'),
-  healingEvidence: evidence.nullable().describe('Proof that the fault was healed; null if it never was'),
+  healingEvidence: evidence
+    .nullable()
+    .describe('Proof that the fault was healed; null if the fault was never healed'),
 });
 export type MeasuredFault = z.output<typeof fault>;
 export const faults = z.array(fault).describe('The faults, in order');

@@ -67,7 +67,7 @@ export function measureProcesses(): Fold<ProcessLives> {
 
 export const heap = z
   .object({
-    node: z.string().describe('The node of the last measurement'),
+    node: z.string().describe('The node whose heap was measured last'),
     liveBytes: count('Heap usage of the active controller after a full garbage collection, in bytes'),
     grownBytes: z
       .int()
@@ -108,8 +108,8 @@ const ensembleSpan = z.object({
 
 export const ensemble = z
   .object({
-    first: ensembleSpan.describe('Between the first two samples'),
-    last: ensembleSpan.describe('Between the last two samples'),
+    first: ensembleSpan.describe('ZooKeeper load between the first two samples'),
+    last: ensembleSpan.describe('ZooKeeper load between the last two samples'),
   })
   .nullable()
   .describe('Load of the ZooKeeper servers; null with fewer than two samples');

@@ -46,7 +46,7 @@ export const otherTopics = z
         z.object({
           group: z.string(),
           lagBefore: count('Consumer lag at the first step of the experiment, in records'),
-          longestLag: count('The largest consumer lag after that, in records'),
+          longestLag: count('The largest consumer lag after the first step of the experiment, in records'),
           lastLag: count('Consumer lag at the end, in records').optional(),
         }),
       )

@@ -87,7 +87,7 @@ export const trials = z
     failed: count('Number of the tried settings, programs and configurations that do not work'),
     tried: z.array(
       z.object({
-        atMs: ms('When it was tried, counted from the start of the run'),
+        atMs: ms('When the setting, program or configuration was tried, counted from the start of the run'),
         what: z.string(),
         works: z.boolean(),
         found: z.string().describe("Kafka's response"),

@@ -24,7 +24,7 @@ export interface Judged {
 }
 
 export const outageAdvice =
-  'Find out what stopped at that time. If a broker is killed instead of shut down cleanly, clients wait until its session times out. To accept such outages, raise --max-outage.';
+  'Find out which node stopped when the outage began. If a broker is killed instead of shut down cleanly, clients wait until its session times out. To accept such outages, raise --max-outage.';
 
 export function checkWrites(judged: Judged): Check {
   const { produce } = judged.run;

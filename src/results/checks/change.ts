@@ -120,7 +120,7 @@ function checkContent(run: MeasuredRun, { notCompared }: MeasuredChange): Check 
   const gaps =
     run.inventory === null
       ? [{ subject: 'topics, settings and ACLs', reason: 'they could not be read after the change' }]
-      : notCompared.map((subject) => ({ subject, reason: 'no permission to describe them' }));
+      : notCompared.map((subject) => ({ subject, reason: 'the Kafka user has no Describe permission' }));
   const check = checkInventory(run, 'No topic, setting, permission or offset lost');
   return {
     ...check,
@@ -135,7 +135,7 @@ function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredCha
   const title = 'Command succeeded';
   if (endedBy === 'itself') {
     const failures = exitStatus === 0 ? [] : [`the command exited with status ${exitStatus}`];
-    const advice = 'Read the output of the command above, and check how far it got.';
+    const advice = 'Read the output of the command above, and check which of its steps were completed.';
     return { title, passed: exitStatus === 0, finding: `exit status ${exitStatus}`, failures, advice };
   }
   const doubt =

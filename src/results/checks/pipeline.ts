@@ -4,7 +4,7 @@ import type { OutputDefect } from '../../history/entry.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import type { Check } from './check.ts';
 
-/** "at least once: 12 of 4,310 inputs came out twice". @param faultAtMs when the first fault took effect */
+/** "at least once: 12 of 4,310 inputs appeared in the output twice". @param faultAtMs when the first fault took effect */
 export function describePipeline(
   pipeline: MeasuredPipeline,
   faultAtMs?: number,
@@ -29,25 +29,25 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
   }
   const waiting =
     problems === null
-      ? `${ofAll(late)} have not come out`
+      ? `${ofAll(late)} have not appeared in the output`
       : 'the output that your check function expects is missing';
   const pending =
     (problems?.length ?? late) === 0
       ? 'nothing is missing, but the output topic was not read to the end'
       : `${waiting}, but may still arrive`;
-  const copies = `${ofAll(duplicated)} came out ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
+  const copies = `${ofAll(duplicated)} appeared in the output ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
   const findings = [
     ...(state === 'stuck' ? [`stuck: the pipeline stopped producing output, and ${waiting}`] : []),
     ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
-    ...(defect ? [`wrong output: ${ofAll(malformed)} came out ${defectPhrases[defect]}`] : []),
+    ...(defect ? [`wrong output: ${ofAll(malformed)} appeared ${defectPhrases[defect]}`] : []),
     ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs, fault)}`] : []),
     ...(duplicated > 0 ? [lost === 0 && !defect ? `at least once: ${copies}` : copies] : []),
     ...(reordered && !pipeline.anyOrder
-      ? [`out of order: ${ofAll(reordered)} came out after a later input with the same key`]
+      ? [`out of order: ${ofAll(reordered)} appeared in the output after a later input with the same key`]
       : []),
     ...(aborted
       ? [
-          `${pluralize(aborted, 'input')} of an aborted transaction came out (set isolation.level=read_committed)`,
+          `${pluralize(aborted, 'input')} of an aborted transaction appeared in the output (set isolation.level=read_committed)`,
         ]
       : []),
   ];

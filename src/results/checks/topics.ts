@@ -16,7 +16,7 @@ export function checkTopics(run: MeasuredRun): Check {
   const yours =
     run.otherTopics === null
       ? 'your own topics were not rehearsed (see --topics)'
-      : 'all of your topics, too';
+      : 'all of your topics were also writable';
   const finding = `the test topic (${replicationFactor} replicas, min.insync.replicas=${minIsr}); ${yours}`;
   const gaps = run.otherTopics === null ? [{ subject: 'your topics', reason: '--topics was not given' }] : [];
   return { title, passed: true, finding, gaps };

@@ -15,7 +15,7 @@ export const tryProgram = defineStep({
       .describe(
         'ADDRESS is replaced with the address of the node, and LOG with the path of the metadata log',
       ),
-    on: z.literal('broker').optional().describe('run it on a broker instead of the active controller'),
+    on: z.literal('broker').optional().describe('run the tool on a broker instead of the active controller'),
   }),
   describe: ({ mainClass, on }) =>
     `run ${mainClass} on ${on === 'broker' ? 'a broker' : 'the active controller'}`,

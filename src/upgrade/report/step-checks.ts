@@ -148,7 +148,7 @@ export function checkReplicas({ steps }: Execution): Check {
     passed: verified > 0 && verified === steps.length ? true : null,
     finding:
       verified === 0
-        ? 'the run waited for this after each step, but it has no timeline to verify it'
+        ? 'the run waited for all replicas after each step, but has no timeline that shows that they were in sync'
         : `verified after ${verified} of ${pluralize(steps.length, 'step')}`,
   };
 }

@@ -41,7 +41,11 @@ export function compareLeaders(
   const statement = 'leader-spread';
   if (texts.length === 0) return [{ statement, state: 'proved', text: '' }];
   return [
-    { statement, state: 'noted', text: `${texts.join('; ')} (a preferred leader election moves them back)` },
+    {
+      statement,
+      state: 'noted',
+      text: `${texts.join('; ')} (a preferred leader election moves the leaders back)`,
+    },
   ];
 }
 

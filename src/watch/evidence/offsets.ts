@@ -125,7 +125,7 @@ export async function observeOffsets(
       });
       await unread.conclude(snapshots.latest());
       if (waitMs > 0) return progress.conclude(endedNs);
-      const reason = 'they cannot be expected to work in a cluster that is not healthy';
+      const reason = 'the cluster is not healthy, so consumers may be unable to resume';
       report({ statement: 'groups-resume', state: 'not-checked', text: 'your consumer groups', reason });
     },
   };

@@ -44,7 +44,7 @@ export async function observePermissions(scene: ConnectedScene): Promise<Permiss
           statement,
           state: 'not-checked',
           text: 'ACLs',
-          reason: 'no permission to describe them',
+          reason: 'the Kafka user has no Describe permission',
         });
       for (const [acl, ms] of withdrawals.longestMs) {
         const text = `ACL ${acl} was ${isDeny(acl) ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;

@@ -132,16 +132,16 @@ function describeLosses(losses: readonly Loss[]): Finding {
   const records = `${counts.length > 1 ? 'up to ' : ''}${pluralize(Math.max(...counts), 'unread record')} of topic ${topic}`;
   const groups = `${counts.length > 1 ? 'groups' : 'group'} ${shortenList([...byGroup.keys()].sort().join(', '))}`;
   const findings = {
-    deleted: { state: 'broken', text: `${groups} lost ${records}: they were deleted` },
+    deleted: { state: 'broken', text: `${groups} lost ${records}: the records were deleted` },
     doomed: {
       state: 'broken',
-      text: `${groups} will lose ${records}: they are older than the topic's new retention time`,
+      text: `${groups} will lose ${records}: the records are older than the topic's new retention time`,
     },
-    jumped: { state: 'unknown', text: `${groups} may have lost ${records}: they were deleted` },
+    jumped: { state: 'unknown', text: `${groups} may have lost ${records}: the records were deleted` },
     unexplained: {
       state: 'not-checked',
       text: `why ${groups} lost ${records}`,
-      reason: "they may have been deleted by the topic's normal retention or by the change",
+      reason: "the records may have been deleted by the topic's normal retention or by the change",
     },
   } as const;
   return { statement: 'unread-records', ...findings[kind] };

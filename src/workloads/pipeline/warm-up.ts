@@ -53,7 +53,7 @@ function explainSilence({ inputs, outputs, progress, format }: PipelineParts, wi
   const backlog = 'If the application is working through a backlog, raise --patience or lower --input-rate';
   if (format.check === undefined && !progress.hasAny())
     return `${outputs.topic} receives records, but none contains the id of an input; keep the id in the output, or write a "find" function (--record). ${backlog}`;
-  return `before any fault, new inputs from some partitions did not appear in ${outputs.topic} ${within}. ${backlog}; if it filters records, write a "leavesOut" function (--record)`;
+  return `before any fault, new inputs from some partitions did not appear in ${outputs.topic} ${within}. ${backlog}; if the application filters records, write a "leavesOut" function (--record)`;
 }
 
 /**
@@ -82,7 +82,7 @@ export async function learnShape(parts: PipelineParts): Promise<string | undefin
   const { count, error } = outputs.unreadable;
   throw new UsageError(
     `before any fault, ${formatCount(missing)} of ${pluralize(sample.length, 'input')} did not appear in ${outputs.topic} within ${formatDuration(patienceMs)}; ` +
-      'if the application filters them, or sends them to a dead-letter topic, write a "leavesOut" function (--record). Otherwise, the application loses records even without a fault' +
+      'if the application filters these inputs, or sends them to a dead-letter topic, write a "leavesOut" function (--record). Otherwise, the application loses records even without a fault' +
       (count === 0 ? '' : `. For ${pluralize(count, 'record')}, ${(error as Error).message}`),
   );
 }

@@ -27,7 +27,7 @@ describe('the recommendation', () => {
     expect(texts()).toEqual([
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). It is the only setting with no false failover. Its outage lasts 15.5 s (15.0 to 16.4 s).",
       'Other settings have shorter outages: 6000 has an outage of 5.5 s and 2 false failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per round; 15000 has an outage of 13.0 s and 0.2 false failovers per round. The best choice depends on how long your brokers pause. To choose by the longest outage that you accept, use "recommend --max-outage".',
-      'It had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
+      'The recommended setting had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
     ]);
   });
 
@@ -54,7 +54,7 @@ describe('the recommendation', () => {
     const [outages, failovers] = measured[12000]!;
     const few = study({ ...measured, 12000: [outages.slice(0, 4), failovers] });
     expect(texts({ maxFalseFailovers: 0.5 }, few).slice(1)).toEqual([
-      'Some settings have only 4 runs of an experiment. A comparison needs at least 5.',
+      'Some settings have only 4 runs of an experiment. A comparison needs at least 5 runs.',
       "Compared with Kafka's default (18000): outage 5.1 s shorter (4.5 to 6.1 s, inconclusive); false failovers per round 0.4 higher (0 to 0.8, inconclusive).",
     ]);
   });
@@ -69,7 +69,7 @@ describe('the recommendation', () => {
     });
     expect(texts({}, alike)).toEqual([
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). Among the settings with no false failover, 17000 has the shortest outage: 15.1 s (14.8 to 15.9 s). The difference from 18000 (15.5 s (15.0 to 16.4 s)) may be due to chance, and 18000 is preferred because it is Kafka's default.",
-      'It had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
+      'The recommended setting had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
     ]);
   });
 
@@ -89,7 +89,7 @@ describe('the recommendation', () => {
     const steady = [0, 0, 0, 0, 0];
     const alike = study({ 9000: [near[0], steady], 10000: [near[0].map((s) => s + 0.2), steady] });
     expect(texts({}, alike)[0]).toMatch(
-      /^Recommended: zookeeper\.session\.timeout\.ms=10000\. .* because its timeout is longer and it has no more false failovers\.$/,
+      /^Recommended: zookeeper\.session\.timeout\.ms=10000\. .* because its timeout is longer and its rate of false failovers is not higher\.$/,
     );
   });
 

@@ -51,7 +51,7 @@ test('a broken guarantee is explained by what happened to the inputs', () => {
   const name = 'the pipeline processes each input exactly once';
   const expectation = { name, measure: 'pipeline.violations', bound: '= 0', outcome: 'failed' } as const;
   expect(describeExpectation({ ...expectation, measured: 1 }, {}, pipeline)).toBe(
-    'pipeline: at least once: 1 of 3 inputs came out twice',
+    'the pipeline duplicated 1 of 3 inputs, but must process each input exactly once',
   );
   expect(describeExpectation({ ...expectation, measured: null }, {}, pipeline)).toBe(
     `could not check whether ${name}`,
@@ -67,37 +67,37 @@ test.each([
     'a replay is no change of order',
     judge(3, [0, 1, 0, 1, 2]),
     false,
-    'at least once: 2 of 3 inputs came out twice',
+    'at least once: 2 of 3 inputs appeared in the output twice',
   ],
   [
     'duplicates are allowed',
     judge(2, [0, 0, 0, 1], {}, atLeastOnce),
     true,
-    'at least once: 1 of 2 inputs came out up to 3 times',
+    'at least once: 1 of 2 inputs appeared in the output up to 3 times',
   ],
   [
     'a loss is not "at least once"',
     judge(4, [0, 0, 3], {}, atLeastOnce),
     false,
-    '2 of 4 inputs lost, all sent between 500 ms before the fault and 500 ms after the fault; 1 of 4 inputs came out twice',
+    '2 of 4 inputs lost, all sent between 500 ms before the fault and 500 ms after the fault; 1 of 4 inputs appeared in the output twice',
   ],
   [
     'it is behind',
     judge(3, [0], { state: 'behind' }),
     null,
-    'not caught up: 2 of 3 inputs have not come out, but may still arrive',
+    'not caught up: 2 of 3 inputs have not appeared in the output, but may still arrive',
   ],
   [
     'the run broke off',
     judge(3, [0, 2], null),
     null,
-    'not caught up: 1 of 3 inputs have not come out, but may still arrive',
+    'not caught up: 1 of 3 inputs have not appeared in the output, but may still arrive',
   ],
   [
     'it has stopped',
     judge(3, [0], { state: 'stuck' }),
     false,
-    'stuck: the pipeline stopped producing output, and 2 of 3 inputs have not come out',
+    'stuck: the pipeline stopped producing output, and 2 of 3 inputs have not appeared in the output',
   ],
   [
     'Kafka does not have an input',
@@ -131,13 +131,13 @@ test.each([
     'an aborted input comes out',
     judge([{ role: 'aborted' }, {}], [0, 1]),
     false,
-    '1 input of an aborted transaction came out (set isolation.level=read_committed)',
+    '1 input of an aborted transaction appeared in the output (set isolation.level=read_committed)',
   ],
   [
     'two inputs are swapped',
     judge(3, [0, 2, 1]),
     false,
-    'out of order: 1 of 3 inputs came out after a later input with the same key',
+    'out of order: 1 of 3 inputs appeared in the output after a later input with the same key',
   ],
   [
     'any order is allowed',
@@ -195,7 +195,7 @@ test.each([
     'a duplicate comes during the catch-up',
     judge([{}, { role: 'trailing' }], [0, 1, 1]),
     false,
-    'at least once: 1 of 2 inputs came out twice',
+    'at least once: 1 of 2 inputs appeared in the output twice',
   ],
   [
     'outputs have lost their values',
@@ -206,7 +206,7 @@ test.each([
       atLeastOnce,
     ),
     false,
-    'wrong output: 2 of 3 inputs came out with an empty value',
+    'wrong output: 2 of 3 inputs appeared with an empty value',
   ],
   [
     'a tombstone behind a right output is no duplicate',
@@ -224,7 +224,7 @@ test.each([
     'an input that may be left out comes out twice',
     judge([{}, { role: 'left-out' }], [0, 1, 1]),
     false,
-    'at least once: 1 of 2 inputs came out twice',
+    'at least once: 1 of 2 inputs appeared in the output twice',
   ],
   ['there is no input', judge(0, []), null, 'not checked: no input was written'],
 ])('%s', (_, { answer, passed }, isPassed, sentence) => {

@@ -99,7 +99,7 @@ test('counts alerts by state, and keeps their times and reasons', () => {
         state: 'no data',
         afterMs: null,
         active: [],
-        missing: ['no metric x', 'Prometheus cannot evaluate it: many-to-many'],
+        missing: ['no metric x', 'Prometheus cannot evaluate the rule: many-to-many'],
       },
     ],
   });

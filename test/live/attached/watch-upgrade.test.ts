@@ -11,7 +11,12 @@ import { servers, startWatch, waitUntilInSync } from './watching.ts';
 const script = join(import.meta.dirname, 'roll-project.ts');
 
 test.skipIf('missing' in compose).each([
-  ['is clean', {}, 0, /Go no records lost in 1 topic.*Differences Kafka is 4\.3, was 3\.9/],
+  [
+    'is clean',
+    {},
+    0,
+    /Go no records lost in 1 topic.*Differences the Kafka version changed from 3\.9 to 4\.3/,
+  ],
   // Since Kafka 4.0, a segment has at least 1 MiB.
   [
     'meets a refused setting',

@@ -41,7 +41,7 @@ async function follow(
 }
 
 test('finds records that were deleted before a group had read them, also if it has moved on', async () => {
-  const lost = ['broken: group billing lost 4,600 unread records of topic orders: they were deleted'];
+  const lost = ['broken: group billing lost 4,600 unread records of topic orders: the records were deleted'];
   expect(
     await follow([
       [0, 400],
@@ -130,7 +130,9 @@ test('a jump over deleted records between two samples is not proved harmless', a
       [0, 400],
       [5_000, 5_000],
     ]),
-  ).toEqual(['unknown: group billing may have lost 4,600 unread records of topic orders: they were deleted']);
+  ).toEqual([
+    'unknown: group billing may have lost 4,600 unread records of topic orders: the records were deleted',
+  ]);
   expect(
     await follow(
       [
@@ -151,13 +153,13 @@ test('a loss that was allowed is only noted', async () => {
       ],
       { allowed: ['bill*'] },
     ),
-  ).toEqual(['noted: group billing lost 4,600 unread records of topic orders: they were deleted']);
+  ).toEqual(['noted: group billing lost 4,600 unread records of topic orders: the records were deleted']);
 });
 
 test('finds records that a lower retention will delete after the watch', async () => {
   const ageMs = (offset: number) => (offset < 1_000 ? hour / 2 : 0);
   expect(await follow([[0, 400]], { ageMs, newRetentionMs: hour / 4 })).toEqual([
-    "broken: group billing will lose 600 unread records of topic orders: they are older than the topic's new retention time",
+    "broken: group billing will lose 600 unread records of topic orders: the records are older than the topic's new retention time",
   ]);
   expect(await follow([[0, 1_000]], { ageMs, newRetentionMs: hour / 4 })).toEqual([]);
 });
