@@ -9,7 +9,7 @@ import { renameOption } from '../compatibility/names.ts';
 import { isOption, nameOnCommandLine, type Option as OptionOfUser } from '../request/option.ts';
 import { wrapText } from '../text/words.ts';
 import { listWatches } from '../watch/journal.ts';
-import type { CommandDefinition, Terminal } from './definitions/definition.ts';
+import type { CommandDefinition, Terminal, TypedCommand } from './definitions/definition.ts';
 import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
 import { findHint } from './hints.ts';
 import { loadCommand } from './load-command.ts';
@@ -17,13 +17,13 @@ import { loadCommand } from './load-command.ts';
 /** @returns the exit status */
 export async function runProgram(args: readonly string[], terminal: Terminal): Promise<number> {
   let status: number = exitStatus.passed;
-  const program = createProgram(async (name, request) => {
+  const program = createProgram(async (name, request, typed) => {
     const { repairs, isQuick }: CommandDefinition = commands[name];
     if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
     if (!isQuick && listWatches().some(({ isRunning }) => !isRunning)) {
       await (await import('../watch/finish-interrupted.ts')).finishInterruptedWatches(terminal.say);
     }
-    status = await execute(name, request as never, terminal);
+    status = await execute(name, request as never, { ...terminal, typed });
   });
   // What follows `--` belongs to the user's command.
   const isOwn = (index: number) => !args.slice(0, index).includes('--');
@@ -78,7 +78,9 @@ function explain(error: unknown): string[] {
 }
 
 /** @param act gets the arguments and options of the command that the user has chosen */
-export function createProgram(act: (command: CommandName, request: object) => Promise<void>): Command {
+export function createProgram(
+  act: (command: CommandName, request: object, typed: TypedCommand) => Promise<void>,
+): Command {
   const program = new Command(programName)
     .description(
       'Boots real Kafka clusters in containers, breaks them, and measures the damage: how long writes and reads were unavailable, which errors clients saw, and whether any acknowledged record was lost. It can also break a cluster that you already run.',
@@ -95,12 +97,13 @@ export function createProgram(act: (command: CommandName, request: object) => Pr
     program.commandsGroup(heading);
     for (const [name, definition] of Object.entries(definitions)) {
       const command = defineCommand(program.command(name), definition);
+      const getTyped = recordTyped(command);
       command.action((...given) => {
         rejectOptionsOfNpm(command);
         const args = command.registeredArguments.map((argument, i) => [argument.name(), given[i]]);
         const [twice] = args.find(([key, value]) => value !== undefined && key in command.opts()) ?? [];
         if (twice !== undefined) throw new UsageError(`--${twice} is the same as the argument; remove one`);
-        return act(name as CommandName, { ...Object.fromEntries(args), ...command.opts() });
+        return act(name as CommandName, { ...Object.fromEntries(args), ...command.opts() }, getTyped());
       });
     }
   }
@@ -144,6 +147,15 @@ function defineCommand(command: Command, definition: CommandDefinition): Command
     }
   }
   return command;
+}
+
+/** Records the options while commander parses them. Call the returned function after that. */
+export function recordTyped(command: Command): () => TypedCommand {
+  const options: TypedCommand['options'] = [];
+  for (const option of command.options) {
+    command.on(`option:${option.name()}`, (value?: string) => options.push([option.long!, value]));
+  }
+  return () => ({ name: command.name(), options, known: command.options.map(({ long }) => long!) });
 }
 
 function addOption(command: Command, name: string, option: OptionOfUser): void {

@@ -50,8 +50,8 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const rehearsal = request && evaluateAttempts(folders[0]!, request, results.results);
   writeInto(folder, () => {
     if (out !== undefined) copyRuns(sources, folder, results);
-    writeReports(folder, results, { previous, experiments });
     if (rehearsal !== undefined) writeUpgradeDocuments(folder, rehearsal);
+    writeReports(folder, results, { previous, experiments });
   });
   if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
   if (previous !== undefined) process.stdout.write(formatWorsened(compareFolders(previous, results)));

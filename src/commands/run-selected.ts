@@ -31,6 +31,7 @@ import { describeSession, openSession, type Session } from '../session/session.t
 import { pluralize } from '../text/words.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
+import { addRepeatCommands } from './repeat-command.ts';
 import { printTotals } from './report.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
@@ -47,7 +48,7 @@ interface Variation {
 /** @returns the exit status, and the results; a dry run has none */
 export async function runSelected(
   request: Request<'run'>,
-  { say, handleSignals }: Terminal,
+  { say, handleSignals, typed }: Terminal,
   variation: Variation = {},
 ): Promise<{ status: number; results: readonly Result[] }> {
   const signal = handleSignals();
@@ -68,7 +69,13 @@ export async function runSelected(
   say(`${pluralize(runs.length, 'run')} on Kafka ${cluster.kafkaVersion}`);
   const sharing = request.clusters !== 'fresh' && rules === undefined ? planSharing(runs) : undefined;
   const driver = await chooseDriver(session, cluster, rules, sharing);
-  const ended = await session.run(sharing?.planned ?? runs, driver, {
+  const planned = await addRepeatCommands(
+    sharing?.planned ?? runs,
+    typed,
+    { ...request, seed: wanted.seed },
+    cluster,
+  );
+  const ended = await session.run(planned, driver, {
     parallel,
     shard,
     retry: retry && !keep,

@@ -9,6 +9,7 @@ import {
   formatVerdict,
   verdictStatus,
   writeUpgradeDocuments,
+  writeUpgradeRequest,
 } from '../reports/upgrade/files.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
@@ -21,11 +22,12 @@ import { describeSession, openSession } from '../session/session.ts';
 import { checkConfiguration, readBrokerConfigFile } from '../session/upgrade-configuration.ts';
 import { type Rehearsal, refuseUpgrade } from '../upgrade/report/rehearsal.ts';
 import type { Command } from './definitions/index.ts';
+import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
 import { readUpgrade } from './upgrade-request.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
-export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals }) => {
+export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed }) => {
   const signal = handleSignals();
   const { request, experiment, topics } = readUpgrade(flags);
   const { mode, from } = request;
@@ -55,8 +57,11 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals })
   // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
   const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
     ...run,
+    command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),
     settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
   }));
+  // With this file, report.html and summary.md show the verdict of the upgrade.
+  tryToWrite(() => writeUpgradeRequest(folder, checkedRequest), say);
   const ended = await session.run(seeded, driver, { retry: flags.retry });
   if (signal.aborted) {
     printTotals(ended);

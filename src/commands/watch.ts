@@ -20,12 +20,13 @@ import { narrate } from '../watch/narrate.ts';
 import { announceWatch, planWatch, usualMaxOutageMs, type WatchRequest } from '../watch/plan.ts';
 import { type Changer, type Ending, watchChange } from '../watch/watch-change.ts';
 import type { Command } from './definitions/index.ts';
+import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
 
 /** @returns the exit status: that of the command if it failed, or else that of the verdict */
 export const watch: Command<'watch'> = async (
   { address, command: words, ...flags },
-  { say, handleSignals },
+  { say, handleSignals, typed },
 ) => {
   const hasCommand = words.length > 0;
   if (hasCommand) requireProgram(words[0]!);
@@ -34,6 +35,7 @@ export const watch: Command<'watch'> = async (
     ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
     maxOutageMs: flags.maxOutage ?? (hasCommand ? usualMaxOutageMs : undefined),
     clients: readWatchedClients(flags),
+    repeatCommand: typed && formatRepeatCommand(typed, { args: [address], rest: words }),
   };
   const plan = await planWatch(request, say);
   for (const line of announceWatch(plan)) say(wrapText(line, 80).join('\n'));

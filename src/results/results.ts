@@ -32,6 +32,8 @@ const listedRun = plannedRun.extend({
   tookMs: z.number().nonnegative(),
   /** The folder of the run, relative to the folder of the results. */
   folder: z.string(),
+  /** The command that repeats this run, without the name of the program; missing if it is unknown. */
+  command: z.string().optional(),
   /** The run itself, if the suite is packed into one file and has no folders. */
   run: z.preprocess(translate, runSchema).optional(),
 });

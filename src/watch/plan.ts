@@ -37,6 +37,8 @@ export interface WatchRequest {
   recoverWithinMs?: number | undefined;
   clients?: Partial<Pick<Workload, 'applications' | 'app' | 'pipeline'>>;
   out?: string | undefined;
+  /** The command that repeats this watch, for the report. */
+  repeatCommand?: string | undefined;
 }
 
 export interface WatchPlan {

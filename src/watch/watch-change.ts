@@ -41,7 +41,7 @@ const noticeableSleepMs = 3_000;
 /** @throws UsageError if the folder of the results cannot be used */
 export async function watchChange(
   plan: WatchPlan,
-  { out, maxOutageMs }: WatchRequest,
+  { out, maxOutageMs, repeatCommand }: WatchRequest,
   { command, act, cutShort }: Changer,
   { say, signal, begin }: Surroundings,
 ) {
@@ -92,6 +92,7 @@ export async function watchChange(
     mode: cluster.topology.mode,
     sizes: defaultSizes,
     settings: experiment.settings,
+    command: repeatCommand,
   };
   const driver = watchedDriver(plan, { folder, onProvided: takeFirstStock }, say);
   return await session.run([run], driver, { change, retry: false, begin });

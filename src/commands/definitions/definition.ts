@@ -1,7 +1,17 @@
 /** A command as data. */
 import type { FlagsOf, OptionGroups } from '../../request/option.ts';
 
+/** A command as the user typed it. */
+export interface TypedCommand {
+  name: string;
+  options: [flag: string, value: string | undefined][];
+  /** All options that the command has. */
+  known: string[];
+}
+
 export interface Terminal {
+  /** Reports show the command that repeats a run. */
+  typed?: TypedCommand;
   /** Prints a line for people. Results go to standard output. */
   say(line: string): void;
   /**

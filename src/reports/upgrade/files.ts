@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { exitStatus } from '../../base/errors.ts';
 import { modes } from '../../cluster/mode.ts';
 import { addTimeline } from '../../results/read-results.ts';
-import type { Result } from '../../results/results.ts';
+import type { Result, Results } from '../../results/results.ts';
 import { readStored } from '../../results/stored-file.ts';
 import { wrapText } from '../../text/words.ts';
 import { chooseAttempt, evaluateRehearsal, type Rehearsal } from '../../upgrade/report/rehearsal.ts';
@@ -55,15 +55,39 @@ export function evaluateAttempts(
   return attempts.length === 0 ? evaluateRehearsal(request, undefined) : chooseAttempt(attempts);
 }
 
+const verdictOutcomes = { go: 'passed', 'no-go': 'failed', inconclusive: 'inconclusive' } as const;
+
+/**
+ * Gives the runs of an upgrade its verdict; other results stay as they are. A run can meet the expectations of its experiment, and
+ * still be a no-go because of the user's limits.
+ */
+export function addUpgradeVerdicts(folder: string, suite: Results): Results {
+  const request = readUpgradeRequest(folder);
+  if (request === undefined) return suite;
+  const results = suite.results.map((result): Result => {
+    const { verdict, reasons, advice = [], report } = evaluateAttempts(folder, request, [result]);
+    if (result.run === undefined || report === null) return result;
+    const outcome = verdictOutcomes[verdict];
+    const checklist = report.checklist.map(({ title, passed, finding }) => ({ title, passed, finding }));
+    const decision = { verdict, reasons, advice, checklist, proved: [], notChecked: [], notes: [] };
+    return { ...result, outcome, run: { ...result.run, outcome, decision } };
+  });
+  return { ...suite, results };
+}
+
 /** For the terminal. */
 export const formatVerdict = (rehearsal: Rehearsal): string =>
   `\n${wrapText([writeHeadline(rehearsal), ...describeAdvice(rehearsal)].join('\n\n'), 80).join('\n')}\n\n`;
 
-export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {
+export function writeUpgradeRequest(folder: string, request: UpgradeRequest): void {
   writeFileSync(
     join(folder, requestFile),
-    `${JSON.stringify({ schema: requestVersion, ...rehearsal.request }, null, 2)}\n`,
+    `${JSON.stringify({ schema: requestVersion, ...request }, null, 2)}\n`,
   );
+}
+
+export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {
+  writeUpgradeRequest(folder, rehearsal.request);
   writeFileSync(join(folder, 'upgrade.md'), renderMarkdown(rehearsal));
   writeFileSync(join(folder, 'upgrade.html'), renderHtml(rehearsal));
 }

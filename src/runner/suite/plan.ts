@@ -22,6 +22,8 @@ export interface Planned {
   /** Those of the experiment, and on top of them those of the request. */
   sizes: Sizes;
   settings: Settings;
+  /** The command that repeats this run, for the report. */
+  command?: string | undefined;
 }
 
 interface PlanOptions {

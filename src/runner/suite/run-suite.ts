@@ -52,6 +52,7 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
 
   const describe = (each: Planned, attempt: number) => ({
     ...withExperimentName(each),
+    ...(each.command !== undefined && { command: each.command }),
     kafkaVersion,
     attempt,
     folder: runFolder(withExperimentName(each), kafkaVersion, attempt),

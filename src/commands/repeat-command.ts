@@ -1,0 +1,74 @@
+/** The command that repeats one run. It keeps the options as the user typed them, so a new option needs no change here. */
+import { loadExperiment } from '../runner/load.ts';
+import type { Planned } from '../runner/suite/plan.ts';
+import { formatCommand } from '../watch/command.ts';
+import type { TypedCommand } from './definitions/definition.ts';
+import type { Request } from './definitions/index.ts';
+
+/** These select other runs, name a folder that is now in use, or give a consent that the next reader must give again. */
+const notRepeated = ['--suite', '--repeat', '--parallel', '--shard', '--out', '--json', '--keep', '--yes'];
+
+interface Repeated {
+  /** The arguments before the options. */
+  args?: readonly string[];
+  /** Values that replace the typed ones, by option. An option that the command does not have is ignored. */
+  replace?: Readonly<Record<string, readonly string[]>>;
+  /** The user's own command, after `--`. */
+  rest?: readonly string[];
+}
+
+/** The command line without the name of the program, quoted for a POSIX shell, and with `***` in place of secrets. */
+export function formatRepeatCommand(
+  { name, options, known }: TypedCommand,
+  { args = [], replace = {}, rest = [] }: Repeated,
+): string {
+  const kept = options.filter(([flag]) => !notRepeated.includes(flag) && !(flag in replace));
+  const added = Object.entries(replace)
+    .filter(([flag]) => known.includes(flag))
+    .flatMap(([flag, values]) => values.flatMap((value) => [flag, value]));
+  const words = [
+    ...[name, ...args, ...kept.flat().filter((word) => word !== undefined), ...added],
+    ...(rest.length === 0 ? [] : ['--', ...rest]),
+  ];
+  return formatCommand(
+    words.map((word, i) => (secretOption.test(words[i - 1] ?? '') ? '***' : hideSecrets(word))),
+  );
+}
+
+const secretName = String.raw`[\w.-]*(?:password|passwd|secret|token|api[_.-]?key|access[_.-]?key|credentials?)(?:[_.-]key)?`;
+const secretOption = new RegExp(`^--?${secretName}$`, 'i');
+/** A value that begins with `$` only names a variable. */
+const secretValue = new RegExp(
+  String.raw`(${secretName}=|(?<!\S)--?${secretName} +)(?!"?\$)(?:"[^"]*"|'[^']*'|[^\s&;'"]+)`,
+  'gi',
+);
+
+/** People attach reports to issues. This finds only secrets that have a telling name, and passwords in URLs. */
+const hideSecrets = (word: string): string =>
+  word.replaceAll(secretValue, '$1***').replaceAll(/(:\/\/[^\s/:@]*:)(?!\$)[^\s/@]+@/g, '$1***@');
+
+/** Gives each run of `run` or `clients` its command. Other commands take no experiment, so the report derives one from the results. */
+export async function addRepeatCommands(
+  runs: readonly Planned[],
+  typed: TypedCommand | undefined,
+  { experiment: names, set = [], seed, image, cluster }: Request<'run'>,
+  { kafkaVersion }: { kafkaVersion: string },
+): Promise<readonly Planned[]> {
+  if (typed?.name !== 'run' && typed?.name !== 'clients') return runs;
+  // An experiment from a file is selected by its path, not by its name.
+  const typedNames = new Map(
+    await Promise.all(names.map(async (each) => [(await loadExperiment(each)).name, each] as const)),
+  );
+  return runs.map((run) => {
+    const { name } = run.experiment;
+    const replace = {
+      ...(cluster === undefined && { '--mode': [run.mode] }),
+      // The default version depends on the other runs, and changes with each release.
+      ...((cluster ?? image) === undefined && { '--kafka': [kafkaVersion] }),
+      // The second run of --explain has a setting that was not typed.
+      '--set': set,
+      '--seed': [String(seed)],
+    };
+    return { ...run, command: formatRepeatCommand(typed, { args: [typedNames.get(name) ?? name], replace }) };
+  });
+}
