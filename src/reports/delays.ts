@@ -167,3 +167,13 @@ export function describeProof({ delay, culprit, otherValue, measuredMs }: Proof)
     ),
   ].join('\n\n');
 }
+
+/** The same parts as `formatDivision`, for report.html. */
+export function divideDelay(delay: Delay) {
+  const parts = delay.parts.map((part) => ({
+    ms: part.ms,
+    text: describeCause(part, delay),
+    isOfClient: isOfClient(part),
+  }));
+  return { client: nameClient(delay), parts, conclusion: blame(findLongest(delay)) };
+}

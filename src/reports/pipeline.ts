@@ -4,7 +4,7 @@ import type { Run } from '../results/run-json.ts';
 import { formatDuration, pluralize } from '../text/words.ts';
 import { labelRows, type Row } from './rows.ts';
 
-export function summarizePipeline({ pipeline, faults, actions, change }: Run): Row[] {
+export function summarizePipeline({ pipeline, faults, actions, change }: Omit<Run, 'cluster'>): Row[] {
   if (pipeline === null) return [];
   const { silenceMs, before, during, after, restarts, state } = pipeline;
   const isChange = change !== null || actions.length > 0;

@@ -22,6 +22,7 @@ import { nameCluster, outageLabels } from './run-names.ts';
 import { formatOutages, formatOutcomes, formatStep, formatTotal } from './tables.ts';
 import { describeTime } from './time-spent.ts';
 import { sweepMarkdown } from './tradeoff-text.ts';
+import { findOnlyVerdict, findVerdictWord, nameResult } from './verdict-word.ts';
 import { listWorsened } from './worsened.ts';
 
 const signs = { passed: '✅', failed: '❌', inconclusive: '❔', 'not run': '⏹️' } as const;
@@ -36,7 +37,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const reasons = explainProblems(sortWorstFirst(results));
   const sweep = sweepMarkdown(suite);
   const parts = [
-    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${formatOutcomeCounts(results)}`,
+    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${findOnlyVerdict(results) ?? formatOutcomeCounts(results)}`,
     `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
     ...(retries === 0
       ? []
@@ -88,7 +89,7 @@ function runsTable(repeats: readonly Result[][]): string {
       formatTotal(runs, 'lost'),
     ];
     return [
-      `${signs[first.outcome]} ${formatOutcomes(results)}`,
+      `${signs[first.outcome]} ${(results.length === 1 && findVerdictWord(first)) || formatOutcomes(results)}`,
       [first.experiment, ...(first.set ?? [])].join(' '),
       nameCluster(first),
       ...(runs.length === 0 ? numbers.map(() => '–') : numbers),
@@ -109,7 +110,7 @@ function explainProblems(results: readonly Result[]): string[] {
   const notPassed = results.filter(({ outcome }) => outcome !== 'passed');
   if (notPassed.length === 0) return [];
   const lines = notPassed.map((result) => {
-    const outcome = isFinalAttempt(result, results) ? result.outcome : `${result.outcome}, retried`;
+    const outcome = isFinalAttempt(result, results) ? nameResult(result) : `${nameResult(result)}, retried`;
     const run = `${result.experiment} ${nameVariant(result)}`;
     const reason = escapeMarkdown(explainOutcome(result) || 'unknown reason');
     return `- **${escapeMarkdown(run)}** ${outcome}: ${reason}`;

@@ -9,6 +9,7 @@ import { logExcerpt, type NodeLogExcerpt } from './html/log-excerpts.ts';
 import type { PageOptions, PageResult } from './html/page-data.ts';
 import { reportHtml } from './html/report-html.ts';
 import { summaryMd } from './summary.ts';
+import { addUpgradeVerdicts } from './upgrade/files.ts';
 
 /** Reserved when a suite starts, so that its reports still fit if the disk fills up. */
 const reserveFile = 'space-for-reports';
@@ -26,10 +27,11 @@ export function releaseSpace(folder: string): void {
 export function writeReports(folder: string, results: Results, { previous, experiments }: PageOptions): void {
   releaseSpace(folder);
   const compared = previous && compareFolders(previous, results);
+  const judged = addUpgradeVerdicts(folder, results);
   // The small files first: they may still fit on a nearly full disk.
-  writeFileSync(join(folder, 'summary.md'), summaryMd(results, compared));
+  writeFileSync(join(folder, 'summary.md'), summaryMd(judged, compared));
   writeFileSync(join(folder, 'junit.xml'), junitXml(results, compared));
-  const html = reportHtml(results, {
+  const html = reportHtml(judged, {
     previous,
     experiments,
     addTimeline: (result) => addTimeline(folder, result),

@@ -9,6 +9,7 @@ import { readHeader, readHistory } from '../history/reader.ts';
 import { parseRunFacts } from './run-facts.ts';
 import { buildScatter, countErrorsOverTime, keepHeaviest, measureLagOverTime } from './timeline/charts.ts';
 import { buildLanes } from './timeline/lanes.ts';
+import { trackPipeline } from './timeline/pipeline.ts';
 import { type Lane, type LeadershipStep, type Timeline, timelineVersion } from './timeline/timeline-json.ts';
 
 export type { LaneState, Timeline } from './timeline/timeline-json.ts';
@@ -28,6 +29,7 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     lag: measureLagOverTime(),
     marks: collectMarks(),
     stalls: stalls(),
+    pipeline: trackPipeline(),
   });
   let lastNs = 0;
   for await (const entry of sortByTime(readHistory(historyPath))) {
@@ -58,6 +60,7 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     errors: found.errors,
     lag: found.lag,
     metrics: marks.metrics,
+    ...(found.pipeline !== null && { pipeline: found.pipeline }),
     ...kept,
     leftOut: Object.fromEntries(
       Object.entries(kept)

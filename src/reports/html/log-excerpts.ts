@@ -72,7 +72,7 @@ function linesOf(records: readonly LogRecord[], kept: ReadonlySet<LogRecord>): s
     const isKept = kept.has(record);
     if (!isKept) omitted++;
     if (omitted > 0 && (isKept || i === records.length - 1)) {
-      lines.push(`… ${omitted} ${omitted === 1 ? 'record' : 'records'} omitted`);
+      lines.push(`… ${omitted} ${omitted === 1 ? 'log entry' : 'log entries'} omitted`);
       omitted = 0;
     }
     if (isKept) lines.push(...record.lines);

@@ -164,7 +164,7 @@ function describePrevious({ startedAt, results }: Results, compared: ComparedFol
 function describeOverall({ measure, cells, difference, verdict }: JudgedOverall): Change[] {
   if (verdict !== 'worse' && verdict !== 'better') return [];
   const change = formatMedianDifference(difference, measure, true);
-  const text = `${measure.label}: ${change}, over ${cells} experiments`;
+  const text = `${measure.label}: ${change} across ${cells} experiments`;
   return [{ text, isWorse: verdict === 'worse' }];
 }
 

@@ -8,6 +8,7 @@ import { constants, deflateRawSync } from 'node:zlib';
 import { isInstalled } from '../../base/installation.ts';
 import type { Results } from '../../results/results.ts';
 import { shortenList } from '../../text/words.ts';
+import { findOnlyVerdict } from '../verdict-word.ts';
 import { htmlFile } from './html-file.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
 import { type PageData, type PageOptions, type PageResult, pageData } from './page-data.ts';
@@ -34,7 +35,13 @@ export function reportHtml(
   const body = `<noscript><p>This report needs JavaScript. The same results are in run.json in the folder of each run.</p></noscript>
 <main id="page" tabindex="-1"></main>
 <script type="application/octet-stream" id="data">${data}</script>`;
-  return htmlFile(`${shortenList(results.what)} – kafka-chaos`, style, body, script);
+  const verdict = findOnlyVerdict(results.results);
+  return htmlFile(
+    `${verdict === undefined ? '' : `${verdict}: `}${shortenList(results.what)} – kafka-chaos`,
+    style,
+    body,
+    script,
+  );
 }
 
 /** Reads what the folders of the runs have, only when it is written: thousands of runs do not fit into memory with it. */

@@ -40,11 +40,11 @@ export function compareBeforeAfter(
     ]);
   const alarms = cells.flatMap(({ cell, brokenGuarantees, newFailures }) => [
     ...brokenGuarantees.map(
-      ({ violation }) => `${cellName(cell)}: ${violation}. This did not happen before.`,
+      ({ violation }) => `${cellName(cell)}: ${violation}. This did not happen before the upgrade.`,
     ),
     ...newFailures.map(
       ({ name, runs }) =>
-        `${cellName(cell)}: "${name}" failed in ${runs} of ${pluralize(cell.head.length, 'run')}, and in none before.`,
+        `${cellName(cell)}: "${name}" failed in ${runs} of ${pluralize(cell.head.length, 'run')}, and in no run before the upgrade.`,
     ),
   ]);
   const tooFew = all.some(({ doubt }) => doubt === 'too few runs');
@@ -54,7 +54,7 @@ export function compareBeforeAfter(
     alarms,
     news,
     counts: countVerdicts(all),
-    remarks: tooFew ? [`Too few runs for some comparisons: ${formatNeededRuns(compared)}.`] : [],
+    remarks: tooFew ? [`There are too few runs for some comparisons: ${formatNeededRuns(compared)}.`] : [],
   };
 }
 

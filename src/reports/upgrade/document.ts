@@ -6,6 +6,7 @@ import { listApplications } from '../../results/services.ts';
 import type { Table } from '../../text/table.ts';
 import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
 import type { Rehearsal } from '../../upgrade/report/rehearsal.ts';
+import { verdictWords } from '../verdict-word.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
 import { writeApplications, writeImpact } from './sections/impact.ts';
@@ -23,8 +24,6 @@ interface UpgradeDocument {
   /** The evidence. */
   details: Table[];
 }
-
-const verdictWords = { go: 'Go', 'no-go': 'No-go', inconclusive: 'Inconclusive' } as const;
 
 /** "Kafka 3.9.2 to 4.3.1 in KRaft", "ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write, then to 4.3.1". */
 export function nameRehearsal({
@@ -52,7 +51,7 @@ export const describeAdvice = ({ advice = [] }: Rehearsal): string[] =>
   advice.length === 0 ? [] : [`What to do: ${advice.join(' ')}`];
 
 const aboutDefaults =
-  "The brokers had Kafka's default configuration, not yours: add --broker-config to rehearse with yours.";
+  "The brokers used Kafka's default configuration. To rehearse with your own, add --broker-config.";
 
 export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   const { request, report, otherAttempts = [] } = rehearsal;
@@ -64,7 +63,8 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
       ...describeAdvice(rehearsal),
       describeRun(report.run),
       ...otherAttempts.map(
-        ({ verdict, reasons }) => `Another attempt was "${verdict}": ${reasons.join('; ')}.`,
+        ({ verdict, reasons }) =>
+          `The verdict of another attempt was ${verdictWords[verdict]}: ${reasons.join('; ')}.`,
       ),
       'This was one rehearsal on one machine. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.',
       ...(request.configuration?.file === null ? [aboutDefaults] : []),
@@ -93,7 +93,7 @@ function writeChecklist(checks: readonly Check[]): Table {
   const rows = checks
     .toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false))
     .map(({ title, passed, finding }) => [formatKnown(passed, markOf, '–'), title, finding]);
-  const notes = ['✓ passed, ✗ failed, – not checked, inconclusive, or for you to decide.'];
+  const notes = ['✓ passed, ✗ failed, – not checked, inconclusive, or left to your judgement.'];
   return { title: 'Checklist', heads: ['', 'check', 'result'], rows, notes };
 }
 
@@ -103,5 +103,5 @@ function describeRun({ startedAt, durationMs, cluster, workload, harness, seed }
     pluralize(length, roles === 'zookeeper' ? 'ZooKeeper node' : roles),
   );
   const perSecond = Math.round((1_000 / workload.intervalMs) * workload.partitions);
-  return `Rehearsed on ${formatUtc(startedAt)} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The load was ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer (kafka-chaos ${harness.version}, seed ${seed}).`;
+  return `Rehearsed on ${formatUtc(startedAt)} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The test client wrote ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer read them (kafka-chaos ${harness.version}, seed ${seed}).`;
 }

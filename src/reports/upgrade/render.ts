@@ -6,7 +6,7 @@ import { formatDuration } from '../../text/words.ts';
 import type { Rehearsal, UpgradeReport } from '../../upgrade/report/rehearsal.ts';
 import { htmlFile } from '../html/html-file.ts';
 import { readStyle } from '../style/read-style.ts';
-import { nameRehearsal, writeDocument, writeVerdict } from './document.ts';
+import { writeDocument, writeVerdict } from './document.ts';
 
 export function renderMarkdown(rehearsal: Rehearsal): string {
   const { headline, about, sections, details } = writeDocument(rehearsal);
@@ -31,7 +31,7 @@ ${sections.map((section) => `<section>\n<h2>${section.title}</h2>\n${renderSecti
 ${report === null ? '' : signature}
 ${details.map((section) => `<details>\n<summary>${section.title}</summary>\n${renderSection(section)}\n</details>`).join('\n')}
 </main>`;
-  return htmlFile(`${nameRehearsal(rehearsal)}: ${verdict}`, style, body);
+  return htmlFile(writeVerdict(rehearsal), style, body);
 }
 
 /** Only on paper. */

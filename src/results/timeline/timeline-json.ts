@@ -53,6 +53,26 @@ export interface MetricOverTime {
   values: { atMs: number; value: number | null }[];
 }
 
+/** Inputs with the same finding that were sent close together, from the first to the last. */
+export interface InputCluster {
+  fromMs: number;
+  toMs: number;
+  count: number;
+}
+
+/** What became of the inputs of a pipeline, by the time at which they were sent. */
+export interface PipelineOverTime {
+  /** From the first input to the last input or output. */
+  fromMs: number;
+  toMs: number;
+  /** Periods in which at least one input partition produced no output. */
+  pauses: { fromMs: number; toMs: number }[];
+  /** Inputs that did not come out: lost if the pipeline caught up, otherwise they may still come. */
+  missing: InputCluster[];
+  malformed: InputCluster[];
+  duplicated: InputCluster[];
+}
+
 export interface Timeline {
   schema: typeof timelineVersion;
   durationMs: number;
@@ -70,6 +90,8 @@ export interface Timeline {
   stalls: Stall[];
   /** Missing in older timelines. */
   metrics?: MetricOverTime[];
+  /** Missing without a pipeline, and in older timelines. */
+  pipeline?: PipelineOverTime;
   /** The number of items that were cut from each list; missing for complete lists. */
   leftOut: Partial<Record<'lanes' | 'leadership' | 'controller' | 'signs' | 'group' | 'stalls', number>>;
 }

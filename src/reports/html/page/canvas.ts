@@ -2,6 +2,13 @@
 import type { LaneState } from '../../../results/timeline.ts';
 import { h } from './dom.ts';
 
+export interface Box {
+  left: number;
+  top: number;
+  width: number;
+  height: number;
+}
+
 /** Converts ms since the run began, and values, to canvas pixels. */
 export interface Pen {
   context: CanvasRenderingContext2D;
@@ -9,7 +16,9 @@ export interface Pen {
   y(value: number): number;
   /** Canvas pixels of one CSS pixel. */
   ratio: number;
-  box: { left: number; top: number; width: number; height: number };
+  box: Box;
+  /** Restores the background of an area, so that no line runs through the text there. */
+  erase(area: Box): void;
 }
 
 /** A colour of colours.css, such as `ink`. Read it at every drawing, because the reader can switch the theme. */
@@ -59,24 +68,29 @@ export function drawState(pen: Pen, fromMs: number, toMs: number, y: number, sta
 }
 
 /**
- * Returns a function that writes small text at the first of several heights where it does not overlap earlier text. Text that
+ * Returns a function that writes small text at the first of several heights where it does not overlap other text. Text that
  * would cross the right edge is shortened, or omitted. It returns whether it has written the text.
  */
-export function textWriter({ context, ratio, box }: Pen) {
-  const endOfLine = new Map<number, number>();
+export function textWriter({ context, ratio, box, erase }: Pen) {
+  const written: { y: number; from: number; to: number }[] = [];
   context.font = `${10.5 * ratio}px system-ui, sans-serif`;
   context.textBaseline = 'middle';
   context.textAlign = 'left';
   return (text: string, x: number, heights: number[], ink = 'ink-2'): boolean => {
     const from = x + 3 * ratio;
-    const y = heights.find((height) => from >= (endOfLine.get(height) ?? -Infinity));
-    if (y === undefined || from < box.left) return false;
     const room = box.left + box.width - from;
     const fitting = shorten(text, (part) => context.measureText(part).width <= room);
-    if (fitting === undefined) return false;
+    if (fitting === undefined || from < box.left) return false;
+    const { width } = context.measureText(fitting);
+    const to = from + width + 4 * ratio;
+    const y = heights.find(
+      (height) => !written.some((each) => each.y === height && each.from < to && from < each.to),
+    );
+    if (y === undefined) return false;
+    erase({ left: from - ratio, top: y - 6.5 * ratio, width: width + 3 * ratio, height: 13 * ratio });
     context.fillStyle = colour(ink);
     context.fillText(fitting, from, y);
-    endOfLine.set(y, from + context.measureText(fitting).width + 4 * ratio);
+    written.push({ y, from, to });
     return true;
   };
 }

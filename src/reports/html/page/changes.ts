@@ -25,10 +25,10 @@ type Outcomes = Parameters<typeof countOutcomes>[0];
 /** Compares the worst outcome, and its share of the repeats. */
 function compareOutcomes(before: Outcomes, now: Outcomes): string | undefined {
   const [was, is] = [countOutcomes(before)[0]!, countOutcomes(now)[0]!];
-  if (was.outcome !== is.outcome) return `was: ${was.outcome}`;
+  if (was.outcome !== is.outcome) return `previously ${was.outcome}`;
   return was.times / before.length === is.times / now.length
     ? undefined
-    : `was: ${was.outcome} ${was.times} of ${before.length}, now ${is.times} of ${now.length}`;
+    : `previously ${was.outcome} in ${was.times} of ${before.length} runs, now in ${is.times} of ${now.length}`;
 }
 
 /** The names of experiments that only the earlier suite has. */

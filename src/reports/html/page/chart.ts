@@ -10,8 +10,10 @@ export interface Chart {
   name: string;
   title: string;
   /** The key of its symbols and colours. */
-  note?: Child;
+  note?: Child | Child[];
   height: number;
+  /** The first and the last chart of a group always have one. */
+  hasTimeAxis?: boolean;
   y: { min: number; max: number; log?: boolean };
   /** Labels of the y axis, with one line or more; without them, the axis shows numbers. */
   labels?: { at: number; text: string }[];
@@ -77,8 +79,7 @@ export function chartGroup(
       const values = ms === null ? '' : (read?.(ms) ?? '');
       reading.textContent = values && `${((ms! - originMs) / 1000).toFixed(2)} s · ${values}`;
     });
-    // The first chart, which readers look at first, and the last show the time axis.
-    const hasTimeAxis = index === 0 || index === charts.length - 1;
+    const hasTimeAxis = index === 0 || chart.hasTimeAxis || index === charts.length - 1;
     const plot = createPlot(chart, group, hasTimeAxis, canvas);
     followKeys(plot, canvas, reading, group);
     plots.push(plot);
@@ -107,14 +108,14 @@ const timeAxisHeight = 34;
 const font = '11px system-ui, sans-serif';
 
 function createPlot(chart: Chart, group: Group, hasTimeAxis: boolean, place: HTMLElement): uPlot {
-  const { backdrop, originMs, whole, key, onZoom, onCursor } = group;
+  const { backdrop, whole, key, onZoom, onCursor } = group;
   const drawClipped = (plot: uPlot, ...draw: ((pen: Pen) => void)[]) => {
     const { left, top, width, height } = plot.bbox;
     plot.ctx.save();
     plot.ctx.beginPath();
     plot.ctx.rect(left, top, width, height);
     plot.ctx.clip();
-    for (const each of draw) each(penOf(plot, originMs));
+    for (const each of draw) each(penOf(plot, group));
     plot.ctx.restore();
   };
   return new uPlot(
@@ -173,14 +174,25 @@ function fillPaper({ ctx }: uPlot): void {
   ctx.restore();
 }
 
-function penOf(plot: uPlot, originMs: number): Pen {
-  return {
+function penOf(plot: uPlot, { originMs, backdrop }: Group): Pen {
+  const pen: Pen = {
     context: plot.ctx,
     x: (ms) => plot.valToPos((ms - originMs) / 1000, 'x', true),
     y: (value) => plot.valToPos(value, 'y', true),
     ratio: uPlot.pxRatio,
     box: plot.bbox,
+    erase({ left, top, width, height }) {
+      plot.ctx.save();
+      plot.ctx.beginPath();
+      // Whole pixels leave no seam.
+      plot.ctx.rect(Math.round(left), Math.round(top), Math.round(width), Math.round(height));
+      plot.ctx.clip();
+      fillPaper(plot);
+      backdrop.behind(pen);
+      plot.ctx.restore();
+    },
   };
+  return pen;
 }
 
 const labelColour = () => colour('ink-2');

@@ -14,6 +14,7 @@ import { formatDuration, pluralize } from '../../../text/words.ts';
 import { nameCluster, recoverySteps } from '../../run-names.ts';
 import { isLossExpected, listExpectedFindings } from '../../run-summary.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
+import { answerList, listAnswers } from './answers.ts';
 import { type Child, h, list, section, table } from './dom.ts';
 import { breadcrumb } from './filter.ts';
 import { recoveryText } from './recovery.ts';
@@ -26,8 +27,8 @@ import {
   outageOf,
   outageText,
   outcomeClass,
-  outcomeMark,
   outcomeTotals,
+  resultMark,
   runAddress,
   safetyText,
 } from './run-text.ts';
@@ -46,7 +47,7 @@ export function comparePage(data: PageData, experiment: string, signal: AbortSig
   const hasRepeats = repeats.length < finished.length;
   // Of several repeats only one is drawn: the first that did not pass, if there is one.
   const drawn = repeats.map((same) => same.find(({ outcome }) => outcome !== 'passed') ?? same[0]!);
-  const selection = `${pluralize(finished.length, 'run')}, of which the charts show ${drawn.length}`;
+  const selection = `The charts show ${drawn.length} of ${pluralize(finished.length, 'run')}.`;
   return h(
     'article',
     h(
@@ -58,12 +59,12 @@ export function comparePage(data: PageData, experiment: string, signal: AbortSig
     ),
     ...timelines(drawn, signal),
     drawn.some(({ timeline }) => timeline !== undefined) && chartHelp(drawn[0]!.run),
-    hasRepeats && section('Repeats together', comparisonTable('repeats together', repeats)),
-    finished.length > 0 && section('Single runs', comparisonTable('runs side by side', singles)),
+    hasRepeats && section('Summary of repeated runs', comparisonTable('summary of repeated runs', repeats)),
+    finished.length > 0 && section('Individual runs', comparisonTable('runs side by side', singles)),
     notRun.length > 0 &&
       list(
         notRun.map((result) =>
-          h('span', runLink(result), ': ', outcomeMark(result.outcome), ` ${result.reason ?? ''}`),
+          h('span', runLink(result), ': ', resultMark(result), ` ${result.reason ?? ''}`),
         ),
       ),
     h('div', { class: 'columns' }, ...metricColumns(drawn, signal)),
@@ -78,11 +79,26 @@ type Steps = readonly (readonly [step: keyof PageRun['recovery'], name: string])
 function comparisonTable(title: string, groups: readonly FinishedResult[][]): HTMLElement {
   // With several faults, the other steps can belong to any of them. The page of a run tells them apart.
   const hasSeveralFaults = groups.flat().some(({ run }) => run.faults.length > 1);
-  const steps: Steps = hasSeveralFaults ? [['fullIsrMs', 'full ISR, since fault 1']] : recoverySteps;
+  const steps: Steps = hasSeveralFaults
+    ? [['fullIsrMs', 'full ISR (measured from the first fault)']]
+    : recoverySteps;
   const names = [
-    ...['outcome', 'fault', 'boot', outageLabel('writes'), 'at least', outageLabel('reads')],
-    ...['predicted at most', ...steps.map(([, name]) => name)],
-    ...['acknowledged', 'refused', 'outcome unknown', 'lost', 'duplicates'],
+    ...[
+      'outcome',
+      'fault',
+      'cluster startup',
+      outageLabel('writes'),
+      'lower bound of the write outage',
+      outageLabel('reads'),
+    ],
+    ...['predicted maximum outage', ...steps.map(([, name]) => name)],
+    ...[
+      'test records acknowledged',
+      'test records rejected',
+      'test records with an unknown outcome',
+      'test records lost',
+      'test records duplicated',
+    ],
   ];
   const columns = groups.map((group) => comparisonColumn(group, steps));
   const heads = ['', ...groups.map(([first, second]) => (second ? nameVariant(first!) : runLink(first!)))];
@@ -92,7 +108,7 @@ function comparisonTable(title: string, groups: readonly FinishedResult[][]): HT
 
 function comparisonColumn(results: readonly FinishedResult[], steps: Steps): Child[] {
   const isSingle = results.length === 1;
-  const { outcome, run: first } = results[0]!;
+  const { run: first } = results[0]!;
   const runs = (isSingle ? results : filterConclusive(results)).map(({ run }) => run);
   const broken = runs.filter(({ faults }) => faults.length > 0);
   const median = (times: (MeasuredTime | null)[], nothing = '–') => {
@@ -110,7 +126,7 @@ function comparisonColumn(results: readonly FinishedResult[], steps: Steps): Chi
     })),
   );
   return [
-    isSingle ? outcomeMark(outcome) : h('span', { class: 'outcomes' }, outcomeTotals(results)),
+    isSingle ? resultMark(results[0]!) : h('span', { class: 'outcomes' }, outcomeTotals(results)),
     first.faults.map(faultText).join(' + ') || '–',
     median(runs.map(({ cluster }) => toTime(cluster.bootMs))),
     outage(runs.map(({ produce }) => produce)),
@@ -136,18 +152,16 @@ function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTM
   return results.map((result) => {
     const { run, outcome, reasons } = result;
     const outage = outageOf(run.produce);
+    const hasOwn = listAnswers(run).length > 0;
     const answer = outage?.atMostMs === 0 ? 'no outage' : `${outageLabel('writes')} ${outageText(outage)}`;
+    const ofProbe = [answer, safetyText(run.safety, listExpectedFindings(run))];
     return h(
       'div',
       { class: 'variant' },
-      h(
-        'h2',
-        clusterLink(result),
-        outcomeMark(outcome),
-        h('span', answer),
-        h('span', safetyText(run.safety, listExpectedFindings(run))),
-      ),
+      h('h2', clusterLink(result), resultMark(result), !hasOwn && ofProbe.map((text) => h('span', text))),
       reasons.length > 0 && h('div', { class: `reasons ${outcomeClass(outcome)}` }, list(reasons)),
+      answerList(run),
+      hasOwn && h('p', { class: 'under' }, `Probe: ${ofProbe.join(', ')}`),
       drawnOf(result).map((drawn) => timelineCharts(drawn, signal, frame, ['events'])),
     );
   });

@@ -18,6 +18,7 @@ import {
 import { getServiceAvailability, listServices } from '../../../results/services.ts';
 import { listExpectedFindings } from '../../run-summary.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
+import { listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
 import { type Child, h } from './dom.ts';
 import {
@@ -27,8 +28,8 @@ import {
   outageOf,
   outageText,
   outcomeClass,
-  outcomeMark,
   outcomeTotals,
+  resultMark,
   runAddress,
   safetyText,
 } from './run-text.ts';
@@ -74,7 +75,8 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
   return h(
     'a',
     { class: `entry ${outcomeClass(outcome)}${isRetried ? ' earlier' : ''}`, href: runAddress(result) },
-    outcomeMark(outcome),
+    ...answerLines(run),
+    resultMark(result),
     run === undefined ? h('span', '–') : outageCell(outageText(outage), lowerBoundText(outage)),
     outageBar(outage, scaleMs, run?.predicted?.atMostMs),
     ...entryText(reasons, details, isRepeat ? undefined : changeOf(data, result)),
@@ -95,6 +97,7 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
   return h(
     'span',
     { class: `entry ${outcomeClass(worst.outcome)}` },
+    ...answerLines(worst.run, ` in repeat ${worst.n}`),
     h('span', { class: 'outcomes' }, outcomeTotals(results)),
     parts === undefined ? h('span', '–') : outageCell(parts.median, parts.around),
     spreadBar(spread, scaleMs, runs[0]?.predicted?.atMostMs),
@@ -103,6 +106,12 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
       [...(finished.length === 0 ? [] : [safetyText(safety, expected)]), ...runDetails(runs)],
       changeOf(data, results[0]!),
     ),
+  );
+}
+
+function answerLines(run: PageRun | undefined, which = ''): HTMLElement[] {
+  return (run === undefined ? [] : listAnswers(run)).map(({ subject, text }) =>
+    h('span', { class: 'answer' }, `${subject}${which}: ${text}`),
   );
 }
 

@@ -15,10 +15,10 @@ export interface Bands {
 }
 
 /** A row of the event chart; `y` is its middle. */
-interface EventRow {
+export interface EventRow {
   label: string;
   draw(pen: Pen, y: number): void;
-  read?(ms: number): string;
+  read?(ms: number): string | undefined;
 }
 
 export function faultRow({ actions, change }: PageRun, { faults, healing }: Bands): EventRow | null {
@@ -30,7 +30,7 @@ export function faultRow({ actions, change }: PageRun, { faults, healing }: Band
       for (const { fromMs, text } of faults) write(text, pen.x(fromMs), [y], 'fault-ink');
       for (const { what, atMs, tookMs } of actions) write(what.replace('-', ' '), pen.x(atMs - tookMs), [y]);
       for (const { fromMs, toMs } of healing) {
-        write('healed', pen.x(fromMs), [y], 'healing-ink');
+        write('fault healed', pen.x(fromMs), [y], 'healing-ink');
         write('cluster healthy', pen.x(toMs), [y], 'healing-ink');
       }
     },
@@ -43,7 +43,7 @@ export function markRow({ change }: PageRun): EventRow | null {
   const { happenings, endedAtMs, command } = change;
   const marks = [
     ...happenings.flatMap(({ atMs, text }) => (text === undefined ? [] : { atMs, text })),
-    ...(endedAtMs === null || command === null ? [] : [{ atMs: endedAtMs, text: 'command ended' }]),
+    ...(endedAtMs === null || command === null ? [] : [{ atMs: endedAtMs, text: 'command exited' }]),
   ].toSorted((a, b) => a.atMs - b.atMs);
   if (marks.length === 0) return null;
   return { label: 'marks', draw: (pen, y) => drawSteps(pen, marks, ({ text }) => text, y, y) };
@@ -52,7 +52,7 @@ export function markRow({ change }: PageRun): EventRow | null {
 export const stateNames = {
   available: 'available',
   unknown: 'unavailable',
-  refused: 'unavailable, refused',
+  refused: 'unavailable (writes rejected)',
 } as const;
 
 export function partitionRow(
@@ -74,7 +74,7 @@ export function partitionRow(
     },
     read(ms) {
       const state = segments.find(({ fromMs, toMs }) => fromMs <= ms && ms < toMs)?.state;
-      return `${partition}: ${state === undefined ? 'nothing sent' : stateNames[state]}`;
+      return `partition ${partition}: ${state === undefined ? 'nothing sent' : stateNames[state]}`;
     },
   };
 }
@@ -90,17 +90,18 @@ function drawSteps<T extends { atMs: number }>(
   const { context, x, ratio, box } = pen;
   const write = textWriter(pen);
   const first = steps.findLastIndex(({ atMs }) => x(atMs) <= box.left);
-  for (const step of steps.slice(Math.max(0, first))) {
-    context.fillStyle = colour('ink');
-    context.fillRect(x(step.atMs) - ratio / 2, y - 13 * ratio, 1.5 * ratio, 26 * ratio);
-    write(nameOf(step), Math.max(box.left, x(step.atMs)), [textY]);
-  }
+  const visible = steps.slice(Math.max(0, first));
+  context.fillStyle = colour('ink');
+  for (const { atMs } of visible)
+    context.fillRect(x(atMs) - ratio / 2, y - 13 * ratio, 1.5 * ratio, 26 * ratio);
+  // From right to left: of two steps that are close together, the later one is the state that lasts.
+  for (const step of visible.toReversed()) write(nameOf(step), Math.max(box.left, x(step.atMs)), [textY]);
 }
 
 export function controllerRow({ controller, leftOut }: Timeline): EventRow | null {
   if (controller.length === 0) return null;
   return {
-    label: `controller${leftOut.controller === undefined ? '' : ' (part)'}`,
+    label: `controller${leftOut.controller === undefined ? '' : '\n(incomplete)'}`,
     draw: (pen, y) => drawSteps(pen, controller, ({ node }) => node ?? 'unknown', y, y),
   };
 }
@@ -113,9 +114,9 @@ function sinceSteady<T extends { atMs: number }>(events: readonly T[], timeline:
 const signNames = {
   fenced: 'fenced',
   'session-expired': 'session expired',
-  'isr-shrunk': 'ISR shrunk',
+  'isr-shrunk': 'ISR shrank',
   'controller-elected': 'controller elected',
-  'leader-started': 'leader started',
+  'leader-started': 'became leader',
   'ensemble-left': 'left the ensemble',
   'ensemble-joined': 'joined the ensemble',
   'rebalance-began': 'rebalance began',

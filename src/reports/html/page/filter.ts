@@ -5,7 +5,7 @@ import { outcomeOrder } from '../../../results/outcomes.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf } from './changes.ts';
 import { h } from './dom.ts';
-import { outcomeMark } from './run-text.ts';
+import { countResults, outcomeMark } from './run-text.ts';
 
 /** `text`, `subject`, `changed` and `sort`, and `hide` for each hidden outcome and mode. */
 let view = new URLSearchParams();
@@ -94,6 +94,10 @@ export function filterBar(data: PageData, onChange: () => void): HTMLElement {
     });
   const group = (title: string, boxes: HTMLElement[]) =>
     h('fieldset', h('legend', { class: 'unseen' }, title), ...boxes);
+  const nameOutcome = (outcome: string) =>
+    countResults(data.results)
+      .flatMap((each) => (each.outcome === outcome ? each.word : []))
+      .join(' or ') || outcome;
   const present = modes.filter((mode) => data.results.some((result) => result.mode === mode));
   return h(
     'form',
@@ -101,7 +105,7 @@ export function filterBar(data: PageData, onChange: () => void): HTMLElement {
     search,
     group(
       'outcomes',
-      outcomeOrder.map((outcome) => visibility(outcome, outcomeMark(outcome))),
+      outcomeOrder.map((outcome) => visibility(outcome, outcomeMark(outcome, nameOutcome(outcome)))),
     ),
     present.length > 1 &&
       group(
@@ -121,8 +125,8 @@ function subjectSelect({ results }: PageData, onChange: () => void): HTMLElement
   if (subjects.length < 2) return null;
   const select = h(
     'select',
-    { 'aria-label': 'subject', id: 'subject' },
-    h('option', { value: '' }, 'all subjects'),
+    { 'aria-label': 'category', id: 'subject' },
+    h('option', { value: '' }, 'all categories'),
     ...subjects.map((subject) => h('option', { value: subject }, subject)),
   );
   select.value = view.get('subject') ?? '';

@@ -8,6 +8,7 @@ import './style/sweep.css';
 import './style/run.css';
 import './style/charts.css';
 import './style/scatter.css';
+import { findOnlyVerdict } from '../../verdict-word.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { comparePage } from './compare.ts';
 import { h } from './dom.ts';
@@ -44,7 +45,8 @@ function showPage(): void {
   pageLifetime.abort();
   pageLifetime = new AbortController();
   container.replaceChildren(createPage(address, pageLifetime.signal));
-  document.title = `${container.querySelector('h1')?.textContent} – kafka-chaos`;
+  const verdict = findOnlyVerdict(data.results);
+  document.title = `${verdict === undefined ? '' : `${verdict}: `}${container.querySelector('h1')?.textContent} – kafka-chaos`;
   if (isFirst) return;
   scrollTo(0, isOverview(address) ? overviewScroll : 0);
   container.focus({ preventScroll: true });
@@ -99,7 +101,7 @@ function themeButton(): HTMLElement {
   const button = h('button', { type: 'button', class: 'quiet', id: 'theme' });
   const label = () => {
     button.textContent = otherTheme();
-    button.setAttribute('aria-label', `change to ${otherTheme()} colours`);
+    button.setAttribute('aria-label', `switch to the ${otherTheme()} theme`);
   };
   button.addEventListener('click', () => {
     dataset.theme = otherTheme();

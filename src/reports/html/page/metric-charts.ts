@@ -31,7 +31,7 @@ export function scalesOf(timelines: readonly Timeline[]): Scales {
   };
 }
 
-const outcomeNames = { ok: 'acknowledged', fail: 'refused', unknown: 'outcome unknown' } as const;
+const outcomeNames = { ok: 'acknowledged', fail: 'rejected', unknown: 'outcome unknown' } as const;
 type AttemptOutcome = keyof typeof outcomeNames;
 
 /** One point for each attempt. Its shape and its colour show the outcome. */
@@ -41,7 +41,7 @@ export function latencyChart({ latency }: Timeline, scales: Scales): Chart | nul
   const minMs = 1;
   return {
     name: 'latency',
-    title: 'Latency from the scheduled time',
+    title: 'Latency of test writes',
     note: h(
       'span',
       { class: 'key' },
@@ -49,7 +49,7 @@ export function latencyChart({ latency }: Timeline, scales: Scales): Chart | nul
         h('i', { class: `dot-${each}` }),
         `${name} `,
       ]),
-      `– ${formatCount(atMs.length)} of ${formatCount(attempts)} attempts: the fastest, median and slowest of each outcome per ${formatDuration(binMs)}`,
+      `– measured from the scheduled send time; of ${formatCount(attempts)} writes, the chart shows the fastest, median and slowest per ${formatDuration(binMs)}`,
     ),
     height: 170,
     y: { min: minMs, max: 1.5 * 10 ** Math.ceil(Math.log10(scales.latencyMs)), log: true },
@@ -103,8 +103,8 @@ export function errorChart({ errors }: Timeline): Chart | null {
   const at = (index: number) => rows.length - 1 - index;
   return {
     name: 'errors',
-    title: 'Errors by name',
-    note: `failed attempts per ${formatDuration(binMs)}, maximum ${formatCount(max)}`,
+    title: 'Errors of test writes',
+    note: `failed writes per ${formatDuration(binMs)}; the tallest bar is ${formatCount(max)}`,
     height: rows.length * 40 + 8,
     y: { min: -0.5, max: rows.length - 0.5 },
     labels: rows.map(([name], index) => ({ at: at(index), text: wrapErrorName(name) })),
@@ -179,7 +179,7 @@ export function isrChart({ leadership, lanes, durationMs }: Timeline): Chart | n
     read(ms) {
       const words = partitions.map((partition) => {
         const step = stepsOf(partition).findLast(({ atMs }) => atMs <= ms);
-        return `${partition}: ${step === undefined ? 'unknown' : step.isr.join(' ') || 'none'}`;
+        return `partition ${partition}: ${step === undefined ? 'unknown' : step.isr.join(' ') || 'none'}`;
       });
       return words.join(' · ');
     },
@@ -192,8 +192,8 @@ export function lagChart({ lag }: Timeline, scales: Scales): Chart | null {
   const { binMs, most } = lag;
   return {
     name: 'lag',
-    title: 'Maximum consumer lag',
-    note: `acknowledged records that were not delivered yet, maximum per ${formatDuration(binMs)}`,
+    title: 'Consumer lag on the test topic',
+    note: `records that were acknowledged but not yet consumed (maximum per ${formatDuration(binMs)})`,
     height: 100,
     y: { min: 0, max: scales.lag * 1.05 },
     unit: formatCount,
@@ -223,7 +223,7 @@ export function prometheusChart({ name, values }: MetricOverTime, scales: Scales
   return {
     name: 'prometheus',
     title: name,
-    note: 'read by Prometheus every 5 s',
+    note: 'scraped by Prometheus every 5 s',
     height: 70,
     y: { min: 0, max: 1.1 * scales.metrics[name]! },
     unit: formatCount,

@@ -10,7 +10,7 @@ import { changeOf, removedSince } from './changes.ts';
 import { aside, type Child, h, list, section, table } from './dom.ts';
 import { entriesOf } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
-import { experimentAddress, outcomeClass, outcomeMark } from './run-text.ts';
+import { countResults, experimentAddress, outcomeClass, outcomeMark } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
 export function overview(data: PageData): HTMLElement {
@@ -34,7 +34,7 @@ export function overview(data: PageData): HTMLElement {
     legend(data),
     hits,
     container,
-    removed.length > 0 && aside(`Only in the earlier results: ${removed.join('; ')}.`),
+    removed.length > 0 && aside(`These runs are only in the earlier results: ${removed.join('; ')}.`),
     ...data.alerts.map(alertSection),
     timeTotals(data),
   );
@@ -63,17 +63,21 @@ function heading({ what, startedAt, seed, parallel, results, previous, leftOut }
     ...(previous?.overall ?? []).map(({ text, isWorse }) =>
       h('p', h('span', { class: isWorse ? 'change worse' : 'change' }, text)),
     ),
-    leftOut.length > 0 && aside(`Omitted to keep this file small: ${leftOut.join(', ')}.`),
+    leftOut.length > 0 && aside(`To keep this file small, it leaves out ${leftOut.join(', ')}.`),
   );
 }
 
 /** How many runs passed, how many of them needed a second attempt, and how many became worse. */
 function outcomeShares(data: PageData): HTMLElement {
   const results = getFinalResults(data.results);
-  const totals = outcomeOrder.map((outcome) => ({
-    outcome,
-    times: results.filter((result) => result.outcome === outcome).length,
-  }));
+  const counted = countResults(results);
+  // A report of watches or upgrades has only their verdicts.
+  const hasVerdicts = counted.some(({ outcome, word }) => word !== outcome);
+  const totals = hasVerdicts
+    ? counted
+    : outcomeOrder.map(
+        (outcome) => counted.find((each) => each.outcome === outcome) ?? { outcome, word: outcome, times: 0 },
+      );
   const retried = data.results.length - results.length;
   const worse = groupRepeats(results).filter(([first]) => changeOf(data, first!)?.isWorse).length;
   const item = (times: number, label: Child) =>
@@ -83,7 +87,7 @@ function outcomeShares(data: PageData): HTMLElement {
     { class: 'tally' },
     h(
       'ul',
-      ...totals.map(({ outcome, times }) => item(times, outcomeMark(outcome))),
+      ...totals.map(({ outcome, word, times }) => item(times, outcomeMark(outcome, word))),
       retried > 0 && item(retried, 'retried'),
       data.previous !== null && item(worse, h('span', { class: 'change worse' }, 'worse than before')),
     ),
@@ -123,15 +127,15 @@ function legend({ results }: PageData): HTMLElement {
   return h(
     'details',
     { class: 'legend' },
-    h('summary', 'Times are the longest outage of writes on any partition.'),
+    h('summary', 'Each bar shows the longest time for which the probe could not write to a partition.'),
     aside(
-      'In a bar, solid is the lower bound, pale the upper bound, and the thin line the predicted maximum. ',
+      'The solid part of a bar is the lower bound, and the pale part is the upper bound. The thin line is the predicted maximum. ',
       '“≥” means that the outage had not ended when the run ended.',
     ),
     hasRepeats &&
       aside(
-        'Repeats share one entry, which opens to the single runs. It shows the median and its 95 % confidence interval (with fewer than six runs: the whole range). ',
-        'Its bar is solid up to the median, and the line with two ends is the interval.',
+        'Repeated runs share one entry, which you can expand. It shows the median and its 95 % confidence interval, or the whole range if there are fewer than six runs. ',
+        'Its bar is solid up to the median, and the error bar shows the interval.',
       ),
   );
 }

@@ -5,14 +5,14 @@ import { recoverySteps } from '../../run-names.ts';
 import type { PageRun } from '../page-data.ts';
 import { h } from './dom.ts';
 
-/** "after 13.4 s"; "not seen", or "–" if the step was not necessary. */
+/** "after 13.4 s"; "not observed", or "–" if the step was not necessary. */
 export function recoveryText(run: PageRun, step: keyof PageRun['recovery']): string {
   if (run.faults.length === 0) return '–';
   const ms = run.recovery[step];
   if (ms !== null) return `after ${formatDuration(ms)}`;
   // It may have caught up later: the step needs three calm seconds.
-  if (step === 'lagDrainedMs') return 'not 3 s before the end';
-  return getRecoveryTime(run, step) === null ? '–' : 'not seen';
+  if (step === 'lagDrainedMs') return 'not confirmed before the run ended';
+  return getRecoveryTime(run, step) === null ? '–' : 'not observed';
 }
 
 export function recoveryStairs(run: PageRun): HTMLElement {
@@ -36,9 +36,7 @@ export function recoveryStairs(run: PageRun): HTMLElement {
     });
   const missed = recoverySteps
     .filter(([step]) => run.recovery[step] === null)
-    .map(([step, name]) =>
-      row('missed', name, h('td', { class: 'number' }, recoveryText(run, step)), h('td'), h('td')),
-    );
-  const caption = h('caption', { class: 'unseen' }, 'steps of recovery, from the moment of the first fault');
+    .map(([step, name]) => row('missed', name, h('td', { colspan: '3' }, recoveryText(run, step))));
+  const caption = h('caption', { class: 'unseen' }, 'steps of recovery, measured from the first fault');
   return h('div', { class: 'stairs' }, h('table', caption, h('tbody', ...completed, ...missed)));
 }

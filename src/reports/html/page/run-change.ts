@@ -15,14 +15,18 @@ export function changeSections(run: PageRun, change: MeasuredChange): HTMLElemen
     section(
       'What happened',
       rows.length === 0
-        ? aside('Kafka showed nothing.')
+        ? aside('Kafka reported no restart, leader election or ISR change.')
         : table({ title: 'what happened', heads: ['time', 'event'], rows }),
     ),
     section(
       'Before and after',
       differences.length > 0
         ? shortList(differences)
-        : aside(run.inventory === null ? 'Nothing was compared.' : 'Nothing is different.'),
+        : aside(
+            run.inventory === null
+              ? 'The cluster was not compared before and after the change.'
+              : 'The comparison found no difference.',
+          ),
     ),
   );
 }
@@ -31,7 +35,7 @@ export function checkTable({ checklist }: NonNullable<PageRun['decision']>): HTM
   const rows = checklist.map(({ title, finding, passed }) => [
     title,
     finding,
-    passed === null ? 'not proved' : outcomeMark(passed ? 'passed' : 'failed'),
+    passed === null ? 'not verified' : outcomeMark(passed ? 'passed' : 'failed'),
   ]);
-  return table({ title: 'statements', heads: ['statement', 'evidence', ''], rows });
+  return table({ title: 'checks', heads: ['check', 'evidence', 'result'], rows });
 }

@@ -23,10 +23,10 @@ export function outageTable(run: PageRun): Child {
       ]),
     ),
   );
-  const heads = ['unavailable', 'partition', 'from', 'to', 'at most', 'at least'];
+  const heads = ['service', 'partition', 'from', 'to', 'at most', 'at least'];
   return (
     rows.length > 0 &&
-    collapsible(pluralize(rows.length, 'outage'), table({ title: 'outages', heads, rows }, 'numbers'))
+    collapsible(`All outages (${rows.length})`, table({ title: 'outages', heads, rows }, 'numbers'))
   );
 }
 
@@ -35,7 +35,7 @@ type RunEvent = readonly [atMs: number, source: string, text: string];
 /** Everything that happened, in order of time. */
 export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
   const events: RunEvent[] = [
-    ...timeline.phases.map(({ fromMs, name }) => [fromMs, 'run', `phase ${name}`] as const),
+    ...timeline.phases.map(({ fromMs, name }) => [fromMs, 'run', `the ${name} phase began`] as const),
     ...run.actions.map(
       ({ atMs, what, detail, command }) =>
         [atMs, 'run', `${what}: ${detail}${command === undefined ? '' : ` (${command})`}`] as const,
@@ -69,8 +69,8 @@ export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
   const rows = events
     .toSorted(([a], [b]) => a - b)
     .map(([atMs, source, text]) => [timeText(run, atMs), source, h('span', { class: 'line' }, text)]);
-  return collapsedTable(pluralize(rows.length, 'event'), () =>
-    table({ title: 'events', heads: [`since ${nameOrigin(run)}`, 'source', 'event'], rows }, 'events'),
+  return collapsedTable(`All events (${rows.length})`, () =>
+    table({ title: 'events', heads: [`time since ${nameOrigin(run)}`, 'source', 'event'], rows }, 'events'),
   );
 }
 

@@ -1,92 +1,51 @@
-/** The page of one run. */
+/** The page of one run: the verdict, the user's own application, what the probe measured, and then the evidence, which is collapsed. */
 import { nameVariant } from '../../../results/outcomes.ts';
+import { isKafkajsWanted } from '../../../results/services.ts';
 import { formatLongDuration, formatUtc } from '../../../text/words.ts';
+import { isOfKafkajsGroup } from '../../delays.ts';
+import { summarizePipeline } from '../../pipeline.ts';
+import type { Row } from '../../rows.ts';
+import { listClients } from '../../run-clients.ts';
 import { describeChanges } from '../../run-details.ts';
-import { nameCluster } from '../../run-names.ts';
+import { nameCluster, outageLabels } from '../../run-names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
+import { answerList, listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
-import { aside, type Child, collapsedTable, h, list, section, table, verbatim } from './dom.ts';
+import { aside, type Child, collapsedTable, collapsible, h, list, section, table, verbatim } from './dom.ts';
 import { breadcrumb } from './filter.ts';
 import { recoveryStairs } from './recovery.ts';
 import { changeSections, checkTable } from './run-change.ts';
+import { delayBreakdown } from './run-delays.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
 import { alertTable, clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
 import {
   descriptionOf,
   experimentAddress,
   outcomeClass,
-  outcomeMark,
+  resultMark,
   runAddress,
   runCommand,
 } from './run-text.ts';
 import { chartHelp, timelineCharts } from './timeline.ts';
 
 export function runPage(data: PageData, result: PageResult, signal: AbortSignal): HTMLElement {
-  return h('article', heading(data, result), ...runSections(data, result, signal));
-}
-
-/** Rows of the summary that have a section of their own. The staircase of the recovery can show only one fault. */
-const listSectionLabels = ({ faults }: PageRun): string[] =>
-  faults.length > 1 ? ['Expected'] : ['Recovery', 'Expected'];
-
-function runSections(data: PageData, result: PageResult, signal: AbortSignal): Child[] {
-  const { run, timeline, summary = [], measures = [] } = result;
-  if (run === undefined) return [];
-  const [logs, configs] = [nodeLogs(result), nodeConfigs(data, result)];
-  const elections = describeChanges(run).map((text) => aside(text));
-  return [
-    h(
-      'dl',
-      { class: 'summary' },
-      ...summary
-        .filter(([label]) => !listSectionLabels(run).includes(label))
-        .map(([label, text]) => h('div', h('dt', label), h('dd', text))),
-    ),
-    section(
-      'Timeline',
-      timeline === undefined ? aside('This run has no timeline.') : timelineCharts({ run, timeline }, signal),
-      chartHelp(run),
-      outageTable(run),
-      timeline !== undefined && eventTable(run, timeline),
-    ),
-    run.change === null ? section('Faults', ...faultDetails(run)) : changeSections(run, run.change),
-    run.decision !== undefined && section('Statements', checkTable(run.decision)),
-    h(
-      'div',
-      { class: 'pair' },
-      run.faults.length === 1 && section('Recovery', recoveryStairs(run), ...elections),
-      run.faults.length > 1 && elections.length > 0 && section('Elections', ...elections),
-      run.decision === undefined && section('Expectations', ...expectationTable(run)),
-      section('Guarantees', ...guaranteeTable(run)),
-    ),
-    run.alerts !== null && section('Alerts', alertTable(run.alerts)),
-    section('Clients', clientTable(run)),
-    section(
-      'All measures',
-      collapsedTable('with their names for expectations', () =>
-        table({ title: 'measures', heads: ['part', 'measures that are not 0'], rows: measures }),
-      ),
-    ),
-    section('Test machine', ...testMachineNotes(run)),
-    logs.length === 0 ? null : section('Node logs around the faults', ...logs),
-    configs.length === 0 ? null : section('Effective configuration', ...configs),
-  ];
+  const { run } = result;
+  return h(
+    'article',
+    heading(data, result),
+    run !== undefined && [...summaryAndTimeline(run, result, signal), ...findings(run)],
+    repeatSection(data, result),
+    run !== undefined && evidence(data, run, result),
+  );
 }
 
 function heading(data: PageData, result: PageResult): HTMLElement {
-  const { experiment, n, attempt, run, outcome, reasons, tookMs, subject } = result;
+  const { experiment, run, outcome } = result;
   const siblings = data.results.filter((each) => each.experiment === experiment && each !== result);
-  const facts = [
-    subject,
-    n > 1 && `repeat ${n}`,
-    attempt > 1 && `attempt ${attempt}`,
-    ...(run === undefined
-      ? []
-      : [`started ${formatUtc(run.startedAt)}`, `client ${run.client}`, `seed ${run.seed}`]),
-    tookMs > 0 && `took ${formatLongDuration(tookMs)}`,
-    changeOf(data, result)?.text,
-  ];
   const experimentLink = (text: string) => h('a', { href: experimentAddress(experiment) }, text);
+  // An upgrade also gives reasons for a go.
+  const reasons = result.reasons.length > 0 ? result.reasons : (run?.decision?.reasons ?? []);
+  const change = changeOf(data, result);
   return h(
     'header',
     breadcrumb(experimentLink(experiment)),
@@ -94,23 +53,140 @@ function heading(data: PageData, result: PageResult): HTMLElement {
     h(
       'div',
       { class: `reasons ${outcomeClass(outcome)}` },
-      outcomeMark(outcome),
+      resultMark(result),
       reasons.length > 0 && list(reasons),
     ),
+    answerList(run),
     descriptionOf(data, experiment),
-    h('p', { class: 'under' }, facts.filter(Boolean).join(' · ')),
+    change !== undefined && h('p', { class: 'under' }, `Compared with the earlier results: ${change.text}`),
     siblings.length > 0 &&
       h(
         'p',
         { class: 'siblings' },
-        experimentLink('side by side'),
+        experimentLink('compare side by side'),
         ...siblings.map((each) =>
-          h('a', { href: runAddress(each) }, `${nameVariant(each)} `, outcomeMark(each.outcome)),
+          h('a', { href: runAddress(each) }, `${nameVariant(each)} `, resultMark(each)),
         ),
       ),
-    // Only experiments of this project can be run by their name.
-    subject !== undefined && commandLine(runCommand(result, data)),
   );
+}
+
+/** Divides the summary into the rows about the user's application or pipeline, and the others. */
+function divideSummary(run: PageRun, summary: readonly Row[]): { own?: Row[]; others?: Row[] } {
+  const ownLabels = [outageLabels['the application'], ...summarizePipeline(run).map(([label]) => label)];
+  // These rows have a section of their own. The staircase of the recovery can show only one fault.
+  const omitted = run.faults.length > 1 ? ['Expected'] : ['Recovery', 'Expected'];
+  let label = '';
+  return Object.groupBy(summary, (row) => {
+    // A row without a label continues the previous row.
+    label = row[0] || label;
+    if (omitted.includes(label)) return 'omitted';
+    return label !== '' && ownLabels.includes(label) ? 'own' : 'others';
+  });
+}
+
+const summaryList = (rows: readonly Row[]): Child =>
+  rows.length > 0 &&
+  h('dl', { class: 'summary' }, ...rows.map(([label, text]) => h('div', h('dt', label), h('dd', text))));
+
+function summaryAndTimeline(
+  run: PageRun,
+  { timeline, summary = [] }: PageResult,
+  signal: AbortSignal,
+): Child[] {
+  const { own = [], others = [] } = divideSummary(run, summary);
+  const ofApp = run.delays.filter(({ does }) => does === 'serves').map(delayBreakdown);
+  const charts =
+    timeline === undefined ? aside('This run has no timeline.') : timelineCharts({ run, timeline }, signal);
+  const help = timeline !== undefined && chartHelp(run);
+  const ownChart = charts.querySelector('.chart-own');
+  // The summary of a watch says what to do next, so it always comes first.
+  if (ownChart === null || run.change !== null) {
+    return [summaryList([...own, ...others]), ...ofApp, section('Timeline', charts, help)];
+  }
+  // Inside the group of charts, so that all charts share their cursor and their zoom.
+  const aboutProbe = aside(
+    'The probe is the client of kafka-chaos. It writes test records to a topic of its own.',
+  );
+  ownChart.after(
+    h('div', ...ofApp, summaryList(own), section('Kafka and the probe', aboutProbe, summaryList(others))),
+  );
+  return [charts, help];
+}
+
+const hasViolations = ({ verdicts }: PageRun) => verdicts.some(({ outcome }) => outcome !== 'passed');
+
+function findings(run: PageRun): Child[] {
+  const elections = describeChanges(run).map((text) => aside(text));
+  const delays = run.delays.filter(
+    (delay) => delay.does !== 'serves' && (isKafkajsWanted(run) || !isOfKafkajsGroup(delay)),
+  );
+  return [
+    delays.length > 0 && section('Clients that recovered later than Kafka', ...delays.map(delayBreakdown)),
+    run.change !== null && changeSections(run, run.change),
+    h(
+      'div',
+      { class: 'pair' },
+      run.faults.length === 1 &&
+        section(
+          listAnswers(run).length > 0 ? 'Recovery of Kafka and the probe' : 'Recovery',
+          recoveryStairs(run),
+          ...elections,
+        ),
+      run.faults.length > 1 && elections.length > 0 && section('Elections', ...elections),
+      run.decision === undefined && section('Expectations', ...expectationTable(run)),
+    ),
+    hasViolations(run) && section('Guarantees for the test records', ...guaranteeTable(run)),
+    run.alerts !== null && section('Alerts', alertTable(run.alerts)),
+    listClients(run).length > 1 && section('Clients', clientTable(run)),
+  ];
+}
+
+function evidence(data: PageData, run: PageRun, result: PageResult): HTMLElement {
+  const { timeline, measures = [] } = result;
+  const [logs, configs] = [nodeLogs(result), nodeConfigs(data, result)];
+  return section(
+    'Evidence',
+    run.decision !== undefined && collapsible('Checks behind the verdict', checkTable(run.decision)),
+    run.change === null && collapsible('Faults and actions', ...faultDetails(run)),
+    !hasViolations(run) && collapsible('Guarantees for the test records', ...guaranteeTable(run)),
+    listClients(run).length === 1 && collapsible('Writes and latency of the probe', clientTable(run)),
+    outageTable(run),
+    timeline !== undefined && eventTable(run, timeline),
+    collapsedTable('All metrics, with the names that expectations use', () =>
+      table({ title: 'metrics', heads: ['section of run.json', 'metrics that are not 0'], rows: measures }),
+    ),
+    logs.length > 0 && collapsible('Node logs around the faults', ...logs),
+    configs.length > 0 && collapsible('Effective configuration of each node', ...configs),
+    collapsible('Test machine', ...testMachineNotes(run)),
+  );
+}
+
+function repeatSection(data: PageData, result: PageResult): HTMLElement {
+  const { n, attempt, run, tookMs, subject, command } = result;
+  const facts = [
+    run !== undefined && `started ${formatUtc(run.startedAt)}`,
+    tookMs > 0 && `took ${formatLongDuration(tookMs)}`,
+    n > 1 && `repeat ${n}`,
+    attempt > 1 && `attempt ${attempt}`,
+  ];
+  return section(
+    'This run',
+    h('p', { class: 'under' }, facts.filter(Boolean).join(' · ')),
+    // Only experiments of this project can be run by their name.
+    (command ?? subject) !== undefined && [
+      commandLine(runCommand(result, data)),
+      aside(explainCommand(result)),
+    ],
+  );
+}
+
+function explainCommand({ command }: PageResult): string {
+  if (command === undefined) {
+    return 'This command is derived from the results, so it may lack options that you used, such as --app.';
+  }
+  const secrets = command.includes('***') ? ' Replace *** with the secret, which was not stored.' : '';
+  return `To repeat the run, use this command in the same directory and with the same environment variables.${secrets}`;
 }
 
 function commandLine(command: string): HTMLElement {

@@ -13,6 +13,7 @@ import type { PageRun } from '../page-data.ts';
 import { aside, type Child, collapsible, h, list, table } from './dom.ts';
 import {
   expectedText,
+  findHealthyMs,
   findingText,
   outageOf,
   outageText,
@@ -22,7 +23,7 @@ import {
 } from './run-text.ts';
 
 export function faultDetails(run: PageRun): Child[] {
-  const { faults, actions, healed } = run;
+  const { faults, actions } = run;
   const heads = ['fault', 'target', 'injected', 'took effect', 'evidence', 'healed', 'evidence of healing'];
   const rows = faults.map((fault) => [
     fault.kind,
@@ -34,15 +35,15 @@ export function faultDetails(run: PageRun): Child[] {
     factList(fault.healingEvidence),
   ]);
   const observations = [...(run.trials?.tried ?? []).map(describeTrial), ...describeServerLoad(run)];
-  const facts = Object.entries(healed?.evidence ?? {}).map(([name, value]) => `${name} ${value}`);
+  const healthyMs = findHealthyMs(run);
   return [
     rows.length === 0
       ? aside('No fault was injected.')
       : table({ title: 'faults and their evidence', heads, rows }, 'evidence'),
     list([...actions.map((each) => `${timeText(run, each.atMs)} ${describeAction(each)}`), ...observations]),
     aside(
-      healed !== null && `Cluster healthy at ${timeText(run, healed.atMs)}: ${facts.join(', ')}. `,
-      healed === null && rows.length > 0 && 'The cluster was not healthy again before the run ended. ',
+      healthyMs !== null && `The cluster was healthy again at ${timeText(run, healthyMs)}.`,
+      healthyMs === null && rows.length > 0 && 'The cluster had not recovered when the run ended.',
     ),
   ];
 }
@@ -60,7 +61,7 @@ export function expectationTable({ expectations, predicted }: PageRun): Child[] 
   const rows = expectations.map(({ name, measure, bound, measured, outcome }) => [
     name,
     number(formatBound(measure, bound), bound),
-    measured === null ? number('nothing') : number(formatMeasure(measure, measured), String(measured)),
+    measured === null ? number('not measured') : number(formatMeasure(measure, measured), String(measured)),
     outcomeMark(outcome),
   ]);
   return [
@@ -68,7 +69,10 @@ export function expectationTable({ expectations, predicted }: PageRun): Child[] 
       ? aside('The experiment has no expectations.')
       : table({ title: 'expectations', heads: ['expectation', 'expected', 'measured', ''], rows }),
     predicted !== null &&
-      aside(`Predicted outage: at most ${formatDuration(predicted.atMostMs)}. ${predicted.because}.`),
+      collapsible(
+        'How the outage was predicted',
+        aside(`The predicted outage is at most ${formatDuration(predicted.atMostMs)}: ${predicted.because}.`),
+      ),
   ];
 }
 
@@ -90,7 +94,7 @@ export function guaranteeTable(run: PageRun): Child[] {
       .filter(({ witnesses }) => witnesses.length > 0)
       .map(({ name, count, witnesses }) =>
         collapsible(
-          `${name}: ${witnesses.length} of ${findingText(count)} violations`,
+          `Examples for ${name}: ${witnesses.length} of ${findingText(count)} violations`,
           ...witnesses.map((witness) => witnessOf(run, witness)),
         ),
       ),
@@ -120,9 +124,9 @@ function witnessOf(run: PageRun, witness: PageRun['verdicts'][number]['witnesses
 /** In the order of the table. */
 const alertStates = {
   fired: 'fired',
-  pending: 'would fire if the fault lasted',
+  pending: 'would fire if the fault lasted longer',
   'false alarm': 'false alarm',
-  'no data': 'without data',
+  'no data': 'no data',
   silent: 'did not fire',
 };
 
@@ -139,7 +143,14 @@ export function alertTable({ rules }: NonNullable<PageRun['alerts']>): Child {
       number(after(forMs)),
       missing.join('; ') || '–',
     ]);
-  const heads = ['alert', 'severity', 'state', 'after the fault', 'for', 'missing'];
+  const heads = [
+    'alert',
+    'severity',
+    'state',
+    'time after the fault',
+    'pending period (for)',
+    'missing data',
+  ];
   return table({ title: 'alerts', heads, rows });
 }
 
@@ -157,25 +168,28 @@ export function clientTable(run: PageRun): Child {
     ['writes unavailable', ({ produce }) => outageText(outageOf(produce))],
     ...(run.faults.length > 1 ? [] : sinceFault),
     [
-      'lost',
+      'test records lost',
       ({ safety }) =>
         safety === undefined
           ? '–'
           : `${findingText(safety.lost)}${expectedText(isLossExpected(run) && safety.lost !== 0)}`,
     ],
-    ['duplicates', (each) => (each.safety === undefined ? '–' : findingText(each.safety.duplicates))],
+    [
+      'test records duplicated',
+      (each) => (each.safety === undefined ? '–' : findingText(each.safety.duplicates)),
+    ],
   ];
   const rows: ClientRow[] = [
-    ['sends', ({ sends }) => sends],
+    ['how it sends', ({ sends }) => sends],
     ...(clients.length === 1 ? [] : compared),
-    ['acknowledged after the warm-up', ({ produce }) => formatCount(produce.ok)],
-    ['refused', ({ produce }) => formatCount(produce.fail)],
-    ['outcome unknown', ({ produce }) => formatCount(produce.unknown)],
-    ['p50 before the fault', ({ latencyMs }) => latency(latencyMs.before.p50)],
-    ['p99 before the fault', ({ latencyMs }) => latency(latencyMs.before.p99)],
-    ['p99 during the fault', ({ latencyMs }) => latency(latencyMs.during.p99)],
-    ['maximum during the fault', ({ latencyMs }) => latency(latencyMs.during.max)],
-    ['p99 after the fault', ({ latencyMs }) => latency(latencyMs.after.p99)],
+    ['writes acknowledged after the warm-up', ({ produce }) => formatCount(produce.ok)],
+    ['writes rejected', ({ produce }) => formatCount(produce.fail)],
+    ['writes with an unknown outcome', ({ produce }) => formatCount(produce.unknown)],
+    ['p50 latency before the fault', ({ latencyMs }) => latency(latencyMs.before.p50)],
+    ['p99 latency before the fault', ({ latencyMs }) => latency(latencyMs.before.p99)],
+    ['p99 latency during the fault', ({ latencyMs }) => latency(latencyMs.during.p99)],
+    ['maximum latency during the fault', ({ latencyMs }) => latency(latencyMs.during.max)],
+    ['p99 latency after the fault', ({ latencyMs }) => latency(latencyMs.after.p99)],
     ['errors', ({ errors }) => formatCounts(errors)],
   ];
   return table({ title: 'clients side by side', ...tabulateClients(clients, rows) }, 'numbers');

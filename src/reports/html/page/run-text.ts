@@ -4,10 +4,11 @@ import { defaultSizes } from '../../../cluster/mode.ts';
 import type { Window } from '../../../history/measures/windows.ts';
 import { findLongestOutage } from '../../../results/checks/unavailability.ts';
 import { formatTime, isOngoing } from '../../../results/outages.ts';
-import { type AnyOutcome, countOutcomes } from '../../../results/outcomes.ts';
+import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
 import type { Service } from '../../../results/services.ts';
 import { formatCount, formatDuration } from '../../../text/words.ts';
 import { findingNames, nameTargets, outageLabels } from '../../run-names.ts';
+import { type Judged, nameResult } from '../../verdict-word.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { type Child, collapsible, h, list } from './dom.ts';
 
@@ -17,14 +18,25 @@ const outcomeSigns = { failed: '✗', inconclusive: '?', 'not run': '–', passe
 export const outcomeClass = (outcome: AnyOutcome) => `is-${outcome.replace(' ', '-')}`;
 
 /** A sign and a word, because colours alone are not enough for all readers. */
-export function outcomeMark(outcome: AnyOutcome): HTMLElement {
+export function outcomeMark(outcome: AnyOutcome, word: string = outcome): HTMLElement {
   const sign = h('span', { class: 'sign', 'aria-hidden': 'true' }, outcomeSigns[outcome]);
-  return h('span', { class: `outcome ${outcomeClass(outcome)}` }, sign, outcome);
+  return h('span', { class: `outcome ${outcomeClass(outcome)}` }, sign, word);
 }
+
+/** With the verdict of a watch or an upgrade, or else with the outcome. */
+export const resultMark = (result: Judged) => outcomeMark(result.outcome, nameResult(result));
 
 /** "✗ failed 1", "✓ passed 4". */
 export const outcomeTotals = (results: readonly PageResult[]) =>
-  countOutcomes(results).map(({ outcome, times }) => h('span', outcomeMark(outcome), ` ${times}`));
+  countResults(results).map(({ outcome, word, times }) => h('span', outcomeMark(outcome, word), ` ${times}`));
+
+/** Counts the results that have the same word, worst first. */
+export const countResults = (results: readonly PageResult[]) =>
+  Array.from(Map.groupBy(results, nameResult), ([word, same]) => ({
+    outcome: same[0]!.outcome,
+    word,
+    times: same.length,
+  })).sort((a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome));
 
 export type Outage = Pick<Window, 'atMostMs' | 'atLeastMs' | 'ongoing'>;
 
@@ -45,11 +57,11 @@ export function outageText(outage: Outage | null): string {
   return formatTime({ ms: outage.atMostMs, ongoing: outage.ongoing });
 }
 
-/** The lower bound beside `outageText`: "at least 13.2 s", or "13.2 s proven" for an ongoing outage. */
+/** The lower bound beside `outageText`: "at least 13.2 s", or "13.2 s confirmed" for an ongoing outage. */
 export function lowerBoundText(outage: Outage | null): string | undefined {
   if (outage === null || outage.atMostMs === 0) return undefined;
   const atLeast = formatDuration(outage.atLeastMs);
-  return outage.ongoing ? `${atLeast} proven` : `at least ${atLeast}`;
+  return outage.ongoing ? `${atLeast} confirmed` : `at least ${atLeast}`;
 }
 
 /** "204", "unknown". */
@@ -58,12 +70,13 @@ export const findingText = (found: number | null | undefined) =>
 
 export const expectedText = (isExpected: boolean) => (isExpected ? ' (expected)' : '');
 
-/** "0 lost", and every other finding: "204 lost (expected), 3 duplicated". */
+/** "0 test records lost", and every other finding: "204 test records lost (expected), 3 duplicated". */
 export function safetyText(safety: Record<string, number | null>, expected: readonly string[]): string {
   return Object.entries(findingNames)
     .filter(([key]) => key === 'lost' || (safety[key] && key !== 'redelivered'))
-    .map(([key, name]) => {
+    .map(([key, finding]) => {
       const found = safety[key];
+      const name = key === 'lost' ? `test ${found === 1 ? 'record' : 'records'} ${finding}` : finding;
       return found === null
         ? `${name}: unknown`
         : `${findingText(found)} ${name}${expectedText(expected.includes(key))}`;
@@ -74,6 +87,14 @@ export function safetyText(safety: Record<string, number | null>, expected: read
 /** Charts and tables count from the moment when the first fault took effect, as the recovery does. */
 export const originMs = ({ faults, change }: PageRun): number =>
   change?.beganAtMs ?? faults[0]?.injectedAtMs ?? 0;
+
+/**
+ * When the cluster was healthy after the last fault; null if it never was. The health check can pass before the ISR is full for good: it
+ * asks one broker, and the ISR can shrink again. The later time counts, so that the page gives one answer.
+ */
+export function findHealthyMs(run: PageRun): number | null {
+  return run.healed && Math.max(run.healed.atMs, originMs(run) + (run.recovery.fullIsrMs ?? 0));
+}
 
 export function nameOrigin({ faults, change }: PageRun): string {
   if (change !== null) return 'the change began';
@@ -110,11 +131,12 @@ export function descriptionOf({ experiments }: PageData, experiment: string): Ch
 export const runAddress = ({ index, attempt }: PageResult) => `#/run/${index}.${attempt}`;
 export const experimentAddress = (experiment: string) => `#/experiment/${encodeURIComponent(experiment)}`;
 
-/** The command that repeats the run with the same options. */
+/** The command that repeats the run. If the results have not stored it, it has only the options that they show. */
 export function runCommand(
-  { experiment, mode, kafkaVersion, set = [], run }: PageResult,
+  { experiment, mode, kafkaVersion, set = [], run, command }: PageResult,
   { program, seed }: Pick<PageData, 'program' | 'seed'>,
 ): string {
+  if (command !== undefined) return `${program} ${command}`;
   return [
     `${program} run ${experiment} --mode ${mode} --kafka ${kafkaVersion}`,
     ...(run === undefined ? [] : [...sizeOptions(run), ...workloadOptions(run)]),

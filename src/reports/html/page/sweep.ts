@@ -23,7 +23,7 @@ export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
         ...(losses.notes ?? []).map((note) => aside(note)),
       ),
     section(
-      'Outage against false failovers',
+      'Outage length versus false failovers',
       charts !== null &&
         h(
           'figure',
@@ -33,10 +33,10 @@ export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
           h(
             'figcaption',
             { class: 'aside' },
-            'Less is better on both axes. The thin bars are confidence intervals. The line connects the best settings: for every ring above or to the right of it, a setting on the line is better.',
+            'Lower is better on both axes. The thin bars are confidence intervals. The line connects the best settings. Each hollow point above or to the right of the line is worse than a setting on the line.',
           ),
         ),
-      table({ title: 'the settings, the best first', ...trade }, 'points'),
+      table({ title: 'settings, best first', ...trade }, 'points'),
       ...extent.map((text) => aside(text)),
       undecided.length > 0 && list(undecided),
       heatMaps.length > 0 && h('div', { class: 'heat-maps' }, ...heatMaps.map(heatTable)),
@@ -59,7 +59,7 @@ function heatTable({ title, down, across, columns, rows }: HeatMap): HTMLElement
     h(
       'table',
       { class: 'heat' },
-      h('caption', h('b', title), h('small', ` ${down} down, ${across} across`)),
+      h('caption', h('b', title), h('small', ` rows: ${down}, columns: ${across}`)),
       h('thead', h('tr', h('td'), ...columns.map((column) => h('th', { scope: 'col' }, column)))),
       h(
         'tbody',

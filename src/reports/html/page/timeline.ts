@@ -14,6 +14,7 @@ import {
   type Bands,
   consumerRow,
   controllerRow,
+  type EventRow,
   faultRow,
   markRow,
   nodeLogRow,
@@ -31,7 +32,8 @@ import {
   type Scales,
   scalesOf,
 } from './metric-charts.ts';
-import { faultText, nameOrigin, originMs } from './run-text.ts';
+import { ownRows } from './own-rows.ts';
+import { faultText, findHealthyMs, nameOrigin, originMs } from './run-text.ts';
 
 /** A run with a timeline. */
 interface DrawnRun {
@@ -56,6 +58,15 @@ export function frameOf(drawn: readonly DrawnRun[]): Frame {
   };
 }
 
+const omittedNames = {
+  lanes: 'partitions',
+  leadership: 'leader and ISR changes',
+  controller: 'controller changes',
+  signs: 'log events',
+  group: 'consumer group events',
+  stalls: 'stalls of the test machine',
+};
+
 /** @param parts which charts to draw */
 export function timelineCharts(
   { run, timeline }: DrawnRun,
@@ -72,48 +83,53 @@ export function timelineCharts(
     ...(timeline.metrics ?? []).map((metric) => prometheusChart(metric, scales)),
   ];
   const charts = parts
-    .flatMap((part) => (part === 'events' ? eventChart(run, timeline, bands) : metrics()))
+    .flatMap((part) =>
+      part === 'events' ? [ownChart(run, timeline, bands), eventChart(run, timeline, bands)] : metrics(),
+    )
     .filter((chart) => chart !== null);
-  const omitted = Object.entries(timeline.leftOut).map(([name, times]) => `${times} ${name}`);
+  const omitted = Object.entries(timeline.leftOut).map(
+    ([name, times]) => `${times} ${omittedNames[name as keyof Timeline['leftOut']]}`,
+  );
   return h(
     'div',
     chartGroup(charts, { originMs: originMs(run), ...span }, backdropOf(bands), signal),
     parts.includes('events') &&
       omitted.length > 0 &&
-      aside(`Omitted because they are too many to draw: ${omitted.join(', ')}.`),
+      aside(`To stay readable, the chart leaves out ${omitted.join(', ')}.`),
   );
 }
 
 /** Once on a page. */
 export const chartHelp = (run: PageRun): HTMLElement =>
   aside(
-    `Times are since ${nameOrigin(run)}. `,
+    `Time 0 is when ${nameOrigin(run)}. `,
     h(
       'span',
       { class: 'hint' },
-      'Drag to zoom, and double-click to reset; or use the keys ← → + − 0 in a chart.',
+      'Drag to zoom, and double-click to reset. In a chart, the keys ← and → move the cursor, + and − zoom, and 0 resets.',
     ),
   );
 
 function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
-  const { faults, healed, change } = run;
+  const { faults, change } = run;
+  const healthyMs = findHealthyMs(run);
   if (change !== null) {
     const absences = listAbsences(change).map(({ broker, fromMs, toMs }) => ({
       fromMs,
       toMs: Math.min(toMs, durationMs),
-      text: `${brokerName(run, broker)} away`,
+      text: `${brokerName(run, broker)} offline`,
     }));
     return { faults: absences, healing: [] };
   }
   const lastHealedMs = Math.max(...faults.map(({ healedAtMs }) => healedAtMs ?? -Infinity));
-  const hasHealed = healed !== null && Number.isFinite(lastHealedMs) && lastHealedMs <= healed.atMs;
+  const hasHealed = healthyMs !== null && Number.isFinite(lastHealedMs) && lastHealedMs <= healthyMs;
   return {
     faults: faults.map((fault) => ({
       fromMs: findInjectionMs(run, fault),
       toMs: fault.healedAtMs ?? durationMs,
       text: faultText(fault),
     })),
-    healing: hasHealed ? [{ fromMs: lastHealedMs, toMs: healed.atMs }] : [],
+    healing: hasHealed ? [{ fromMs: lastHealedMs, toMs: healthyMs }] : [],
   };
 }
 
@@ -140,6 +156,30 @@ function backdropOf({ faults, healing }: Bands): Backdrop {
 
 const rowHeight = 30;
 
+/** null if the run had neither an application nor a pipeline. */
+function ownChart(run: PageRun, timeline: Timeline, bands: Bands): Chart | null {
+  const rows = ownRows(run, timeline);
+  if (rows.length === 0) return null;
+  const { app, pipeline } = run;
+  const key =
+    pipeline === null
+      ? { available: 'available', unknown: 'unavailable' }
+      : { available: 'working', unknown: 'paused' };
+  return {
+    name: 'own',
+    title: pipeline === null ? 'Your application' : `Pipeline${app === null ? '' : ' and application'}`,
+    note: [stateKey(key), pipeline !== null && '– affected inputs are marked at the time they were sent'],
+    ...stackRows([faultRow(run, bands), ...rows]),
+  };
+}
+
+const stateKey = (names: Readonly<Record<string, string>>) =>
+  h(
+    'span',
+    { class: 'key' },
+    ...Object.entries(names).flatMap(([state, name]) => [h('i', { class: `key-${state}` }), `${name} `]),
+  );
+
 function eventChart(run: PageRun, timeline: Timeline, bands: Bands): Chart {
   const rows = [
     markRow(run),
@@ -150,19 +190,15 @@ function eventChart(run: PageRun, timeline: Timeline, bands: Bands): Chart {
     consumerRow(timeline),
     ...alertRows(run, timeline),
     stallRow(timeline),
-  ].filter((row) => row !== null);
+  ];
+  return { name: 'events', title: 'Writes of test records', note: stateKey(stateNames), ...stackRows(rows) };
+}
+
+function stackRows(all: readonly (EventRow | null)[]): Omit<Chart, 'name' | 'title'> {
+  const rows = all.filter((row) => row !== null);
   const at = (index: number) => rows.length - 1 - index;
   return {
-    name: 'events',
-    title: 'Writes',
-    note: h(
-      'span',
-      { class: 'key' },
-      ...Object.entries(stateNames).flatMap(([state, name]) => [
-        h('i', { class: `key-${state}` }),
-        `${name} `,
-      ]),
-    ),
+    hasTimeAxis: true,
     height: rows.length * rowHeight + 8,
     y: { min: -0.5, max: rows.length - 0.5 },
     labels: rows.map(({ label }, index) => ({ at: at(index), text: label })),

@@ -1,6 +1,6 @@
 /** With which settings the brokers were rehearsed. */
 import type { Table } from '../../../text/table.ts';
-import { formatKnown, pluralize } from '../../../text/words.ts';
+import { formatCount, formatKnown, pluralize } from '../../../text/words.ts';
 import type { ConfigurationSummary, UpgradeRequest } from '../../../upgrade/report/request.ts';
 
 export function writeConfiguration({ from, to, configuration }: UpgradeRequest): Table[] {
@@ -14,7 +14,7 @@ export function writeConfiguration({ from, to, configuration }: UpgradeRequest):
   const rows = newDefaults.map(({ key, before, after }) => [key, format(before), format(after)]);
   const change =
     rows.length === 0
-      ? `Kafka ${to} changes no default that the brokers use.`
+      ? `Kafka ${to} does not change any default that the brokers use.`
       : file === null
         ? 'These defaults change. Check whether you set them.'
         : 'These defaults change, and your configuration does not set them.';
@@ -24,19 +24,19 @@ export function writeConfiguration({ from, to, configuration }: UpgradeRequest):
 function describeBrokers(configuration: ConfigurationSummary): string[] {
   const { file, kept, security, replaced, leftOut, preparations = [] } = configuration;
   if (file === null)
-    return ["The brokers had Kafka's default configuration. Your own settings were not rehearsed."];
-  const ignored = `Ignored, because they are about plug-ins or logins that the test cluster does not have, name hosts or files, are too large for the test cluster, or are unknown to Kafka: ${leftOut.join(', ')}.`;
+    return ["The brokers used Kafka's default configuration. Your own settings were not rehearsed."];
+  const ignored = `These settings were ignored: ${leftOut.join(', ')}. A setting is ignored if it needs a plug-in or login that the test cluster lacks, refers to a host or file, is too large for the test cluster, or is unknown to Kafka.`;
   return [
     ...preparations.map((phrase) => `Before the upgrade, ${phrase}.`),
-    `The brokers had ${pluralize(kept, 'setting')} of ${file}.`,
-    ...(security === undefined ? [] : [`Clients and brokers used ${security}, like yours.`]),
-    ...(replaced.length === 0 ? [] : [`The test cluster has its own ${replaced.join(', ')}.`]),
+    `The brokers used ${pluralize(kept, 'setting')} from ${file}.`,
+    ...(security === undefined ? [] : [`Clients and brokers used ${security}, as in your configuration.`]),
+    ...(replaced.length === 0 ? [] : [`The test cluster used its own values for ${replaced.join(', ')}.`]),
     ...(leftOut.length === 0 ? [] : [ignored]),
   ];
 }
 
 function describeTopics({ topics }: ConfigurationSummary): string[] {
   if (topics === undefined) return [];
-  const without = topics.leftOut.length === 0 ? '' : `, without ${topics.leftOut.join(', ')}`;
-  return [`The cluster had ${pluralize(topics.count, 'topic')} of yours${without}.`];
+  const without = topics.leftOut.length === 0 ? '' : ` It left out ${topics.leftOut.join(', ')}.`;
+  return [`The test cluster had ${formatCount(topics.count)} of your topics.${without}`];
 }

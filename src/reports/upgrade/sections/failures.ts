@@ -27,8 +27,8 @@ export function writeFailureComparison({ beforeAfter }: Pick<UpgradeRequest, 'be
   const { before, after, alarms, news, counts, remarks } = beforeAfter;
   return [
     {
-      title: 'Failures before and after',
-      heads: ['experiment', 'measure', 'before', 'after', 'difference (95 %)', 'verdict'],
+      title: 'Fault experiments before and after the upgrade',
+      heads: ['experiment', 'metric', 'before', 'after', 'difference (95 % interval)', 'verdict'],
       rows: news,
       notes: [
         `Before: ${before}. After: ${after}.`,

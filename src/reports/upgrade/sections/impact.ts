@@ -40,10 +40,10 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
     ...listFragileTopics(run).map((topic) => ['Your topics', describeTopic(topic)]),
     ...listGroupWaits(run).map(({ client, longest }) => [
       'Consumer groups',
-      `A group of ${client} got no records for ${formatWindow(longest)} (${where(longest)}). How long a group waits depends on its client library and its settings.`,
+      `A ${client} consumer group received no records for ${formatWindow(longest)} (${where(longest)}). How long a group waits depends on its client library and its settings.`,
     ]),
-    ['Data', ofData],
-    ...(beforeAfter?.alarms ?? []).map((alarm) => ['Later failures', alarm]),
+    ['Test records', ofData],
+    ...(beforeAfter?.alarms ?? []).map((alarm) => ['Faults after the upgrade', alarm]),
   ];
   return { title: 'What users will notice', heads: ['', 'in the rehearsal'], rows };
 }
@@ -53,13 +53,13 @@ function describeNewTopics(replicationFactor: number): string {
     replicationFactor > 2
       ? `Set min.insync.replicas=${replicationFactor - 1}.`
       : 'Set default.replication.factor=3, and give existing topics three replicas, too.';
-  return `With the defaults of your brokers, nobody can write to a topic while one of its brokers restarts. ${advice} If your topics have their own values, rehearse with --topics.`;
+  return `With your brokers' default settings, a topic rejects writes while one of its brokers restarts. ${advice} If your topics override these defaults, rehearse with --topics.`;
 }
 
 function describeTopic({ topic, replicationFactor, minIsr, offlineMs, refusedMs }: Topic): string {
   return replicationFactor === 1
-    ? `Nobody could use partitions of ${topic} for up to ${formatDuration(offlineMs)}, because they have one replica. Give them three, or leave the topic out of the file if it may be away.`
-    : `Nobody could write to ${topic} for up to ${formatDuration(refusedMs)}, because it needs ${minIsr} of its ${replicationFactor} replicas. ${replicationFactor > 2 ? `Set its min.insync.replicas to ${replicationFactor - 1}` : 'Give it three'}.`;
+    ? `Partitions of ${topic} were offline for up to ${formatDuration(offlineMs)}, because they have only one replica. Increase the replication factor to 3. If this downtime is acceptable, remove the topic from the --topics file.`
+    : `Topic ${topic} rejected writes for up to ${formatDuration(refusedMs)}, because it needs ${minIsr} of its ${replicationFactor} replicas in sync. ${replicationFactor > 2 ? `Set its min.insync.replicas to ${replicationFactor - 1}` : 'Increase its replication factor to 3'}.`;
 }
 
 export function writeApplications(
@@ -82,7 +82,7 @@ export function writeApplications(
     formatCounts(errors),
   ]);
   const heads = [
-    ...['client', 'writes unavailable', 'longest send', 'acknowledged', 'failed', 'unknown'],
+    ...['client', 'writes unavailable', 'longest send', 'acknowledged', 'failed', 'outcome unknown'],
     ...['lost', 'duplicates', 'errors'],
   ];
   const intervals = [...new Set(applications.map(({ intervalMs }) => intervalMs))].join(' or ');

@@ -11,12 +11,12 @@ export function writeProductionChecks({ from, to, configuration }: UpgradeReques
   const hasEligibleReplicas = steps.some(({ detail }) => /eligible\.leader\.replicas/.test(detail));
   const rows = [
     [
-      'Before the start, and after the restart of each broker: every replica is in sync.',
+      'Every replica is in sync before you start, and again after each broker restart.',
       `${commands.listUnderReplicated.text} prints nothing.`,
     ],
     [
       'Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts.',
-      `${commands.listAtMinIsr.text} prints nothing, and ${commands.listUnderMinIsr.text} neither.`,
+      `Both ${commands.listAtMinIsr.text} and ${commands.listUnderMinIsr.text} print nothing.`,
     ],
   ];
   if (reaches('4.1') && configuration?.topics === undefined) {
@@ -29,15 +29,15 @@ export function writeProductionChecks({ from, to, configuration }: UpgradeReques
     rows.push(
       ['Every node has Java 17 or newer.', commands.showJava.text],
       [
-        'No client is too old. Kafka 4 refuses Java clients before 2.1.',
-        'After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,* (since Kafka 3.7). Its tags name the client. Clients before 2.4 are "unknown" there: with kafka.request.logger at DEBUG, the request log has their addresses.',
+        'No client is too old. Kafka 4 rejects Java clients older than 2.1.',
+        'After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,* (since Kafka 3.7). If the MBean exists, its tags identify the client. Clients older than 2.4 appear as "unknown". To find their addresses in the request log, set kafka.request.logger to DEBUG.',
       ],
     );
   }
   if (hasEligibleReplicas) {
     rows.push([
-      'min.insync.replicas is set for all brokers, before the feature upgrade. Otherwise Kafka sets it to the value of the controllers, whose default is 1.',
-      `${commands.setMinIsr.text}, where N is the value in the configuration of your brokers, and lower than the number of replicas`,
+      'Before the feature upgrade, min.insync.replicas is set as a cluster-wide dynamic default. Otherwise Kafka takes the value from the controllers, where it defaults to 1.',
+      `${commands.setMinIsr.text}, where N is the value from your broker configuration. N must be lower than the replication factor.`,
     ]);
   }
   return { title: 'Check in production', heads: ['check', 'how'], rows };
@@ -48,7 +48,7 @@ export function describeFeatureUpgrade({ what, detail }: Step): string[] {
   const levels = [...detail.matchAll(/([\w.]+) from \d+ to (\d+)/g)].map(([, name, to]) => `${name}=${to}`);
   if (what !== 'finalize' || levels.length === 0) return [];
   const command = fillIn(commands.upgradeFeatures, { 'NAME=LEVEL': levels.join(' --feature ') });
-  return [`The feature upgrade, when you no longer need the rollback: ${command}`];
+  return [`When you no longer need to be able to roll back, run the feature upgrade: ${command}`];
 }
 
 /** How to roll back a migration by hand. */
@@ -57,20 +57,20 @@ export function writeInstructions({ mode }: UpgradeRequest) {
   const rows = [
     [
       'migration-mode, copied, dual-write',
-      'Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so do the next steps in ZooKeeper at once: set /controller_epoch above the kraftControllerEpoch in /controller unless it is higher already (otherwise partitions may stay without leader, KAFKA-20488), delete /controller, then delete /migration. Restart every broker once, without the migration settings.',
+      'Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller_epoch higher than the kraftControllerEpoch in /controller, unless it already is; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings.',
     ],
     [
       'kraft-brokers',
-      'Restart every broker with its ZooKeeper configuration and the migration settings. Then continue as after the phases above, which restarts every broker again.',
+      'Restart every broker with its ZooKeeper configuration and the migration settings. Then follow the instructions in the row above, which restart every broker a second time.',
     ],
   ];
   const { readController, readControllerEpoch, setControllerEpoch, deleteController, deleteMigration } =
     commands;
   const steps = [
-    `The steps in ZooKeeper: "${readController.text}" shows the kraftControllerEpoch.`,
+    `Use these commands in ZooKeeper: "${readController.text}" shows the kraftControllerEpoch.`,
     `"${readControllerEpoch.text}" shows the epoch in ZooKeeper.`,
-    `If it is not higher, "${setControllerEpoch.text}" with a higher N.`,
-    `Then "${deleteController.text}" and "${deleteMigration.text}".`,
+    `If that epoch is not the higher one, run "${setControllerEpoch.text}" with a higher N.`,
+    `Then run "${deleteController.text}" and "${deleteMigration.text}".`,
   ];
   const heads = ['after phase', 'instructions'];
   return [{ title: 'How to roll back', heads, rows, notes: [steps.join(' ')] }];

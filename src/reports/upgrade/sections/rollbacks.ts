@@ -13,7 +13,7 @@ const phaseRollbacks: Record<MigrationPhase, string> = {
   copied: 'Each broker restarts once.',
   'dual-write': 'Each broker restarts once.',
   'kraft-brokers': 'Each broker restarts twice.',
-  finalized: 'Impossible: newer metadata is not in ZooKeeper.',
+  finalized: 'Not possible, because ZooKeeper no longer receives metadata changes.',
 };
 
 export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Table {
@@ -43,7 +43,7 @@ function describeRollback(
   if (after === 'finalize') {
     return [
       'feature upgrade',
-      'In general impossible: Kafka cannot downgrade metadata.version. A backup of the metadata is a last resort: every change since the backup is lost, and newer topics are set aside.',
+      'Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers set aside the data of newer topics.',
     ];
   }
   if (after === 'controllers') {
