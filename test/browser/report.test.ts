@@ -57,7 +57,7 @@ describe('the overview', () => {
       ]);
       expect(await page.locator('.entry').count()).toBe(9);
       expect(await page.locator('.entry.earlier').textContent()).toContain('retried');
-      expect(await page.getByText('was: failed').count()).toBe(1);
+      expect(await page.getByText('previously failed').count()).toBe(1);
       expect(await page.locator('h1').textContent()).toBe(`suite nightly ${hostileName}`);
     }));
 
@@ -200,8 +200,8 @@ describe('repeats', () => {
       '#/experiment/kill-leader',
       {},
       async (page) => {
-        expect(await page.locator('section h2').first().textContent()).toBe('Repeats together');
-        const together = page.locator('[aria-label="repeats together"]');
+        expect(await page.locator('section h2').first().textContent()).toBe('Summary of repeated runs');
+        const together = page.locator('[aria-label="summary of repeated runs"]');
         expect(plain(await together.locator('tbody tr').nth(3).textContent())).toBe(
           'writes unavailable6.6 s (6.3 to 14.2 s, 5 runs)9.4 s',
         );
@@ -220,25 +220,15 @@ describe('the page of a run', () => {
       await page.locator('.entry.is-passed').first().click();
       await page.waitForSelector('.chart-events canvas');
       expect(await page.locator('h2').allTextContents()).toEqual([
-        ...[
-          'Timeline',
-          'Faults',
-          'Recovery',
-          'Expectations',
-          'Guarantees',
-          'Alerts',
-          'Clients',
-          'All measures',
-        ],
-        ...['Test machine', 'Node logs around the faults', 'Effective configuration'],
+        ...['Timeline', 'Recovery', 'Expectations', 'Alerts', 'This run', 'Evidence'],
       ]);
       expect(await page.locator('.chart h3').allTextContents()).toEqual([
         ...[
-          'Writes',
-          'Latency from the scheduled time',
-          'Errors by name',
+          'Writes of test records',
+          'Latency of test writes',
+          'Errors of test writes',
           'In-sync replicas',
-          'Maximum consumer lag',
+          'Consumer lag on the test topic',
           'Under-replicated partitions',
         ],
       ]);
@@ -254,6 +244,8 @@ describe('the page of a run', () => {
       ]);
       expect(await page.locator('.stairs tbody th').allTextContents()).toContain('full ISR');
       expect(await page.locator('main').textContent()).toContain(hostileError);
+      await page.getByText('Node logs around the faults').click();
+      await page.getByText('Effective configuration of each node').click();
       await page.getByText('broker-1: 1 line').click();
       expect(await page.locator('.log .warning').textContent()).toContain(hostileError);
       await page
@@ -261,7 +253,7 @@ describe('the page of a run', () => {
         .locator('summary')
         .click();
       await page.waitForSelector('text=some.setting.299.ms');
-      await page.getByText(/^\d+ events$/).click();
+      await page.getByText(/^All events \(\d+\)$/).click();
       await page.waitForSelector('text=leader broker-2, leader epoch 2');
     }));
 
@@ -284,7 +276,7 @@ describe('the page of a run', () => {
       // All charts show their values at the cursor.
       await page.mouse.move(box.x + box.width * 0.5, box.y + 50);
       expect(await page.locator('.chart-events .reading').textContent()).toContain(
-        '0: unavailable · 1: unavailable, refused',
+        'partition 0: unavailable · partition 1: unavailable (writes rejected)',
       );
       await over.dblclick();
       expect(await visible()).toEqual([-6, 28.5]);
@@ -295,7 +287,9 @@ describe('the page of a run', () => {
     openPage('#/run/0.1', {}, async (page) => {
       await page.locator('.chart-events .canvas').focus();
       await page.keyboard.press('ArrowRight');
-      await expect.poll(() => page.getByRole('status').textContent()).toMatch(/^0\.\d+ s · 0: unavailable/);
+      await expect
+        .poll(() => page.getByRole('status').textContent())
+        .toMatch(/^0\.\d+ s · partition 0: unavailable/);
       await page.keyboard.press('+');
       expect(Number(await page.locator('.charts').getAttribute('data-to'))).toBeCloseTo(-6 + 34.5 / 2, 0);
       await page.keyboard.press('0');
@@ -355,8 +349,8 @@ describe('the page of an experiment', () => {
       {},
       async (page) => {
         expect((await page.locator('.variant h2').allTextContents()).map(plain)).toEqual([
-          'ZooKeeper 3.9.2✓passedwrites unavailable 9.4 s0 lost',
-          'KRaft 3.9.2✓passedwrites unavailable 6.3 s0 lost',
+          'ZooKeeper 3.9.2✓passedwrites unavailable 9.4 s0 test records lost',
+          'KRaft 3.9.2✓passedwrites unavailable 6.3 s0 test records lost',
         ]);
         const [zk, kraft] = await Promise.all(
           (await page.locator('.variant .u-over').all()).map((chart) => chart.boundingBox()),

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -43,12 +43,24 @@ test('reports the missing shards if only one is combined', async () => {
   vi.restoreAllMocks();
 });
 
+test('all reports of an upgrade have its verdict, although the run itself passed', async () => {
+  vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
+  cpSync('results/reference/upgrade', place, { recursive: true });
+  const read = (name: string) => readFileSync(join(place, name), 'utf8');
+  const request = { ...JSON.parse(read('upgrade.json')), maxOutageMs: 1, maxGroupWaitMs: 1 };
+  writeFileSync(join(place, 'upgrade.json'), JSON.stringify(request));
+  expect(await report({ dir: [place] }, terminalOf())).toBe(1);
+  expect(read('summary.md')).toMatch(/^# .*: No-go\n/);
+  for (const name of ['report.html', 'upgrade.html']) expect(read(name)).toContain('<title>No-go');
+  vi.restoreAllMocks();
+});
+
 test('writes the documents of an upgrade again', async () => {
   vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
   const out = join(place, 'upgrade');
   expect(await report({ dir: ['results/reference/upgrade'], out }, terminalOf())).toBe(0);
   expect(readFileSync(join(out, 'upgrade.md'), 'utf8')).toMatch(
-    /^# Go, .*no acknowledged record lost.*A group of kafkajs got no records for 33.4 to 35.9 s/s,
+    /^# Go, .*no acknowledged record lost.*A kafkajs consumer group received no records for 33.4 to 35.9 s/s,
   );
   vi.restoreAllMocks();
 });

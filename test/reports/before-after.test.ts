@@ -54,7 +54,7 @@ test('reports a new failure of an expectation, whatever the numbers are', () => 
     upgrade,
   );
   expect(alarms).toEqual([
-    'kill-leader kraft: "the outage is felt" failed in 4 of 4 runs, and in none before.',
+    'kill-leader kraft: "the outage is felt" failed in 4 of 4 runs, and in no run before the upgrade.',
   ]);
 });
 

@@ -3,7 +3,7 @@ results: results/reference/upgrade
 command: report RESULTS
 file: upgrade.md
 answer:
-  - "A backup of the metadata is a last resort: every change since the backup is lost, and newer topics are set aside."
+  - "As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers set aside the data of newer topics."
 reason: >-
   In a test with a backup of running controllers, a topic that was created afterwards was gone, and its records lay in folders that
   Kafka ignores.

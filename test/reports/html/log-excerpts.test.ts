@@ -31,8 +31,8 @@ describe('logExcerpt', () => {
     expect(records.at(-1)).toBe(lines[290]);
     // Line 154 was written at 10 s.
     expect(records).toContain(lines[154]);
-    expect(kept[0]).toBe('… 3 records omitted');
-    expect(kept.at(-1)).toBe('… 9 records omitted');
+    expect(kept[0]).toBe('… 3 log entries omitted');
+    expect(kept.at(-1)).toBe('… 9 log entries omitted');
   });
 
   it('has the first lines of a stack trace', () => {

@@ -34,13 +34,16 @@ export interface Scene {
   /** Acknowledged records that are missing in the log. */
   lost?: number;
   expectedAtMostMs?: number;
+  /** Further clients, and what they add to the history. */
+  workload?: Partial<RunFacts['workload']>;
+  entries?: Entry[];
 }
 
 const faultAtMs = 12_000;
 const endMs = 40_000;
 const everyMs = 40;
 
-export function factsOf({ mode, expectedAtMostMs = 20_000 }: Scene): RunFacts {
+export function factsOf({ mode, expectedAtMostMs = 20_000, workload }: Scene): RunFacts {
   const brokers = [1, 2, 3].map((id) => ({ name: `broker-${id}`, id, roles: ['broker'] }));
   const settings = Object.fromEntries(
     Array.from({ length: 300 }, (_, at) => [`some.setting.${at}.ms`, `${at * 7}`]),
@@ -69,6 +72,7 @@ export function factsOf({ mode, expectedAtMostMs = 20_000 }: Scene): RunFacts {
       probeTimeoutMs: 2_000,
       applications: [],
       isolation: 'committed',
+      ...workload,
     },
     predicted: { atMostMs: 11_000, because: 'broker.session.timeout.ms 9000 ms plus a margin' },
     expectations: [
@@ -84,7 +88,7 @@ export function factsOf({ mode, expectedAtMostMs = 20_000 }: Scene): RunFacts {
 }
 
 /** A broker is killed that led partition 0. The others wait for its replicas, then every partition comes back. */
-export function historyOf({ outageMs, lost = 0 }: Scene): Entry[] {
+export function historyOf({ outageMs, lost = 0, entries = [] }: Scene): Entry[] {
   const backMs = faultAtMs + outageMs;
   const operations: Entry[] = [];
   const readBack: Entry[] = [];
@@ -163,7 +167,7 @@ export function historyOf({ outageMs, lost = 0 }: Scene): Entry[] {
       event(31_000, { kind: 'fault-healed', fault: 'kill', evidence: { 'broker-1 serves': true } }),
     ],
     [phase(31_000, 'recovery'), event(33_500, { kind: 'healed', evidence: { 'all in sync': true } })],
-    [stall(8_000, 8_030), ...leaders, ...operations],
+    [stall(8_000, 8_030), ...leaders, ...operations, ...entries],
     [phase(endMs, 'final-read'), ...readBack, phase(endMs + 500, 'end')],
   );
 }

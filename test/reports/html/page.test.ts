@@ -20,7 +20,7 @@ const repeats = (...outagesMs: number[]) =>
 describe('changeOf', () => {
   it('reports a different outcome, but not a different outage: one run on each side proves nothing', () => {
     expect(change(repeats(9_200), repeats(6_200))).toBeUndefined();
-    expect(change([literalResult({ outcome: 'failed' }, 6_000)], repeats(9_000))).toBe('was: passed');
+    expect(change([literalResult({ outcome: 'failed' }, 6_000)], repeats(9_000))).toBe('previously passed');
   });
 
   it('calls worse what compare calls worse', () => {
@@ -33,12 +33,12 @@ describe('changeOf', () => {
       const data = compare(now, before);
       return changeOf(data, data.results[0]!);
     };
-    expect(changed(failures(1), failures(0))).toEqual({ text: 'was: passed', isWorse: false });
+    expect(changed(failures(1), failures(0))).toEqual({ text: 'previously passed', isWorse: false });
     expect(changed(failures(8), failures(0))).toEqual({
-      text: 'was: passed; worse: failed runs',
+      text: 'previously passed; worse: failed runs',
       isWorse: true,
     });
-    expect(changed(failures(0), failures(8))).toEqual({ text: 'was: failed', isWorse: false });
+    expect(changed(failures(0), failures(8))).toEqual({ text: 'previously failed', isWorse: false });
     const loses = literalResult();
     loses.run!.safety.lost = 1;
     expect(changed([loses], repeats(0))?.isWorse).toBe(true);
@@ -54,7 +54,7 @@ describe('changeOf', () => {
       night((i) => 6_000 + 90 * i),
     );
     expect(data.previous!.overall[0]).toEqual({
-      text: 'writes unavailable: +3.1 s (+3.0 to +3.1 s), over 12 experiments',
+      text: 'writes unavailable: +3.1 s (+3.0 to +3.1 s) across 12 experiments',
       isWorse: true,
     });
     expect(compare(night(Number), night(Number)).previous!.overall).toEqual([]);
@@ -77,9 +77,9 @@ describe('changeOf', () => {
       repeats(...Array(of).fill(9_000)).map(
         (each, i): Result => ({ ...each, outcome: i < failures ? 'failed' : 'passed' }),
       );
-    expect(change(withFailures(1, 2).toReversed(), withFailures(0, 2))).toBe('was: passed');
-    expect(change(withFailures(0, 2), withFailures(1, 2))).toBe('was: failed');
-    expect(change(withFailures(8), withFailures(1))).toBe('was: failed 1 of 8, now 8 of 8');
+    expect(change(withFailures(1, 2).toReversed(), withFailures(0, 2))).toBe('previously passed');
+    expect(change(withFailures(0, 2), withFailures(1, 2))).toBe('previously failed');
+    expect(change(withFailures(8), withFailures(1))).toBe('previously failed in 1 of 8 runs, now in 8 of 8');
     expect(change(withFailures(2), withFailures(2))).toBeUndefined();
     expect(change(withFailures(4), withFailures(2, 4))).toBeUndefined();
   });

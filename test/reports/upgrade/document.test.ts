@@ -45,7 +45,7 @@ describe('upgrade.md', () => {
     expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
       "# Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes unavailable for 700 ms to 1.0 s
 
-      Rehearsed on 1970-01-01 00:00 UTC for 3 min on a test cluster of 3 controllers, 3 brokers in containers. The load was 100 records per second to 2 partitions, and one consumer (kafka-chaos 0.1.0, seed 1).
+      Rehearsed on 1970-01-01 00:00 UTC for 3 min on a test cluster of 3 controllers, 3 brokers in containers. The test client wrote 100 records per second to 2 partitions, and one consumer read them (kafka-chaos 0.1.0, seed 1).
 
       This was one rehearsal on one machine. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
 
@@ -55,7 +55,7 @@ describe('upgrade.md', () => {
       | --- | --- |
       | Producers | Writes to the test topic were unavailable for 700 ms to 1.0 s (broker-1 to 4.3.1; limit 10.0 s). A client that retries for longer sees a delay instead of an error. |
       | Consumers | Reads from the test topic were unavailable for 600 ms to 1.1 s (broker-1 to 4.3.1; limit 10.0 s). |
-      | Data | 0 of 4,812 acknowledged records lost, 0 duplicated. |
+      | Test records | 0 of 4,812 acknowledged records lost, 0 duplicated. |
 
       ## Rollback
 
@@ -63,7 +63,7 @@ describe('upgrade.md', () => {
       | --- | --- | --- |
       | all controllers on 4.3.1 | Restart each controller with Kafka 3.9.2 on its old disk. | 3 restarts in 30.0 s, writes unavailable: none |
       | all nodes on 4.3.1 | Restart the brokers, then the controllers, one at a time, with Kafka 3.9.2 on the old disks. | not rehearsed |
-      | feature upgrade | In general impossible: Kafka cannot downgrade metadata.version. A backup of the metadata is a last resort: every change since the backup is lost, and newer topics are set aside. | – |
+      | feature upgrade | Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers set aside the data of newer topics. | – |
 
       ## Checklist
 
@@ -85,17 +85,17 @@ describe('upgrade.md', () => {
       | ✓ | Rollback to Kafka 3.9.2 | after controllers: 3 restarts in 30.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |
 
-      ✓ passed, ✗ failed, – not checked, inconclusive, or for you to decide.
+      ✓ passed, ✗ failed, – not checked, inconclusive, or left to your judgement.
 
       ## Check in production
 
       | check | how |
       | --- | --- |
-      | Before the start, and after the restart of each broker: every replica is in sync. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions prints nothing. |
-      | Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --at-min-isr-partitions prints nothing, and kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions neither. |
+      | Every replica is in sync before you start, and again after each broker restart. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions prints nothing. |
+      | Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts. | Both kafka-topics.sh --bootstrap-server HOST:9092 --describe --at-min-isr-partitions and kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions print nothing. |
       | No topic has segment.bytes below 1048576. Otherwise no broker starts with the new version. | kafka-configs.sh --bootstrap-server HOST:9092 --describe --entity-type topics \\| grep segment.bytes. Or rehearse with --topics, which checks all settings of your topics. |
       | Every node has Java 17 or newer. | java -version |
-      | No client is too old. Kafka 4 refuses Java clients before 2.1. | After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,\\* (since Kafka 3.7). Its tags name the client. Clients before 2.4 are "unknown" there: with kafka.request.logger at DEBUG, the request log has their addresses. |
+      | No client is too old. Kafka 4 rejects Java clients older than 2.1. | After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,\\* (since Kafka 3.7). If the MBean exists, its tags identify the client. Clients older than 2.4 appear as "unknown". To find their addresses in the request log, set kafka.request.logger to DEBUG. |
 
       ## Steps
 
@@ -115,11 +115,11 @@ describe('upgrade.md', () => {
       | 12 | broker-3 to 4.3.1 | 120 s | 10.0 s | none | none | 0 | 3 | to 3.9.2 |
       | 13 | feature upgrade | 130 s | 1.0 s | none | none | 0 | 0 | impossible |
 
-      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. The true value lies between the two numbers. An outage counts for the step in which it began.
+      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. The true value lies between the two numbers. An outage is attributed to the step in which it began.
 
-      The test client does not retry: where it counts a failed write, a client with retries sees a delay. Reads are plain fetches. A consumer group can wait longer, for example until its old session ends.
+      The test client does not retry. Where it counts a failed write, a client that retries would see a delay. It reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
 
-      The feature upgrade, when you no longer need the rollback: kafka-features.sh --bootstrap-server HOST:9092 upgrade --feature metadata.version=29
+      When you no longer need to be able to roll back, run the feature upgrade: kafka-features.sh --bootstrap-server HOST:9092 upgrade --feature metadata.version=29
       "
     `);
   });
@@ -233,11 +233,11 @@ describe('the configuration', () => {
 
 These defaults change, and your configuration does not set them.
 
-The brokers had 2 settings of server.properties.
+The brokers used 2 settings from server.properties.
 
-The test cluster has its own listeners.
+The test cluster used its own values for listeners.
 
-Ignored, because they are about plug-ins or logins that the test cluster does not have, name hosts or files, are too large for the test cluster, or are unknown to Kafka: ssl.keystore.location.
+These settings were ignored: ssl.keystore.location. A setting is ignored if it needs a plug-in or login that the test cluster lacks, refers to a host or file, is too large for the test cluster, or is unknown to Kafka.
 `);
   });
 
@@ -245,7 +245,7 @@ Ignored, because they are about plug-ins or logins that the test cluster does no
     const check = 'No topic has segment.bytes below 1048576';
     expect(md()).toContain(check);
     const text = md({ topics: { count: 2, leftOut: ['vendor.feature'] } });
-    expect(text).toContain('The cluster had 2 topics of yours, without vendor.feature.');
+    expect(text).toContain('The test cluster had 2 of your topics. It left out vendor.feature.');
     expect(text).not.toContain(check);
   });
 
@@ -257,9 +257,9 @@ Ignored, because they are about plug-ins or logins that the test cluster does no
   });
 
   it('says that the brokers had the default configuration', () => {
-    expect(md({ file: null, newDefaults: [] })).toContain("The brokers had Kafka's default configuration.");
+    expect(md({ file: null, newDefaults: [] })).toContain("The brokers used Kafka's default configuration.");
     expect(md({ file: null, newDefaults: [] })).toContain(
-      'Kafka 4.3.1 changes no default that the brokers use.',
+      'Kafka 4.3.1 does not change any default that the brokers use.',
     );
     expect(renderMarkdown(evaluateRehearsal(request, literalUpgrade()))).not.toContain(
       'Broker configuration',

@@ -26,7 +26,7 @@ describe('the document of a migration', () => {
     expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
       "# Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write: no acknowledged record lost; writes unavailable for 800 to 900 ms
 
-      Rehearsed on 1970-01-01 00:00 UTC for 4 min on a test cluster of 3 ZooKeeper nodes, 3 brokers, 3 controllers in containers. The load was 100 records per second to 2 partitions, and one consumer (kafka-chaos 0.1.0, seed 1).
+      Rehearsed on 1970-01-01 00:00 UTC for 4 min on a test cluster of 3 ZooKeeper nodes, 3 brokers, 3 controllers in containers. The test client wrote 100 records per second to 2 partitions, and one consumer read them (kafka-chaos 0.1.0, seed 1).
 
       This was one rehearsal on one machine. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
 
@@ -36,7 +36,7 @@ describe('the document of a migration', () => {
       | --- | --- |
       | Producers | Writes to the test topic were unavailable for 800 to 900 ms (broker-1 back to ZooKeeper; limit 10.0 s). A client that retries for longer sees a delay instead of an error. |
       | Consumers | Reads were always available. |
-      | Data | 0 of 4,812 acknowledged records lost, 0 duplicated. |
+      | Test records | 0 of 4,812 acknowledged records lost, 0 duplicated. |
 
       ## Rollback
 
@@ -46,7 +46,7 @@ describe('the document of a migration', () => {
       | migration-mode, copied | Each broker restarts once. | not rehearsed |
       | dual-write | Each broker restarts once. | 3 restarts in 32.0 s, writes unavailable: 800 to 900 ms |
       | kraft-brokers | Each broker restarts twice. | not rehearsed |
-      | finalized | Impossible: newer metadata is not in ZooKeeper. | – |
+      | finalized | Not possible, because ZooKeeper no longer receives metadata changes. | – |
 
       ## Checklist
 
@@ -68,14 +68,14 @@ describe('the document of a migration', () => {
       | ✓ | Rollback to ZooKeeper | after dual-write: 3 restarts in 32.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |
 
-      ✓ passed, ✗ failed, – not checked, inconclusive, or for you to decide.
+      ✓ passed, ✗ failed, – not checked, inconclusive, or left to your judgement.
 
       ## Check in production
 
       | check | how |
       | --- | --- |
-      | Before the start, and after the restart of each broker: every replica is in sync. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions prints nothing. |
-      | Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --at-min-isr-partitions prints nothing, and kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions neither. |
+      | Every replica is in sync before you start, and again after each broker restart. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions prints nothing. |
+      | Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts. | Both kafka-topics.sh --bootstrap-server HOST:9092 --describe --at-min-isr-partitions and kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions print nothing. |
 
       ## Steps
 
@@ -108,9 +108,9 @@ describe('the document of a migration', () => {
       | 25 | controller-3 off ZooKeeper | 170 s | 10.0 s | none | none | impossible |
       | 26 | ZooKeeper shut down | 180 s | 2.0 s | none | none | impossible |
 
-      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. The true value lies between the two numbers. An outage counts for the step in which it began.
+      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. The true value lies between the two numbers. An outage is attributed to the step in which it began.
 
-      The test client does not retry: where it counts a failed write, a client with retries sees a delay. Reads are plain fetches. A consumer group can wait longer, for example until its old session ends.
+      The test client does not retry. Where it counts a failed write, a client that retries would see a delay. It reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
 
       ## Phases
 
@@ -127,10 +127,10 @@ describe('the document of a migration', () => {
 
       | after phase | instructions |
       | --- | --- |
-      | migration-mode, copied, dual-write | Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so do the next steps in ZooKeeper at once: set /controller\\_epoch above the kraftControllerEpoch in /controller unless it is higher already (otherwise partitions may stay without leader, KAFKA-20488), delete /controller, then delete /migration. Restart every broker once, without the migration settings. |
-      | kraft-brokers | Restart every broker with its ZooKeeper configuration and the migration settings. Then continue as after the phases above, which restarts every broker again. |
+      | migration-mode, copied, dual-write | Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller\\_epoch higher than the kraftControllerEpoch in /controller, unless it already is; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings. |
+      | kraft-brokers | Restart every broker with its ZooKeeper configuration and the migration settings. Then follow the instructions in the row above, which restart every broker a second time. |
 
-      The steps in ZooKeeper: "zookeeper-shell.sh HOST:2181 get /controller" shows the kraftControllerEpoch. "zookeeper-shell.sh HOST:2181 get /controller\\_epoch" shows the epoch in ZooKeeper. If it is not higher, "zookeeper-shell.sh HOST:2181 set /controller\\_epoch N" with a higher N. Then "zookeeper-shell.sh HOST:2181 delete /controller" and "zookeeper-shell.sh HOST:2181 delete /migration".
+      Use these commands in ZooKeeper: "zookeeper-shell.sh HOST:2181 get /controller" shows the kraftControllerEpoch. "zookeeper-shell.sh HOST:2181 get /controller\\_epoch" shows the epoch in ZooKeeper. If that epoch is not the higher one, run "zookeeper-shell.sh HOST:2181 set /controller\\_epoch N" with a higher N. Then run "zookeeper-shell.sh HOST:2181 delete /controller" and "zookeeper-shell.sh HOST:2181 delete /migration".
       "
     `);
   });
@@ -138,7 +138,7 @@ describe('the document of a migration', () => {
   it('exists as HTML', () => {
     const html = renderHtml(whole);
     expect(html).toContain(
-      '<title>ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write: go</title>',
+      '<title>Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write</title>',
     );
     expect(html).toContain('<td>finalized</td><td>ZooKeeper shut down</td><td>ZkMigrationState is 3;');
     expect(html).toContain('title="broker-1 back to ZooKeeper"');
@@ -147,7 +147,7 @@ describe('the document of a migration', () => {
   it('does not compare defaults if the version stays the same', () => {
     const configuration = { file: 'server.properties', kept: 2, replaced: [], leftOut: [], newDefaults: [] };
     const md = renderMarkdown(evaluateRehearsal({ ...request, configuration }, literalMigration()));
-    expect(md).toContain('## Broker configuration\n\nThe brokers had 2 settings of server.properties.\n');
+    expect(md).toContain('## Broker configuration\n\nThe brokers used 2 settings from server.properties.\n');
     expect(md).not.toContain('default in Kafka');
   });
 

@@ -16,7 +16,9 @@ test('chooses a failed attempt, even if a later one succeeded', () => {
     reasons: failure.reasons,
     otherAttempts: [{ verdict: 'go' }],
   });
-  expect(renderMarkdown(chosen)).toContain('Another attempt was "go": no acknowledged record lost;');
+  expect(renderMarkdown(chosen)).toContain(
+    'The verdict of another attempt was Go: no acknowledged record lost;',
+  );
 });
 
 test('otherwise chooses the last attempt with a run', () => {

@@ -1,8 +1,6 @@
 /** The page of one run: the verdict, the user's own application, what the probe measured, and then the evidence, which is collapsed. */
 import { nameVariant } from '../../../results/outcomes.ts';
-import { isKafkajsWanted } from '../../../results/services.ts';
 import { formatLongDuration, formatUtc } from '../../../text/words.ts';
-import { isOfKafkajsGroup } from '../../delays.ts';
 import { summarizePipeline } from '../../pipeline.ts';
 import type { Row } from '../../rows.ts';
 import { listClients } from '../../run-clients.ts';
@@ -118,9 +116,9 @@ const hasViolations = ({ verdicts }: PageRun) => verdicts.some(({ outcome }) => 
 
 function findings(run: PageRun): Child[] {
   const elections = describeChanges(run).map((text) => aside(text));
-  const delays = run.delays.filter(
-    (delay) => delay.does !== 'serves' && (isKafkajsWanted(run) || !isOfKafkajsGroup(delay)),
-  );
+  // Every run has a kafkajs group. Its line in the summary is enough, unless the user asked for more.
+  const isAsked = run.workload.requestLog || run.workload.applications.length > 0;
+  const delays = run.delays.filter(({ does }) => does !== 'serves' && isAsked);
   return [
     delays.length > 0 && section('Clients that recovered later than Kafka', ...delays.map(delayBreakdown)),
     run.change !== null && changeSections(run, run.change),

@@ -1,6 +1,7 @@
 /** What the upgrade does to producers, consumers and data. */
 import { newestKafkaVersion } from '../../../cluster/mode.ts';
 import type { Window } from '../../../history/measures/windows.ts';
+import { describePipeline } from '../../../results/checks/pipeline.ts';
 import { findLongestOutage, formatWindow, getReads } from '../../../results/checks/unavailability.ts';
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
 import { formatOutage as formatLongestOutage } from '../../../results/outages.ts';
@@ -32,6 +33,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
       : `Reads from the test topic were ${describe(reads, maxReadOutageMs)}.`;
   const ofData = `${formatKnown(safety.lost, formatCount)} of ${pluralize(safety.acknowledged, 'acknowledged record')} lost, ${formatKnown(safety.duplicates, formatCount)} duplicated.`;
   const rows = [
+    ...(run.pipeline === null ? [] : [['Pipeline', describePipeline(run.pipeline)]]),
     ['Producers', ofProducers],
     ...(consume === null ? [] : [['Consumers', ofConsumers]]),
     ...(isMeasuredTopicFragile(run)

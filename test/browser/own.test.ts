@@ -1,0 +1,125 @@
+/** The user's own application, pipeline and verdict in report.html. */
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { reportHtml } from '../../src/reports/html/report-html.ts';
+import type { Result } from '../../src/results/results.ts';
+import { played, resultOf, type Scene } from '../reports/html/night.ts';
+import { appScene, pipelineScene } from '../reports/html/own-scenes.ts';
+import { watchResult } from '../reports/html/watch-result.ts';
+import { literalResults } from '../results/literal-results.ts';
+import { expectReadable, pages, phone, plain } from './browser.ts';
+
+const command = "run kill-leader --app 'TOKEN=*** node app.js' --seed 7";
+
+const open = pages(async () => {
+  const play = async (scene: Scene) => {
+    const { run, timeline } = await played(scene);
+    return resultOf(0, scene, { run, timeline, outcome: run.outcome, command });
+  };
+  const [app, pipeline] = [await play(appScene), await play(pipelineScene)];
+  const render = (...results: Result[]) => reportHtml(literalResults(results));
+  const { pipeline: _, ...oldTimeline } = pipeline.timeline!;
+  const lateIsr = { ...app.run!, recovery: { ...app.run!.recovery, fullIsrMs: 26_000 } };
+  return {
+    app: render(app),
+    pipeline: render(pipeline),
+    'old-pipeline': render({ ...pipeline, timeline: oldTimeline }),
+    'two-modes': render(pipeline, { ...pipeline, index: 1, mode: 'zk' }),
+    'no-go': render(watchResult(app, 'no-go')),
+    'late-isr': render({ ...app, run: lateIsr }),
+  };
+}, '#page > *');
+
+const textOf = async (page: Page, selector: string) =>
+  plain(await page.locator(selector).first().textContent());
+
+/** What the chart of the user's own things says at a time since the fault. */
+async function readOwnChart(page: Page, seconds: number) {
+  const charts = page.locator('.charts');
+  const [from, to] = [
+    Number(await charts.getAttribute('data-from')),
+    Number(await charts.getAttribute('data-to')),
+  ];
+  const over = page.locator('.chart-own .u-over');
+  const { width } = (await over.boundingBox())!;
+  await over.hover({ position: { x: (width * (seconds - from)) / (to - from), y: 10 } });
+  return (await textOf(page, '.chart-own .reading'))!.replace(/^.*? · /, '');
+}
+
+describe.each([
+  ['desktop', { width: 1280, height: 800 }],
+  ['phone', phone],
+])('without scrolling on a %s', (_, viewport) => {
+  it.each([
+    ['pipeline', '.answers b', '40 of 300 inputs lost, 6 duplicated'],
+    ['two-modes', '.answers b', '40 of 300 inputs lost, 6 duplicated'],
+    ['app', '.answers b', 'unavailable for 16.2 s in total'],
+    ['no-go', '.reasons', '✗No-gotopic payments lost 15 records'],
+  ])('%s shows its answer', (name, selector, answer) =>
+    open(name, { viewport }, async (page) => {
+      expect(await textOf(page, selector)).toBe(answer);
+      const { y, height } = (await page.locator(selector).first().boundingBox())!;
+      expect(y + height).toBeLessThan(viewport.height);
+    }),
+  );
+});
+
+describe('the timeline', () => {
+  it('starts with the pipeline, and marks lost and duplicated inputs when they were sent', () =>
+    open('pipeline', {}, async (page) => {
+      expect(await textOf(page, '.chart h3')).toBe('Pipeline');
+      expect(await readOwnChart(page, -1.8)).toBe('pipeline: producing output · 5 duplicated');
+      expect(await readOwnChart(page, 2)).toBe(
+        'pipeline: no output from at least one input partition · 40 lost',
+      );
+      expect(await readOwnChart(page, 8)).toBe('pipeline: producing output');
+    }));
+
+  it('marks the lost inputs of older results, too', () =>
+    open('old-pipeline', {}, async (page) => expect(await readOwnChart(page, 2)).toBe('40 lost')));
+
+  it('has every outage of the application', () =>
+    open('app', {}, async (page) => {
+      expect(await readOwnChart(page, 10)).toBe('your app: unavailable');
+      expect(await readOwnChart(page, 16)).toBe('your app: available');
+      expect(await readOwnChart(page, 19)).toBe('your app: unavailable');
+    }));
+});
+
+it('divides the outage of the application between Kafka and the client', () =>
+  open('app', {}, async (page) => {
+    expect(await textOf(page, '.breakdown h3')).toBe(
+      'Why the longest outage of your application lasted 14.1 s',
+    );
+    const spentIn = await page.locator('.breakdown tbody td:nth-child(2)').allTextContents();
+    expect([spentIn[0], spentIn.at(-1)]).toEqual(['Kafka', 'client']);
+  }));
+
+it('has the verdict in the title and in the overview', () =>
+  open('no-go', {}, async (page) => {
+    expect(await page.title()).toMatch(/^No-go: /);
+    await page.getByRole('link', { name: 'all runs' }).click();
+    await page.waitForSelector('table.overview');
+    expect(await page.locator('.tally li').allTextContents()).toEqual(['1✗No-go']);
+    expect(await textOf(page, '.entry')).toMatch(/^Your application: unavailable for 16\.2 s in total✗No-go/);
+    expect(await textOf(page, 'main')).not.toContain('failed');
+  }));
+
+it('shows the stored command, and no evidence until the reader asks', () =>
+  open('app', {}, async (page) => {
+    expect(await textOf(page, '.command code')).toBe(`npm run chaos -- ${command}`);
+    const isVisible = (text: string) => page.getByText(text).first().isVisible();
+    expect(await isVisible('Replace *** with the secret')).toBe(true);
+    expect([await isVisible('exitCode'), await isVisible('no-lost-writes')]).toEqual([false, false]);
+    await page.getByText('Faults and actions').click();
+    expect(await isVisible('exitCode')).toBe(true);
+  }));
+
+it('does not call the cluster healthy before its ISR is full', () =>
+  open('late-isr', {}, async (page) => {
+    expect(await textOf(page, 'main')).toContain('The cluster was healthy again at 26.000 s.');
+  }));
+
+it.each(['pipeline', 'app'])('is readable on every device: %s', (name) =>
+  open(name, {}, (page) => expectReadable(page, name)),
+);
