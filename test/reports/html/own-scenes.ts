@@ -11,7 +11,7 @@ const isIn = (ms: number, fromMs: number, toMs: number) => ms >= fromMs && ms < 
 /** The application fails for 14 s after the fault, and later for 2 s. */
 export const appScene: Scene = {
   ...scene,
-  workload: { app: { intervalMs: everyMs } },
+  workload: { app: { health: 'http://127.0.0.1:3000/health', intervalMs: everyMs } },
   entries: timesMs.map((ms) => {
     const fields = { kind: 'call', process: 'app' } as const;
     const isDown = isIn(ms, 12_000, 26_000) || isIn(ms, 30_000, 32_000);

@@ -5,7 +5,7 @@ import { summarizePipeline } from '../../pipeline.ts';
 import type { Row } from '../../rows.ts';
 import { listClients } from '../../run-clients.ts';
 import { describeChanges } from '../../run-details.ts';
-import { nameCluster, outageLabels } from '../../run-names.ts';
+import { nameCluster } from '../../run-names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { answerList, listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
@@ -71,7 +71,7 @@ function heading(data: PageData, result: PageResult): HTMLElement {
 
 /** Divides the summary into the rows about the user's application or pipeline, and the others. */
 function divideSummary(run: PageRun, summary: readonly Row[]): { own?: Row[]; others?: Row[] } {
-  const ownLabels = [outageLabels['the application'], ...summarizePipeline(run).map(([label]) => label)];
+  const ofPipeline = summarizePipeline(run).flatMap(([label]) => label || []);
   // These rows have a section of their own. The staircase of the recovery can show only one fault.
   const omitted = run.faults.length > 1 ? ['Expected'] : ['Recovery', 'Expected'];
   let label = '';
@@ -79,7 +79,7 @@ function divideSummary(run: PageRun, summary: readonly Row[]): { own?: Row[]; ot
     // A row without a label continues the previous row.
     label = row[0] || label;
     if (omitted.includes(label)) return 'omitted';
-    return label !== '' && ownLabels.includes(label) ? 'own' : 'others';
+    return label.startsWith('App') || ofPipeline.includes(label) ? 'own' : 'others';
   });
 }
 
@@ -112,7 +112,7 @@ function summaryAndTimeline(
   return [charts, help];
 }
 
-const hasViolations = ({ verdicts }: PageRun) => verdicts.some(({ outcome }) => outcome !== 'passed');
+const hasViolations = ({ verdicts }: PageRun) => verdicts.some(({ outcome }) => outcome === 'failed');
 
 function findings(run: PageRun): Child[] {
   const elections = describeChanges(run).map((text) => aside(text));
