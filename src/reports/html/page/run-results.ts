@@ -57,7 +57,7 @@ function factList(facts: Record<string, unknown> | null): Child {
 
 const number = (text: string, title = '') => h('span', { class: 'number', title }, text);
 
-export function expectationTable({ expectations, predicted }: PageRun): Child[] {
+export function expectationTable({ expectations, predicted, app, pipeline }: PageRun): Child[] {
   const rows = expectations.map(({ name, measure, bound, measured, outcome }) => [
     name,
     number(formatBound(measure, bound), bound),
@@ -68,6 +68,10 @@ export function expectationTable({ expectations, predicted }: PageRun): Child[] 
     rows.length === 0
       ? aside('The experiment has no expectations.')
       : table({ title: 'expectations', heads: ['expectation', 'expected', 'measured', ''], rows }),
+    (app ?? pipeline) !== null &&
+      aside(
+        'Unless an expectation mentions the application or the pipeline, it is about Kafka and the test records.',
+      ),
     predicted !== null &&
       collapsible(
         'How the outage was predicted',
