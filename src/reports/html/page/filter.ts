@@ -1,11 +1,10 @@
 /** What the overview shows. It lives in the address, so that a link, a reload and the back button show the same. */
 
 import { modes } from '../../../cluster/mode.ts';
-import { outcomeOrder } from '../../../results/outcomes.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf } from './changes.ts';
 import { h } from './dom.ts';
-import { countResults, outcomeMark } from './run-text.ts';
+import { outcomeMark, tallyResults } from './run-text.ts';
 
 /** `text`, `subject`, `changed` and `sort`, and `hide` for each hidden outcome and mode. */
 let view = new URLSearchParams();
@@ -94,10 +93,7 @@ export function filterBar(data: PageData, onChange: () => void): HTMLElement {
     });
   const group = (title: string, boxes: HTMLElement[]) =>
     h('fieldset', h('legend', { class: 'unseen' }, title), ...boxes);
-  const nameOutcome = (outcome: string) =>
-    countResults(data.results)
-      .flatMap((each) => (each.outcome === outcome ? each.word : []))
-      .join(' or ') || outcome;
+  const wordsByOutcome = Map.groupBy(tallyResults(data.results), ({ outcome }) => outcome);
   const present = modes.filter((mode) => data.results.some((result) => result.mode === mode));
   return h(
     'form',
@@ -105,7 +101,9 @@ export function filterBar(data: PageData, onChange: () => void): HTMLElement {
     search,
     group(
       'outcomes',
-      outcomeOrder.map((outcome) => visibility(outcome, outcomeMark(outcome, nameOutcome(outcome)))),
+      Array.from(wordsByOutcome, ([outcome, same]) =>
+        visibility(outcome, outcomeMark(outcome, same.map(({ word }) => word).join(' or '))),
+      ),
     ),
     present.length > 1 &&
       group(

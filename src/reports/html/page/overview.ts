@@ -10,7 +10,7 @@ import { changeOf, removedSince } from './changes.ts';
 import { aside, type Child, h, list, section, table } from './dom.ts';
 import { entriesOf } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
-import { countResults, experimentAddress, outcomeClass, outcomeMark } from './run-text.ts';
+import { experimentAddress, outcomeClass, outcomeMark, tallyResults } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
 export function overview(data: PageData): HTMLElement {
@@ -70,14 +70,7 @@ function heading({ what, startedAt, seed, parallel, results, previous, leftOut }
 /** How many runs passed, how many of them needed a second attempt, and how many became worse. */
 function outcomeShares(data: PageData): HTMLElement {
   const results = getFinalResults(data.results);
-  const counted = countResults(results);
-  // A report of watches or upgrades has only their verdicts.
-  const hasVerdicts = counted.some(({ outcome, word }) => word !== outcome);
-  const totals = hasVerdicts
-    ? counted
-    : outcomeOrder.map(
-        (outcome) => counted.find((each) => each.outcome === outcome) ?? { outcome, word: outcome, times: 0 },
-      );
+  const totals = tallyResults(results);
   const retried = data.results.length - results.length;
   const worse = groupRepeats(results).filter(([first]) => changeOf(data, first!)?.isWorse).length;
   const item = (times: number, label: Child) =>

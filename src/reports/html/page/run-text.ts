@@ -31,12 +31,21 @@ export const outcomeTotals = (results: readonly PageResult[]) =>
   countResults(results).map(({ outcome, word, times }) => h('span', outcomeMark(outcome, word), ` ${times}`));
 
 /** Counts the results that have the same word, worst first. */
-export const countResults = (results: readonly PageResult[]) =>
+const countResults = (results: readonly PageResult[]) =>
   Array.from(Map.groupBy(results, nameResult), ([word, same]) => ({
     outcome: same[0]!.outcome,
     word,
     times: same.length,
   })).sort((a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome));
+
+/** Also lists the outcomes that no experiment had. Watches and upgrades have other words, so only their verdicts are listed. */
+export function tallyResults(results: readonly PageResult[]): ReturnType<typeof countResults> {
+  const counted = countResults(results);
+  if (counted.some(({ outcome, word }) => word !== outcome)) return counted;
+  return outcomeOrder.map(
+    (outcome) => counted.find((each) => each.outcome === outcome) ?? { outcome, word: outcome, times: 0 },
+  );
+}
 
 export type Outage = Pick<Window, 'atMostMs' | 'atLeastMs' | 'ongoing'>;
 
