@@ -9,8 +9,11 @@ import { formatRepeatCommand } from '../../src/commands/repeat-command.ts';
 import { runAndReport } from '../../src/session/run-and-report.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
-vi.mock('../../src/session/run-and-report.ts', () => ({ runAndReport: vi.fn() }));
+vi.mock('../../src/session/run-and-report.ts', () => ({ runAndReport: vi.fn(), tryToWrite: () => true }));
 vi.mock('../../src/docker/environment.ts', () => ({ prepareEnvironment: async () => ({}) }));
+vi.mock('../../src/session/upgrade-configuration.ts', () => ({
+  checkConfiguration: async () => ({ refused: [], settings: {} }),
+}));
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-repeat-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -27,11 +30,12 @@ beforeEach(() => {
 
 async function plan(args: readonly string[]) {
   const said: string[] = [];
-  const status = await runProgram(
+  vi.mocked(runAndReport).mockClear();
+  await runProgram(
     [...args, '--out', mkdtempSync(join(folder, 'out-'))],
     terminalOf((line) => said.push(line)),
   );
-  expect(status, said.join('\n')).toBe(0);
+  expect(runAndReport, said.join('\n')).toHaveBeenCalledOnce();
   return vi.mocked(runAndReport).mock.lastCall![0];
 }
 
@@ -76,6 +80,7 @@ test.each([
     ],
   ],
   ['a file', ['run', 'kill-leader', './test/live/fixtures/quick-kill.ts', '--mode', 'kraft']],
+  ['an upgrade', ['upgrade', '--from', '3.9.2', '--to', '4.3.1', '--app', './app', ...pipeline]],
   ['clients', ['clients', '--client', 'kafkajs']],
 ])('repeats exactly one run of %s', { timeout: 60_000 }, async (_, args) => {
   const first = await plan(args);
@@ -84,7 +89,7 @@ test.each([
   const describe = ({ experiment, mode, sizes, settings, command }: typeof run) =>
     JSON.stringify({ experiment, mode, sizes, settings, command });
   expect(again.planned.map(describe)).toEqual([describe(run)]);
-  if (args[0] === 'run') expect(again.about.seed).toBe(first.about.seed);
+  if (args[0] !== 'clients') expect(again.about.seed).toBe(first.about.seed);
 });
 
 test('asks again before it breaks a cluster, and keeps the command of a watch', () => {
