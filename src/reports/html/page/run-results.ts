@@ -2,7 +2,7 @@
 
 import { guarantees } from '../../../results/guarantees.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
-import { outcomeOrder } from '../../../results/outcomes.ts';
+import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
 import { formatBound, formatMeasure } from '../../../text/quantity.ts';
 import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../text/words.ts';
 import { describeFirstLoss, describeServerLoad, describeTrial } from '../../describe.ts';
@@ -55,15 +55,20 @@ function factList(facts: Record<string, unknown> | null): Child {
   return items.length === 0 ? '–' : shortList(items);
 }
 
+const worstFirst = (a: { outcome: AnyOutcome }, b: { outcome: AnyOutcome }) =>
+  outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome);
+
 const number = (text: string, title = '') => h('span', { class: 'number', title }, text);
 
 export function expectationTable({ expectations, predicted, app, pipeline }: PageRun): Child[] {
-  const rows = expectations.map(({ name, measure, bound, measured, outcome }) => [
-    name,
-    number(formatBound(measure, bound), bound),
-    measured === null ? number('not measured') : number(formatMeasure(measure, measured), String(measured)),
-    outcomeMark(outcome),
-  ]);
+  const rows = expectations
+    .toSorted(worstFirst)
+    .map(({ name, measure, bound, measured, outcome }) => [
+      name,
+      number(formatBound(measure, bound), bound),
+      measured === null ? number('not measured') : number(formatMeasure(measure, measured), String(measured)),
+      outcomeMark(outcome),
+    ]);
   return [
     rows.length === 0
       ? aside('The experiment has no expectations.')
@@ -83,9 +88,7 @@ export function expectationTable({ expectations, predicted, app, pipeline }: Pag
 /** The worst first, with their witnesses below the table. */
 export function guaranteeTable(run: PageRun): Child[] {
   const expectedFindings = listExpectedFindings(run);
-  const sorted = run.verdicts.toSorted(
-    (a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome),
-  );
+  const sorted = run.verdicts.toSorted(worstFirst);
   const rows = sorted.map(({ name, count, outcome }) => [
     name,
     number(findingText(count)),

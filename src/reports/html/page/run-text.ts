@@ -113,8 +113,12 @@ export function nameOrigin({ faults, change }: PageRun): string {
 /** "12.345 s", for a moment in ms since the run began. */
 export const timeText = (run: PageRun, ms: number): string => `${((ms - originMs(run)) / 1000).toFixed(3)} s`;
 
-/** "kill broker-3". */
-export const faultText = (fault: PageRun['faults'][number]) => `${fault.kind} ${nameTargets(fault)}`.trim();
+/** "kill broker-3". Which request a fault hit says more than its links. */
+export function faultText(fault: PageRun['faults'][number]): string {
+  return fault.kind === 'request'
+    ? String(fault.evidence.request)
+    : `${fault.kind} ${nameTargets(fault)}`.trim();
+}
 
 const maxItems = 7;
 

@@ -168,7 +168,10 @@ function ownChart(run: PageRun, timeline: Timeline, bands: Bands): Chart | null 
   return {
     name: 'own',
     title: pipeline === null ? 'Your application' : `Pipeline${app === null ? '' : ' and application'}`,
-    note: [stateKey(key), pipeline !== null && '– affected inputs are marked at the time they were sent'],
+    note: [
+      stateKey(key),
+      pipeline !== null && '(Lost and duplicated inputs are marked at the time they were sent.)',
+    ],
     ...stackRows([faultRow(run, bands), ...rows]),
   };
 }
