@@ -18,12 +18,14 @@ const open = pages(async () => {
   };
   const [app, pipeline] = [await play(appScene), await play(pipelineScene)];
   const render = (...results: Result[]) => reportHtml(literalResults(results));
-  const { pipeline: _, ...oldTimeline } = pipeline.timeline!;
+  const { pipeline: overTime, ...oldTimeline } = pipeline.timeline!;
+  const early = { ...overTime!, duplicated: [{ fromMs: 1_000, toMs: 3_000, count: 20 }] };
   const lateIsr = { ...app.run!, recovery: { ...app.run!.recovery, fullIsrMs: 26_000 } };
   return {
     app: render(app),
     pipeline: render(pipeline),
     'old-pipeline': render({ ...pipeline, timeline: oldTimeline }),
+    'early-duplicates': render({ ...pipeline, timeline: { ...pipeline.timeline!, pipeline: early } }),
     'two-modes': render(pipeline, { ...pipeline, index: 1, mode: 'zk' }),
     'no-go': render(watchResult(app, 'no-go')),
     'late-isr': render({ ...app, run: lateIsr }),
@@ -77,6 +79,11 @@ describe('the timeline', () => {
 
   it('marks the lost inputs of older results, too', () =>
     open('old-pipeline', {}, async (page) => expect(await readOwnChart(page, 2)).toBe('40 lost')));
+
+  it('starts early enough for inputs that were sent during the warm-up', () =>
+    open('early-duplicates', {}, async (page) =>
+      expect(await readOwnChart(page, -10)).toContain('20 duplicated'),
+    ));
 
   it('has every outage of the application', () =>
     open('app', {}, async (page) => {

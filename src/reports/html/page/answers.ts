@@ -12,23 +12,28 @@ interface Answer {
   isHarmed: boolean;
 }
 
-type Own = Pick<PageRun, 'app' | 'pipeline'>;
+type Own = Pick<PageRun, 'app' | 'pipeline' | 'faults'>;
 
-export function listAnswers({ app, pipeline }: Own): Answer[] {
+export function listAnswers({ app, pipeline, faults }: Own): Answer[] {
   return [
     ...(pipeline === null ? [] : [{ subject: 'Pipeline', ...answerPipeline(pipeline) }]),
-    ...(app === null ? [] : [{ subject: 'Your application', ...answerApp(app) }]),
+    ...(app === null ? [] : [{ subject: 'Your application', ...answerApp(app, faults[0]?.injectedAtMs) }]),
   ];
 }
 
-function answerApp(app: NonNullable<Own['app']>): Omit<Answer, 'subject'> {
+/** An outage starts at the last success, which is a little before the fault that caused it. */
+const leadMs = 2_000;
+
+function answerApp(app: NonNullable<Own['app']>, faultAtMs = 0): Omit<Answer, 'subject'> {
   const { longestMs, unavailableMs, partitions } = app;
   if (longestMs === null) return { text: 'not measured', isHarmed: false };
   if (longestMs === 0) return { text: 'no outage', isHarmed: false };
-  const { length } = partitions.flatMap(({ windows }) => windows);
+  const outages = partitions.flatMap(({ windows }) => windows);
+  const { length } = outages;
   const total = `${isOngoing(app) ? 'at least ' : ''}${formatDuration(unavailableMs ?? longestMs)}`;
   const notes = [
     length > 1 && `The longest of ${length} outages lasted ${formatDuration(longestMs)}.`,
+    outages.some(({ fromMs }) => fromMs < faultAtMs - leadMs) && 'It already had an outage before the fault.',
     isOngoing(app) && 'It had not recovered when the run ended.',
   ];
   return {
@@ -66,9 +71,13 @@ function answerPipeline(pipeline: NonNullable<Own['pipeline']>): Omit<Answer, 's
     problems === null
       ? `${pluralize(inputs, 'input')} processed exactly once`
       : `your check accepted the output of ${pluralize(inputs, 'input')}`;
+  const allowed =
+    duplicated > 0 && pipeline.expect === 'at-least-once'
+      ? 'At-least-once processing allows duplicates. '
+      : '';
   return {
     text: findings.join(', ') || intact,
-    note: `The longest pause in its output was ${formatDuration(pipeline.silenceMs)}.`,
+    note: `${allowed}The longest pause in the output was ${formatDuration(pipeline.silenceMs)}.`,
     isHarmed: findings.length > 0,
   };
 }

@@ -77,7 +77,7 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
     { class: `entry ${outcomeClass(outcome)}${isRetried ? ' earlier' : ''}`, href: runAddress(result) },
     ...answerLines(run),
     resultMark(result),
-    run === undefined ? h('span', '–') : outageCell(outageText(outage), lowerBoundText(outage)),
+    run === undefined ? h('span', '–') : outageCell(outageText(outage), lowerBoundText(outage), run),
     outageBar(outage, scaleMs, run?.predicted?.atMostMs),
     ...entryText(reasons, details, isRepeat ? undefined : changeOf(data, result)),
   );
@@ -99,7 +99,7 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
     { class: `entry ${outcomeClass(worst.outcome)}` },
     ...answerLines(worst.run, ` in repeat ${worst.n}`),
     h('span', { class: 'outcomes' }, outcomeTotals(results)),
-    parts === undefined ? h('span', '–') : outageCell(parts.median, parts.around),
+    parts === undefined ? h('span', '–') : outageCell(parts.median, parts.around, runs[0]!),
     spreadBar(spread, scaleMs, runs[0]?.predicted?.atMostMs),
     ...entryText(
       worst.reasons,
@@ -115,10 +115,11 @@ function answerLines(run: PageRun | undefined, which = ''): HTMLElement[] {
   );
 }
 
-function outageCell(length: string, details: string | undefined): HTMLElement {
+function outageCell(length: string, details: string | undefined, run: PageRun): HTMLElement {
   return h(
     'span',
     { class: 'outage', title: outageLabel('writes') },
+    listAnswers(run).length > 0 && 'probe: ',
     h('b', length),
     ' ',
     details !== undefined && h('small', `(${details})`),
@@ -155,7 +156,10 @@ function runDetails(runs: readonly PageRun[]): string[] {
   });
   const broken = runs.filter(({ faults }) => faults.length > 0);
   const fullIsr = computeSpread(broken.map((run) => getRecoveryTime(run, 'fullIsrMs')));
-  return [...outages, ...(fullIsr === undefined ? [] : [`full ISR after ${text(fullIsr)}`])];
+  return [
+    ...outages,
+    ...(fullIsr === undefined || fullIsr.to.ms === 0 ? [] : [`full ISR after ${text(fullIsr)}`]),
+  ];
 }
 
 /** Solid up to the lower bound, pale up to the upper bound, with a line at the predicted end. */

@@ -6,7 +6,9 @@ import { h, table } from './dom.ts';
 
 export function delayBreakdown(delay: Delay): HTMLElement {
   const { client, parts, conclusion } = divideDelay(delay);
-  const totalMs = parts.reduce((sum, { ms }) => sum + ms, 0);
+  // Very short parts are left out, so their sum can differ from the outage in the timeline.
+  const totalMs =
+    delay.toMs === null ? parts.reduce((sum, { ms }) => sum + ms, 0) : delay.toMs - delay.fromMs;
   const kindOf = (isOfClient: boolean) => (isOfClient ? 'of-client' : 'of-kafka');
   const rows = parts.map(({ ms, text, isOfClient }) => [
     formatDuration(ms),

@@ -47,11 +47,18 @@ interface Frame {
   scales: Scales;
 }
 
-/** From the earliest steady phase to the latest end. */
+/** The start of the steady phase, or earlier: a fault can also affect inputs that were sent during the warm-up. */
+function findStartMs(run: PageRun, timeline: Timeline): number {
+  const { missing = [], malformed = [], duplicated = [] } = timeline.pipeline ?? {};
+  const marks = [...missing, ...malformed, ...duplicated, run.pipeline?.lostSent ?? []].flat();
+  return Math.min(steadyMs(timeline), ...marks.map(({ fromMs }) => fromMs));
+}
+
+/** From the earliest start to the latest end. */
 export function frameOf(drawn: readonly DrawnRun[]): Frame {
   return {
     span: {
-      fromMs: Math.min(...drawn.map(({ run, timeline }) => steadyMs(timeline) - originMs(run))),
+      fromMs: Math.min(...drawn.map(({ run, timeline }) => findStartMs(run, timeline) - originMs(run))),
       toMs: Math.max(...drawn.map(({ run, timeline }) => timeline.durationMs - originMs(run))),
     },
     scales: scalesOf(drawn.map(({ timeline }) => timeline)),
