@@ -32,6 +32,7 @@ import {
 } from './tables.ts';
 import { describeTime } from './time-spent.ts';
 import { sweepMarkdown } from './tradeoff-text.ts';
+import { findOnlyVerdict, findVerdictWord, nameResult } from './verdict-word.ts';
 import { listWorsened } from './worsened.ts';
 
 const signs = { passed: '✅', failed: '❌', inconclusive: '❔', 'not run': '⏹️' } as const;
@@ -46,7 +47,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const reasons = explainProblems(sortWorstFirst(results));
   const sweep = sweepMarkdown(suite);
   const parts = [
-    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${formatOutcomeCounts(results)}`,
+    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${findOnlyVerdict(results) ?? formatOutcomeCounts(results)}`,
     `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
     ...(retries === 0
       ? []
@@ -134,7 +135,7 @@ function runsTable(repeats: readonly Result[][]): string {
       formatTotal(runs, 'lost'),
     ];
     return [
-      `${signs[first.outcome]} ${formatOutcomes(results)}`,
+      `${signs[first.outcome]} ${(results.length === 1 && findVerdictWord(first)) || formatOutcomes(results)}`,
       nameExperiment(first),
       nameCluster(first),
       ...(runs.length === 0 ? numbers.map(() => '–') : numbers),
@@ -157,7 +158,7 @@ function explainProblems(results: readonly Result[]): string[] {
   const notPassed = results.filter(({ outcome }) => outcome !== 'passed');
   if (notPassed.length === 0) return [];
   const lines = notPassed.map((result) => {
-    const outcome = isFinalAttempt(result, results) ? result.outcome : `${result.outcome}, retried`;
+    const outcome = isFinalAttempt(result, results) ? nameResult(result) : `${nameResult(result)}, retried`;
     const run = `${result.experiment} ${nameVariant(result)}`;
     const reason = escapeMarkdown(explainOutcome(result) || 'unknown reason');
     return `- **${escapeMarkdown(run)}** ${outcome}: ${reason}`;

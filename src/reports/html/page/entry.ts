@@ -18,6 +18,7 @@ import {
 import { getServiceAvailability, listServices } from '../../../results/services.ts';
 import { listExpectedFindings } from '../../run-summary.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
+import { listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
 import { type Child, h } from './dom.ts';
 import {
@@ -27,8 +28,8 @@ import {
   outageOf,
   outageText,
   outcomeClass,
-  outcomeMark,
   outcomeTotals,
+  resultMark,
   runAddress,
   safetyText,
 } from './run-text.ts';
@@ -74,8 +75,9 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
   return h(
     'a',
     { class: `entry ${outcomeClass(outcome)}${isRetried ? ' earlier' : ''}`, href: runAddress(result) },
-    outcomeMark(outcome),
-    run === undefined ? h('span', '–') : outageCell(outageText(outage), lowerBoundText(outage)),
+    ...answerLines(run),
+    resultMark(result),
+    run === undefined ? h('span', '–') : outageCell(outageText(outage), lowerBoundText(outage), run),
     outageBar(outage, scaleMs, run?.predicted?.atMostMs),
     ...entryText(reasons, details, isRepeat ? undefined : changeOf(data, result)),
   );
@@ -95,8 +97,9 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
   return h(
     'span',
     { class: `entry ${outcomeClass(worst.outcome)}` },
+    ...answerLines(worst.run, ` in repeat ${worst.n}`),
     h('span', { class: 'outcomes' }, outcomeTotals(results)),
-    parts === undefined ? h('span', '–') : outageCell(parts.median, parts.around),
+    parts === undefined ? h('span', '–') : outageCell(parts.median, parts.around, runs[0]!),
     spreadBar(spread, scaleMs, runs[0]?.predicted?.atMostMs),
     ...entryText(
       worst.reasons,
@@ -106,10 +109,17 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
   );
 }
 
-function outageCell(length: string, details: string | undefined): HTMLElement {
+function answerLines(run: PageRun | undefined, which = ''): HTMLElement[] {
+  return (run === undefined ? [] : listAnswers(run)).map(({ subject, text }) =>
+    h('span', { class: 'answer' }, `${subject}${which}: ${text}`),
+  );
+}
+
+function outageCell(length: string, details: string | undefined, run: PageRun): HTMLElement {
   return h(
     'span',
     { class: 'outage', title: outageLabel('writes') },
+    listAnswers(run).length > 0 && 'probe: ',
     h('b', length),
     ' ',
     details !== undefined && h('small', `(${details})`),
@@ -146,7 +156,10 @@ function runDetails(runs: readonly PageRun[]): string[] {
   });
   const broken = runs.filter(({ faults }) => faults.length > 0);
   const fullIsr = computeSpread(broken.map((run) => getRecoveryTime(run, 'fullIsrMs')));
-  return [...outages, ...(fullIsr === undefined ? [] : [`full ISR after ${text(fullIsr)}`])];
+  return [
+    ...outages,
+    ...(fullIsr === undefined || fullIsr.to.ms === 0 ? [] : [`full ISR after ${text(fullIsr)}`]),
+  ];
 }
 
 /** Solid up to the lower bound, pale up to the upper bound, with a line at the predicted end. */

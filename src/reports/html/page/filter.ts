@@ -1,11 +1,10 @@
 /** What the overview shows. It lives in the address, so that a link, a reload and the back button show the same. */
 
 import { modes } from '../../../cluster/mode.ts';
-import { outcomeOrder } from '../../../results/outcomes.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf } from './changes.ts';
 import { h } from './dom.ts';
-import { outcomeMark } from './run-text.ts';
+import { outcomeMark, tallyResults } from './run-text.ts';
 
 /** `text`, `subject`, `changed` and `sort`, and `hide` for each hidden outcome and mode. */
 let view = new URLSearchParams();
@@ -94,6 +93,7 @@ export function filterBar(data: PageData, onChange: () => void): HTMLElement {
     });
   const group = (title: string, boxes: HTMLElement[]) =>
     h('fieldset', h('legend', { class: 'unseen' }, title), ...boxes);
+  const wordsByOutcome = Map.groupBy(tallyResults(data.results), ({ outcome }) => outcome);
   const present = modes.filter((mode) => data.results.some((result) => result.mode === mode));
   return h(
     'form',
@@ -101,7 +101,9 @@ export function filterBar(data: PageData, onChange: () => void): HTMLElement {
     search,
     group(
       'outcomes',
-      outcomeOrder.map((outcome) => visibility(outcome, outcomeMark(outcome))),
+      Array.from(wordsByOutcome, ([outcome, same]) =>
+        visibility(outcome, outcomeMark(outcome, same.map(({ word }) => word).join(' or '))),
+      ),
     ),
     present.length > 1 &&
       group(
@@ -121,8 +123,8 @@ function subjectSelect({ results }: PageData, onChange: () => void): HTMLElement
   if (subjects.length < 2) return null;
   const select = h(
     'select',
-    { 'aria-label': 'subject', id: 'subject' },
-    h('option', { value: '' }, 'all subjects'),
+    { 'aria-label': 'category', id: 'subject' },
+    h('option', { value: '' }, 'all categories'),
     ...subjects.map((subject) => h('option', { value: subject }, subject)),
   );
   select.value = view.get('subject') ?? '';
