@@ -1,0 +1,295 @@
+import './staged-run.ts';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { startObservers } from '../../src/workloads/observers/index.ts';
+import { everybody, fail, type Stage, stageRun } from './staged-run.ts';
+
+function stageEverybody() {
+  const stage = stageRun({ workload: everybody });
+  stage.addAbilities();
+  return stage;
+}
+
+function expectCleanedUp({ running, world, trace }: Stage) {
+  expect(running).toEqual([]);
+  expect(Object.values(world.state.nodes).filter(({ paused }) => paused)).toEqual([]);
+  if (trace.includes('create the topic')) expect(trace.at(-1)).toBe('stop cluster');
+}
+
+const linesFrom = ({ trace }: Stage, first: string) => trace.slice(trace.indexOf(first));
+const listTroubles = ({ events }: Stage) => events.filter((event) => event.kind === 'trouble');
+
+describe('a run', () => {
+  test('takes its steps in order', async () => {
+    const stage = stageEverybody();
+    await stage.run();
+    expect(stage.trace).toEqual([
+      'start cluster',
+      // 2
+      'create the topic',
+      'find the coordinator',
+      'stop admin',
+      'read min.insync.replicas',
+      // 3
+      'start observers',
+      // 4
+      'phase: warm-up',
+      'progress: warming up',
+      'progress: starting the pipeline',
+      'start pipeline',
+      'find the coordinator',
+      'start Prometheus',
+      'start consumer',
+      'start probe',
+      'start reader',
+      'move the leader',
+      'note: moved the leadership of partition 0 from broker-1, which is also the group coordinator, to broker-2',
+      'start platformatic-0',
+      'start platformatic group',
+      'start zone-a',
+      'start zone-a-reader',
+      'start transactions',
+      'start admin probe',
+      'start new clients',
+      'start app',
+      // 5
+      'look for other clusters',
+      'begin the history',
+      'progress: probing each partition every 200 ms',
+      'phase: steady',
+      // 6
+      'phase: fault',
+      'pause broker-2',
+      'fault-injected',
+      // 7
+      'phase: healing',
+      'progress: healing the faults',
+      'unpause broker-2',
+      'fault-healed',
+      'healed',
+      'phase: recovery',
+      'progress: measuring after the recovery',
+      // 8
+      'look for other clusters',
+      'read the alerts',
+      'phase: catch-up',
+      'stop platformatic-0',
+      'stop transactions',
+      'stop admin probe',
+      'stop new clients',
+      'stop app',
+      'stop probe',
+      'stop reader',
+      'stop zone-a',
+      'stop zone-a-reader',
+      'progress: waiting until the pipeline has caught up',
+      'finish the pipeline',
+      'find the end offsets',
+      'phase: final-read',
+      'progress: reading all records',
+      'stop consumer',
+      'stop platformatic group',
+      'read the leaders',
+      'read the replicas',
+      'phase: end',
+      // 9
+      'finish the history',
+      'stop exporter',
+      'stop pipeline',
+      'stop observers',
+      'stop journal',
+      'stop admin',
+      'stop helper watch',
+      'stop cluster',
+    ]);
+    expectCleanedUp(stage);
+  });
+
+  test('writes its results, and gives back a healthy cluster', async () => {
+    const stage = stageRun();
+    const run = await stage.run();
+    expect(run).toMatchObject({ faults: [{ kind: 'pause' }], workload: { minIsr: 2 } });
+    expect(run.verdicts[0]).toMatchObject({ name: 'no-lost-writes', outcome: 'passed' });
+    expect(readdirSync(stage.plan.folder).sort()).toEqual([
+      'compose.yaml',
+      'history.ndjson.gz',
+      'run.json',
+      'timeline.json',
+    ]);
+    expect(stage.release).toHaveBeenCalledExactlyOnceWith({ keep: undefined, isHealthy: true });
+    const shown = vi.mocked(stage.watcher.happened).mock.calls.map(([{ kind }]) => kind);
+    expect(shown).toEqual(['note', 'fault-injected', 'fault-healed', 'healed']);
+  });
+
+  test('measures as long as the experiment says, before and after the faults', async () => {
+    const stage = stageRun();
+    await stage.run();
+    expect(stage.between('start probe', 'phase: steady')).toBeGreaterThanOrEqual(1_000);
+    expect(stage.between('phase: steady', 'phase: fault')).toBe(500);
+    expect(stage.between('phase: recovery', 'phase: catch-up')).toBe(700);
+  });
+
+  test('shows the partitions until the load stops', async () => {
+    const stage = stageRun({ catchUpAtMostMs: 2_000 });
+    stage.state.hasCaughtUp = false;
+    let shown = 0;
+    stage.at('phase: catch-up', () => (shown = stage.state.shown));
+    await stage.run();
+    expect(shown).toBeGreaterThan(0);
+    expect(stage.state.shown).toBe(shown);
+  });
+
+  test('waits for the consumer groups before the final read', async () => {
+    const stage = stageRun();
+    stage.state.hasCaughtUp = false;
+    stage.at('find the end offsets', () => setTimeout(() => (stage.state.hasCaughtUp = true), 2_990));
+    await stage.run();
+    expect(stage.between('find the end offsets', 'phase: final-read')).toBe(3_000);
+  });
+
+  test('has no healing phase if no fault is left', async () => {
+    const stage = stageRun({ method: [] });
+    await stage.run();
+    expect(linesFrom(stage, 'phase: steady').slice(1, 3)).toEqual(['healed', 'phase: recovery']);
+  });
+
+  test('does not read a cluster that has not recovered, and does not offer it to the next run', async () => {
+    const stage = stageRun();
+    stage.at('fault-healed', () => stage.world.end('broker-3', 1));
+    await stage.run();
+    expect(listTroubles(stage)).toMatchObject([{ task: 'recovery' }]);
+    expect(stage.trace).not.toContain('phase: final-read');
+    expect(stage.release).toHaveBeenCalledWith({ keep: undefined, isHealthy: false });
+    expectCleanedUp(stage);
+  });
+
+  test('notes a cluster that was started beside it', async () => {
+    const stage = stageRun();
+    stage.at('phase: fault', () => stage.state.neighbours.push('other'));
+    await stage.run();
+    expect(stage.events.filter((event) => 'disturbs' in event)).toMatchObject([{ kind: 'note' }]);
+  });
+
+  test('keeps its results if the clean-up fails', async () => {
+    const stage = stageRun();
+    stage.at('stop observers', fail);
+    await stage.run();
+    expect(stage.trace.slice(-2)).toEqual(['stop cluster', 'say: broken on purpose']);
+  });
+
+  test('keeps the cluster on request, but not after an interruption', async () => {
+    const stage = stageRun();
+    await stage.run({ keep: true });
+    expect(stage.release).toHaveBeenLastCalledWith({ keep: true, isHealthy: true });
+    stage.at('phase: steady', () => stage.interruption.abort());
+    await expect(stage.run({ keep: true })).rejects.toThrow();
+    expect(stage.release).toHaveBeenLastCalledWith({ keep: false, isHealthy: false });
+  });
+
+  test('refuses a wrong client setting before anything boots', async () => {
+    const stage = stageRun();
+    await expect(stage.run({ settings: { consumer: { nonsense: '1' } } })).rejects.toThrow('nonsense');
+    expect(stage.trace).toEqual([]);
+  });
+});
+
+describe('everything is cleaned up', () => {
+  test.each([
+    'create the topic',
+    'start observers',
+    'start pipeline',
+    'start probe',
+    'start app',
+    'phase: steady',
+    'pause broker-2',
+    'fault-injected',
+    'phase: healing',
+    'phase: recovery',
+    'phase: catch-up',
+    'find the end offsets',
+    'read the leaders',
+  ])('after an interruption at "%s"', async (line) => {
+    const stage = stageEverybody();
+    stage.at(line, () => stage.interruption.abort());
+    await expect(stage.run()).rejects.toMatchObject({ name: 'AbortError' });
+    expectCleanedUp(stage);
+    expect(existsSync(join(stage.plan.folder, 'run.json'))).toBe(false);
+  });
+
+  test.each([
+    'start cluster',
+    'create the topic',
+    'read min.insync.replicas',
+    'start observers',
+    'start pipeline',
+    'start Prometheus',
+    'start consumer',
+    'start probe',
+    'start reader',
+    'move the leader',
+    'start platformatic-0',
+    'start platformatic group',
+    'start zone-a-reader',
+    'start transactions',
+    'start admin probe',
+    'start new clients',
+    'start app',
+    'begin the history',
+    'phase: healing',
+    'phase: recovery',
+    'stop app',
+    'find the end offsets',
+    'read the replicas',
+    'finish the history',
+  ])('after an error at "%s"', async (line) => {
+    const stage = stageEverybody();
+    stage.at(line, fail);
+    await expect(stage.run()).rejects.toThrow();
+    expect(stage.trace).toContain(line);
+    expectCleanedUp(stage);
+  });
+
+  test('in reverse order: first the faults, last the cluster', async () => {
+    const stage = stageEverybody();
+    stage.at('fault-injected', () => stage.interruption.abort());
+    await expect(stage.run()).rejects.toThrow();
+    expect(linesFrom(stage, 'fault-injected').slice(1)).toEqual([
+      'unpause broker-2',
+      ...[
+        ...['app', 'new clients', 'admin probe', 'transactions', 'zone-a-reader', 'zone-a'],
+        ...['platformatic group', 'platformatic-0', 'reader', 'probe', 'consumer', 'exporter', 'pipeline'],
+        ...['observers', 'journal', 'admin', 'helper watch', 'cluster'],
+      ].map((name) => `stop ${name}`),
+    ]);
+  });
+});
+
+describe('a disturbed run reports trouble, and keeps what it has measured', () => {
+  test('when a helper dies; its faults are not undone, because that needs the helper', async () => {
+    const stage = stageRun();
+    stage.at('fault-injected', () => stage.helpers.fail('Toxiproxy died'));
+    expect((await stage.run()).harness.troubles).toHaveLength(1);
+    expect(linesFrom(stage, 'fault-injected').slice(1, 4)).toEqual([
+      expect.stringMatching(/^progress: Toxiproxy died/),
+      expect.stringMatching(/^trouble: Toxiproxy died/),
+      'phase: end',
+    ]);
+    expect(stage.trace).not.toContain('unpause broker-2');
+    expect(stage.running).toEqual([]);
+  });
+
+  test('when somebody else kills a node', async () => {
+    const stage = stageRun();
+    stage.at('fault-injected', () => {
+      const [, , , clock, record] = vi.mocked(startObservers).mock.lastCall!;
+      const exit = { kind: 'process', node: 'broker-3', running: false, exitCode: 137 } as const;
+      record({ type: 'event', timeNs: clock.now(), ...exit });
+    });
+    expect((await stage.run()).harness.troubles).toHaveLength(1);
+    expect(listTroubles(stage)).toMatchObject([
+      { task: 'environment', what: expect.stringContaining('broker-3 was killed') },
+    ]);
+    expectCleanedUp(stage);
+  });
+});

@@ -1,0 +1,363 @@
+/**
+ * A whole run in memory, in simulated time. The loop, the probe, the faults, the history and its evaluation are real. Whatever opens a
+ * socket or starts a process is replaced, and writes a line into `trace`. Import this file first.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { onTestFinished, vi } from 'vitest';
+import type { Prometheus } from '../../src/cluster/abilities.ts';
+import type { Cluster } from '../../src/cluster/cluster.ts';
+import type { Driver } from '../../src/cluster/driver.ts';
+import { defaultSizes } from '../../src/cluster/mode.ts';
+import type { RunClock } from '../../src/history/clock.ts';
+import type { Entry, Event } from '../../src/history/entry.ts';
+import { openJournal } from '../../src/history/journal.ts';
+import { openAdmin } from '../../src/kafka/admin.ts';
+import { activeController, coordinator, reassign } from '../../src/kafka/administration.ts';
+import type { Producer } from '../../src/kafka/attempt.ts';
+import { describeConfig } from '../../src/kafka/configuration.ts';
+import { endOffsets, readAll, readReplicas } from '../../src/kafka/final-reader.ts';
+import { isCoordinated } from '../../src/kafka/group-offsets.ts';
+import { rawProducer } from '../../src/kafka/raw-producer.ts';
+import { rawReader } from '../../src/kafka/raw-reader.ts';
+import { fetchMinIsr } from '../../src/kafka/topic-limits.ts';
+import { pushExporterMetrics } from '../../src/runner/alerts/exporter-metrics.ts';
+import { readAlerts } from '../../src/runner/alerts/read-alerts.ts';
+import { readMetrics } from '../../src/runner/alerts/read-metrics.ts';
+import { type ExperimentInput, parseExperiment } from '../../src/runner/experiment.ts';
+import { type RunPlan, type RunWatcher, runExperiment } from '../../src/runner/run.ts';
+import { startAdminProbe } from '../../src/workloads/admin-probe.ts';
+import { startApp } from '../../src/workloads/app.ts';
+import { startReader, startWriter } from '../../src/workloads/application.ts';
+import { type RunningConsumer, startConsumer } from '../../src/workloads/consumer.ts';
+import { startNewClients } from '../../src/workloads/new-clients.ts';
+import { startObservers } from '../../src/workloads/observers/index.ts';
+import { startPipeline } from '../../src/workloads/pipeline/pipeline.ts';
+import { startTransactions } from '../../src/workloads/transactions.ts';
+import { SimulatedCluster, topic } from '../faults/simulated-cluster.ts';
+import { adminOf, clusterOf } from '../faults/simulated-driver.ts';
+
+vi.mock('../../src/history/journal.ts', async (importActual) => ({
+  ...(await importActual<object>()),
+  openJournal: vi.fn(),
+}));
+vi.mock('../../src/kafka/admin.ts');
+vi.mock('../../src/kafka/administration.ts');
+vi.mock('../../src/kafka/configuration.ts');
+vi.mock('../../src/kafka/final-reader.ts');
+vi.mock('../../src/kafka/group-offsets.ts');
+vi.mock('../../src/kafka/raw-producer.ts');
+vi.mock('../../src/kafka/raw-reader.ts');
+vi.mock('../../src/kafka/topic-limits.ts');
+vi.mock('../../src/runner/alerts/exporter-metrics.ts');
+vi.mock('../../src/runner/alerts/read-alerts.ts');
+vi.mock('../../src/runner/alerts/read-metrics.ts');
+vi.mock('../../src/workloads/admin-probe.ts');
+vi.mock('../../src/workloads/app.ts');
+vi.mock('../../src/workloads/application.ts');
+vi.mock('../../src/workloads/consumer.ts', { spy: true });
+vi.mock('../../src/workloads/new-clients.ts');
+vi.mock('../../src/workloads/observers/index.ts');
+vi.mock('../../src/workloads/pipeline/pipeline.ts');
+vi.mock('../../src/workloads/transactions.ts');
+
+/** Every participant that an experiment can ask for. */
+export const everybody = {
+  applications: [{ client: 'platformatic' }],
+  transactions: {},
+  administer: {},
+  newClients: {},
+  app: { health: 'http://app.invalid/' },
+  pipeline: { input: 'in', output: 'out' },
+};
+
+/** How long each client takes to start. */
+const startMs = 100;
+
+/** A hook for a step that fails. */
+export const fail = (): never => {
+  throw new Error('broken on purpose');
+};
+
+export type Stage = ReturnType<typeof stageRun>;
+
+/** By default, the experiment freezes the leader of partition 0, which is the group coordinator at first. */
+export function stageRun(input: Partial<ExperimentInput> = {}) {
+  vi.useFakeTimers({ fakeNodeBuiltins: true });
+  const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-run-'));
+  onTestFinished(() => {
+    vi.useRealTimers();
+    vi.clearAllMocks();
+    rmSync(folder, { recursive: true });
+  });
+  const script = createScript();
+  const { note, step, start } = script;
+  const world = new SimulatedCluster('kraft');
+  world.onOperation = note;
+  /** What tests change while the run goes on. `silent` has the names of clients that get no responses. */
+  const state = { silent: new Set<string>(), hasCaughtUp: true, neighbours: [] as string[], shown: 0 };
+  const events: Event[] = [];
+  replaceKafka(script, world, state.silent);
+  replaceWorkloads(script, state);
+  traceJournal(script, events);
+
+  const helpers: { fail(what: string): void } = { fail() {} };
+  const cluster: Cluster = {
+    ...clusterOf(world),
+    helpers: {
+      async watch(fail) {
+        helpers.fail = fail;
+        return { [Symbol.dispose]: script.open('helper watch') };
+      },
+    },
+  };
+  const release = vi.fn<Cluster['release']>();
+  const driver: Driver = {
+    kafkaVersion: cluster.kafkaVersion,
+    async provide() {
+      const { stop } = await start('cluster');
+      release.mockImplementation(stop);
+      return { ...cluster, release };
+    },
+    findOtherClusters: () => step('look for other clusters').then(() => state.neighbours),
+    addVersion: async () => {},
+    readClientSettings: async () => new Map(),
+    writeComposeFile: () => 'services: {}',
+  };
+  const watcher: RunWatcher = {
+    say: (line) => note(`say: ${line}`),
+    progress: (line) => note(`progress: ${line}`),
+    happened: vi.fn(),
+    show: () => void state.shown++,
+  };
+  const experiment = parseExperiment(
+    {
+      name: 'staged',
+      shows: 'The loop.',
+      topic: { partitions: 3 },
+      steadyMs: 500,
+      recoveryMs: 700,
+      healAtMostMs: 5_000,
+      method: [
+        { do: 'inject', fault: 'pause', target: { leaderOf: 0 } },
+        { do: 'wait', durationMs: 300 },
+      ],
+      expectations: [{ name: 'writes work', measure: 'produce.longestMs', atMost: 60_000 }],
+      ...input,
+      workload: { intervalMs: 200, ...input.workload },
+    },
+    'the test',
+  );
+  const plan: RunPlan = { experiment, mode: 'kraft', sizes: defaultSizes, settings: {}, seed: 1, folder };
+  const interruption = new AbortController();
+  return {
+    ...script,
+    ...{ world, state, events, helpers, cluster, driver, release, watcher, plan, interruption },
+    /** Gives the cluster a Prometheus and a zone with clients. */
+    addAbilities() {
+      cluster.zones = new Map([['a', { bootstrapServers: ['zone-a:1'] }]]);
+      cluster.prometheus = {
+        start: () => step('start Prometheus').then(() => sleep(startMs, {} as Prometheus)),
+      };
+    },
+    run: (more: Partial<RunPlan> = {}) =>
+      passTime(runExperiment(driver, { ...plan, ...more }, watcher, interruption.signal)),
+  };
+}
+
+export async function passTime<T>(work: Promise<T>): Promise<T> {
+  let isSettled = false;
+  void Promise.allSettled([work]).then(() => {
+    isSettled = true;
+  });
+  while (!isSettled) await vi.advanceTimersByTimeAsync(100);
+  return await work;
+}
+
+type Script = ReturnType<typeof createScript>;
+
+function createScript() {
+  const trace: string[] = [];
+  const times = new Map<string, number>();
+  const hooks = new Map<string, () => unknown>();
+  /** What was started and not stopped. */
+  const running: string[] = [];
+  const note = (line: string) => {
+    trace.push(line);
+    if (!times.has(line)) times.set(line, performance.now());
+    return hooks.get(line)?.();
+  };
+  const step = async (line: string) => void (await note(line));
+  const open = (name: string) => {
+    running.push(name);
+    return () => {
+      if (running.includes(name)) running.splice(running.indexOf(name), 1);
+      note(`stop ${name}`);
+    };
+  };
+  return {
+    ...{ trace, running, note, step, open },
+    async start(name: string) {
+      await step(`start ${name}`);
+      await sleep(startMs);
+      const stop = open(name);
+      return { stop: async () => stop() };
+    },
+    /** Calls `hook` when this line enters the trace. What it throws is the error of that step. */
+    at: (line: string, hook: () => unknown) => void hooks.set(line, hook),
+    /** The simulated time between two lines of the trace, in ms. */
+    between: (first: string, second: string) => times.get(second)! - times.get(first)!,
+  };
+}
+
+function replaceKafka({ step, start, open }: Script, world: SimulatedCluster, silent: Set<string>) {
+  vi.mocked(openAdmin).mockImplementation(() => {
+    const admin = adminOf(world);
+    const stop = open('admin');
+    const close = async () => stop();
+    return {
+      ...admin,
+      createTopic: () => step('create the topic'),
+      topicState: () => admin.topicState(topic),
+      close,
+      [Symbol.asyncDispose]: close,
+    };
+  });
+  vi.mocked(isCoordinated).mockImplementation(() => step('find the coordinator').then(() => true));
+  vi.mocked(describeConfig).mockResolvedValue(new Map());
+  vi.mocked(fetchMinIsr).mockImplementation(async (_, [name]) => {
+    await step('read min.insync.replicas');
+    return new Map([[name!, 2]]);
+  });
+  vi.mocked(activeController).mockResolvedValue(world.topology.nodes.find(isController)!.id);
+  vi.mocked(coordinator).mockResolvedValue(1);
+  vi.mocked(reassign).mockImplementation(async (_admin, _topic, partition, [leader]) => {
+    await step('move the leader');
+    world.setLeader(partition, leader!);
+  });
+  const log: LogRecord[] = [];
+  const connect = async ({ clientId }: { clientId: string }): Promise<Producer> => {
+    const name = clientId.replace('kafka-chaos-', '');
+    const { stop } = await start(name);
+    const send: Producer['send'] = async (partition, value) => {
+      if (silent.has(name)) return { outcome: 'fail', error: { name: 'NOT_LEADER_OR_FOLLOWER' } };
+      const offset = log.length;
+      if (name === 'probe') log.push({ partition, offset, value, leaderEpoch: 0 } as LogRecord);
+      return { outcome: 'ok', offset };
+    };
+    return { send, close: stop };
+  };
+  vi.mocked(rawProducer).mockImplementation(connect);
+  vi.mocked(rawReader).mockImplementation(connect);
+  vi.mocked(endOffsets).mockImplementation(() => step('find the end offsets').then(() => new Map()));
+  vi.mocked(readAll).mockImplementation(async (_admin, _topic, onRecord) => {
+    await step('read the leaders');
+    for (const record of log) onRecord(record);
+    return [];
+  });
+  vi.mocked(readReplicas).mockImplementation(() => step('read the replicas').then(() => []));
+}
+
+const isController = ({ roles }: { roles: readonly string[] }) => roles.includes('controller');
+
+function replaceWorkloads(
+  { note, step, start, open }: Script,
+  state: { silent: Set<string>; hasCaughtUp: boolean },
+) {
+  const startAtOnce = (name: string) => {
+    note(`start ${name}`);
+    const stop = open(name);
+    return { stop: async () => stop() };
+  };
+  const startGroup = async (name: string, clock: RunClock) => {
+    const { stop } = await start(name);
+    let stopping: Promise<void> | undefined;
+    return {
+      lastDeliveryNs: clock.now,
+      hasReached: () => state.hasCaughtUp,
+      stop: () => (stopping ??= stop()),
+    };
+  };
+  /** Records a successful operation twice per second, unless the client is silent. */
+  const startBusy = async (process: string, kind: 'produce' | 'call', clock: RunClock, record: Recorder) => {
+    const { stop } = await start(process);
+    const timer = setInterval(() => {
+      const now = clock.now();
+      const times = { scheduledNs: now, invokedNs: now, completedNs: now };
+      if (!state.silent.has(process))
+        record({ type: 'operation', kind, process, partition: 0, value: `${now}`, outcome: 'ok', ...times });
+    }, 500);
+    return {
+      stop() {
+        clearInterval(timer);
+        return stop();
+      },
+    };
+  };
+  vi.mocked(startObservers).mockImplementation(() => ({
+    [Symbol.asyncDispose]: startAtOnce('observers').stop,
+  }));
+  vi.mocked(startConsumer).mockImplementation(async (clock) => ({
+    ...(await startGroup('consumer', clock)),
+    gate: {} as RunningConsumer['gate'],
+  }));
+  vi.mocked(startWriter).mockImplementation((clock, { library, record }) =>
+    startBusy(`${library.name}-0`, 'produce', clock, record),
+  );
+  vi.mocked(startReader).mockImplementation((clock, { library }) =>
+    startGroup(`${library.name} group`, clock),
+  );
+  vi.mocked(startTransactions).mockImplementation(() => start('transactions'));
+  vi.mocked(startAdminProbe).mockImplementation(() => startAtOnce('admin probe'));
+  vi.mocked(startNewClients).mockImplementation(() => startAtOnce('new clients'));
+  vi.mocked(startApp).mockImplementation((clock, { record }) => startBusy('app', 'call', clock, record));
+  vi.mocked(startPipeline).mockImplementation(async () => ({
+    instances: [],
+    join: async () => {},
+    untilFlowing: () => step('wait for output').then(() => true),
+    finish: () => step('finish the pipeline'),
+    [Symbol.asyncDispose]: (await start('pipeline')).stop,
+  }));
+  vi.mocked(pushExporterMetrics).mockImplementation(async (_prometheus, _consumption, signal) =>
+    signal.addEventListener('abort', open('exporter')),
+  );
+  vi.mocked(readAlerts).mockImplementation(() => step('read the alerts').then(() => []) as never);
+  vi.mocked(readMetrics).mockResolvedValue([] as never);
+}
+
+type LogRecord = Parameters<Parameters<typeof readAll>[2]>[0];
+type Recorder = (entry: Entry) => void;
+
+const { openJournal: openRealJournal } = await vi.importActual<{ openJournal: typeof openJournal }>(
+  '../../src/history/journal.ts',
+);
+
+function traceJournal({ note, open }: Script, events: Event[]) {
+  vi.mocked(openJournal).mockImplementation((path) => {
+    const journal = openRealJournal(path);
+    const stop = open('journal');
+    return {
+      begin(about) {
+        note('begin the history');
+        journal.begin(about);
+      },
+      append(entry) {
+        journal.append(entry);
+        if (entry.type !== 'event') return;
+        events.push(entry);
+        const detail = 'name' in entry ? entry.name : 'what' in entry && entry.what;
+        note(detail ? `${entry.kind}: ${detail}` : entry.kind);
+      },
+      finish() {
+        note('finish the history');
+        return journal.finish();
+      },
+      close() {
+        journal.close();
+        stop();
+      },
+    };
+  });
+}
