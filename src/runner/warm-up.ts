@@ -12,6 +12,7 @@ import type { RunClock } from '../history/clock.ts';
 import type { RunningConsumer } from '../workloads/consumer.ts';
 import type { Probe } from '../workloads/probe.ts';
 import { isRecent } from './conditions.ts';
+import type { Scene } from './loop/scene.ts';
 
 /** The shortest interval that the probe uses by itself. */
 const shortestIntervalMs = 20;
@@ -41,6 +42,20 @@ interface WarmUp {
   isFixed: boolean;
   /** When the last leadership was moved. Writes may pause because of that, but only a moment later. */
   movedAtNs?: number | undefined;
+}
+
+/**
+ * @returns the interval of the probe for the rest of the run, in ms
+ * @throws EnvironmentError if a cluster that others use is already slow
+ */
+export async function warmUpRun(
+  { experiment, cluster, clock, signal }: Scene,
+  load: Pick<WarmUp, 'probe' | 'consumer' | 'movedAtNs'>,
+): Promise<number> {
+  const isFixed = experiment.workload.intervalMs !== undefined;
+  const isWarm = await warmUp({ ...load, clock, atMostMs: experiment.warmUpAtMostMs, isFixed }, signal);
+  if (cluster.watched !== undefined) requireFastWrites(load.probe, isWarm);
+  return load.probe.intervalMs();
 }
 
 /**

@@ -50,6 +50,9 @@ const maxProbedPartitions = 30;
 export const countProbedPartitions = (partitions: number, topology?: Topology): number =>
   Math.min(partitions, Math.max(maxProbedPartitions, topology ? findNodes(topology, 'broker').length : 0));
 
+/** Of the producer that `transactions` starts. It also identifies the transaction coordinator. */
+export const transactionalId = 'kafka-chaos';
+
 export const workloadSchema = z.strictObject({
   /**
    * How often the probe sends to each partition. By default, the warm-up finds the shortest interval (at

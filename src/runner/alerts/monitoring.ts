@@ -1,39 +1,38 @@
-/** Prometheus during a run: its metrics of clients, and what it knows at the end. */
+/** Prometheus as a participant of a run: it gets the metrics of kafka_exporter, and reports its alerts and metrics at the end. */
 
 import { allSettledOrThrow } from '../../base/promises.ts';
-import type { Say } from '../../base/say.ts';
-import type { Prometheus, PrometheusServer } from '../../cluster/abilities.ts';
-import type { Emit, RunClock } from '../../history/clock.ts';
+import type { Prometheus } from '../../cluster/abilities.ts';
 import type { EventBody } from '../../history/entry.ts';
-import { type Consumption, pushExporterMetrics } from './exporter-metrics.ts';
+import type { Scene } from '../loop/scene.ts';
+import type { ParticipantKind } from '../participants/participant.ts';
+import { pushExporterMetrics } from './exporter-metrics.ts';
 import { readAlerts } from './read-alerts.ts';
 import { readMetrics } from './read-metrics.ts';
 
-/** Starts Prometheus, and gives it the metrics of kafka_exporter until it is disposed. */
-export async function startMonitoring(
-  server: PrometheusServer,
-  consumption: Consumption,
-): Promise<Prometheus & Disposable> {
-  const prometheus = await server.start();
-  const end = new AbortController();
-  // Nobody waits for its end: requests to a broken cluster take long, and their errors are ignored.
-  void pushExporterMetrics(prometheus, consumption, end.signal);
-  return { ...prometheus, [Symbol.dispose]: () => end.abort() };
-}
+export const monitoring: ParticipantKind = {
+  starts: 'beside-probe',
+  async start(scene, join) {
+    const { cluster, admin, topic, group } = scene;
+    if (cluster.prometheus === undefined) return;
+    const prometheus = await cluster.prometheus.start();
+    const end = new AbortController();
+    // Nobody waits for its end: requests to a broken cluster take long, and their errors are ignored.
+    void pushExporterMetrics(prometheus, { admin, topic, group }, end.signal);
+    join({
+      collect: () => recordAlerts(prometheus, scene),
+      [Symbol.asyncDispose]: async () => end.abort(),
+    });
+  },
+};
 
-/** Records alerts and metrics. Without an answer of Prometheus, the run keeps its other results. */
-export async function recordMonitoring(
-  prometheus: Prometheus,
-  clock: RunClock,
-  emit: Emit,
-  say: Say,
-): Promise<void> {
+/** Records alerts and metrics. If Prometheus does not respond, the run keeps its other results. */
+async function recordAlerts(prometheus: Prometheus, { clock, emitQuietly, report }: Scene): Promise<void> {
   const events = await allSettledOrThrow([readAlerts(prometheus, clock), readMetrics(prometheus, clock)])
     .then((found): EventBody[] => found.flat())
     .catch(({ message }: Error): EventBody[] => {
       const what = `the alerts could not be checked, because Prometheus does not respond: ${message}`;
-      say(what);
+      report.say(what);
       return [{ kind: 'note', what }];
     });
-  for (const event of events) emit(event);
+  for (const event of events) emitQuietly(event);
 }

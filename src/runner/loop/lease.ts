@@ -1,0 +1,50 @@
+/** The cluster for the time of one run, and the signal that ends the run early. */
+import { writeClientFiles } from '../../access/client-files.ts';
+import type { ClusterRequest, Driver, Report } from '../../cluster/driver.ts';
+import { watchHelpers } from '../helper-watch.ts';
+import { watchKills } from '../kill-watch.ts';
+import { letsOthersEndNodes } from '../method.ts';
+import type { RunPlan } from './plan.ts';
+
+/** Disposing the lease gives the cluster back to its driver. */
+export async function leaseCluster(
+  driver: Driver,
+  request: ClusterRequest,
+  plan: RunPlan,
+  report: Report,
+  interruption: AbortSignal,
+) {
+  const { experiment, folder, change } = plan;
+  await using cleanUp = new AsyncDisposableStack();
+  const provided = await driver.provide(request, report, interruption);
+  const kills = watchKills(provided, { areExpected: letsOthersEndNodes(experiment.method) });
+  const { cluster } = kills;
+  let isHealthy = false;
+  cleanUp.defer(async () => {
+    const keep = plan.keep && !interruption.aborted;
+    await cluster.release({ keep, isHealthy });
+    const login = keep ? writeClientFiles(cluster.clientAccess, cluster.id).properties : null;
+    if (login !== null) report.say(`the credentials for the cluster are in ${login}`);
+  });
+  const helpers = cleanUp.use(await watchHelpers(cluster, folder));
+  const disturbed = AbortSignal.any([helpers.failed, kills.noticed, ...(change ? [change.cutShort] : [])]);
+  // At once: collecting the numbers and removing the cluster can take ten seconds.
+  disturbed.addEventListener('abort', () => report.progress(disturbed.reason.message));
+
+  const resources = cleanUp.move();
+  return {
+    cluster,
+    /** Aborts when something other than an interruption ends the run. The run keeps its results then. */
+    disturbed,
+    /** Aborts after an interruption or a disturbance. */
+    signal: AbortSignal.any([interruption, disturbed]),
+    /** Needs every entry of the history, to find nodes that somebody else has killed. */
+    notice: kills.notice,
+    canUndoFaults: () => !helpers.failed.aborted,
+    /** Lets the driver give the cluster to the next run. */
+    markHealthy() {
+      isHealthy = true;
+    },
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
+  };
+}

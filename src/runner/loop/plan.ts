@@ -1,0 +1,30 @@
+/** What the loop gets from its caller. */
+import type { Report } from '../../cluster/driver.ts';
+import type { Mode, Sizes } from '../../cluster/mode.ts';
+import type { Settings } from '../../cluster/settings.ts';
+import type { Event } from '../../history/entry.ts';
+import type { PartitionStatus } from '../../workloads/probe.ts';
+import type { Change } from '../change.ts';
+import type { Experiment } from '../experiment.ts';
+
+export interface RunPlan {
+  experiment: Experiment;
+  mode: Mode;
+  sizes: Sizes;
+  settings: Settings;
+  seed: number;
+  /** An empty folder for the results. */
+  folder: string;
+  /** Whether the cluster stays when the run has ended. */
+  keep?: boolean | undefined;
+  /** What happens instead of the experiment's method. */
+  change?: Change | undefined;
+}
+
+/** Follows the progress of a run. */
+export interface RunWatcher extends Report {
+  /** An event that a reader of the run should see, such as a fault. */
+  happened(event: Event): void;
+  /** The state of the partitions, five times a second. */
+  show(status: readonly PartitionStatus[], nowNs: number): void;
+}

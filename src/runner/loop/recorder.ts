@@ -1,0 +1,50 @@
+/** Writes the history of a run, and shows its important events to the user. */
+import { join } from 'node:path';
+import { createEmit, type Emit, type RunClock, startClock } from '../../history/clock.ts';
+import type { Entry, PhaseName } from '../../history/entry.ts';
+import { openJournal } from '../../history/journal.ts';
+import type { RunWatcher } from './plan.ts';
+
+export interface Recorder {
+  clock: RunClock;
+  record(entry: Entry): void;
+  /** Records an event, and shows it. */
+  emit: Emit;
+  /** Only records it. */
+  emitQuietly: Emit;
+  enter(phase: PhaseName): void;
+  /** @param disturbs whether it casts doubt on the measurement */
+  note(what: string, disturbs?: boolean): void;
+}
+
+const phaseMessages: Partial<Record<PhaseName, string>> = {
+  'warm-up': 'warming up',
+  healing: 'healing the faults',
+  recovery: 'measuring after the recovery',
+  'final-read': 'reading all records',
+};
+
+/** Starts the clock. @param onEntry gets every entry after it was recorded */
+export function startRecording(folder: string, watcher: RunWatcher, onEntry: (entry: Entry) => void) {
+  const clock = startClock();
+  const journal = openJournal(join(folder, 'history.ndjson'));
+  const record = (entry: Entry) => {
+    journal.append(entry);
+    onEntry(entry);
+    if (entry.type === 'event' && entry.kind === 'brokers') watcher.happened(entry);
+  };
+  const emitQuietly = createEmit(clock, record);
+  const emit = createEmit(clock, (event) => {
+    record(event);
+    watcher.happened(event);
+  });
+  const recorder: Recorder = {
+    ...{ clock, record, emit, emitQuietly },
+    enter(name) {
+      emitQuietly({ kind: 'phase', name });
+      if (phaseMessages[name] !== undefined) watcher.progress(phaseMessages[name]);
+    },
+    note: (what, disturbs) => emit({ kind: 'note', what, ...(disturbs && { disturbs }) }),
+  };
+  return { recorder, journal, [Symbol.dispose]: journal.close };
+}

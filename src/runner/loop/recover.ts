@@ -1,0 +1,36 @@
+/** Step 7 of a run: heals the remaining faults, and waits until the cluster and its clients have recovered. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { waitUntil } from '../../base/promises.ts';
+import type { ActiveFaults } from '../active-faults.ts';
+import type { Witness } from '../change.ts';
+import { confirmHealth, waitForHealth } from '../conditions.ts';
+import type { Participants } from '../participants/life-cycle.ts';
+import type { Scene } from './scene.ts';
+
+/** As long as the longest request timeout of a client library. */
+const clientsRecoverWithinMs = 60_000;
+
+/** @returns whether the cluster has recovered */
+export async function recover(
+  scene: Scene,
+  faults: ActiveFaults,
+  participants: Participants,
+  witness: Witness | undefined,
+): Promise<boolean> {
+  const { experiment, cluster, enter, emit, report, signal } = scene;
+  if (faults.any()) enter('healing');
+  await faults.heal();
+  const health = await waitForHealth(scene, experiment.healAtMostMs, report.progress);
+  const isHealthy = health.kind === 'healed';
+  emit(health);
+
+  enter('recovery');
+  await sleep(experiment.recoveryMs, undefined, { signal });
+  // Client libraries can need longer than the cluster.
+  await waitUntil(async () => participants.areServed(), { atMostMs: clientsRecoverWithinMs, signal });
+  if (isHealthy) participants.checkRecovery();
+  await witness?.conclude(isHealthy, report.progress);
+  const relapse = isHealthy && cluster.watched && (await confirmHealth(cluster.watched, signal));
+  if (relapse) emit(relapse);
+  return isHealthy;
+}

@@ -1,0 +1,21 @@
+/** What the steps of the loop and the participants work with. */
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Report } from '../../cluster/driver.ts';
+import type { Settings } from '../../cluster/settings.ts';
+import type { Admin } from '../../kafka/admin.ts';
+import type { Experiment } from '../experiment.ts';
+import type { Recorder } from './recorder.ts';
+import type { RunTopic } from './run-topic.ts';
+
+export interface Scene extends RunTopic, Recorder {
+  experiment: Experiment;
+  settings: Settings;
+  cluster: Cluster;
+  admin: Admin;
+  /** For the logs of nodes and clients. */
+  logFolder: string;
+  /** Tells the user what happens. */
+  report: Report;
+  /** Aborts when the run ends early. */
+  signal: AbortSignal;
+}

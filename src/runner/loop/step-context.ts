@@ -1,0 +1,19 @@
+/** Gives the steps of a method, and their faults, the parts of the run that they may use. */
+import { createRandom } from '../random.ts';
+import type { StepContext } from '../steps/step.ts';
+import { nameLibraries } from '../workload.ts';
+import type { Scene } from './scene.ts';
+
+export function createStepContext(
+  { cluster, admin, topic, signal, clock, enter, emit, emitQuietly, experiment }: Scene,
+  parts: Pick<StepContext, 'view' | 'probe' | 'faults'>,
+  seed: number,
+): StepContext {
+  return {
+    ...{ cluster, admin, topic, signal, clock, enter, emit },
+    ...parts,
+    libraries: nameLibraries(experiment.workload),
+    random: createRandom(seed),
+    onDamage: (links) => emitQuietly({ kind: 'links-damaged', links: links.map(({ name }) => name) }),
+  };
+}

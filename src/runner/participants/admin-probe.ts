@@ -1,0 +1,13 @@
+/** An admin client that creates, describes and deletes topics. */
+import { topicRequests } from '../../kafka/topics.ts';
+import { startAdminProbe } from '../../workloads/admin-probe.ts';
+import { asWriter, type ParticipantKind } from './participant.ts';
+
+export const adminProbe: ParticipantKind = {
+  async start({ experiment, cluster, clock, record }, join) {
+    const wanted = experiment.workload.administer;
+    if (wanted === undefined) return;
+    const connect = () => topicRequests(cluster.access, 'kafka-chaos-admin-probe');
+    join(asWriter(startAdminProbe(clock, { ...wanted, connect, record })));
+  },
+};

@@ -1,0 +1,30 @@
+/** The user's own application. */
+import { join as joinPath } from 'node:path';
+import { startApp } from '../../workloads/app.ts';
+import { asWriter, type ParticipantKind } from './participant.ts';
+import { trackServed } from './served.ts';
+
+export const app: ParticipantKind = {
+  async start(scene, join) {
+    const { experiment, cluster, clock, emit, signal } = scene;
+    const wanted = experiment.workload.app;
+    if (wanted === undefined) return;
+    const { record, isServed, wasEverServed } = trackServed(scene, 'call');
+    const logFile = joinPath(scene.logFolder, 'app.log');
+    const running = await startApp(clock, {
+      ...wanted,
+      access: cluster.clientAccess,
+      logFile,
+      record,
+      signal,
+    });
+    join({
+      ...asWriter(running),
+      isServed,
+      checkRecovery() {
+        const what = 'your application is still unavailable one minute after the cluster recovered';
+        if (!wasEverServed() || !isServed()) emit({ kind: 'trouble', what });
+      },
+    });
+  },
+};

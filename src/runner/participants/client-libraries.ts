@@ -1,0 +1,54 @@
+/** An application for each client library of the workload. It writes, and reads in a consumer group of its own. */
+import { UsageError } from '../../base/errors.ts';
+import { allSettledOrThrow } from '../../base/promises.ts';
+import { findLibrary } from '../../clients/index.ts';
+import { type ApplicationOptions, startReader, startWriter } from '../../workloads/application.ts';
+import type { Scene } from '../loop/scene.ts';
+import { type Application, hasOwnGroup, mergeClientSettings } from '../workload.ts';
+import { asReader, asWriter, type ParticipantKind } from './participant.ts';
+import { trackServed } from './served.ts';
+import { describeTarget, listPartitions, onTheWire } from './targets.ts';
+
+export const clientLibraries: ParticipantKind = {
+  async start(scene, join) {
+    const starting = scene.experiment.workload.applications.flatMap((application) => {
+      const { record, isServed } = trackServed(scene, 'produce');
+      const options = { ...describeApplication(scene, application), record };
+      const write = async () => join({ ...asWriter(await startWriter(scene.clock, options)), isServed });
+      const read = async () => join(asReader(await startReader(scene.clock, options)));
+      return [options.library.write && write(), hasOwnGroup(application) && read()];
+    });
+    // All at once, because a group delays its first member for three seconds.
+    await allSettledOrThrow(starting);
+  },
+};
+
+function describeApplication(scene: Scene, application: Application): ApplicationOptions {
+  const { cluster, experiment, group, logFolder, signal } = scene;
+  const library = findLibrary(application)!;
+  return {
+    ...describeTarget(scene),
+    ...application,
+    ...findPlace(scene, application),
+    ...{ cluster, library, logFolder, signal },
+    // The Java client chooses partitions by the hash of a key, among all.
+    ...(library.javaVersion !== undefined && { partitions: listPartitions(experiment.topic.partitions) }),
+    groupOfRun: group,
+    readUncommitted: experiment.workload.isolation === 'uncommitted',
+    acks: onTheWire[application.acks],
+  };
+}
+
+/** How an application connects, and its settings: both depend on its zone. */
+function findPlace(
+  scene: Scene,
+  { zone, client }: Application,
+): Pick<ApplicationOptions, 'access' | 'settings'> {
+  const { clientAccess, zones } = scene.cluster;
+  const settings = mergeClientSettings(scene.experiment.workload, scene.settings);
+  if (zone === undefined) return { access: clientAccess, settings };
+  const access = zones?.get(zone);
+  if (access === undefined)
+    throw new UsageError(`${client} cannot run in zone ${zone}: the cluster has no such zone`);
+  return { access, settings: { ...settings, consumer: { ...settings.consumer, 'client.rack': zone } } };
+}

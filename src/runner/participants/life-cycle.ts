@@ -1,0 +1,55 @@
+/** Takes all participants of a run through their life cycle together. */
+import { allSettledOrThrow } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
+import type { Scene } from '../loop/scene.ts';
+import { startClients } from '../start-clients.ts';
+import type { Workload } from '../workload.ts';
+import { participantKinds } from './index.ts';
+import type { Join, Participant, ParticipantKind } from './participant.ts';
+
+export type Participants = Awaited<ReturnType<typeof prepareParticipants>>;
+
+/** @param cleanUp gets each participant when it joins */
+export async function prepareParticipants(workload: Workload, say: Say, cleanUp: AsyncDisposableStack) {
+  const prepared = new Map<ParticipantKind, unknown>();
+  for (const kind of participantKinds) prepared.set(kind, await kind.prepare?.(workload, say));
+  const joined: Participant[] = [];
+  const join: Join = (participant) => void joined.push(cleanUp.use(participant));
+
+  return {
+    /** @param meanwhile runs beside the start of the probe. @returns the probe, its consumer group, and the result of `meanwhile` */
+    async start<Result>(scene: Scene, meanwhile: () => Promise<Result>) {
+      const startInTurn = async (when: ParticipantKind['starts']) => {
+        for (const kind of participantKinds)
+          if (kind.starts === when) await kind.start(scene, join, prepared.get(kind));
+      };
+      const startProbeAndOthers = async () => {
+        const clients = await startClients(scene, join);
+        await startInTurn(undefined);
+        return clients;
+      };
+      await startInTurn('before-probe');
+      const [clients, , result] = await allSettledOrThrow([
+        startProbeAndOthers(),
+        startInTurn('beside-probe'),
+        meanwhile(),
+      ] as const);
+      return [clients, result] as const;
+    },
+    getControls: (): Participant['controls'] => Object.assign({}, ...joined.map((each) => each.controls)),
+    areServed: () => joined.every((each) => each.isServed?.() ?? true),
+    checkRecovery() {
+      for (const each of joined) each.checkRecovery?.();
+    },
+    async collect() {
+      for (const each of joined) await each.collect?.();
+    },
+    stopWriting: () => Promise.all(joined.map((each) => each.stopWriting?.())),
+    async catchUp() {
+      for (const each of joined) await each.catchUp?.();
+    },
+    haveReadUpTo: (offsets: ReadonlyMap<number, number>) =>
+      joined.every((each) => each.hasReadUpTo?.(offsets) ?? true),
+    stopReading: () => Promise.all(joined.map((each) => each.stopReading?.())),
+  };
+}

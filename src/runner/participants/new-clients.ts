@@ -1,0 +1,22 @@
+/** Clients that connect for the first time during the run. */
+import { accessThrough } from '../../cluster/access.ts';
+import { openAdmin } from '../../kafka/admin.ts';
+import { connectNewClient } from '../../kafka/new-client.ts';
+import { startNewClients } from '../../workloads/new-clients.ts';
+import { asWriter, type ParticipantKind } from './participant.ts';
+
+export const newClients: ParticipantKind = {
+  async start({ experiment, cluster, topic, clock, record }, join) {
+    const wanted = experiment.workload.newClients;
+    if (wanted === undefined) return;
+    const access = cluster.clientAccess;
+    const { bootstrapServers } = access;
+    const connect = (number: number) => {
+      // Each client begins with another server, because real clients choose one at random.
+      const first = number % bootstrapServers.length;
+      const servers = [...bootstrapServers.slice(first), ...bootstrapServers.slice(0, first)];
+      return connectNewClient(openAdmin(accessThrough(access, ...servers), 'kafka-chaos-new-client'), topic);
+    };
+    join(asWriter(startNewClients(clock, { ...wanted, connect, record })));
+  },
+};

@@ -1,0 +1,29 @@
+/** An application that reads one topic and writes another. */
+import { join as joinPath } from 'node:path';
+import { type PipelineOptions, startPipeline } from '../../workloads/pipeline/pipeline.ts';
+import { preparePipeline } from '../pipeline.ts';
+import type { ParticipantKind } from './participant.ts';
+
+export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
+  // An application that starts slows the machine down.
+  starts: 'before-probe',
+  prepare: async (workload, say) => workload.pipeline && (await preparePipeline(workload.pipeline, say)),
+  async start(scene, join, wanted) {
+    if (wanted === undefined) return;
+    const { report, emit, signal } = scene;
+    report.progress('starting the pipeline');
+    const logFileOf = (instance: number) => joinPath(scene.logFolder, `pipeline-${instance}.log`);
+    const running = await startPipeline({ ...scene, logFileOf, say: report.say }, wanted);
+    join({
+      controls: { pipeline: running },
+      async catchUp() {
+        report.progress('waiting until the pipeline has caught up');
+        await running.finish().catch(({ message }: Error) => {
+          signal.throwIfAborted();
+          emit({ kind: 'trouble', what: `the pipeline could not be checked: ${message}` });
+        });
+      },
+      [Symbol.asyncDispose]: running[Symbol.asyncDispose],
+    });
+  },
+};

@@ -1,0 +1,20 @@
+/** A probe in each zone that can have clients. */
+import { allSettledOrThrow } from '../../base/promises.ts';
+import { zoneWorkloads } from '../../history/measures/workload.ts';
+import { probesAt, zoneIntervalMs } from '../../workloads/probes.ts';
+import { asWriter, type ParticipantKind } from './participant.ts';
+import { describeProbe, findBrokerIn } from './targets.ts';
+
+export const zoneProbes: ParticipantKind = {
+  async start(scene, join) {
+    const { cluster, clock } = scene;
+    const starting = Array.from(cluster.zones ?? [], async ([zone, access]) => {
+      const names = zoneWorkloads(zone);
+      const inZone = { access, brokerAt: findBrokerIn(cluster, access), intervalMs: zoneIntervalMs };
+      const probes = probesAt(clock, { ...describeProbe(scene), ...inZone });
+      join(asWriter(await probes.startWriter(names.writer)));
+      join(asWriter(await probes.startReader(names.reader)));
+    });
+    await allSettledOrThrow(starting);
+  },
+};
