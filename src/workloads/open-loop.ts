@@ -3,6 +3,7 @@
 import type { RunClock } from '../history/clock.ts';
 import type { Operation } from '../history/entry.ts';
 import { type Attempt, unanswered } from '../kafka/attempt.ts';
+import { startSchedule } from './schedule.ts';
 
 /** Stops sending, waits a moment for pending operations, and records the rest as UNANSWERED. */
 export interface RunningWorkload {
@@ -47,7 +48,6 @@ export function startOpenLoop(clock: RunClock, options: OpenLoopOptions): Runnin
     return complete;
   };
   const inFlight = new Set<Promise<void>>();
-  let nextNs = clock.now();
   let next = 0;
   const start = (round: number, scheduledNs: number) => {
     const beginStep = (step: number, stepNs: number) => begin(steps * round + step, stepNs);
@@ -55,13 +55,14 @@ export function startOpenLoop(clock: RunClock, options: OpenLoopOptions): Runnin
     const running = run(round, scheduledNs, beginStep).finally(() => inFlight.delete(running));
     inFlight.add(running);
   };
-  const startDue = () => {
-    for (const nowNs = clock.now(); nextNs <= nowNs; nextNs += intervalMs * 1e6) start(next++, nextNs);
-  };
-  const timer = setInterval(startDue, intervalMs / checksPerInterval);
+  const schedule = startSchedule(clock, {
+    intervalMs,
+    checkEveryMs: intervalMs / checksPerInterval,
+    onDue: (scheduledNs) => start(next++, scheduledNs),
+  });
   return {
     async stop() {
-      clearInterval(timer);
+      schedule.stop();
       await waitAtMost(1_000, Promise.all(inFlight));
       for (const complete of pending) complete(unanswered);
     },

@@ -11,6 +11,7 @@ import type { Operation, OperationOutcome } from '../history/entry.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import { type Attempt, type Producer, unanswered } from '../kafka/attempt.ts';
 import { waitAtMost } from './open-loop.ts';
+import { startSchedule } from './schedule.ts';
 
 export interface ProbeOptions {
   /** The workload's name: its processes are `name-0`, `name-1` and so on, by partition. */
@@ -54,34 +55,28 @@ const defaultMaxInFlight = 16;
 /** How long attempts in flight may still be answered when the probe is stopped. */
 const lastAnswersMs = 1_000;
 
+/** Half of the shortest gap that counts as an outage. */
+const getNoticeableNs = (intervalMs: number) => getThresholdNs(intervalMs) / 2;
+
 export function startProbe(clock: RunClock, options: ProbeOptions): Probe {
   const { partitions, producer } = options;
   let { intervalMs } = options;
   const lanes = partitions.map((partition) => lane(clock, partition, options));
-  // Partitions take turns within an interval, so that their attempts do not come in bursts.
-  const schedule = () => {
-    const nowNs = clock.now();
-    lanes.forEach((each, index) => {
-      each.schedule(intervalMs, nowNs + (intervalMs * 1e6 * index) / lanes.length);
-    });
-  };
-  schedule();
-  let timer: NodeJS.Timeout;
-  const tick = () => {
-    const nowNs = clock.now();
-    const nextNs = Math.min(...lanes.map((each) => each.sendDue(nowNs)));
-    timer = setTimeout(tick, Math.max(1, (nextNs - clock.now()) / 1e6));
-  };
-  tick();
+  const schedule = startSchedule(clock, {
+    intervalMs,
+    lanes: lanes.length,
+    onDue: (scheduledNs, index) => lanes[index]!.send(scheduledNs),
+  });
   return {
     intervalMs: () => intervalMs,
     changeInterval(ms) {
       intervalMs = ms;
-      schedule();
+      for (const each of lanes) each.changeInterval(ms);
+      schedule.changeInterval(ms);
     },
     status: () => lanes.map((each) => each.status),
     async stop() {
-      clearTimeout(timer);
+      schedule.stop();
       await waitAtMost(lastAnswersMs, Promise.all(lanes.map((each) => each.allAnswered())));
       for (const each of lanes) each.giveUp();
       // The client may still expect answers of a dead broker.
@@ -111,10 +106,7 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     steadySinceNs: null,
   };
   const inFlight = new Map<string, { scheduledNs: number; invokedNs: number; answered: Promise<void> }>();
-  let intervalNs = 0;
-  /** Half of the shortest gap that counts as an outage. */
-  let noticeableNs = 0;
-  let nextNs = 0;
+  let noticeableNs = getNoticeableNs(options.intervalMs);
   let lastSentNs = 0;
   let sequence = 0;
 
@@ -170,16 +162,10 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
 
   return {
     status,
-    schedule(intervalMs: number, firstNs: number) {
-      intervalNs = intervalMs * 1e6;
-      noticeableNs = getThresholdNs(intervalMs) / 2;
-      nextNs = firstNs;
+    send,
+    changeInterval(intervalMs: number) {
+      noticeableNs = getNoticeableNs(intervalMs);
       status.steadySinceNs = null;
-    },
-    /** Sends what is due. @returns when the next attempt is */
-    sendDue(nowNs: number): number {
-      for (; nextNs <= nowNs; nextNs += intervalNs) send(nextNs);
-      return nextNs;
     },
     allAnswered: () => Promise.allSettled(Array.from(inFlight.values(), ({ answered }) => answered)),
     giveUp() {

@@ -5,6 +5,7 @@ import type { RunClock } from '../../history/clock.ts';
 import type { BodyOf, InputRole } from '../../history/entry.ts';
 import { writeAborted } from '../../kafka/aborted-records.ts';
 import { openKeyedProducer } from '../../kafka/keyed-producer.ts';
+import { type Schedule, startSchedule } from '../schedule.ts';
 import type { RecordFormat } from './records.ts';
 
 export type Input = BodyOf<'input'>;
@@ -32,7 +33,7 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
   const producer = await openKeyedProducer(access, 'kafka-chaos-input', topics);
   const inFlight = new Map<Promise<void>, string>();
   let next = 0;
-  let timer: NodeJS.Timeout | undefined;
+  let schedule: Schedule | undefined;
   let hasAcknowledged = false;
   let lastError: string | undefined;
   const prepare = (wanted: InputRole) => {
@@ -60,24 +61,23 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
   };
   /** Returns when each input has its result. */
   const pause = async () => {
-    clearInterval(timer);
+    schedule?.stop();
     await Promise.all(inFlight.keys());
   };
   return {
     /** From now on, writes inputs of this role. */
     write(role: InputRole) {
-      clearInterval(timer);
-      const intervalNs = 1e9 / rate;
-      let dueNs = clock.now();
-      const sendDue = () => {
+      schedule?.stop();
+      const intervalMs = 1_000 / rate;
+      const onDue = () => {
         try {
-          for (; dueNs <= clock.now(); dueNs += intervalNs) send(role);
+          send(role);
         } catch (error) {
-          clearInterval(timer);
+          schedule?.stop();
           onError(error);
         }
       };
-      timer = setInterval(sendDue, 1_000 / rate);
+      schedule = startSchedule(clock, { intervalMs, checkEveryMs: intervalMs, onDue });
     },
     async writeAborted(count: number, signal: AbortSignal) {
       const all = Array.from({ length: count }, () => prepare('aborted'));
