@@ -28,6 +28,7 @@ export function appFault<const Kind extends string>(options: {
     summary,
     target: 'cluster',
     needs: [],
+    needsPipeline: true,
     parameters,
     async inject({ pipeline, signal }, _, { instance: number }) {
       const instance = pipeline?.instances[number - 1];

@@ -57,6 +57,10 @@ export interface Fault<
   needs: readonly AbilityName[];
   /** What it must be able to do for some parameters, in addition. */
   needsFor?(parameters: z.output<Parameters>): readonly AbilityName[];
+  /** Whether it damages an instance of the run's pipeline. The parameter and the evidence `instance` have its number. */
+  needsPipeline?: true;
+  /** Whether it changes the configuration of all brokers, which is not allowed in an attached cluster. */
+  reconfiguresBrokers?(parameters: z.output<Parameters>): boolean;
   /** The parameters that an experiment can set. Each has a description with its unit. */
   parameters: Parameters;
   /** Returns the reason why a topology does not support the fault, or undefined if it does. */

@@ -59,8 +59,8 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
 }
 
 /** Kafka has nothing to recover from. */
-const isOfPipeline = ({ kind, evidence }: Run['faults'][number]) =>
-  kind.endsWith('-app') || evidence.of === 'pipeline';
+const isOfPipeline = ({ evidence }: Run['faults'][number]) =>
+  'instance' in evidence || evidence.of === 'pipeline';
 
 /** Whether the kafkajs group did not wait, or the row of slower clients has all of its waiting. */
 function isGroupSaid({ groups, delays }: Run): boolean {

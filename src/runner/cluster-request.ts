@@ -6,7 +6,14 @@ import { findCandidates, type NodeTarget } from '../cluster/targets.ts';
 import type { Topology } from '../cluster/topology.ts';
 import { findFault } from '../faults/index.ts';
 import type { Experiment } from './experiment.ts';
-import { allSteps, findStepKind, listFaults, needsProxies, replacesProcesses } from './method.ts';
+import {
+  allSteps,
+  findStepKind,
+  listFaultNeeds,
+  listFaults,
+  needsProxies,
+  replacesProcesses,
+} from './method.ts';
 
 export function requestCluster(
   { name, method, workload }: Experiment,
@@ -14,9 +21,9 @@ export function requestCluster(
   settings: Settings,
 ): ClusterRequest {
   const faults = listFaults(method);
-  const hasFullDisk = faults.some(({ fault }) => fault === 'disk-full');
+  const fillsDisks = listFaultNeeds(method).includes('disks');
   const slow = faults.flatMap(({ fault, target }) =>
-    fault === 'slow-disk' ? findCandidates(target as NodeTarget, topology) : [],
+    findFault(fault).needs.includes('slowDisks') ? findCandidates(target as NodeTarget, topology) : [],
   );
   const leavesTraces =
     faults.some(({ fault }) => findFault(fault).leavesTraces) ||
@@ -25,7 +32,7 @@ export function requestCluster(
     topology,
     settings,
     // A disk of limited size can fill up, and it outlives the container of the node.
-    ...((hasFullDisk || replacesProcesses(method)) && { diskBytes: defaultDiskBytes }),
+    ...((fillsDisks || replacesProcesses(method)) && { diskBytes: defaultDiskBytes }),
     ...(needsProxies(method) && { needsProxies: true }),
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     // The user's application can leave anything in the cluster.

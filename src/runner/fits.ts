@@ -3,6 +3,7 @@ import { docsPath } from '../base/installation.ts';
 import { type Cluster, explainMissing } from '../cluster/cluster.ts';
 import { formatSettings } from '../cluster/settings.ts';
 import { findNodes } from '../cluster/topology.ts';
+import { findFault } from '../faults/index.ts';
 import { pluralize } from '../text/words.ts';
 import { type Experiment, validateMode } from './experiment.ts';
 import { allSteps, findStepKind, listFaultNeeds, listFaults } from './method.ts';
@@ -42,8 +43,8 @@ function explainIncapable(
   const [setting] = formatSettings(settings);
   if (setting !== undefined) return `it needs nodes with the setting ${setting}`;
   if (workload.requestLog) return 'it changes the logging configuration of all brokers';
-  const changesBrokers = listFaults(method).some(
-    ({ fault, with: parameters }) => fault === 'reconfigure' && 'brokers' in parameters,
+  const changesBrokers = listFaults(method).some(({ fault, with: parameters }) =>
+    findFault(fault).reconfiguresBrokers?.(parameters),
   );
   if (changesBrokers) return 'it changes the configuration of all brokers';
   const needs = [

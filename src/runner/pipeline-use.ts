@@ -1,3 +1,4 @@
+import { findFault } from '../faults/index.ts';
 import { allSteps, listFaults, type Step } from './method.ts';
 import type { Pipeline } from './pipeline.ts';
 
@@ -6,7 +7,7 @@ export function validatePipelineUse(
   method: readonly Step[],
   pipeline: Pipeline | undefined,
 ): string | undefined {
-  const faults = listFaults(method).filter(({ fault }) => fault.endsWith('-app'));
+  const faults = listFaults(method).filter(({ fault }) => findFault(fault).needsPipeline);
   const user = faults[0]?.fault ?? allSteps(method).find((step) => step.do === 'await-output')?.do;
   if (pipeline === undefined)
     return user && `${user} needs a pipeline; add --pipeline, or --app with --input`;
