@@ -2,6 +2,7 @@
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../base/errors.ts';
+import { describeInstallCommand } from '../base/program-name.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { findLibrdkafka, librdkafkaPackage, listLibrdkafkaSettings } from './librdkafka-package.ts';
 import { programLibrary } from './program.ts';
@@ -54,11 +55,12 @@ export const librdkafka: ClientLibrary = {
   read: (options) => asProgram.read!(withKnownSettings(options, 'consumer')),
   timeoutInLog: /timed out: disconnect|Timed out \w+ in flight/,
   software: /rdkafka|^confluent-kafka/,
-  summary: 'librdkafka, under the clients for Python, Go, .NET and C++',
+  summary:
+    'librdkafka, the C library behind confluent-kafka-python, confluent-kafka-go and Confluent.Kafka for .NET',
   requireInstalled() {
     if (findLibrdkafka() !== undefined) return;
     throw new UsageError(
-      `--client librdkafka needs a package: run "npm install --no-save ${librdkafkaPackage}"`,
+      `--client librdkafka needs a package: run "${describeInstallCommand(librdkafkaPackage)}"`,
     );
   },
 };

@@ -31,7 +31,9 @@ import type { Command } from './definitions/index.ts';
  */
 export const report: Command<'report'> = async ({ dir: folders, out, since, title }) => {
   if (folders.length > 1 && out === undefined) {
-    throw new UsageError('several folders need a new one for the combined results: add --out FOLDER');
+    throw new UsageError(
+      'to combine several folders, add --out FOLDER with a new folder for the combined results',
+    );
   }
   const sources = separateFolders(
     folders.map((folder) => ({ folder, results: readResults(folder, 'not run') })),
@@ -45,7 +47,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
       ? await lockResultsFolder(resolve(folders[0]!))
       : await createResultsFolder(out, 'report', new Date());
   const folder = target.path;
-  const experiments = await loadAbout();
+  const experiments = await loadAbout([], results.results);
   const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
   const rehearsal = request && evaluateAttempts(folders[0]!, request, results.results);
   writeInto(folder, () => {

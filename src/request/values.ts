@@ -14,7 +14,7 @@ const wholeNumber =
 export const count = wholeNumber(99);
 /** More take minutes to create on one machine. */
 export const partitions = wholeNumber(2_000);
-/** Records a second. */
+/** Records per second. */
 export const rate = wholeNumber(5_000);
 export const inputRate = wholeNumber(1_000);
 export const instances = wholeNumber(10);
@@ -43,13 +43,20 @@ export function duration(text: string, name: string): number {
   throw new UsageError(`${name} ${text} is not a duration such as 10s, 500ms or 2m`);
 }
 
+/** The history of a day has millions of lines. */
+export function atMostOneDay(text: string, name: string): number {
+  const ms = duration(text, name);
+  if (ms > 0 && ms <= 24 * 3_600_000) return ms;
+  throw new UsageError(`${name} ${text} is not a duration from 1ms to 24h`);
+}
+
 export const oneOf =
   <const Choice extends string>(choices: readonly Choice[]) =>
   (text: string, name: string): Choice => {
     const choice = choices.find((each) => each === text);
     if (choice !== undefined) return choice;
-    if (text === '') throw new UsageError(`${name} has an empty value; write no space after a comma`);
-    throw new UsageError(`${name} ${text} is unknown; there are ${choices.join(', ')}`);
+    if (text === '') throw new UsageError(`${name} has an empty value; do not put a space after a comma`);
+    throw new UsageError(`${name} ${text} is unknown; choose one of ${choices.join(', ')}`);
   };
 
 /** Accepts the names that reports show, such as KRaft, too. */

@@ -19,6 +19,7 @@ import type { Witness } from './change.ts';
 import { requestCluster } from './cluster-request.ts';
 import { createClusterView } from './cluster-view.ts';
 import { readEffectiveConfig, runFacts } from './facts.ts';
+import { describeUnchecked } from './fault-duration.ts';
 import { changeFaults } from './fault-parameters.ts';
 import { drain, isReadableAnyway } from './loop/drain.ts';
 import { leaseCluster } from './loop/lease.ts';
@@ -107,6 +108,8 @@ export async function runExperiment(
   cleanUp.defer(() => clearInterval(display));
 
   // 5. Warm up, and measure the cluster without a fault.
+  const unchecked = describeUnchecked(plan, cluster.kafkaVersion);
+  if (unchecked !== undefined) note(unchecked);
   const { partitions } = experiment.topic;
   const probed = countProbedPartitions(partitions, topology);
   if (probed < partitions) note(`the probe uses ${probed} of ${partitions} partitions`);

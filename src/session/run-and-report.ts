@@ -35,7 +35,10 @@ export async function runAndReport(
   const { planned, about, folder, completed = [] } = request;
   const { parallel } = about;
   // Before the first run, so that a broken file costs no time.
-  const experiments = await loadAbout(planned.map(({ experiment }) => experiment));
+  const experiments = await loadAbout(
+    planned.map(({ experiment }) => experiment),
+    planned.map(({ experiment, set }) => ({ experiment: experiment.name, set })),
+  );
   await addVersions(request, say, signal);
   warnIfTooParallel(parallel, say);
   await watchOtherClusters(request.driver, say)();
@@ -79,7 +82,7 @@ function warnIfTooParallel(parallel: number, say: Say): void {
   const most = Math.max(1, Math.floor(processors / processorsPerRun));
   if (parallel <= most) return;
   say(
-    `--parallel ${parallel} is too much for ${processors} processors, so runs may be inconclusive; use at most ${most}`,
+    `--parallel ${parallel} is too high for ${processors} CPUs, so runs may be inconclusive; use at most ${most}`,
   );
 }
 

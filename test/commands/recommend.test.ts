@@ -38,6 +38,32 @@ function written(results: Results, name = 'results'): string {
   return path;
 }
 
+test.each(['broker-session-timeout', 'zookeeper-session-timeout'])(
+  'finds the stored study %s, and says whose runs these are',
+  async (name) => {
+    expect(await recommend([name], {})).toBe(0);
+    const text = printed.replaceAll('\n', ' ');
+    expect(text).toMatch(/not measured on your machine: \d+ runs on Kafka \d/);
+    expect(text).toContain(`sweep --study ${name}`);
+  },
+);
+
+test("prefers the user's folder to a stored study of the same name", async () => {
+  written(timeoutStudy(), 'broker-session-timeout');
+  const before = process.cwd();
+  process.chdir(folder);
+  await recommend(['broker-session-timeout'], {}).finally(() => process.chdir(before));
+  expect(printed).toContain(timeoutStudy().what);
+  expect(printed).not.toContain('come with kafka-chaos');
+});
+
+test.each([[[]], [['missing']], [['replica-lag']]])(
+  'lists the stored studies for the arguments %j',
+  async (dir) => {
+    await expect(recommend(dir, {})).rejects.toThrow(/these studies: broker-session-timeout, /);
+  },
+);
+
 test('refuses results with a different load', async () => {
   const one = written(timeoutStudy(), 'one');
   const other = timeoutStudy();
@@ -133,7 +159,7 @@ describe('nothing is recommended', () => {
     const svg = join(folder, 'trade.svg');
     expect(await recommend([written(timeoutStudy({ steadiness: [] }))], { svg })).toBe(2);
     expect(printed).toContain('No recommendation: the sweep measured only outages');
-    expect(printed).toContain('no setting has both an outage and false failovers');
+    expect(printed).toContain('was not written: the chart needs a setting');
     expect(existsSync(svg)).toBe(false);
   });
 
@@ -161,13 +187,13 @@ describe('wrong usage', () => {
   test('a folder without a sweep', async () => {
     const plain = written(literalResults([literalResult()]));
     expect(await refusal([plain])).toBe(
-      `${plain} has no results of a sweep; run "npm run chaos -- sweep" first`,
+      `${plain} does not contain the results of a sweep; run "npm run chaos -- sweep" first`,
     );
   });
 
   test('a pause for runs that do not say what each pause has cost', async () => {
     expect(await refusal([written(timeoutStudy())], { longestPause: 5_000 })).toMatch(
-      /leave out --longest-pause and --gc-log, or run a new sweep/,
+      /remove --longest-pause and --gc-log, or run a new sweep/,
     );
   });
 
