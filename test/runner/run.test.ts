@@ -13,6 +13,9 @@ function stageEverybody() {
 
 function expectCleanedUp({ running, world, trace }: Stage) {
   expect(running).toEqual([]);
+  // A timer that repeats would keep the process alive.
+  vi.advanceTimersByTime(60_000);
+  expect(vi.getTimerCount()).toBe(0);
   expect(Object.values(world.state.nodes).filter(({ paused }) => paused)).toEqual([]);
   if (trace.includes('create the topic')) expect(trace.at(-1)).toBe('stop cluster');
 }
@@ -120,6 +123,15 @@ describe('a run', () => {
     expect(stage.release).toHaveBeenCalledExactlyOnceWith({ keep: undefined, isHealthy: true });
     const shown = vi.mocked(stage.watcher.happened).mock.calls.map(([{ kind }]) => kind);
     expect(shown).toEqual(['note', 'fault-injected', 'fault-healed', 'healed']);
+  });
+
+  test('waits until all replicas of its topic are in sync', async () => {
+    const stage = stageRun();
+    stage.at('create the topic', () => {
+      stage.world.state.partitions[1]!.moving.until = performance.now() + 3_000;
+    });
+    await stage.run();
+    expect(stage.between('create the topic', 'start observers')).toBe(3_000);
   });
 
   test('measures as long as the experiment says, before and after the faults', async () => {

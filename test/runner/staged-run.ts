@@ -194,7 +194,7 @@ function createScript() {
     running.push(name);
     return () => {
       if (running.includes(name)) running.splice(running.indexOf(name), 1);
-      note(`stop ${name}`);
+      return note(`stop ${name}`);
     };
   };
   return {
@@ -203,7 +203,7 @@ function createScript() {
       await step(`start ${name}`);
       await sleep(startMs);
       const stop = open(name);
-      return { stop: async () => stop() };
+      return { stop: async () => void (await stop()) };
     },
     /** Calls `hook` when this line enters the trace. What it throws is the error of that step. */
     at: (line: string, hook: () => unknown) => void hooks.set(line, hook),
@@ -216,7 +216,7 @@ function replaceKafka({ step, start, open }: Script, world: SimulatedCluster, si
   vi.mocked(openAdmin).mockImplementation(() => {
     const admin = adminOf(world);
     const stop = open('admin');
-    const close = async () => stop();
+    const close = async () => void stop();
     return {
       ...admin,
       createTopic: () => step('create the topic'),
@@ -269,7 +269,7 @@ function replaceWorkloads(
   const startAtOnce = (name: string) => {
     note(`start ${name}`);
     const stop = open(name);
-    return { stop: async () => stop() };
+    return { stop: async () => void stop() };
   };
   const startGroup = async (name: string, clock: RunClock) => {
     const { stop } = await start(name);

@@ -134,6 +134,8 @@ test.each([
     stage.problems.push('broker-3 has not come back');
     if (!isWritable) stage.state.silent.add('probe');
   });
+  // When the probe has stopped, its last write is too old to tell.
+  stage.at('stop probe', () => sleep(1_000));
   await stage.watch();
   expect(stage.trace).toContain('conclude: unhealthy');
   expect(stage.trace.includes('read the leaders')).toBe(isWritable);
