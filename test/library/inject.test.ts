@@ -86,7 +86,7 @@ describe('inject', () => {
       undefined,
       /specify the consumer group: { groupCoordinator: 'your-group' }/,
     ],
-    ['kill', { node: 'broker-1' }, { after: 1 }, /inject kill: with: has no field "after"/],
+    ['kill', { node: 'broker-1' }, { after: 1 }, /inject kill: with: has an unknown field "after"/],
     ['kill', 'zookeeper-leader', undefined, /there is no such node in kraft mode/],
   ])('%s of %j (%j) says in a sentence what is wrong', async (kind, target, parameters, message) => {
     await expect(sceneOf().inject(kind as FaultKind, target, parameters)).rejects.toThrow(message);

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
+import { StartError } from '../../src/base/errors.ts';
 import { startClock } from '../../src/history/clock.ts';
 import type { Entry } from '../../src/history/entry.ts';
 import { startApp } from '../../src/workloads/app.ts';
@@ -61,7 +62,7 @@ test.concurrent('starts the application with the addresses of the brokers, calls
   expect(entries).toContainEqual(
     expect.objectContaining({
       kind: 'note',
-      what: 'the application ended (exit code 7), and was started again',
+      what: 'the application exited (exit code 7) and was restarted',
     }),
   );
   const calls = entries.filter((entry) => entry.type === 'operation');
@@ -72,7 +73,9 @@ test.concurrent('starts the application with the addresses of the brokers, calls
 test.concurrent('an application that does not start says why', async () => {
   const port = await freePort();
   await expect(start('echo no such table; exit 3', port).app).rejects.toThrow(
-    /"echo no such table; exit 3" ended 3 times, with exit code 3; its last output:\nno such table\n/,
+    new StartError(
+      `the application "echo no such table; exit 3" exited 3 times during startup (exit code 3)\nFrom its output: no such table\nLog: ${join(folder, `${port}.log`)}`,
+    ),
   );
 });
 
