@@ -21,7 +21,7 @@ export interface JournalHeader {
   facts: Readonly<Record<string, unknown>>;
 }
 
-interface Journal {
+export interface Journal {
   /** Writes the header. Until then entries are kept in memory. */
   begin(about: Pick<JournalHeader, 'experiment' | 'facts'> & { startedAt: Date }): void;
   append(entry: Entry): void;
