@@ -1,4 +1,4 @@
-/** Pings a service from this machine, like the program of hosts does it in the network of a node (compose/toxiproxy/host/ask.go). */
+/** Pings a service from this machine, like the program of hosts does it in the network of a node (compose/fault-tools/node-host/ping.go). */
 import { connect } from 'node:net';
 import { splitAddress } from '../cluster/access.ts';
 import type { PingOptions, PingResult } from '../cluster/ping.ts';

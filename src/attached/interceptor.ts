@@ -1,4 +1,4 @@
-/** A container with Toxiproxy in the network of one node (compose/toxiproxy/host/intercept.go). It ends with this process. */
+/** A container with Toxiproxy in the network of one node (compose/fault-tools/node-host/intercept.go). It ends with this process. */
 import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { type Duplex, PassThrough } from 'node:stream';

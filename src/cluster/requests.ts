@@ -42,7 +42,7 @@ export const apiKeys = {
 } as const;
 export type Api = keyof typeof apiKeys;
 
-/** These can be answered with an error (compose/toxiproxy/server/refusals.go). */
+/** These can be answered with an error (compose/fault-tools/toxiproxy/error-responses.go). */
 export const refusableApis: readonly Api[] = [
   'Produce',
   'OffsetCommit',

@@ -1,4 +1,4 @@
-/** Runs the program of hosts (compose/toxiproxy/host/) in the network of a node, and pings services with it. */
+/** Runs the program of hosts (compose/fault-tools/node-host/) in the network of a node, and pings services with it. */
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Pings } from '../cluster/abilities.ts';

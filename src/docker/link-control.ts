@@ -35,7 +35,7 @@ export function controlToxics(proxies: ToxicServers, address: string): Toxics {
   return { address, add };
 }
 
-/** compose/toxiproxy/server/ has the two toxics. */
+/** compose/fault-tools/toxiproxy/ has the two toxics. */
 export function controlRequests(proxies: ToxicServers): Requests {
   const answers = {
     name: answersToxic,

@@ -11,11 +11,11 @@ export const toxiproxyCommand: readonly string[] = ['-host=0.0.0.0'];
 /** The toxic that completes faults of requests. It does nothing without one, and stays on its link. */
 export const answersToxic = 'answers';
 
-/** The program that runs on each node's host (compose/toxiproxy/host/). */
+/** The program that runs on each node's host (compose/fault-tools/node-host/). */
 export const hostProgram = '/host';
 
 /**
- * The ports that the host program forwards: only ZooKeeper's peer port. compose/toxiproxy/host/ explains why.
+ * The ports that the host program forwards: only ZooKeeper's peer port. compose/fault-tools/node-host/ explains why.
  */
 export function hostArguments(nodes: readonly Node[], node: Node): string[] {
   if (!node.roles.includes('zookeeper')) return [];

@@ -1,6 +1,6 @@
 /**
  * Loses or rejects packets of nodes. A small container joins the network of a node, and its only process holds the rules
- * (compose/toxiproxy/host/packets.go). The kernel removes them with the container, even if that is cleaned up after a kill -9.
+ * (compose/fault-tools/node-host/nftables.go). The kernel removes them with the container, even if that is cleaned up after a kill -9.
  */
 import { randomBytes } from 'node:crypto';
 import type Docker from 'dockerode';

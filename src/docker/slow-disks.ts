@@ -1,5 +1,5 @@
 /**
- * Slow disks. The program in compose/toxiproxy/slow-disk starts the process of a node, with a file system over its data directory
+ * Slow disks. The program in compose/fault-tools/slow-disk starts the process of a node, with a file system over its data directory
  * that can delay writes and flushes. Only a file system can do that on every engine: limits of cgroups do not slow down buffered writes.
  */
 import { posix } from 'node:path';
@@ -72,7 +72,7 @@ export function controlSlowDisks(containerOf: FindContainer): SlowDisks {
   };
 }
 
-/** compose/toxiproxy/slow-disk/rules.go explains the format. */
+/** compose/fault-tools/slow-disk/rules.go explains the format. */
 export function formatRules(delays: readonly DiskDelay[]): string {
   const rules = delays.flatMap(({ delayMs, operations, folder }) =>
     operations.map((operation) => `${delayMs} ${operation} ${folder}`),

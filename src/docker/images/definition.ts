@@ -16,7 +16,7 @@ export interface ImageDefinition {
   hash: string;
 }
 
-export function definitionFolder(name: 'java' | 'kafka' | 'pipelines' | 'prometheus' | 'toxiproxy'): string {
+export function definitionFolder(name: 'fault-tools' | 'java' | 'kafka' | 'pipelines' | 'prometheus'): string {
   return join(import.meta.dirname, '../../../compose', name);
 }
 

@@ -1,5 +1,5 @@
 /**
- * Builds the image that has the Toxiproxy server with the toxics for requests, and the programs `host` and `slow-disk` of compose/toxiproxy. All are written in Go.
+ * Builds the image that has the Toxiproxy server with the toxics for requests, and the programs `host` and `slow-disk` of compose/fault-tools. All are written in Go.
  * The Go of this machine compiles them, or the official Go image.
  */
 
@@ -20,7 +20,7 @@ import {
 } from './definition.ts';
 import { pullImage, tryInTurn } from './source.ts';
 
-/** As in compose/toxiproxy/server/go.mod. Not the newest: 2.11.0 has the same toxics, but needs a newer Go than Debian 12 has. */
+/** As in compose/fault-tools/toxiproxy/go.mod. Not the newest: 2.11.0 has the same toxics, but needs a newer Go than Debian 12 has. */
 const version = '2.5.0';
 
 export const toxiproxyReference = `kafka-chaos/toxiproxy:${version}`;
@@ -28,7 +28,7 @@ export const toxiproxyReference = `kafka-chaos/toxiproxy:${version}`;
 function defineToxiproxyImage(): ImageDefinition {
   return {
     reference: toxiproxyReference,
-    hash: hashDefinition(definitionFolder('toxiproxy')),
+    hash: hashDefinition(definitionFolder('fault-tools')),
   };
 }
 
@@ -60,14 +60,14 @@ async function buildWithLocalGo(docker: Docker, folder: string, say: Say): Promi
   // Meanwhile the Kafka image is built, which takes longer.
   const env = { ...process.env, CGO_ENABLED: '0' };
   const options = { cwd: folder, env, hasLowPriority: true };
-  const definition = definitionFolder('toxiproxy');
-  const host = join(definition, 'host');
+  const definition = definitionFolder('fault-tools');
+  const host = join(definition, 'node-host');
   const sources = filesIn(host).map((file) => join(host, file));
   await runCommand('go', ['build', '-o', 'host', ...sources], options);
   for (const module of ['server', 'slow-disk']) {
     await runCommand('go', ['build', '-buildvcs=false', '-o', join(folder, module)], {
       ...options,
-      cwd: join(definition, module),
+      cwd: join(definition, module === 'server' ? 'toxiproxy' : module),
     });
   }
   copyFileSync(join(definition, 'Dockerfile.packages'), join(folder, 'Dockerfile'));
@@ -78,7 +78,7 @@ async function buildWithGoImage(docker: Docker, say: Say): Promise<void> {
   // The build would pull it too, but pullImage reports a missing registry in one clause.
   await pullImage(docker, 'golang:latest', say);
   say(`building ${toxiproxyReference} (first time only, takes about half a minute)`);
-  await buildFrom(docker, definitionFolder('toxiproxy'));
+  await buildFrom(docker, definitionFolder('fault-tools'));
 }
 
 async function buildFrom(docker: Docker, context: string): Promise<void> {

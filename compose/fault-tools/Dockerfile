@@ -1,8 +1,8 @@
 # Toxiproxy and the programs for nodes, compiled by the official Go image.
 FROM golang AS build
 ENV CGO_ENABLED=0 GOFLAGS=-trimpath
-COPY server/ /server/
-COPY host/ /host/
+COPY toxiproxy/ /server/
+COPY node-host/ /host/
 COPY slow-disk/ /slow-disk/
 RUN cd /server && go build -o /out/server \
  && go build -o /out/host /host/*.go \

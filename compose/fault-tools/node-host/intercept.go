@@ -36,7 +36,7 @@ type interception struct {
 		Port   int `json:"port"`
 		// The addresses of the node. It may listen on only one of them.
 		Addresses []string `json:"addresses"`
-		// For ZooKeeper's peers: see stand.go.
+		// For ZooKeeper's peers: see port-forward.go.
 		Waits bool `json:"waits"`
 	} `json:"links"`
 	Rules []string `json:"rules"`
