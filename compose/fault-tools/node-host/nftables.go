@@ -6,8 +6,10 @@ package main
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"log"
+	"math"
 	"net"
 	"strconv"
 	"strings"
@@ -57,22 +59,35 @@ func holdRules(rules []string) (socket int, table []byte) {
 	}
 	// Several of these processes can share a network.
 	table = text(fmt.Sprintf("kafka-chaos-%x", time.Now().UnixNano()))
-	messages := [][]byte{
-		message(newTable, attribute(1, table), attribute(2, number(ownedTable))),
-		chain(table, "input", "filter", hookInput, 0),
-		chain(table, "output", "filter", hookOutput, 0),
-	}
-	// Not every kernel can translate addresses, and most rules do without.
-	if strings.Contains(strings.Join(rules, " "), "redirect=") {
-		messages = append(messages, chain(table, "arrival", "nat", hookArrival, translation))
-	}
-	for _, rule := range rules {
-		messages = append(messages, message(newRule, readRule(table, strings.Fields(rule))...))
+	messages, err := tableMessages(table, rules)
+	if err != nil {
+		log.Fatal(err)
 	}
 	if err := commit(socket, messages); err != nil {
 		log.Fatalf("the kernel refuses the rules: %v", err)
 	}
 	return socket, table
+}
+
+// tableMessages returns the netlink messages that create the table, its chains and its rules.
+func tableMessages(table []byte, rules []string) ([][]byte, error) {
+	messages := [][]byte{
+		message(newTable, attribute(1, table), attribute(2, number(ownedTable))),
+		chain(table, "input", "filter", hookInput, 0),
+		chain(table, "output", "filter", hookOutput, 0),
+	}
+	// Not every kernel supports NAT, and only redirects need it.
+	if strings.Contains(strings.Join(rules, " "), "redirect=") {
+		messages = append(messages, chain(table, "arrival", "nat", hookArrival, translation))
+	}
+	for _, rule := range rules {
+		attributes, err := readRule(table, strings.Fields(rule))
+		if err != nil {
+			return nil, fmt.Errorf("invalid rule %q: %w", rule, err)
+		}
+		messages = append(messages, message(newRule, attributes...))
+	}
+	return messages, nil
 }
 
 // reportLosses prints how many packets the rules have dropped: at first zero, and then whenever the number has changed.
@@ -96,7 +111,10 @@ func chain(table []byte, name, kind string, hook uint32, priority int32) []byte 
 		attribute(7, text(kind)))
 }
 
-func readRule(table []byte, words []string) [][]byte {
+func readRule(table []byte, words []string) ([][]byte, error) {
+	if len(words) == 0 {
+		return nil, errors.New("it is empty")
+	}
 	interfaceKey := map[string]uint32{"arrival": 6, "input": 6, "output": 7}[words[0]]
 	// The health check of a container uses the loopback interface.
 	loopback := make([]byte, 16)
@@ -112,12 +130,16 @@ func readRule(table []byte, words []string) [][]byte {
 			if strings.HasPrefix(name, "not-") {
 				operator = notEqual
 			}
+			address := net.ParseIP(value).To4()
+			if address == nil {
+				return nil, fmt.Errorf("%q is not an IPv4 address", value)
+			}
 			expressions = append(expressions, load("meta", 15), compare(equal, []byte{2}),
-				payload(networkBase, offset, 4), compare(operator, net.ParseIP(value).To4()))
+				payload(networkBase, offset, 4), compare(operator, address))
 		case "from-port", "to-port":
 			port, err := strconv.ParseUint(value, 10, 16)
 			if err != nil {
-				log.Fatal(err)
+				return nil, err
 			}
 			offset := map[string]uint32{"from-port": 0, "to-port": 2}[name]
 			expressions = append(expressions, load("meta", 16), compare(equal, []byte{syscall.IPPROTO_TCP}),
@@ -125,19 +147,19 @@ func readRule(table []byte, words []string) [][]byte {
 		case "lose":
 			percent, err := strconv.ParseFloat(value, 64)
 			if err != nil {
-				log.Fatal(err)
+				return nil, err
 			}
 			verdict = [][]byte{
 				expression("numgen", attribute(1, number(1)), attribute(2, number(lots)), attribute(3, number(1))),
 				expression("byteorder", attribute(1, number(1)), attribute(2, number(1)), attribute(3, number(1)),
 					attribute(4, number(4)), attribute(5, number(4))),
-				compare(less, number(uint32(percent*lots/100))),
+				compare(less, number(uint32(math.Round(percent*lots/100)))),
 				expression("immediate", attribute(1, number(0)), attribute(2, attribute(2, attribute(1, number(0))))),
 			}
 		case "redirect":
 			port, err := strconv.ParseUint(value, 10, 16)
 			if err != nil {
-				log.Fatal(err)
+				return nil, err
 			}
 			verdict = [][]byte{
 				expression("immediate", attribute(1, number(1)), attribute(2, attribute(1, []byte{byte(port >> 8), byte(port)}))),
@@ -154,13 +176,16 @@ func readRule(table []byte, words []string) [][]byte {
 				expression("reject", attribute(1, number(1)), attribute(2, []byte{0})),
 			}
 		default:
-			log.Fatalf("%q is no part of a rule", word)
+			return nil, fmt.Errorf("unknown option %q", word)
 		}
+	}
+	if verdict == nil {
+		return nil, errors.New("it needs one of lose, reject and redirect")
 	}
 	// The counter stands before the last expression, which drops or rejects the packet.
 	last := len(verdict) - 1
 	expressions = append(append(expressions, verdict[:last]...), expression("counter"), verdict[last])
-	return [][]byte{attribute(1, table), attribute(2, text(words[0])), attribute(4, expressions...)}
+	return [][]byte{attribute(1, table), attribute(2, text(words[0])), attribute(4, expressions...)}, nil
 }
 
 // Every expression uses the first register.
@@ -247,15 +272,21 @@ func countLost(socket int, table []byte) (int64, error) {
 			if each.Header.Type != newRule {
 				continue
 			}
-			for _, expressions := range find(4, each.Data[4:]) {
-				for _, one := range find(1, expressions) {
-					if name := find(1, one); len(name) == 1 && string(name[0]) == "counter\x00" {
-						lost += int64(binary.BigEndian.Uint64(find(2, find(2, one)[0])[0]))
-					}
-				}
+			lost += readCounter(each.Data[4:])
+		}
+	}
+}
+
+// readCounter returns the number of packets that a rule has counted.
+func readCounter(rule []byte) (packets int64) {
+	for _, expressions := range find(4, rule) {
+		for _, one := range find(1, expressions) {
+			if name := find(1, one); len(name) == 1 && string(name[0]) == "counter\x00" {
+				packets += int64(binary.BigEndian.Uint64(find(2, find(2, one)[0])[0]))
 			}
 		}
 	}
+	return packets
 }
 
 // find returns the values of all attributes of a kind.
@@ -263,6 +294,9 @@ func find(kind uint16, attributes []byte) [][]byte {
 	var found [][]byte
 	for len(attributes) >= 4 {
 		length := int(binary.LittleEndian.Uint16(attributes))
+		if length < 4 || length > len(attributes) {
+			break
+		}
 		if binary.LittleEndian.Uint16(attributes[2:])&0x3fff == kind {
 			found = append(found, attributes[4:length])
 		}
@@ -294,19 +328,26 @@ func commit(socket int, messages [][]byte) error {
 		if err != nil {
 			return err
 		}
-		parsed, err := syscall.ParseNetlinkMessage(answer[:length])
+		count, err := countAcknowledged(answer[:length])
 		if err != nil {
 			return err
 		}
-		for _, each := range parsed {
-			if each.Header.Type != syscall.NLMSG_ERROR {
-				continue
-			}
-			if code := int32(binary.LittleEndian.Uint32(each.Data)); code != 0 {
-				return syscall.Errno(-code)
-			}
-			acknowledged++
-		}
+		acknowledged += count
 	}
 	return nil
+}
+
+// countAcknowledged reads a response of the kernel. An acknowledgement is an error message with the code 0.
+func countAcknowledged(response []byte) (count int, err error) {
+	parsed, err := syscall.ParseNetlinkMessage(response)
+	for _, each := range parsed {
+		if each.Header.Type != syscall.NLMSG_ERROR {
+			continue
+		}
+		if code := int32(binary.LittleEndian.Uint32(each.Data)); code != 0 {
+			return count, syscall.Errno(-code)
+		}
+		count++
+	}
+	return count, err
 }

@@ -68,12 +68,15 @@ func (r *rules) read() []rule {
 	r.last = nil
 	for _, line := range lines[:len(lines)-1] {
 		fields := strings.SplitN(line, " ", 3)
-		milliseconds, err := strconv.Atoi(fields[0])
-		delay := time.Duration(milliseconds) * time.Millisecond
-		if err != nil {
-			delay = stalled
+		// An invalid line is ignored, because a crash of this program would kill the node.
+		if len(fields) < 3 {
+			continue
 		}
-		r.last = append(r.last, rule{delay, fields[1], fields[2]})
+		if fields[0] == "stall" {
+			r.last = append(r.last, rule{stalled, fields[1], fields[2]})
+		} else if milliseconds, err := strconv.Atoi(fields[0]); err == nil {
+			r.last = append(r.last, rule{time.Duration(milliseconds) * time.Millisecond, fields[1], fields[2]})
+		}
 	}
 	return r.last
 }

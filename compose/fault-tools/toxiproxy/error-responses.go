@@ -11,6 +11,9 @@ type refusal struct {
 
 const never = 99
 
+// A response can be 14 times as large as its request. This limit is enough for 100,000 partitions.
+const largestRefusal = 4 << 20
+
 var empty = []byte{}
 
 var refusals = map[int16]refusal{
@@ -162,8 +165,11 @@ func writeNoMember(_ *reader, out *writer, _, code int16) {
 func forEach(in *reader, out *writer, item func()) {
 	count := in.length()
 	out.length(count)
-	for ; count > 0 && !in.hasFailed; count-- {
+	for ; count > 0 && !in.hasFailed && len(out.data) <= largestRefusal; count-- {
 		item()
+	}
+	if count != 0 {
+		in.fail()
 	}
 }
 

@@ -34,18 +34,22 @@ const (
 var harmlessRequest = []byte{0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, 0xff, 0xff}
 
 func readRequest(data []byte) (request, finding) {
+	r := reader{data: data}
+	size := int(r.int32())
+	// A broker rejects an invalid size without waiting for the rest of the header, so the proxy must not wait either.
+	if !r.hasFailed && (size < headerBytes-4 || size > largestFrame) {
+		return request{}, noRequest
+	}
 	if len(data) < headerBytes {
 		return request{}, tooShort
 	}
-	r := reader{data: data}
-	size := int(r.int32())
 	q := request{api: r.int16(), version: r.int16(), id: uint32(r.int32())}
 	clientBytes := int(r.int16())
 	if clientBytes == -1 {
 		clientBytes = 0
 	}
 	isHeader := q.api >= 0 && q.api < 200 && q.version >= 0 && q.version < 50 && clientBytes >= 0 && clientBytes < 1000
-	if !isHeader || size < headerBytes-4+clientBytes || size > largestFrame {
+	if !isHeader || size < headerBytes-4+clientBytes {
 		return request{}, noRequest
 	}
 	if len(data) < 4+size {
@@ -96,12 +100,15 @@ type reader struct {
 	hasFailed  bool
 }
 
+func (r *reader) fail() { r.data, r.hasFailed = nil, true }
+
+// take returns nil for -1, which is the length of null.
 func (r *reader) take(count int) []byte {
-	if count > len(r.data) {
-		r.data, r.hasFailed = nil, true
+	if count > len(r.data) || count < -1 {
+		r.fail()
 		return make([]byte, 16)
 	}
-	if count < 0 {
+	if count == -1 {
 		return nil
 	}
 	taken := r.data[:count]
@@ -115,7 +122,7 @@ func (r *reader) int32() int32 { return int32(binary.BigEndian.Uint32(r.take(4))
 func (r *reader) varint() int {
 	value, length := binary.Uvarint(r.data)
 	if length <= 0 || value > largestFrame {
-		r.data, r.hasFailed = nil, true
+		r.fail()
 		return 0
 	}
 	r.take(length)
