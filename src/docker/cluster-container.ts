@@ -1,10 +1,21 @@
+import os from 'node:os';
 import type Docker from 'dockerode';
-import { GenericContainer, Wait } from 'testcontainers';
-import { getContainerRuntimeConfig } from 'testcontainers/build/container-runtime/strategies/utils/config.js';
+import { GenericContainer, getContainerRuntimeClient, Wait } from 'testcontainers';
 import { readableLog } from './logs.ts';
 
-// Testcontainers would prefer the engine in ~/.testcontainers.properties to DOCKER_HOST (engine/address.ts).
-delete (await getContainerRuntimeConfig()).tcHost;
+/**
+ * Connects Testcontainers to the engine in DOCKER_HOST (engine/address.ts). It would prefer `tc.host` in ~/.testcontainers.properties,
+ * and has no option to ignore that file. It looks for the file only once, synchronously, so the home directory is hidden for that moment.
+ */
+export function connectTestcontainers(): ReturnType<typeof getContainerRuntimeClient> {
+  const { homedir } = os;
+  os.homedir = () => import.meta.dirname;
+  try {
+    return getContainerRuntimeClient();
+  } finally {
+    os.homedir = homedir;
+  }
+}
 
 /** A container of Testcontainers with the options of the Docker API. */
 export class ClusterContainer extends GenericContainer {

@@ -18,7 +18,8 @@ export async function startContainer(
   files: readonly ContainerFile[] = [],
 ): Promise<Docker.Container> {
   // Loading Testcontainers takes most of a second, which only a cluster is worth.
-  const { ClusterContainer } = await import('./cluster-container.ts');
+  const { ClusterContainer, connectTestcontainers } = await import('./cluster-container.ts');
+  await connectTestcontainers();
   const container = new ClusterContainer(options)
     .withName(containerName(cluster, name))
     .withLabels(ownerLabels(cluster));
