@@ -4,10 +4,11 @@
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { buildSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
+import { isGoTest } from './src/docker/images/definition.ts';
 import { bundlePage } from './src/reports/html/bundle-page.ts';
 
 const root = import.meta.dirname;
@@ -20,7 +21,10 @@ const tsc = join(root, 'node_modules/typescript/bin/tsc');
 execFileSync(process.execPath, [tsc, '--project', 'tsconfig.build.json'], { cwd: root, stdio: 'inherit' });
 await bundleTypes();
 for (const file of ['compose', ...globSync('src/**/*.css', { cwd: root })]) {
-  cpSync(join(root, file), join(dist, file), { recursive: true });
+  cpSync(join(root, file), join(dist, file), {
+    recursive: true,
+    filter: (path) => !isGoTest(relative(root, path)),
+  });
 }
 writeFileSync(join(dist, 'src/reports/html/page.json'), JSON.stringify(bundlePage()));
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));

@@ -21,13 +21,18 @@ const vitest = (project: string, reporter = 'verbose') => [
   `--outputFile.json=${join(reports, `${project}.json`)}`,
 ];
 
-// Live tests need the engine and images. Installed here, they cost none of the tests its time.
+const go = (check: string) => ['node', 'test/go.ts', check];
+
+// Live tests need the engine and images. They are installed here, so that this does not count toward the timeout of a test.
 const setUp: Step = ['set-up', ['node', 'src/cli.ts', 'setup']];
 const groups: Record<string, Step[]> = {
   quick: [
     ['format and lint', ['biome', 'ci', '--reporter=summary', '.']],
     ['types', ['tsc', '--noEmit']],
     ['import rules', ['depcruise', '--config', '.dependency-cruiser.cjs', 'src']],
+    ['gofmt', go('format')],
+    ['go vet', go('vet')],
+    ['Go tests', go('test')],
     ['unit tests', vitest('unit', 'dot')],
     ['browser tests', vitest('browser', 'dot')],
     setUp,

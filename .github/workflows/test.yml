@@ -13,4 +13,9 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 24 }
+      # The Go version of Debian 12, which is the oldest that must compile the programs.
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: compose/fault-tools/toxiproxy/go.mod
+          cache-dependency-path: compose/fault-tools/*/go.sum
       - run: npm test

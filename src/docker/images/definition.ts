@@ -16,13 +16,22 @@ export interface ImageDefinition {
   hash: string;
 }
 
-export function definitionFolder(name: 'fault-tools' | 'java' | 'kafka' | 'pipelines' | 'prometheus'): string {
+export function definitionFolder(
+  name: 'fault-tools' | 'java' | 'kafka' | 'pipelines' | 'prometheus',
+): string {
   return join(import.meta.dirname, '../../../compose', name);
+}
+
+/** Go tests and their data are stored next to the code, but are not part of an image or of the npm package. */
+export function isGoTest(relativePath: string): boolean {
+  return /_test\.go$|(^|[\\/])testdata([\\/]|$)/.test(relativePath);
 }
 
 export function hashDefinition(folder: string, ...parameters: readonly unknown[]): string {
   const hash = createHash('sha256').update(JSON.stringify(parameters));
-  for (const file of filesIn(folder)) hash.update(`\0${file}\0`).update(readFileSync(join(folder, file)));
+  for (const file of filesIn(folder).filter((each) => !isGoTest(each))) {
+    hash.update(`\0${file}\0`).update(readFileSync(join(folder, file)));
+  }
   return hash.digest('hex').slice(0, 16);
 }
 

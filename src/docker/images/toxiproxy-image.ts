@@ -1,6 +1,6 @@
 /**
- * Builds the image that has the Toxiproxy server with the toxics for requests, and the programs `host` and `slow-disk` of compose/fault-tools. All are written in Go.
- * The Go of this machine compiles them, or the official Go image.
+ * Builds the image with the Go programs of compose/fault-tools: Toxiproxy with the toxics for Kafka requests, `host` and `slow-disk`.
+ * They are compiled by the Go of this machine, or in the official Go image.
  */
 
 import { copyFileSync } from 'node:fs';
@@ -13,7 +13,6 @@ import { buildImage, buildOnce } from './build.ts';
 import {
   definitionFolder,
   definitionLabel,
-  filesIn,
   findBuiltImage,
   hashDefinition,
   type ImageDefinition,
@@ -22,6 +21,12 @@ import { pullImage, tryInTurn } from './source.ts';
 
 /** As in compose/fault-tools/toxiproxy/go.mod. Not the newest: 2.11.0 has the same toxics, but needs a newer Go than Debian 12 has. */
 const version = '2.5.0';
+
+/** As in compose/fault-tools/Dockerfile: the last release of the Go version in the go.mod files. */
+export const goImage = 'golang:1.19.13';
+
+/** The folders of compose/fault-tools, with one program each. */
+export const goModules = ['toxiproxy', 'node-host', 'slow-disk'] as const;
 
 export const toxiproxyReference = `kafka-chaos/toxiproxy:${version}`;
 
@@ -59,15 +64,12 @@ async function buildWithLocalGo(docker: Docker, folder: string, say: Say): Promi
   say(`building ${toxiproxyReference} (first time only, takes about half a minute)`);
   // Meanwhile the Kafka image is built, which takes longer.
   const env = { ...process.env, CGO_ENABLED: '0' };
-  const options = { cwd: folder, env, hasLowPriority: true };
   const definition = definitionFolder('fault-tools');
-  const host = join(definition, 'node-host');
-  const sources = filesIn(host).map((file) => join(host, file));
-  await runCommand('go', ['build', '-o', 'host', ...sources], options);
-  for (const module of ['server', 'slow-disk']) {
+  for (const module of goModules) {
     await runCommand('go', ['build', '-buildvcs=false', '-o', join(folder, module)], {
-      ...options,
-      cwd: join(definition, module === 'server' ? 'toxiproxy' : module),
+      cwd: join(definition, module),
+      env,
+      hasLowPriority: true,
     });
   }
   copyFileSync(join(definition, 'Dockerfile.packages'), join(folder, 'Dockerfile'));
@@ -76,7 +78,7 @@ async function buildWithLocalGo(docker: Docker, folder: string, say: Say): Promi
 
 async function buildWithGoImage(docker: Docker, say: Say): Promise<void> {
   // The build would pull it too, but pullImage reports a missing registry in one clause.
-  await pullImage(docker, 'golang:latest', say);
+  await pullImage(docker, goImage, say);
   say(`building ${toxiproxyReference} (first time only, takes about half a minute)`);
   await buildFrom(docker, definitionFolder('fault-tools'));
 }

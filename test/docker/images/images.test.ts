@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import Docker from 'dockerode';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -19,10 +19,12 @@ import {
   filesIn,
   findImage,
   hashDefinition,
+  isGoTest,
 } from '../../../src/docker/images/definition.ts';
 import { chooseJava } from '../../../src/docker/images/java-image.ts';
 import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
 import { describePullError, readImageSources } from '../../../src/docker/images/source.ts';
+import { goImage, goModules } from '../../../src/docker/images/toxiproxy-image.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -121,6 +123,31 @@ describe('an image definition', () => {
     writeFileSync(join(folder, 'b', 'c'), '');
     expect(hash()).not.toBe(first);
     expect(filesIn(folder)).toEqual(['a', 'b/c']);
+  });
+
+  test('keeps its hash if a Go test changes', () => {
+    writeFileSync(join(folder, 'rule.go'), 'code');
+    const first = hashDefinition(folder);
+    writeFileSync(join(folder, 'rule_test.go'), 'test');
+    mkdirSync(join(folder, 'testdata'));
+    writeFileSync(join(folder, 'testdata', 'input'), 'data');
+    expect(hashDefinition(folder)).toBe(first);
+  });
+
+  test('compiles every Go module with the Go version of its go.mod', () => {
+    const tools = definitionFolder('fault-tools');
+    const read = (file: string) => readFileSync(join(tools, file), 'utf8');
+    expect(
+      new Set(
+        filesIn(tools)
+          .filter((file) => !isGoTest(file))
+          .map(dirname),
+      ),
+    ).toEqual(new Set(['.', ...goModules]));
+    expect(read('Dockerfile')).toContain(`FROM ${goImage} AS build`);
+    for (const module of goModules) {
+      expect(goImage).toContain(`golang:${/^go (.+)$/m.exec(read(`${module}/go.mod`))![1]}.`);
+    }
   });
 
   test('is packed with all its files', async () => {

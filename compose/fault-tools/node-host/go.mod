@@ -1,0 +1,3 @@
+module kafka-chaos/node-host
+
+go 1.19

@@ -1,0 +1,51 @@
+/**
+ * Checks the Go code: `node test/go.ts [format] [vet] [test]`. Without arguments, it runs all three checks.
+ */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { EnvironmentError } from '../src/base/errors.ts';
+import { ensurePrograms } from '../src/docker/engine/install.ts';
+import { definitionFolder } from '../src/docker/images/definition.ts';
+import { goModules } from '../src/docker/images/toxiproxy-image.ts';
+
+const tools = definitionFolder('fault-tools');
+/** A fixture of the live tests: one file, without a module. */
+const fixture = join(import.meta.dirname, 'live/connect.go');
+
+/** Uses the settings of the image build, so that both share Go's cache, and no C compiler is needed. */
+function go(args: string[], module = '.', GOOS = process.env.GOOS): boolean {
+  const env = { ...process.env, CGO_ENABLED: '0', GOOS };
+  return spawnSync('go', args, { cwd: join(tools, module), env, stdio: 'inherit' }).status === 0;
+}
+
+const checks: Record<string, () => boolean[]> = {
+  format() {
+    // gofmt exits with 0 even if it lists files.
+    const { status, stdout, stderr, error } = spawnSync('gofmt', ['-l', tools, fixture], {
+      encoding: 'utf8',
+    });
+    if (stdout) console.error(`These files are not formatted. Run gofmt -w on them:\n${stdout}`);
+    if (status !== 0) console.error(error?.message ?? stderr);
+    return [status === 0 && stdout === ''];
+  },
+  vet: () => [...goModules.map((module) => go(['vet', '.'], module, 'linux')), go(['vet', fixture])],
+  test() {
+    const isLinux = process.platform === 'linux';
+    if (!isLinux) console.log('skipping the tests of node-host and slow-disk, which need Linux');
+    return (isLinux ? goModules : ['toxiproxy']).map((module) => go(['test', '.'], module));
+  },
+};
+
+const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(checks);
+if (!names.every((name) => name in checks)) {
+  console.error(`choose from these checks: ${Object.keys(checks).join(', ')}`);
+  process.exit(64);
+}
+try {
+  await ensurePrograms([{ program: 'go', package: 'golang-go' }], 'to check the Go code', console.log);
+} catch (error) {
+  if (!(error instanceof EnvironmentError)) throw error;
+  console.error(error.message);
+  process.exit(2);
+}
+process.exit(names.flatMap((name) => checks[name]!()).every(Boolean) ? 0 : 1);
