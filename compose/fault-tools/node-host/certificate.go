@@ -1,4 +1,4 @@
-// Prints the certificate that a service shows to a new connection.
+// Prints the certificate that a service presents to a new connection.
 package main
 
 import (
@@ -16,14 +16,14 @@ func certificate(arguments []string) {
 	var shown string
 	dialer := &net.Dialer{Timeout: handshakeLimit}
 	_, err := tls.DialWithDialer(dialer, "tcp", arguments[0], &tls.Config{
-		// The caller judges the certificate. A bad one is what it looks for.
+		// The caller checks the certificate, and needs to see invalid ones too.
 		InsecureSkipVerify: true,
 		VerifyPeerCertificate: func(raw [][]byte, _ [][]*x509.Certificate) error {
 			shown = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: raw[0]}))
 			return nil
 		},
 	})
-	// A service that demands a certificate of the client ends the connection after it has shown its own.
+	// A service that requires a client certificate closes the connection after presenting its own.
 	if shown == "" {
 		log.Fatal(err)
 	}

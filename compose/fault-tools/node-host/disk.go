@@ -25,7 +25,7 @@ func fill(arguments []string) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	takeAtOnce(file, arguments[0])
+	preallocate(file, arguments[0])
 	block := make([]byte, 1<<20)
 	for err == nil {
 		_, err = file.Write(block)
@@ -37,8 +37,8 @@ func fill(arguments []string) {
 	printJSON(spaceOf(arguments[0], err))
 }
 
-// takeAtOnce allocates the free space without writing to it, which is faster. Not every file system supports this.
-func takeAtOnce(file *os.File, directory string) {
+// preallocate allocates the free space without writing to it, which is faster. Not every file system supports this.
+func preallocate(file *os.File, directory string) {
 	held, err := file.Stat()
 	if err != nil {
 		return
@@ -52,7 +52,7 @@ func free(arguments []string) {
 	if err := os.Remove(filepath.Join(arguments[0], filler)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		log.Fatal(err)
 	}
-	tellSpace(arguments)
+	printSpace(arguments)
 }
 
 // clearAll keeps the directory itself, because it can be a mount point.
@@ -66,10 +66,10 @@ func clearAll(arguments []string) {
 			log.Fatal(err)
 		}
 	}
-	tellSpace(arguments)
+	printSpace(arguments)
 }
 
-func tellSpace(arguments []string) {
+func printSpace(arguments []string) {
 	printJSON(spaceOf(arguments[0], nil))
 }
 

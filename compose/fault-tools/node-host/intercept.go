@@ -1,7 +1,7 @@
-// Sends the connections of a node that runs already through Toxiproxy, in the node's own network.
+// Sends the connections of an already running node through Toxiproxy, in the node's own network.
 //
-// Toxiproxy's API has no login, so it listens only on the loopback interface. Its requests come on standard input, a line
-// each. When the input ends, also because kafka-chaos was killed, this program ends, and the kernel removes the rules.
+// Toxiproxy's API has no authentication, so it listens only on the loopback interface. API requests arrive on standard input, one
+// per line. When the input is closed, even if kafka-chaos was killed, this program exits, and the kernel removes the rules.
 package main
 
 import (
@@ -27,11 +27,11 @@ type call struct {
 	Body   json.RawMessage `json:"body"`
 }
 
-// The body of the first call, which is none for Toxiproxy.
+// The body of the first call, which this program handles itself.
 type interception struct {
 	Links []struct {
 		Name string `json:"name"`
-		// The port of the proxy, and that of the node.
+		// The port of the proxy, and the port of the node.
 		Listen int `json:"listen"`
 		Port   int `json:"port"`
 		// The addresses of the node. It may listen on only one of them.
@@ -54,7 +54,7 @@ func intercept([]string) {
 	lines.Buffer(nil, 256<<20)
 	for lines.Scan() {
 		var c call
-		// An engine may pass on the end of the request that attached to this input.
+		// Some Docker engines write the rest of the attach request to standard input.
 		if json.Unmarshal(lines.Bytes(), &c) != nil {
 			continue
 		}
@@ -70,7 +70,7 @@ func intercept([]string) {
 	}
 }
 
-func listenAnywhere() net.Listener {
+func listenOnFreePort() net.Listener {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		log.Fatal(err)
@@ -79,14 +79,14 @@ func listenAnywhere() net.Listener {
 }
 
 func startToxiproxy() (address string) {
-	free := listenAnywhere()
+	free := listenOnFreePort()
 	address = free.Addr().String()
 	free.Close()
 	server := exec.Command("/toxiproxy", "-host=127.0.0.1", "-port="+strings.TrimPrefix(address, "127.0.0.1:"))
 	// Rules without a proxy would cut the node off.
-	go func() { log.Fatalf("Toxiproxy has ended: %v", server.Run()) }()
+	go func() { log.Fatalf("Toxiproxy exited: %v", server.Run()) }()
 	for !isListening(address) {
-		time.Sleep(pause)
+		time.Sleep(retryInterval)
 	}
 	return address
 }
@@ -127,13 +127,13 @@ func redirect(api string, data []byte) {
 			}
 		}
 		if link.Waits {
-			listener := listenAnywhere()
-			go stand(listener, upstream)
+			listener := listenOnFreePort()
+			go forwardConnections(listener, upstream)
 			upstream = listener.Addr().String()
 		}
 		proxy, _ := json.Marshal(map[string]any{"name": link.Name, "listen": fmt.Sprintf("0.0.0.0:%d", link.Listen), "upstream": upstream})
 		if status, body := request(api, call{Method: http.MethodPost, Path: "/proxies", Body: proxy}); status != http.StatusCreated {
-			log.Fatalf("the proxy of %s cannot be created: %s", link.Name, body)
+			log.Fatalf("could not create the proxy for %s: %s", link.Name, body)
 		}
 	}
 	holdRules(wanted.Rules)

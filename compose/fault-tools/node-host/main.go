@@ -3,15 +3,15 @@
 //
 //	host [PORT:SERVER_PORT …]            keeps the network alive, and forwards each port to its server
 //	host ask WITHIN_MS QUIET_MS ADDRESS=BYTES …
-//	                                     sends bytes, given in hex, to addresses, and prints the answers
+//	                                     sends bytes, given in hex, to addresses, and prints the responses
 //	host fill DIRECTORY                  fills the file system
 //	host free DIRECTORY                  frees the space again
 //	host space DIRECTORY                 prints the size and the free space
 //	host clear DIRECTORY                 deletes all files in the directory
-//	host eat BYTES                       allocates memory of its container, and holds it for a minute
+//	host eat BYTES                       allocates memory in its container, and holds it for a minute
 //	host certificate ADDRESS             prints the certificate of a service, as PEM
-//	host packets RULE …                  loses or rejects packets of this network until it ends
-//	host intercept                       sends connections of this network through Toxiproxy until its input ends
+//	host packets RULE …                  drops or rejects packets in this network until it exits
+//	host intercept                       sends connections of this network through Toxiproxy until its input is closed
 package main
 
 import (
@@ -36,22 +36,22 @@ func main() {
 		port, serverPort, _ := strings.Cut(ports, ":")
 		listen(port, serverPort)
 	}
-	waitForEnd()
+	waitForSignal()
 }
 
-func waitForEnd() {
+func waitForSignal() {
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, os.Interrupt, syscall.SIGTERM)
 	<-stop
 }
 
 var commands = map[string]func(arguments []string){
-	"ask":   ask,
+	"ask":   ping,
 	"fill":  fill,
 	"free":  free,
-	"space": tellSpace,
+	"space": printSpace,
 	"clear": clearAll,
-	"eat":   eat,
+	"eat":   allocateMemory,
 
 	"packets":     packets,
 	"intercept":   intercept,

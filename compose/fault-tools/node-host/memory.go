@@ -9,25 +9,25 @@ import (
 )
 
 const (
-	bite = 4 << 20
+	blockBytes = 4 << 20
 	// By then, the kernel has killed a process of the container, if it ran out of memory.
-	holding = time.Minute
+	holdTime = time.Minute
 )
 
-func eat(arguments []string) {
+func allocateMemory(arguments []string) {
 	bytes, err := strconv.Atoi(arguments[0])
 	if err != nil {
 		log.Fatal(err)
 	}
-	var eaten [][]byte
-	for total := 0; total < bytes; total += bite {
-		piece := make([]byte, bite)
+	var blocks [][]byte
+	for total := 0; total < bytes; total += blockBytes {
+		piece := make([]byte, blockBytes)
 		// The kernel allocates a page when it is written.
-		for page := 0; page < bite; page += os.Getpagesize() {
+		for page := 0; page < blockBytes; page += os.Getpagesize() {
 			piece[page] = 1
 		}
-		eaten = append(eaten, piece)
+		blocks = append(blocks, piece)
 	}
-	time.Sleep(holding)
-	log.Printf("held %d bytes, and nobody was killed", len(eaten)*bite)
+	time.Sleep(holdTime)
+	log.Printf("held %d bytes of memory, but the kernel did not kill any process", len(blocks)*blockBytes)
 }

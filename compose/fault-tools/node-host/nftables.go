@@ -1,7 +1,7 @@
-// Loses, rejects or redirects packets in the network of this container, with nftables.
+// Drops, rejects or redirects packets in the network of this container, with nftables.
 //
-// The rules are in a table of their own that belongs to this process: the kernel removes it when the process ends, however that
-// happens. No other rule is read or changed.
+// The rules are in a table of their own that belongs to this process: the kernel removes it when the process exits, for any
+// reason. No other rule is read or changed.
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// Numbers of the kernel: linux/netfilter/nf_tables.h and nfnetlink.h.
+// Kernel constants from linux/netfilter/nf_tables.h and nfnetlink.h.
 const (
 	netfilter   = 12
 	subsystem   = 10
@@ -30,7 +30,7 @@ const (
 	familyInet  = 1
 	ownedTable  = 2
 	hookArrival = 0
-	translation = -100
+	natPriority = -100
 	hookInput   = 1
 	hookOutput  = 3
 	networkBase = 1
@@ -39,14 +39,14 @@ const (
 	notEqual    = 1
 	less        = 2
 	countEvery  = 250 * time.Millisecond
-	// Of 10,000 packets, so that a percentage can have two decimals.
-	lots = 10_000
+	// Losses are counted per 10,000 packets, so that a percentage can have two decimals.
+	lossScale = 10_000
 )
 
-// packets adds a rule for each argument, such as "input lose=10 from=10.0.0.2 to-port=9092", and holds them until it ends.
+// packets adds a rule for each argument, such as "input lose=10 from=10.0.0.2 to-port=9092", and keeps them until the process exits.
 func packets(arguments []string) {
 	go reportLosses(holdRules(arguments))
-	waitForEnd()
+	waitForSignal()
 }
 
 func holdRules(rules []string) (socket int, table []byte) {
@@ -64,7 +64,7 @@ func holdRules(rules []string) (socket int, table []byte) {
 		log.Fatal(err)
 	}
 	if err := commit(socket, messages); err != nil {
-		log.Fatalf("the kernel refuses the rules: %v", err)
+		log.Fatalf("the kernel rejected the nftables rules: %v", err)
 	}
 	return socket, table
 }
@@ -78,7 +78,7 @@ func tableMessages(table []byte, rules []string) ([][]byte, error) {
 	}
 	// Not every kernel supports NAT, and only redirects need it.
 	if strings.Contains(strings.Join(rules, " "), "redirect=") {
-		messages = append(messages, chain(table, "arrival", "nat", hookArrival, translation))
+		messages = append(messages, chain(table, "arrival", "nat", hookArrival, natPriority))
 	}
 	for _, rule := range rules {
 		attributes, err := readRule(table, strings.Fields(rule))
@@ -150,10 +150,10 @@ func readRule(table []byte, words []string) ([][]byte, error) {
 				return nil, err
 			}
 			verdict = [][]byte{
-				expression("numgen", attribute(1, number(1)), attribute(2, number(lots)), attribute(3, number(1))),
+				expression("numgen", attribute(1, number(1)), attribute(2, number(lossScale)), attribute(3, number(1))),
 				expression("byteorder", attribute(1, number(1)), attribute(2, number(1)), attribute(3, number(1)),
 					attribute(4, number(4)), attribute(5, number(4))),
-				compare(less, number(uint32(math.Round(percent*lots/100)))),
+				compare(less, number(uint32(math.Round(percent*lossScale/100)))),
 				expression("immediate", attribute(1, number(0)), attribute(2, attribute(2, attribute(1, number(0))))),
 			}
 		case "redirect":
@@ -182,7 +182,7 @@ func readRule(table []byte, words []string) ([][]byte, error) {
 	if verdict == nil {
 		return nil, errors.New("it needs one of lose, reject and redirect")
 	}
-	// The counter stands before the last expression, which drops or rejects the packet.
+	// The counter comes before the last expression, which drops or rejects the packet.
 	last := len(verdict) - 1
 	expressions = append(append(expressions, verdict[:last]...), expression("counter"), verdict[last])
 	return [][]byte{attribute(1, table), attribute(2, text(words[0])), attribute(4, expressions...)}, nil

@@ -1,4 +1,4 @@
-// Sends bytes to several addresses at the same time, and prints the answers.
+// Sends bytes to several addresses at the same time, and prints the responses.
 package main
 
 import (
@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// The answer of an address. Times are in milliseconds since the start of the connection; null if it did not happen.
+// The response from one address. Times are in milliseconds since the start of the connection; null if it did not happen.
 type reading struct {
 	Address string `json:"address"`
 	// The first reaction: refused, unreachable, silent, closed, reset or bytes.
@@ -26,26 +26,26 @@ type reading struct {
 	Reset     bool     `json:"reset"`
 	Bytes     int      `json:"bytes"`
 	Reads     int      `json:"reads"`
-	// The beginning of the answer as text.
+	// The beginning of the response as text.
 	Text string `json:"text"`
 }
 
 const textLimit = 2048
 
-func ask(arguments []string) {
+func ping(arguments []string) {
 	within, quiet := milliseconds(arguments[0]), milliseconds(arguments[1])
 	readings := make([]reading, len(arguments)-2)
 	var all sync.WaitGroup
 	for index, argument := range arguments[2:] {
 		address, hexBytes, _ := strings.Cut(argument, "=")
-		question, err := hex.DecodeString(hexBytes)
+		payloadBytes, err := hex.DecodeString(hexBytes)
 		if err != nil {
 			log.Fatal(err)
 		}
 		all.Add(1)
 		go func(found *reading) {
 			defer all.Done()
-			*found = askOne(address, question, within, quiet)
+			*found = pingOne(address, payloadBytes, within, quiet)
 		}(&readings[index])
 	}
 	all.Wait()
@@ -60,9 +60,9 @@ func milliseconds(text string) time.Duration {
 	return time.Duration(count) * time.Millisecond
 }
 
-// askOne reads until the connection is closed, until the answer pauses for the time "quiet", or until the time "within"
-// is over.
-func askOne(address string, question []byte, within, quiet time.Duration) reading {
+// pingOne reads until the connection is closed, until no data has arrived for the duration "quiet", or until the timeout
+// "within" has expired.
+func pingOne(address string, payloadBytes []byte, within, quiet time.Duration) reading {
 	began := time.Now()
 	since := func() *float64 {
 		milliseconds := float64(time.Since(began).Microseconds()) / 1000
@@ -80,7 +80,7 @@ func askOne(address string, question []byte, within, quiet time.Duration) readin
 	defer connection.Close()
 	found.ConnectMs = since()
 	connection.SetDeadline(began.Add(within))
-	_, err = connection.Write(question)
+	_, err = connection.Write(payloadBytes)
 	var text []byte
 	buffer := make([]byte, 64*1024)
 	for err == nil {

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	patience = time.Second
-	pause    = 10 * time.Millisecond
+	connectTimeout = time.Second
+	retryInterval  = 10 * time.Millisecond
 )
 
 // listen forwards connections from a port to the port of the server.
@@ -24,10 +24,10 @@ func listen(port, serverPort string) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	go stand(listener, "127.0.0.1:"+serverPort)
+	go forwardConnections(listener, "127.0.0.1:"+serverPort)
 }
 
-func stand(listener net.Listener, server string) {
+func forwardConnections(listener net.Listener, server string) {
 	for {
 		client, err := listener.Accept()
 		if err != nil {
@@ -49,7 +49,7 @@ func relay(client *net.TCPConn, address string) {
 }
 
 func dial(address string) (*net.TCPConn, error) {
-	for deadline := time.Now().Add(patience); ; time.Sleep(pause) {
+	for deadline := time.Now().Add(connectTimeout); ; time.Sleep(retryInterval) {
 		server, err := net.Dial("tcp", address)
 		if err == nil {
 			return server.(*net.TCPConn), nil

@@ -9,7 +9,7 @@ import (
 	"github.com/hanwen/go-fuse/v2/fuse"
 )
 
-// mount puts a file system over the directory that has the same files, and obeys the rules.
+// mount covers the directory with a file system that shows the same files, and applies the delays of the rules.
 func mount(directory, rulesFile string) error {
 	// The working directory stays the covered one, so "." leads to the real files.
 	if err := os.Chdir(directory); err != nil {
@@ -25,7 +25,7 @@ func mount(directory, rulesFile string) error {
 		// Without the fusermount program, which no image has.
 		DirectMountStrict: true,
 		FsName:            "kafka-chaos",
-		// The node is another user. The kernel checks the permissions of files.
+		// The node runs as another user. The kernel checks the permissions of files.
 		AllowOther: true,
 		Options:    []string{"default_permissions"},
 	}})
@@ -42,7 +42,7 @@ func (n *node) path() string {
 	return n.Path(n.Root())
 }
 
-// An openFile has all abilities of the library's files but one: since Linux 6.9, the kernel could write without asking this program.
+// An openFile supports everything that the library's files do, except passthrough: with it, Linux 6.9 and later would bypass this program.
 type openFile struct{ fileAbilities }
 
 type fileAbilities interface {
@@ -74,7 +74,7 @@ func (n *node) Create(ctx context.Context, name string, flags, mode uint32, out 
 }
 
 func (n *node) Write(ctx context.Context, file fs.FileHandle, data []byte, offset int64) (uint32, syscall.Errno) {
-	// The kernel itself writes changed pages of mapped files. Kafka's indexes are mapped: a delay would hold the whole JVM as soon as it
+	// The kernel itself writes changed pages of mapped files. Kafka's indexes are mapped: a delay would block the whole JVM as soon as it
 	// touches the page again, and most real disks do not do that.
 	if caller, ok := fuse.FromContext(ctx); ok && caller.Pid != 0 {
 		n.rules.wait("writes", n.path())

@@ -30,7 +30,7 @@ func main() {
 	}
 }
 
-// run ends with the command, and with its exit code.
+// run exits when the command exits, with the same exit code.
 func run(directory, rulesFile, user string, command []string) {
 	node := exec.Command(command[0], command[1:]...)
 	node.Stdin, node.Stdout, node.Stderr = os.Stdin, os.Stdout, os.Stderr
@@ -43,9 +43,9 @@ func run(directory, rulesFile, user string, command []string) {
 		log.Fatal(err)
 	}
 	if err := mount(directory, rulesFile); err != nil {
-		log.Fatalf("the file system cannot be mounted: %v", err)
+		log.Fatalf("could not mount the file system: %v", err)
 	}
-	// The kernel ends the file system with the last process that has it open. That must not be the node, which would wait for it.
+	// The kernel shuts down the file system when its last FUSE descriptor is closed. If the node inherited one, it could wait forever.
 	for descriptor := 3; descriptor < 32; descriptor++ {
 		syscall.CloseOnExec(descriptor)
 	}
@@ -62,7 +62,7 @@ func run(directory, rulesFile, user string, command []string) {
 	os.Exit(exitCode(node.Wait()))
 }
 
-// exitCode is that of a shell: 128 and the signal for a process that a signal ended.
+// exitCode follows the shell's convention: 128 plus the signal number if a signal killed the process.
 func exitCode(err error) int {
 	var exit *exec.ExitError
 	if !errors.As(err, &exit) {

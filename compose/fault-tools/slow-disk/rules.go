@@ -29,7 +29,7 @@ type rules struct {
 	last  []rule
 }
 
-// wait holds an operation for as long as the rules demand, also if they change meanwhile.
+// wait blocks an operation for as long as the rules require, even if they change in the meantime.
 func (r *rules) wait(operations, path string) {
 	for start := time.Now(); ; {
 		left := r.delayOf(operations, path) - time.Since(start)

@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// credentialOf finds a user as images name it: USER or USER:GROUP, by name or number. The default is root.
+// credentialOf looks up a user in the format of a Dockerfile: USER or USER:GROUP, by name or number. The default is root.
 func credentialOf(text string) (*syscall.Credential, error) {
 	name, group, hasGroup := strings.Cut(text, ":")
 	if name == "" {

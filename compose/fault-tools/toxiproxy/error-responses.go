@@ -1,6 +1,6 @@
 package main
 
-// Answers with an error. src/cluster/requests.ts lists the same APIs.
+// Error responses. src/cluster/requests.ts lists the same APIs.
 
 const produce = 0
 
@@ -123,7 +123,7 @@ var refusals = map[int16]refusal{
 	76: {0, 0, 0, 1, writeNoMember},
 }
 
-// refuse returns the answer behind its correlation id, or nil if it does not know this version of the request.
+// refuse returns the part of the response after the correlation id, or nil if it does not know this version of the request.
 func refuse(q request, code int16) []byte {
 	r, isKnown := refusals[q.api]
 	if !isKnown || q.version < r.oldest || q.version > r.newest {
@@ -161,7 +161,7 @@ func writeNoMember(_ *reader, out *writer, _, code int16) {
 	out.bytes(0xff)
 }
 
-// forEach writes an array with an item for each one of the request.
+// forEach writes an array with one item for each item in the request.
 func forEach(in *reader, out *writer, item func()) {
 	count := in.length()
 	out.length(count)

@@ -21,7 +21,7 @@ func checkBytes(t *testing.T, data []byte, chunkSize uint8) {
 		if !bytes.HasPrefix(data, q.frame) || !bytes.HasSuffix(q.frame, q.rest) {
 			t.Fatalf("read %+v from %x", q, data)
 		}
-		q.expectsAnswer()
+		q.expectsResponse()
 		if response := refuse(q, code); len(response) > 100+14*len(data) {
 			t.Fatalf("a response of %d bytes to %x", len(response), data)
 		}

@@ -36,7 +36,7 @@ func main() {
 
 	rand.Seed(time.Now().UnixNano())
 	toxics.Register("request", new(requestToxic))
-	toxics.Register("answers", new(answersToxic))
+	toxics.Register("answers", new(responseToxic))
 	logger := zerolog.New(os.Stdout).With().Timestamp().Logger()
 	if level, err := zerolog.ParseLevel(os.Getenv("LOG_LEVEL")); err == nil && level != zerolog.NoLevel {
 		logger = logger.Level(level)

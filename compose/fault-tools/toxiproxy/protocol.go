@@ -5,7 +5,7 @@ import "encoding/binary"
 // Kafka's protocol, as far as the toxics need it: https://kafka.apache.org/protocol
 
 type request struct {
-	// With its length.
+	// Including the size prefix.
 	frame        []byte
 	api, version int16
 	id           uint32
@@ -19,7 +19,7 @@ type finding int
 const (
 	whole finding = iota
 	incomplete
-	// To tell whether it is a request.
+	// There are too few bytes to tell whether this is a request.
 	tooShort
 	noRequest
 )
@@ -61,8 +61,8 @@ func readRequest(data []byte) (request, finding) {
 	return q, whole
 }
 
-// A write with acks=0 gets no answer.
-func (q request) expectsAnswer() bool {
+// A write with acks=0 gets no response.
+func (q request) expectsResponse() bool {
 	if q.api != produce || q.version < 3 {
 		return true
 	}
@@ -71,7 +71,7 @@ func (q request) expectsAnswer() bool {
 	return body.int16() != 0
 }
 
-// body begins behind the header. From a version on, an API is "flexible": it has short lengths and tagged fields.
+// body starts after the header. Newer versions of an API are "flexible": they have compact lengths and tagged fields.
 func (q request) body(flexibleSince int16) *reader {
 	r := &reader{data: q.rest, isFlexible: q.version >= flexibleSince}
 	r.tags()
@@ -80,7 +80,7 @@ func (q request) body(flexibleSince int16) *reader {
 
 func withID(frame []byte, id uint32) []byte { return replaceInt32(frame, 8, id) }
 
-func withAnswerID(frame []byte, id uint32) []byte { return replaceInt32(frame, 4, id) }
+func withResponseID(frame []byte, id uint32) []byte { return replaceInt32(frame, 4, id) }
 
 func replaceInt32(data []byte, at int, value uint32) []byte {
 	copied := append([]byte(nil), data...)
@@ -88,12 +88,12 @@ func replaceInt32(data []byte, at int, value uint32) []byte {
 	return copied
 }
 
-func frameAnswer(id uint32, content []byte) []byte {
+func frameResponse(id uint32, content []byte) []byte {
 	frame := binary.BigEndian.AppendUint32(nil, uint32(4+len(content)))
 	return append(binary.BigEndian.AppendUint32(frame, id), content...)
 }
 
-// A reader returns zeros behind the end of its data.
+// A reader returns zeros after the end of its data.
 type reader struct {
 	data       []byte
 	isFlexible bool
@@ -129,7 +129,7 @@ func (r *reader) varint() int {
 	return int(value)
 }
 
-// length is that of an array or of bytes; -1 for null.
+// length reads the length of an array or of bytes, which is -1 for null.
 func (r *reader) length() int {
 	if r.isFlexible {
 		return r.varint() - 1

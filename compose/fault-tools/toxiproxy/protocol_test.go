@@ -165,12 +165,12 @@ func TestRecognizesWhatIsNotARequest(t *testing.T) {
 func TestOnlyAWriteWithAcksZeroExpectsNoResponse(t *testing.T) {
 	for version := int16(3); version <= 13; version++ {
 		for _, acks := range []int16{0, 1, -1} {
-			if q := produceRequest(t, version, acks); q.expectsAnswer() != (acks != 0) {
-				t.Errorf("version %d, acks=%d: got %t", version, acks, q.expectsAnswer())
+			if q := produceRequest(t, version, acks); q.expectsResponse() != (acks != 0) {
+				t.Errorf("version %d, acks=%d: got %t", version, acks, q.expectsResponse())
 			}
 		}
 	}
-	if !parse(t, requestFrame(fetch, 4, 1, "app", make([]byte, 20))).expectsAnswer() {
+	if !parse(t, requestFrame(fetch, 4, 1, "app", make([]byte, 20))).expectsResponse() {
 		t.Error("a fetch expects a response")
 	}
 }

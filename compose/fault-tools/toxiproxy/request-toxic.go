@@ -22,8 +22,8 @@ func (t *requestToxic) MarshalJSON() ([]byte, error) { return t.rule.report() }
 type requestState struct {
 	unread []byte
 	// Whether unread is known to begin with a request. A toxic can be added in the middle of one.
-	isInStep bool
-	// A late request, before which nothing else passes; and copies, which let others pass.
+	isAtFrameStart bool
+	// A delayed request blocks the requests behind it. Copies of repeated requests do not.
 	late     *delivery
 	copies   []delivery
 	isHung   bool
@@ -84,10 +84,10 @@ func (t *requestToxic) Pipe(stub *toxics.ToxicStub) {
 func (t *requestToxic) forward(stub *toxics.ToxicStub, s *requestState) bool {
 	for len(s.unread) > 0 && s.late == nil {
 		q, found := readRequest(s.unread)
-		if found == incomplete || found == tooShort && s.isInStep {
+		if found == incomplete || found == tooShort && s.isAtFrameStart {
 			return true
 		}
-		s.isInStep = found == whole
+		s.isAtFrameStart = found == whole
 		if found != whole {
 			send(stub, s.unread)
 			s.unread = nil
@@ -127,7 +127,7 @@ func (t *requestToxic) apply(stub *toxics.ToxicStub, s *requestState, q request)
 		if r.Do == "error" {
 			answer.replacement = refuse(q, r.Error)
 		}
-		// The broker must not execute the request, and the answer must keep its place among the others.
+		// The broker must not execute the request, and the response must keep its place among the others.
 		send(stub, withID(harmlessRequest, expect(answer)))
 	default:
 		send(stub, withID(q.frame, expect(answer)))
@@ -148,11 +148,11 @@ func (t *requestToxic) Cleanup(stub *toxics.ToxicStub) {
 	}
 }
 
-// A broker that reads nothing must not block Toxiproxy's API for ever.
-const sentWithin = time.Minute
+// A broker that reads nothing must not block Toxiproxy's API forever.
+const sendTimeout = time.Minute
 
 func send(stub *toxics.ToxicStub, data []byte) {
-	if len(data) > 0 && !stub.Closed() && stub.WriteOutput(&stream.StreamChunk{Data: data, Timestamp: time.Now()}, sentWithin) != nil {
+	if len(data) > 0 && !stub.Closed() && stub.WriteOutput(&stream.StreamChunk{Data: data, Timestamp: time.Now()}, sendTimeout) != nil {
 		stub.Close()
 	}
 }

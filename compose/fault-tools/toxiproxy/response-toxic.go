@@ -11,10 +11,10 @@ import (
 	"github.com/Shopify/toxiproxy/v2/toxics"
 )
 
-// A toxic sees one direction, and an answer has nothing but the correlation id of its request. So requestToxic gives a
-// request a random id, and answersToxic recognizes the answer by it. It stays on its link, because an answer can
-// outlive its fault.
-type answersToxic struct{}
+// A toxic sees only one direction, and only the correlation id links a response to its request. So requestToxic gives a
+// request a random id, and responseToxic recognizes the response by that id. This toxic is never removed from its link,
+// because a response can arrive after its fault is healed.
+type responseToxic struct{}
 
 type expected struct {
 	rule *rule
@@ -32,7 +32,7 @@ var (
 // All ids begin with this byte. Clients count from 0, so their ids never do.
 const idPrefix = 0xca
 
-// The connection of a request can end before its answer.
+// The connection of a request can be closed before the response arrives.
 const expectedFor = 2 * time.Minute
 
 func expect(answer *expected) uint32 {
@@ -61,8 +61,9 @@ func takeExpected(id uint32) *expected {
 	return answer.(*expected)
 }
 
-// findAnswer searches, and does not count lengths, because the toxic can be added in the middle of an answer.
-func findAnswer(data []byte) (start int, answer *expected) {
+// findResponse searches for the id instead of following frame sizes, because the toxic can be added in the middle of a response.
+// It misses a response whose first 8 bytes are split across two chunks.
+func findResponse(data []byte) (start int, answer *expected) {
 	for at := 4; at+4 <= len(data) && waiting.Load() > 0; at++ {
 		next := bytes.IndexByte(data[at:len(data)-3], idPrefix)
 		if next < 0 {
@@ -79,20 +80,20 @@ func findAnswer(data []byte) (start int, answer *expected) {
 	return len(data), nil
 }
 
-type answersState struct {
+type responseState struct {
 	unread []byte
-	// The bytes of an answer that are still to be left out.
+	// How many more bytes of a response must be dropped.
 	skipped int
-	// While an answer is late, or the connection hangs.
+	// Set while a response is delayed, or the connection hangs.
 	held   *expected
 	until  time.Time
 	isHung bool
 }
 
-func (t *answersToxic) NewState() any { return new(answersState) }
+func (t *responseToxic) NewState() any { return new(responseState) }
 
-func (t *answersToxic) Pipe(stub *toxics.ToxicStub) {
-	s := stub.State.(*answersState)
+func (t *responseToxic) Pipe(stub *toxics.ToxicStub) {
+	s := stub.State.(*responseState)
 	for t.forward(stub, s) {
 		input := stub.Input
 		var due <-chan time.Time
@@ -125,7 +126,7 @@ func (t *answersToxic) Pipe(stub *toxics.ToxicStub) {
 }
 
 // forward returns false if the connection is to be closed.
-func (t *answersToxic) forward(stub *toxics.ToxicStub, s *answersState) bool {
+func (t *responseToxic) forward(stub *toxics.ToxicStub, s *responseState) bool {
 	for s.held == nil && len(s.unread) > 0 {
 		if s.skipped > 0 {
 			count := s.skipped
@@ -135,18 +136,18 @@ func (t *answersToxic) forward(stub *toxics.ToxicStub, s *answersState) bool {
 			s.skipped, s.unread = s.skipped-count, s.unread[count:]
 			continue
 		}
-		start, answer := findAnswer(s.unread)
+		start, answer := findResponse(s.unread)
 		send(stub, s.unread[:start])
 		s.unread = s.unread[start:]
 		if answer != nil {
 			t.apply(stub, s, answer)
 		}
 	}
-	// Answers have an order, so none can follow one that is lost.
+	// Responses are ordered, so none can follow a lost one.
 	return !s.isHung || s.held != nil
 }
 
-func (t *answersToxic) apply(stub *toxics.ToxicStub, s *answersState, answer *expected) {
+func (t *responseToxic) apply(stub *toxics.ToxicStub, s *responseState, answer *expected) {
 	r := answer.rule
 	length := 4 + int(binary.BigEndian.Uint32(s.unread))
 	switch r.Do {
@@ -157,13 +158,13 @@ func (t *answersToxic) apply(stub *toxics.ToxicStub, s *answersState, answer *ex
 		}
 		answer.done()
 	case "delay-answer":
-		s.unread = withAnswerID(s.unread, answer.id)
+		s.unread = withResponseID(s.unread, answer.id)
 		s.held, s.until = answer, time.Now().Add(r.delay())
 	case "repeat-request":
 		s.skipped = length
 	default:
 		s.skipped = length
-		send(stub, frameAnswer(answer.id, answer.replacement))
+		send(stub, frameResponse(answer.id, answer.replacement))
 		answer.done()
 	}
 }

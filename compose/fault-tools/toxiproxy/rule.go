@@ -26,7 +26,7 @@ type settings struct {
 // What happened to the requests of the clients that match one pattern.
 type tally struct {
 	Matched int `json:"matched"`
-	// Those of which the fault is complete: an answer is lost only when the broker has sent it.
+	// The requests for which the fault has taken effect: a response only counts as lost after the broker has sent it.
 	Done  int     `json:"done"`
 	First *sample `json:"first"`
 }
@@ -38,7 +38,7 @@ type sample struct {
 	AtMs    int64  `json:"atMs"`
 }
 
-// One rule serves all links of a fault, so that "once" is once.
+// All links of a fault share one rule, so that "times" counts across all of them.
 type rule struct {
 	settings
 	clients []*regexp.Regexp
@@ -52,7 +52,7 @@ type rule struct {
 	passed map[string]map[int16]int
 }
 
-const mostPassedClients = 50
+const maxPassedClients = 50
 
 var rules sync.Map
 
@@ -77,7 +77,7 @@ func findRule(data []byte) (*rule, error) {
 	return known.(*rule), nil
 }
 
-// take counts a request. If the fault is for it, take returns a function to call when the fault is complete.
+// take counts a request. If the rule selects it, take returns a function to call when the fault has taken effect.
 func (r *rule) take(q request) func() {
 	if r.spared.MatchString(q.client) {
 		return nil
@@ -99,7 +99,7 @@ func (r *rule) take(q request) func() {
 			t.Done++
 		}
 	}
-	if r.passed[q.client] == nil && len(r.passed) < mostPassedClients {
+	if r.passed[q.client] == nil && len(r.passed) < maxPassedClients {
 		r.passed[q.client] = map[int16]int{}
 	}
 	if byAPI := r.passed[q.client]; byAPI != nil {
@@ -126,9 +126,9 @@ func (r *rule) selects(q request) bool {
 	case "old-answer":
 		return isWanted && r.StoredAnswers[q.version] != nil
 	case "error":
-		return isWanted && q.expectsAnswer() && refuse(q, r.Error) != nil
+		return isWanted && q.expectsResponse() && refuse(q, r.Error) != nil
 	}
-	return isWanted && q.expectsAnswer()
+	return isWanted && q.expectsResponse()
 }
 
 func (r *rule) delay() time.Duration {

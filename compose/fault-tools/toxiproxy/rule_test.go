@@ -99,7 +99,7 @@ func TestRemembersALimitedNumberOfClients(t *testing.T) {
 	for index := 0; index < 1000; index++ {
 		r.take(from(fmt.Sprint(index)))
 	}
-	if len(r.passed) != mostPassedClients {
+	if len(r.passed) != maxPassedClients {
 		t.Errorf("remembers %d clients", len(r.passed))
 	}
 }

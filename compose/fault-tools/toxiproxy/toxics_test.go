@@ -136,7 +136,7 @@ func (p *pipe) expectMarked(frame []byte) uint32 {
 
 func connect(t *testing.T, settings string) (r *rule, requests, responses *pipe) {
 	r = newRule(t, settings)
-	return r, newPipe(t, &requestToxic{r}), newPipe(t, &answersToxic{})
+	return r, newPipe(t, &requestToxic{r}), newPipe(t, &responseToxic{})
 }
 
 var (
