@@ -5,7 +5,7 @@ import "encoding/binary"
 // Kafka's protocol, as far as the toxics need it: https://kafka.apache.org/protocol
 
 type request struct {
-	// With its length.
+	// Including the size prefix.
 	frame        []byte
 	api, version int16
 	id           uint32
@@ -19,7 +19,7 @@ type finding int
 const (
 	whole finding = iota
 	incomplete
-	// To tell whether it is a request.
+	// There are too few bytes to tell whether this is a request.
 	tooShort
 	noRequest
 )
@@ -34,18 +34,22 @@ const (
 var harmlessRequest = []byte{0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, 0xff, 0xff}
 
 func readRequest(data []byte) (request, finding) {
+	r := reader{data: data}
+	size := int(r.int32())
+	// A broker rejects an invalid size without waiting for the rest of the header, so the proxy must not wait either.
+	if !r.hasFailed && (size < headerBytes-4 || size > largestFrame) {
+		return request{}, noRequest
+	}
 	if len(data) < headerBytes {
 		return request{}, tooShort
 	}
-	r := reader{data: data}
-	size := int(r.int32())
 	q := request{api: r.int16(), version: r.int16(), id: uint32(r.int32())}
 	clientBytes := int(r.int16())
 	if clientBytes == -1 {
 		clientBytes = 0
 	}
 	isHeader := q.api >= 0 && q.api < 200 && q.version >= 0 && q.version < 50 && clientBytes >= 0 && clientBytes < 1000
-	if !isHeader || size < headerBytes-4+clientBytes || size > largestFrame {
+	if !isHeader || size < headerBytes-4+clientBytes {
 		return request{}, noRequest
 	}
 	if len(data) < 4+size {
@@ -57,8 +61,8 @@ func readRequest(data []byte) (request, finding) {
 	return q, whole
 }
 
-// A write with acks=0 gets no answer.
-func (q request) expectsAnswer() bool {
+// A write with acks=0 gets no response.
+func (q request) expectsResponse() bool {
 	if q.api != produce || q.version < 3 {
 		return true
 	}
@@ -67,7 +71,7 @@ func (q request) expectsAnswer() bool {
 	return body.int16() != 0
 }
 
-// body begins behind the header. From a version on, an API is "flexible": it has short lengths and tagged fields.
+// body starts after the header. Newer versions of an API are "flexible": they have compact lengths and tagged fields.
 func (q request) body(flexibleSince int16) *reader {
 	r := &reader{data: q.rest, isFlexible: q.version >= flexibleSince}
 	r.tags()
@@ -76,7 +80,7 @@ func (q request) body(flexibleSince int16) *reader {
 
 func withID(frame []byte, id uint32) []byte { return replaceInt32(frame, 8, id) }
 
-func withAnswerID(frame []byte, id uint32) []byte { return replaceInt32(frame, 4, id) }
+func withResponseID(frame []byte, id uint32) []byte { return replaceInt32(frame, 4, id) }
 
 func replaceInt32(data []byte, at int, value uint32) []byte {
 	copied := append([]byte(nil), data...)
@@ -84,24 +88,27 @@ func replaceInt32(data []byte, at int, value uint32) []byte {
 	return copied
 }
 
-func frameAnswer(id uint32, content []byte) []byte {
+func frameResponse(id uint32, content []byte) []byte {
 	frame := binary.BigEndian.AppendUint32(nil, uint32(4+len(content)))
 	return append(binary.BigEndian.AppendUint32(frame, id), content...)
 }
 
-// A reader returns zeros behind the end of its data.
+// A reader returns zeros after the end of its data.
 type reader struct {
 	data       []byte
 	isFlexible bool
 	hasFailed  bool
 }
 
+func (r *reader) fail() { r.data, r.hasFailed = nil, true }
+
+// take returns nil for -1, which is the length of null.
 func (r *reader) take(count int) []byte {
-	if count > len(r.data) {
-		r.data, r.hasFailed = nil, true
+	if count > len(r.data) || count < -1 {
+		r.fail()
 		return make([]byte, 16)
 	}
-	if count < 0 {
+	if count == -1 {
 		return nil
 	}
 	taken := r.data[:count]
@@ -115,14 +122,14 @@ func (r *reader) int32() int32 { return int32(binary.BigEndian.Uint32(r.take(4))
 func (r *reader) varint() int {
 	value, length := binary.Uvarint(r.data)
 	if length <= 0 || value > largestFrame {
-		r.data, r.hasFailed = nil, true
+		r.fail()
 		return 0
 	}
 	r.take(length)
 	return int(value)
 }
 
-// length is that of an array or of bytes; -1 for null.
+// length reads the length of an array or of bytes, which is -1 for null.
 func (r *reader) length() int {
 	if r.isFlexible {
 		return r.varint() - 1

@@ -1,6 +1,6 @@
 package main
 
-// Answers with an error. src/cluster/requests.ts lists the same APIs.
+// Error responses. src/cluster/requests.ts lists the same APIs.
 
 const produce = 0
 
@@ -10,6 +10,9 @@ type refusal struct {
 }
 
 const never = 99
+
+// A response can be 14 times as large as its request. This limit is enough for 100,000 partitions.
+const largestRefusal = 4 << 20
 
 var empty = []byte{}
 
@@ -120,7 +123,7 @@ var refusals = map[int16]refusal{
 	76: {0, 0, 0, 1, writeNoMember},
 }
 
-// refuse returns the answer behind its correlation id, or nil if it does not know this version of the request.
+// refuse returns the part of the response after the correlation id, or nil if it does not know this version of the request.
 func refuse(q request, code int16) []byte {
 	r, isKnown := refusals[q.api]
 	if !isKnown || q.version < r.oldest || q.version > r.newest {
@@ -158,12 +161,15 @@ func writeNoMember(_ *reader, out *writer, _, code int16) {
 	out.bytes(0xff)
 }
 
-// forEach writes an array with an item for each one of the request.
+// forEach writes an array with one item for each item in the request.
 func forEach(in *reader, out *writer, item func()) {
 	count := in.length()
 	out.length(count)
-	for ; count > 0 && !in.hasFailed; count-- {
+	for ; count > 0 && !in.hasFailed && len(out.data) <= largestRefusal; count-- {
 		item()
+	}
+	if count != 0 {
+		in.fail()
 	}
 }
 
