@@ -8,7 +8,7 @@ import type { ClusterOptions } from './library/start-cluster.ts';
 import type { WatchClusterOptions, WatchedChange } from './library/watch-cluster.ts';
 import { measureHistory as measure } from './results/measure-history.ts';
 import type { MeasureOptions } from './results/measure-options.ts';
-import type { ExperimentInput } from './runner/experiment.ts';
+import type { ExperimentInput } from './runner/experiment/experiment.ts';
 
 export { migrationPhases } from './cluster/migration.ts';
 export type { FaultKind } from './faults/index.ts';
@@ -24,15 +24,15 @@ export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './l
 export type { Watch, WatchOptions, WatchResult } from './library/watch.ts';
 export type { ChangeResult, WatchClusterOptions, WatchedChange } from './library/watch-cluster.ts';
 export { type Run, runSchema } from './results/run-json.ts';
-export { intact } from './runner/expectation.ts';
-export { defineExperiment, type ExperimentInput } from './runner/experiment.ts';
-export { type MigrationInput, migration } from './runner/migration-experiment.ts';
-export { defineStudy, type StudyInput } from './runner/sweep/study.ts';
+export { intact } from './runner/experiment/expectation.ts';
+export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
+export { type MigrationInput, migration } from './runner/rehearsal/migration-experiment.ts';
 export {
   rollingUpgrade,
   type UpgradeOptions,
   type UpgradeOptions as UpgradeAsked,
-} from './runner/upgrade-experiment.ts';
+} from './runner/rehearsal/upgrade-experiment.ts';
+export { defineStudy, type StudyInput } from './runner/sweep/study.ts';
 export type { NumberedInput, PipelineRecord, RecordFunctions } from './workloads/pipeline/records.ts';
 
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */

@@ -7,8 +7,8 @@ import { expect, test } from 'vitest';
 import { createProgram } from '../src/commands/program.ts';
 import { formatResults } from '../src/reports/terminal.ts';
 import { readResults } from '../src/results/read-results.ts';
-import { checkExperiment } from '../src/runner/experiment.ts';
-import { loadAllExperiments, loadExperiment } from '../src/runner/load.ts';
+import { checkExperiment } from '../src/runner/experiment/experiment.ts';
+import { loadAllExperiments, loadExperiment } from '../src/runner/experiment/load.ts';
 
 const root = join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');

@@ -23,7 +23,7 @@ import { getComparableValue, type Measure } from '../results/measures.ts';
 import { computeMedianInterval } from '../results/median.ts';
 import { getFinalResults } from '../results/outcomes.ts';
 import type { Results } from '../results/results.ts';
-import type { Experiment } from '../runner/experiment.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { describeSession, openSession, readKnownSettings, type Session } from '../session/session.ts';

@@ -6,9 +6,9 @@ import { libraries } from '../clients/index.ts';
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
 import { formatClients } from '../reports/clients.ts';
 import { oneOf } from '../request/values.ts';
-import { intact } from '../runner/expectation.ts';
-import type { Experiment } from '../runner/experiment.ts';
-import { listLibraries } from '../runner/workload.ts';
+import { intact } from '../runner/experiment/expectation.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { listLibraries } from '../runner/experiment/workload.ts';
 import type { Command } from './definitions/index.ts';
 import { runSelected } from './run-selected.ts';
 

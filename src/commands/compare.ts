@@ -8,7 +8,7 @@ import {
   isWorse,
 } from '../analysis/compare/compare.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
-import { reportInMarkdown, reportInTerminal, reportSections } from '../reports/comparison.ts';
+import { reportInMarkdown, reportInTerminal, reportSections } from '../reports/compare/comparison.ts';
 import { writeTextFile } from '../request/arguments.ts';
 import { readResults } from '../results/read-results.ts';
 import type { Command } from './definitions/index.ts';

@@ -12,7 +12,7 @@ import { findClusterResources } from '../docker/engine/leftovers.ts';
 import type { FaultKind } from '../faults/index.ts';
 import { ask, type ClusterStatus, type FaultStatus, socketPath } from '../library/background.ts';
 import { readFault } from '../library/inject.ts';
-import { parseValue } from '../runner/fault-parameters.ts';
+import { parseValue } from '../runner/experiment/fault-parameters.ts';
 import { describeLeftovers } from './clusters.ts';
 import type { Command, Request } from './definitions/index.ts';
 

@@ -7,12 +7,12 @@ import { exitStatus, UsageError } from '../base/errors.ts';
 import { nameProgram } from '../clients/index.ts';
 import type { Delay } from '../history/measures/delays.ts';
 import { defaultProbeTimeoutMs } from '../history/measures/workload.ts';
-import { type Culprit, describeProof, findCulprit, formatDivision } from '../reports/delays.ts';
+import { type Culprit, describeProof, findCulprit, formatDivision } from '../reports/run/delays.ts';
 import { filterConclusive } from '../results/outcomes.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
-import { isPath } from '../runner/data-file.ts';
-import type { Experiment } from '../runner/experiment.ts';
+import { isPath } from '../runner/experiment/data-file.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { runSelected } from './run-selected.ts';
 

@@ -4,7 +4,7 @@ import { join, parse } from 'node:path';
 import type { Command, CommanderError } from 'commander';
 import { programName } from '../base/program-name.ts';
 import { ownClusters } from '../request/shared-options.ts';
-import { suites } from '../runner/suites.ts';
+import { suites } from '../runner/experiment/suites.ts';
 import { suggestNames } from '../text/suggest.ts';
 
 /** @returns undefined if the message of commander says enough */
@@ -39,7 +39,7 @@ export async function findHint(
   if (suites.some((suite) => suite === first)) {
     return `${first} is a suite; run it: ${programName} run --suite ${first}`;
   }
-  const { isPath } = await import('../runner/data-file.ts');
+  const { isPath } = await import('../runner/experiment/data-file.ts');
   const isExperiment = isPath(first) || experimentFiles().some((file) => parse(file).name === first);
   return isExperiment ? `${first} is an experiment; run it: ${programName} run ${first}` : undefined;
 }

@@ -12,9 +12,9 @@ import {
 } from '../analysis/tradeoff/recommend.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import { tradeoffSvg } from '../reports/tradeoff-chart.ts';
-import { explainIncomparable } from '../reports/tradeoff-sentences.ts';
-import { formatTradeoff, tradeoffMarkdown } from '../reports/tradeoff-text.ts';
+import { tradeoffSvg } from '../reports/tradeoff/chart.ts';
+import { explainIncomparable } from '../reports/tradeoff/sentences.ts';
+import { formatTradeoff, tradeoffMarkdown } from '../reports/tradeoff/text.ts';
 import { writeTextFile } from '../request/arguments.ts';
 import { mergeResults, readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';

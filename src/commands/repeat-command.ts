@@ -1,5 +1,5 @@
 /** The command that repeats one run. It keeps the options as the user typed them, so a new option needs no change here. */
-import { loadExperiment } from '../runner/load.ts';
+import { loadExperiment } from '../runner/experiment/load.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import { formatCommand } from '../watch/command.ts';
 import type { TypedCommand } from './definitions/definition.ts';

@@ -5,7 +5,8 @@ import { basename, join, resolve } from 'node:path';
 import { compareFolders } from '../analysis/compare/compare.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { formatAlerts } from '../reports/alerts.ts';
-import { githubAnnotations } from '../reports/ci.ts';
+import { formatWorsened } from '../reports/compare/worsened.ts';
+import { githubAnnotations } from '../reports/suite/ci.ts';
 import { formatResults } from '../reports/terminal.ts';
 import {
   evaluateAttempts,
@@ -14,13 +15,12 @@ import {
   verdictStatus,
   writeUpgradeDocuments,
 } from '../reports/upgrade/files.ts';
-import { formatWorsened } from '../reports/worsened.ts';
 import { writeReports } from '../reports/write-reports.ts';
 import { formatOutcomeCounts, getFinalResults, getSuiteOutcome } from '../results/outcomes.ts';
 import { mergeResults, readResults } from '../results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../results/results.ts';
 import { serializeRun } from '../results/run-json.ts';
-import { loadAbout } from '../runner/load.ts';
+import { loadAbout } from '../runner/experiment/load.ts';
 import { createResultsFolder, lockResultsFolder, shortenPath, writeInto } from '../session/results-folder.ts';
 import type { EndedSuite } from '../session/run-and-report.ts';
 import type { Command } from './definitions/index.ts';

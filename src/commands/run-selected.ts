@@ -16,15 +16,19 @@ import { readWorkloadFlags } from '../request/workload.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../results/fault-duration.ts';
 import type { Result } from '../results/results.ts';
 import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
-import type { Experiment } from '../runner/experiment.ts';
-import { changeFaultDuration, describeUnchecked, explainFixedDuration } from '../runner/fault-duration.ts';
-import { loadAllExperiments, removeDuplicates } from '../runner/load.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import {
+  changeFaultDuration,
+  describeUnchecked,
+  explainFixedDuration,
+} from '../runner/experiment/fault-duration.ts';
+import { loadAllExperiments, removeDuplicates } from '../runner/experiment/load.ts';
+import { maxPartitions } from '../runner/experiment/pipeline.ts';
+import { type Suite, suites } from '../runner/experiment/suites.ts';
 import { listVersions } from '../runner/method.ts';
-import { maxPartitions } from '../runner/pipeline.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { planSharing, type Sharing } from '../runner/suite/share-clusters.ts';
-import { type Suite, suites } from '../runner/suites.ts';
-import { leaveOutUnfitClients } from '../runner/unfit-clients.ts';
+import { leaveOutUnfitClients } from '../runner/suite/unfit-clients.ts';
 import {
   type ChosenCluster,
   readRunningCluster,
@@ -179,9 +183,7 @@ async function planRuns(
   const changeWorkload = await readWorkloadFlags(request);
   const suitable =
     suite === undefined ? selected.experiments : skipUnsuitable(selected.experiments, request, say);
-  const changed = suitable.map((each) =>
-    limitAppOutage(change(changeWorkload(each)), request.maxOutage),
-  );
+  const changed = suitable.map((each) => limitAppOutage(change(changeWorkload(each)), request.maxOutage));
   const experiments = running === undefined ? changed : selectFit(changed, running, { suite, say });
   const fitting = plan(experiments, cluster, {
     useOwnModes: request.mode === undefined,

@@ -6,7 +6,7 @@ import { packageFolder } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
 import { findSuiteFile } from '../results/read-results.ts';
 import type { Results } from '../results/results.ts';
-import { studyFiles } from '../runner/load.ts';
+import { studyFiles } from '../runner/experiment/load.ts';
 import { pluralize } from '../text/words.ts';
 
 export const referenceFolder = join(packageFolder, 'results/reference');

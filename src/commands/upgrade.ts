@@ -14,8 +14,8 @@ import {
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
+import { seedTopics } from '../runner/rehearsal/upgrade-experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
-import { seedTopics } from '../runner/upgrade-experiment.ts';
 import { shortenPath } from '../session/results-folder.ts';
 import { tryToWrite } from '../session/run-and-report.ts';
 import { describeSession, openSession } from '../session/session.ts';

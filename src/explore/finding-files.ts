@@ -6,11 +6,11 @@ import type { Sizes } from '../cluster/mode.ts';
 import { formatSettings, mergeSettings, type Settings } from '../cluster/settings.ts';
 import { createTopology } from '../cluster/topology.ts';
 import type { Run } from '../results/run-json.ts';
-import type { Experiment } from '../runner/experiment.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { describeTopic } from '../runner/experiment/topic.ts';
 import { describeUse } from '../runner/fault-use.ts';
 import { allSteps } from '../runner/method.ts';
 import type { ScheduledFault } from '../runner/steps/schedule.ts';
-import { describeTopic } from '../runner/topic.ts';
 import { formatDuration, pluralize } from '../text/words.ts';
 
 interface Found {

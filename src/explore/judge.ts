@@ -1,8 +1,8 @@
 /** The guarantees that hold whatever breaks, as long as every fault heals completely. */
 import { describeExpectation } from '../results/outcomes.ts';
 import type { Run } from '../results/run-json.ts';
-import { intact } from '../runner/expectation.ts';
-import { checkExperiment, type Experiment } from '../runner/experiment.ts';
+import { intact } from '../runner/experiment/expectation.ts';
+import { checkExperiment, type Experiment } from '../runner/experiment/experiment.ts';
 import type { ScheduledFault } from '../runner/steps/schedule.ts';
 import { backWithinMs, type ClientService, findMissingClient, watchMs } from './missing-client.ts';
 import type { Judgement } from './search-file.ts';

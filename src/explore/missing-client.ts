@@ -2,7 +2,7 @@
 import { isOngoing } from '../results/outages.ts';
 import { isOverloaded } from '../results/outcomes.ts';
 import type { Run } from '../results/run-json.ts';
-import type { Experiment } from '../runner/experiment.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
 import { formatDuration } from '../text/words.ts';
 
 /** As long as the cluster may need. Some libraries pause for a minute before they try again. */

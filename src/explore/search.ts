@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { explainError } from '../base/defect.ts';
 import { causes, EnvironmentError, isDiskFull, UsageError } from '../base/errors.ts';
 import type { Run } from '../results/run-json.ts';
-import type { Experiment } from '../runner/experiment.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { CheckedUse } from '../runner/fault-use.ts';
 import { createRandom } from '../runner/random.ts';
 import type { ScheduledFault } from '../runner/steps/schedule.ts';

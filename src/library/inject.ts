@@ -8,10 +8,10 @@ import { type ActiveFault, NoEffectError } from '../faults/fault.ts';
 import { type FaultKind, findFault } from '../faults/index.ts';
 import type { Evidence } from '../history/entry.ts';
 import type { Admin } from '../kafka/admin.ts';
-import { createClusterView } from '../runner/cluster-view.ts';
 import { useSchema, validateUse } from '../runner/fault-use.ts';
 import type { Random } from '../runner/random.ts';
-import { getNames, resolve } from '../runner/resolve.ts';
+import { createClusterView } from '../runner/targets/cluster-view.ts';
+import { getNames, resolve } from '../runner/targets/resolve.ts';
 import { parseData } from '../text/parse-data.ts';
 import { readTarget } from './target.ts';
 

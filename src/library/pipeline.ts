@@ -6,7 +6,7 @@ import { startClock } from '../history/clock.ts';
 import type { Entry, EventBody, Guarantee } from '../history/entry.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
 import { describePipeline } from '../results/checks/pipeline.ts';
-import { pipelineFields } from '../runner/pipeline.ts';
+import { pipelineFields } from '../runner/experiment/pipeline.ts';
 import { parseData } from '../text/parse-data.ts';
 import { formatDuration } from '../text/words.ts';
 import { startPipeline } from '../workloads/pipeline/pipeline.ts';

@@ -7,8 +7,8 @@ import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { dividedTable, type Table } from '../text/table.ts';
 import { formatCount, formatDuration, wrapParagraph } from '../text/words.ts';
-import { describeDelays } from './delays.ts';
-import { nameCluster } from './run-names.ts';
+import { describeDelays } from './run/delays.ts';
+import { nameCluster } from './run/names.ts';
 
 const hasClients = ({ workload }: Run) => workload.applications.length > 1;
 

@@ -14,8 +14,8 @@ import type { Run } from '../results/run-json.ts';
 import { getServiceAvailability, type Service } from '../results/services.ts';
 import { dividedTable } from '../text/table.ts';
 import { formatCount, formatDuration, formatKnown } from '../text/words.ts';
-import { type ClientRow, listClients, tabulateClients } from './run-clients.ts';
-import { isLossExpected } from './run-summary.ts';
+import { type ClientRow, listClients, tabulateClients } from './run/clients.ts';
+import { isLossExpected } from './run/summary.ts';
 
 /** "passed", or "1 failed, 4 passed" for repeated runs. */
 export function formatOutcomes(results: readonly Pick<Result, 'outcome'>[]): string {

@@ -9,19 +9,19 @@ import { groupRepeats } from '../results/repeats.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatCount, formatDuration, formatLongDuration } from '../text/words.ts';
-import { summarizeApplication } from './application.ts';
-import { describeHappening, formatHappenings } from './change.ts';
-import { describeTrial, formatMegabytes } from './describe.ts';
-import { listMeasures } from './measures.ts';
-import { summarizePipeline } from './pipeline.ts';
-import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from './probe-timeout.ts';
 import { formatRows, labelRows, type Row } from './rows.ts';
-import { describeAction, detailRun } from './run-details.ts';
-import { nameCluster, nameTargets } from './run-names.ts';
-import { summarizeRun } from './run-summary.ts';
-import { compareRuns, explainRuns, hasRepeats } from './side-by-side.ts';
+import { summarizeApplication } from './run/application.ts';
+import { describeHappening, formatHappenings } from './run/change.ts';
+import { describeTrial, formatMegabytes } from './run/describe.ts';
+import { describeAction, detailRun } from './run/details.ts';
+import { listMeasures } from './run/measures.ts';
+import { nameCluster, nameTargets } from './run/names.ts';
+import { summarizePipeline } from './run/pipeline.ts';
+import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from './run/probe-timeout.ts';
+import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
+import { summarizeRun } from './run/summary.ts';
+import { describeTime } from './suite/time-spent.ts';
 import { compareClients } from './tables.ts';
-import { describeTime } from './time-spent.ts';
 
 export interface ResultsFormat {
   /** Shows everything that is known of each run, and where the time went. */

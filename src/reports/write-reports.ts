@@ -4,11 +4,11 @@ import { basename, join } from 'node:path';
 import { compareFolders } from '../analysis/compare/compare.ts';
 import { addTimeline } from '../results/read-results.ts';
 import type { Results } from '../results/results.ts';
-import { junitXml } from './ci.ts';
 import { logExcerpt, type NodeLogExcerpt } from './html/log-excerpts.ts';
 import type { PageOptions, PageResult } from './html/page-data.ts';
 import { reportHtml } from './html/report-html.ts';
-import { summaryMd } from './summary.ts';
+import { junitXml } from './suite/ci.ts';
+import { summaryMd } from './suite/summary-md.ts';
 import { addUpgradeVerdicts } from './upgrade/files.ts';
 
 /** Reserved when a suite starts, so that its reports still fit if the disk fills up. */

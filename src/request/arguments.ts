@@ -1,8 +1,8 @@
 /** The experiments and files that arguments and options name. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { UsageError } from '../base/errors.ts';
-import type { Experiment } from '../runner/experiment.ts';
-import { loadExperiment, removeDuplicates } from '../runner/load.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { loadExperiment, removeDuplicates } from '../runner/experiment/load.ts';
 import { readTextFile as readText, type TextFileOptions } from '../text/read-text-file.ts';
 
 /**

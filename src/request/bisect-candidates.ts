@@ -9,8 +9,8 @@ import {
   selectControllerSettings,
 } from '../cluster/settings.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
-import type { Experiment } from '../runner/experiment.ts';
-import { findUnusedDefaults } from '../runner/topic.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { findUnusedDefaults } from '../runner/experiment/topic.ts';
 import { parseBrokerFile, readBrokerConfig } from '../upgrade/broker-config.ts';
 import { nameFileInErrors, readTextFile } from './arguments.ts';
 

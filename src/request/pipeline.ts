@@ -1,6 +1,6 @@
 /** Options that describe a pipeline. */
 import { UsageError } from '../base/errors.ts';
-import { maxPartitions, type Pipeline, pipelineSchema } from '../runner/pipeline.ts';
+import { maxPartitions, type Pipeline, pipelineSchema } from '../runner/experiment/pipeline.ts';
 import { describeIssue } from '../text/parse-data.ts';
 import { nameOnCommandLine } from './option.ts';
 import type { WorkloadFlags } from './shared-options.ts';

@@ -4,7 +4,7 @@ import { type ActiveFault, type FaultContext, NoEffectError } from '../faults/fa
 import { findFault } from '../faults/index.ts';
 import type { EventBody } from '../history/entry.ts';
 import type { CheckedUse } from './fault-use.ts';
-import { type Damaged, getNames, type Resolved } from './resolve.ts';
+import { type Damaged, getNames, type Resolved } from './targets/resolve.ts';
 
 interface Active {
   use: CheckedUse;

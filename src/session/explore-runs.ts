@@ -13,7 +13,7 @@ import type { Seeker } from '../explore/search.ts';
 import type { Finding } from '../explore/search-file.ts';
 import { getFinalResults } from '../results/outcomes.ts';
 import { readRunFile } from '../results/read-results.ts';
-import type { Experiment } from '../runner/experiment.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
 import { runExperiment } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
 import type { Session } from './session.ts';

@@ -2,13 +2,13 @@
 import { availableParallelism } from 'node:os';
 import { exitStatus } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
-import { progress } from '../reports/progress.ts';
+import { progress } from '../reports/suite/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../reports/write-reports.ts';
 import { getSuiteOutcome } from '../results/outcomes.ts';
 import type { Results } from '../results/results.ts';
-import { listOtherVersions } from '../runner/experiment.ts';
-import { loadAbout } from '../runner/load.ts';
-import { watchOtherClusters } from '../runner/neighbour-watch.ts';
+import { watchOtherClusters } from '../runner/disturbances/other-clusters.ts';
+import { listOtherVersions } from '../runner/experiment/experiment.ts';
+import { loadAbout } from '../runner/experiment/load.ts';
 import { runSuite, type Suite, type SuiteWatcher, storeResults } from '../runner/suite/run-suite.ts';
 import { display } from './display.ts';
 import { writeInto } from './results-folder.ts';

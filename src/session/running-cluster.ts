@@ -10,9 +10,9 @@ import { findNodes, type Topology } from '../cluster/topology.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import type { ClusterFlags } from '../request/shared-options.ts';
-import type { Experiment } from '../runner/experiment.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { explainFewBrokers, explainUnfit } from '../runner/experiment/fits.ts';
 import { describeUse } from '../runner/fault-use.ts';
-import { explainFewBrokers, explainUnfit } from '../runner/fits.ts';
 import { listFaults, needsProxies } from '../runner/method.ts';
 import { wrapText } from '../text/words.ts';
 

@@ -10,11 +10,16 @@ import { mayUseGroup } from '../kafka/group-offsets.ts';
 import { nameResources, watchPrefix } from '../kafka/own-resources.ts';
 import { payloadBytes } from '../kafka/payload.ts';
 import { findVisibility, type Visibility } from '../kafka/visibility.ts';
-import { intact } from '../runner/expectation.ts';
-import { type Experiment, parseExperiment } from '../runner/experiment.ts';
-import { describePipelineLoad } from '../runner/pipeline.ts';
-import { loadRecord } from '../runner/pipeline-record.ts';
-import { countProbedPartitions, hasOwnGroup, listLibraries, type Workload } from '../runner/workload.ts';
+import { intact } from '../runner/experiment/expectation.ts';
+import { type Experiment, parseExperiment } from '../runner/experiment/experiment.ts';
+import { describePipelineLoad } from '../runner/experiment/pipeline.ts';
+import { loadRecord } from '../runner/experiment/pipeline-record.ts';
+import {
+  countProbedPartitions,
+  hasOwnGroup,
+  listLibraries,
+  type Workload,
+} from '../runner/experiment/workload.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
 import { requireTopic } from '../workloads/pipeline/topics.ts';

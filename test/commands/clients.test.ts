@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { clients } from '../../src/commands/clients.ts';
 import { runSelected } from '../../src/commands/run-selected.ts';
-import { loadExperiment } from '../../src/runner/load.ts';
-import { withApplications } from '../../src/runner/workload.ts';
+import { loadExperiment } from '../../src/runner/experiment/load.ts';
+import { withApplications } from '../../src/runner/experiment/workload.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../src/commands/run-selected.ts', () => ({ runSelected: vi.fn(async () => ({ status: 0 })) }));

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import { commands } from '../../src/commands/definitions/index.ts';
 import { list as command, commonExperiments, listNames } from '../../src/commands/list.ts';
-import { loadAllExperiments } from '../../src/runner/load.ts';
+import { loadAllExperiments } from '../../src/runner/experiment/load.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 const list = (name?: string) => command({ name }, terminalOf());

@@ -8,7 +8,7 @@ import { writeResults } from '../analysis/tradeoff/literal-sweep.ts';
 import { literalResult, literalResults } from '../results/literal-results.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
-vi.mock('../../src/runner/load.ts', () => ({ loadAbout: async () => new Map() }));
+vi.mock('../../src/runner/experiment/load.ts', () => ({ loadAbout: async () => new Map() }));
 
 let place: string;
 beforeEach(() => {

@@ -7,7 +7,7 @@ import { writeExperiment } from '../../src/explore/finding-files.ts';
 import { createExperiment } from '../../src/explore/judge.ts';
 import { giveClientsTime } from '../../src/explore/missing-client.ts';
 import { readWorkloadFlags } from '../../src/request/workload.ts';
-import { loadExperiment } from '../../src/runner/load.ts';
+import { loadExperiment } from '../../src/runner/experiment/load.ts';
 
 test('the experiment of a client that does not come back waits for it, and expects it', async () => {
   const addClient = await readWorkloadFlags({ client: 'java' });

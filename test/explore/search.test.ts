@@ -10,7 +10,7 @@ import { listChoices } from '../../src/explore/menu.ts';
 import { continueSearch } from '../../src/explore/search.ts';
 import { createSearch, readSearch, type Search } from '../../src/explore/search-file.ts';
 import type { Run } from '../../src/results/run-json.ts';
-import type { Experiment } from '../../src/runner/experiment.ts';
+import type { Experiment } from '../../src/runner/experiment/experiment.ts';
 import type { ScheduledFault } from '../../src/runner/steps/schedule.ts';
 import { literalRun } from '../results/literal-results.ts';
 

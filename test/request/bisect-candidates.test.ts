@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { wantCluster } from '../../src/cluster/wanted-cluster.ts';
 import { listConfigurations, listReleases } from '../../src/request/bisect-candidates.ts';
-import { topicSchema } from '../../src/runner/topic.ts';
+import { topicSchema } from '../../src/runner/experiment/topic.ts';
 
 test.each<[string, string, string]>([
   ['3.8.1', '4.1.2', '3.8.1 3.9.2 4.0.2 4.1.2'],

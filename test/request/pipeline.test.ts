@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { readPipelineFlags } from '../../src/request/pipeline.ts';
 import { pipeline as options } from '../../src/request/shared-options.ts';
-import { intact } from '../../src/runner/expectation.ts';
-import { checkExperiment } from '../../src/runner/experiment.ts';
-import { pipelineSchema } from '../../src/runner/pipeline.ts';
+import { intact } from '../../src/runner/experiment/expectation.ts';
+import { checkExperiment } from '../../src/runner/experiment/experiment.ts';
+import { pipelineSchema } from '../../src/runner/experiment/pipeline.ts';
 
 const own = { app: './billing', input: 'orders', output: 'invoices' };
 const ofExperiment = pipelineSchema.parse({ known: 'streams', instances: 2 });

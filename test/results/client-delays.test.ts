@@ -5,9 +5,9 @@ import { createTopology } from '../../src/cluster/topology.ts';
 import { collectDelayEvidence } from '../../src/history/measures/delay-evidence.ts';
 import { explainDelays } from '../../src/results/client-delays.ts';
 import type { Run } from '../../src/results/run-json.ts';
-import { runFacts } from '../../src/runner/facts.ts';
-import { loadExperiment } from '../../src/runner/load.ts';
-import { withApplications } from '../../src/runner/workload.ts';
+import { loadExperiment } from '../../src/runner/experiment/load.ts';
+import { withApplications } from '../../src/runner/experiment/workload.ts';
+import { runFacts } from '../../src/runner/loop/facts.ts';
 import { literalRun } from './literal-results.ts';
 
 test("blames librdkafka's own setting: request.timeout.ms is another one there", async () => {

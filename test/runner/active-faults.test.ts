@@ -6,7 +6,7 @@ import { findFault } from '../../src/faults/index.ts';
 import type { EventBody } from '../../src/history/entry.ts';
 import { activeFaults } from '../../src/runner/active-faults.ts';
 import type { CheckedUse } from '../../src/runner/fault-use.ts';
-import type { Resolved } from '../../src/runner/resolve.ts';
+import type { Resolved } from '../../src/runner/targets/resolve.ts';
 
 const scene = {} as FaultContext;
 const topology = createTopology('kraft', defaultSizes);

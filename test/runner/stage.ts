@@ -3,10 +3,10 @@ import type { Mode } from '../../src/cluster/mode.ts';
 import type { Node } from '../../src/cluster/topology.ts';
 import type { Event, EventBody } from '../../src/history/entry.ts';
 import { activeFaults } from '../../src/runner/active-faults.ts';
-import type { ClusterView } from '../../src/runner/cluster-view.ts';
 import { executeSteps, type StepInput, stepSchema } from '../../src/runner/method.ts';
 import { createRandom } from '../../src/runner/random.ts';
 import type { StepContext } from '../../src/runner/steps/step.ts';
+import type { ClusterView } from '../../src/runner/targets/cluster-view.ts';
 import { SimulatedCluster } from '../faults/simulated-cluster.ts';
 import { createContext } from '../faults/simulated-driver.ts';
 

@@ -26,7 +26,7 @@ import { fetchMinIsr } from '../../src/kafka/topic-limits.ts';
 import { pushExporterMetrics } from '../../src/runner/alerts/exporter-metrics.ts';
 import { readAlerts } from '../../src/runner/alerts/read-alerts.ts';
 import { readMetrics } from '../../src/runner/alerts/read-metrics.ts';
-import { type ExperimentInput, parseExperiment } from '../../src/runner/experiment.ts';
+import { type ExperimentInput, parseExperiment } from '../../src/runner/experiment/experiment.ts';
 import { type RunPlan, type RunWatcher, runExperiment } from '../../src/runner/run.ts';
 import { startAdminProbe } from '../../src/workloads/admin-probe.ts';
 import { startApp } from '../../src/workloads/app.ts';

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { EnvironmentError, UsageError } from '../../src/base/errors.ts';
-import { loadAbout } from '../../src/runner/load.ts';
+import { loadAbout } from '../../src/runner/experiment/load.ts';
 import { runAndReport } from '../../src/session/run-and-report.ts';
 
-vi.mock('../../src/runner/load.ts', () => ({ loadAbout: vi.fn(async () => new Map()) }));
+vi.mock('../../src/runner/experiment/load.ts', () => ({ loadAbout: vi.fn(async () => new Map()) }));
 
 let place: string;
 beforeEach(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { previewCluster } from '../../src/attached/attached-cluster.ts';
-import { loadAllExperiments } from '../../src/runner/load.ts';
-import type { Suite } from '../../src/runner/suites.ts';
+import { loadAllExperiments } from '../../src/runner/experiment/load.ts';
+import type { Suite } from '../../src/runner/experiment/suites.ts';
 import { selectFit } from '../../src/session/running-cluster.ts';
 import { combinedFile } from '../commands/combined-file.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { type Finding, statementNames } from '../../src/history/entry.ts';
 import type { MeasuredChange } from '../../src/history/measures/change.ts';
-import { explainLongestOutage } from '../../src/reports/change.ts';
-import { summarizeRun } from '../../src/reports/run-summary.ts';
+import { explainLongestOutage } from '../../src/reports/run/change.ts';
+import { summarizeRun } from '../../src/reports/run/summary.ts';
 import { judgeChange } from '../../src/results/checks/change.ts';
 import type { Run } from '../../src/results/run-json.ts';
 import { literalRun } from '../results/literal-results.ts';

@@ -20,7 +20,7 @@ import {
   zones,
 } from '../../request/shared-options.ts';
 import { atMostOneDay, count, duration, listOfModes, oneOf, versions } from '../../request/values.ts';
-import { suites } from '../../runner/suites.ts';
+import { suites } from '../../runner/experiment/suites.ts';
 import type { CommandDefinition } from './definition.ts';
 
 export const experimentCommands = {

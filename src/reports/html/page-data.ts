@@ -10,21 +10,21 @@ import type { Run } from '../../results/run-json.ts';
 import type { Table } from '../../text/table.ts';
 import { alertTables } from '../alerts.ts';
 import type { Shape } from '../charts/svg.ts';
-import { explainDiffering, formatMedianDifference } from '../comparison-formats.ts';
-import { listMeasures } from '../measures.ts';
+import { explainDiffering, formatMedianDifference } from '../compare/formats.ts';
 import type { Row } from '../rows.ts';
-import { explainReasons, summarizeRun } from '../run-summary.ts';
-import { addUpTime } from '../time-spent.ts';
-import { tradeoffChart } from '../tradeoff-chart.ts';
-import { lossTable } from '../tradeoff-pauses.ts';
+import { listMeasures } from '../run/measures.ts';
+import { explainReasons, summarizeRun } from '../run/summary.ts';
+import { addUpTime } from '../suite/time-spent.ts';
+import { tradeoffChart } from '../tradeoff/chart.ts';
+import { lossTable } from '../tradeoff/pauses.ts';
 import {
   type ConfigLines,
   describeMissingPoints,
   describeRecommendation,
   describeSweep,
   listRecommendedLines,
-} from '../tradeoff-sentences.ts';
-import { detailTables, type HeatMap, heatMapsOf, tradeoffTable } from '../tradeoff-tables.ts';
+} from '../tradeoff/sentences.ts';
+import { detailTables, type HeatMap, heatMapsOf, tradeoffTable } from '../tradeoff/tables.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
 
 type Settings = Record<string, string | null>;

@@ -8,7 +8,7 @@ import { constants, deflateRawSync } from 'node:zlib';
 import { isInstalled } from '../../base/installation.ts';
 import type { Results } from '../../results/results.ts';
 import { shortenList } from '../../text/words.ts';
-import { findOnlyVerdict } from '../verdict-word.ts';
+import { findOnlyVerdict } from '../run/verdict-word.ts';
 import { htmlFile } from './html-file.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
 import { type PageData, type PageOptions, type PageResult, pageData } from './page-data.ts';

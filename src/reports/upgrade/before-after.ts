@@ -7,8 +7,8 @@ import { readResults } from '../../results/read-results.ts';
 import type { Results } from '../../results/results.ts';
 import { pluralize } from '../../text/words.ts';
 import type { FailureComparison, UpgradeRequest } from '../../upgrade/report/request.ts';
-import { countVerdicts } from '../comparison.ts';
-import { explainDiffering, formatDifference, formatMedian, formatNeededRuns } from '../comparison-formats.ts';
+import { countVerdicts } from '../compare/comparison.ts';
+import { explainDiffering, formatDifference, formatMedian, formatNeededRuns } from '../compare/formats.ts';
 
 /** @throws UsageError if a folder has no results, or the two have no experiment in common */
 export function compareBeforeAfter(

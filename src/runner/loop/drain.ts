@@ -5,7 +5,7 @@ import type { Probe } from '../../workloads/probe.ts';
 import type { Change } from '../change.ts';
 import { isWritable } from '../conditions.ts';
 import type { Participants } from '../participants/life-cycle.ts';
-import { readBack } from '../read-back.ts';
+import { readBack } from './read-back.ts';
 import type { Scene } from './scene.ts';
 
 /** Somebody else's change may leave a broker down, and records can be read without it. Ask while the probe is running. */

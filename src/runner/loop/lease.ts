@@ -1,8 +1,8 @@
 /** The cluster for the time of one run, and the signal that ends the run early. */
 import { writeClientFiles } from '../../access/client-files.ts';
 import type { ClusterRequest, Driver, Report } from '../../cluster/driver.ts';
-import { watchHelpers } from '../helper-watch.ts';
-import { watchKills } from '../kill-watch.ts';
+import { watchHelpers } from '../disturbances/failed-helpers.ts';
+import { watchKills } from '../disturbances/outside-kills.ts';
 import { letsOthersEndNodes } from '../method.ts';
 import type { RunPlan } from './plan.ts';
 

@@ -1,7 +1,8 @@
 /** Moves the leaders that will be targets of faults away from brokers with another role. roles.ts says why. */
-import type { ClusterView } from '../cluster-view.ts';
+
 import { listFaults } from '../method.ts';
-import { findTargetedLeaders, separateRoles } from '../roles.ts';
+import type { ClusterView } from '../targets/cluster-view.ts';
+import { findTargetedLeaders, separateRoles } from '../targets/roles.ts';
 import type { Scene } from './scene.ts';
 
 /** @returns when the last one was moved, in ns since the run began */

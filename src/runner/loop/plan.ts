@@ -5,7 +5,7 @@ import type { Settings } from '../../cluster/settings.ts';
 import type { Event } from '../../history/entry.ts';
 import type { PartitionStatus } from '../../workloads/probe.ts';
 import type { Change } from '../change.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 
 export interface RunPlan {
   experiment: Experiment;

@@ -3,7 +3,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { Report } from '../../cluster/driver.ts';
 import type { Settings } from '../../cluster/settings.ts';
 import type { Admin } from '../../kafka/admin.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import type { Recorder } from './recorder.ts';
 import type { RunTopic } from './run-topic.ts';
 

@@ -1,7 +1,8 @@
 /** Gives the steps of a method, and their faults, the parts of the run that they may use. */
+
+import { nameLibraries } from '../experiment/workload.ts';
 import { createRandom } from '../random.ts';
 import type { StepContext } from '../steps/step.ts';
-import { nameLibraries } from '../workload.ts';
 import type { Scene } from './scene.ts';
 
 export function createStepContext(

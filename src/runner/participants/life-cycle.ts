@@ -1,11 +1,11 @@
 /** Takes all participants of a run through their life cycle together. */
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
+import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import { startClients } from '../start-clients.ts';
-import type { Workload } from '../workload.ts';
 import { participantKinds } from './index.ts';
 import type { Join, Participant, ParticipantKind } from './participant.ts';
+import { startClients } from './start-clients.ts';
 
 export type Participants = Awaited<ReturnType<typeof prepareParticipants>>;
 

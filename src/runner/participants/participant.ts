@@ -3,8 +3,8 @@ import type { Say } from '../../base/say.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { RunningGroup } from '../../workloads/consumer.ts';
 import type { RunningWorkload } from '../../workloads/open-loop.ts';
+import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import type { Workload } from '../workload.ts';
 
 /** An entry of the list in index.ts. */
 export interface ParticipantKind<Prepared = unknown> {

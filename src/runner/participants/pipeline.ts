@@ -1,7 +1,7 @@
 /** An application that reads one topic and writes another. */
 import { join as joinPath } from 'node:path';
 import { type PipelineOptions, startPipeline } from '../../workloads/pipeline/pipeline.ts';
-import { preparePipeline } from '../pipeline.ts';
+import { preparePipeline } from '../experiment/pipeline.ts';
 import type { ParticipantKind } from './participant.ts';
 
 export const pipeline: ParticipantKind<PipelineOptions | undefined> = {

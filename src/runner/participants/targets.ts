@@ -3,9 +3,9 @@ import type { Access } from '../../cluster/access.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { findNodes } from '../../cluster/topology.ts';
 import type { Acks as WireAcks } from '../../kafka/attempt.ts';
+import { type Acks, countProbedPartitions } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import { firstIntervalMs } from '../warm-up.ts';
-import { type Acks, countProbedPartitions } from '../workload.ts';
+import { firstIntervalMs } from '../loop/warm-up.ts';
 
 /** Requests that wait in an outage take the memory and the connections of the brokers. */
 const gentleInFlight = 4;

@@ -4,7 +4,7 @@ import { kafkajsTransactions } from '../../clients/kafkajs-producers.ts';
 import { transactionsV2 } from '../../clients/transactions-v2.ts';
 import { compareVersions } from '../../cluster/mode.ts';
 import { startTransactions } from '../../workloads/transactions.ts';
-import { transactionalId } from '../workload.ts';
+import { transactionalId } from '../experiment/workload.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { describeTarget } from './targets.ts';
 

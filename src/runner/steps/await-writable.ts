@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { waitUntilWritable } from '../conditions.ts';
-import { milliseconds } from '../data-file.ts';
+import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 
 export const awaitWritable = defineStep({

@@ -6,7 +6,7 @@ import { writeClientFiles } from '../../access/client-files.ts';
 import { runAfterThisProcess } from '../../base/after-process.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import { endGroup } from '../../base/process-group.ts';
-import { milliseconds } from '../data-file.ts';
+import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 import { findError } from './try-program.ts';
 

@@ -1,8 +1,8 @@
 /** Injects a fault. The next step begins when the effect of the fault is proved. */
 import { z } from 'zod';
 import { type CheckedUse, describeUse, useSchema, validateUse } from '../fault-use.ts';
-import { NoTargetError, resolve } from '../resolve.ts';
-import { findRoles } from '../roles.ts';
+import { NoTargetError, resolve } from '../targets/resolve.ts';
+import { findRoles } from '../targets/roles.ts';
 import { attempt, defineStep, type StepContext } from './step.ts';
 
 export const inject = defineStep({

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../cluster/migration.ts';
 import { runMigrationPhase } from '../../upgrade/migration.ts';
 import { rollBackToZooKeeper } from '../../upgrade/rollback.ts';
-import { milliseconds } from '../data-file.ts';
+import { milliseconds } from '../experiment/data-file.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { attempt, createTrouble, defineStep } from './step.ts';
 

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { LinkTarget } from '../../cluster/link-targets.ts';
 import type { NodeTarget } from '../../cluster/targets.ts';
-import { milliseconds } from '../data-file.ts';
+import { milliseconds } from '../experiment/data-file.ts';
 import { type CheckedUse, type FaultUse, useSchema, validateUse } from '../fault-use.ts';
 import type { heal } from './heal.ts';
 import type { inject } from './inject.ts';

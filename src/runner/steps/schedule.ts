@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { allSettledOrThrow } from '../../base/promises.ts';
-import { milliseconds } from '../data-file.ts';
+import { milliseconds } from '../experiment/data-file.ts';
 import { type CheckedUse, describeUse, type FaultUse, useSchema, validateUse } from '../fault-use.ts';
 import { injectFault } from './inject.ts';
 import { attempt, defineStep } from './step.ts';

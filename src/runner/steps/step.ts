@@ -13,9 +13,9 @@ import type { BodyOf, EventBody, PhaseName } from '../../history/entry.ts';
 import type { Inventory } from '../../kafka/inventory.ts';
 import type { Probe } from '../../workloads/probe.ts';
 import type { ActiveFaults } from '../active-faults.ts';
-import type { ClusterView } from '../cluster-view.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import type { Random } from '../random.ts';
+import type { ClusterView } from '../targets/cluster-view.ts';
 
 /** The parts of a run that steps use. */
 export interface StepContext<Needs extends AbilityName = never> extends FaultContext<Needs> {

@@ -9,16 +9,16 @@ import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { explainReads } from '../../compatibility/names.ts';
 import { boundOf, formatBound } from '../../text/quantity.ts';
 import { pluralize, wrapText } from '../../text/words.ts';
-import { isExpected, type WrittenExpectation } from '../expectation.ts';
-import { listExpectations } from '../experiment.ts';
-import { changeFaultDuration, describeUnchecked } from '../fault-duration.ts';
-import { changeFaults } from '../fault-parameters.ts';
+import { isExpected, type WrittenExpectation } from '../experiment/expectation.ts';
+import { listExpectations } from '../experiment/experiment.ts';
+import { changeFaultDuration, describeUnchecked } from '../experiment/fault-duration.ts';
+import { changeFaults } from '../experiment/fault-parameters.ts';
+import { describePipelineLoad } from '../experiment/pipeline.ts';
+import { refuseWrongClients } from '../experiment/refuse-client-settings.ts';
+import { findMissingClient } from '../experiment/unmeasured.ts';
+import { countProbedPartitions, type Workload } from '../experiment/workload.ts';
+import { firstIntervalMs } from '../loop/warm-up.ts';
 import { describeStep, expandMethod } from '../method.ts';
-import { describePipelineLoad } from '../pipeline.ts';
-import { refuseWrongClients } from '../refuse-client-settings.ts';
-import { findMissingClient } from '../unmeasured.ts';
-import { firstIntervalMs } from '../warm-up.ts';
-import { countProbedPartitions, type Workload } from '../workload.ts';
 import type { Planned } from './plan.ts';
 
 /**

@@ -6,9 +6,9 @@ import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../clu
 import { explainWrongSecurity } from '../../cluster/security.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
-import { type Experiment, validateMode } from '../experiment.ts';
+import { type Experiment, validateMode } from '../experiment/experiment.ts';
+import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import { listFaultNeeds, listSeededTopics } from '../method.ts';
-import { rejectUnusedDefaults } from '../topic.ts';
 
 export interface Planned {
   /** Position in the whole plan, from 0, also in a shard: so the results of all shards can be combined. */

@@ -11,8 +11,8 @@ import { createTopology, findNodes } from '../../cluster/topology.ts';
 import { openAdmin } from '../../kafka/admin.ts';
 import { restoreLeaders } from '../../kafka/administration.ts';
 import { deleteOwnResources, waitUntilForgotten } from '../../kafka/own-resources.ts';
-import { requestCluster } from '../cluster-request.ts';
-import { changeFaults } from '../fault-parameters.ts';
+import { changeFaults } from '../experiment/fault-parameters.ts';
+import { requestCluster } from '../loop/cluster-request.ts';
 import type { Planned } from './plan.ts';
 
 /** Five minutes after the boot, Kafka moves leaders back to their preferred brokers. That may not happen while outages are measured. */

@@ -5,7 +5,7 @@
 
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import type { Result } from '../../results/results.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import { createRandom } from '../random.ts';
 import { hasSameSettings, type Planned, plan } from '../suite/plan.ts';
 import type { Combination } from './grid.ts';

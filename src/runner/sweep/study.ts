@@ -9,8 +9,8 @@ import { modes } from '../../cluster/mode.ts';
 import { explainUnknownMeasure, type Measure } from '../../results/measures.ts';
 import { usualMeasures } from '../../results/results.ts';
 import { parseData } from '../../text/parse-data.ts';
-import { findByName, isPath, kebabCase, loadDefaultExport } from '../data-file.ts';
-import { studyFiles } from '../load.ts';
+import { findByName, isPath, kebabCase, loadDefaultExport } from '../experiment/data-file.ts';
+import { studyFiles } from '../experiment/load.ts';
 
 const measure = z.string().refine((text) => explainUnknownMeasure(text) === undefined, {
   error: ({ input }) => explainUnknownMeasure(String(input)),

@@ -5,7 +5,7 @@ import { decideClaim, findMissingRuns } from '../../../src/analysis/claims/decid
 import { claimsMd } from '../../../src/reports/claims.ts';
 import { checkExpectation } from '../../../src/results/expectations.ts';
 import type { Result } from '../../../src/results/results.ts';
-import { loadAllExperiments } from '../../../src/runner/load.ts';
+import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { literalResult } from '../../results/literal-results.ts';
 
 const claim: Claim = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { cellName, findDifferences, matchCells } from '../../../src/analysis/compare/cells.ts';
 import { countRuns } from '../../../src/analysis/run-counts.ts';
-import { explainDiffering } from '../../../src/reports/comparison-formats.ts';
+import { explainDiffering } from '../../../src/reports/compare/formats.ts';
 import type { Result } from '../../../src/results/results.ts';
 import { literalRun } from '../../results/literal-results.ts';
 import { folder, repeats } from './literal-runs.ts';

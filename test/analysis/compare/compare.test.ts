@@ -7,7 +7,11 @@ import {
   isWorse,
   listWorse,
 } from '../../../src/analysis/compare/compare.ts';
-import { reportInMarkdown, reportInTerminal, reportSections } from '../../../src/reports/comparison.ts';
+import {
+  reportInMarkdown,
+  reportInTerminal,
+  reportSections,
+} from '../../../src/reports/compare/comparison.ts';
 import type { Results } from '../../../src/results/results.ts';
 import type { Run } from '../../../src/results/run-json.ts';
 import { literalRun } from '../../results/literal-results.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { analyzeTradeoff, type Limits } from '../../../src/analysis/tradeoff/recommend.ts';
 import { readSilences } from '../../../src/analysis/tradeoff/silences.ts';
-import { lossTable } from '../../../src/reports/tradeoff-pauses.ts';
-import { describeRecommendation } from '../../../src/reports/tradeoff-sentences.ts';
+import { lossTable } from '../../../src/reports/tradeoff/pauses.ts';
+import { describeRecommendation } from '../../../src/reports/tradeoff/sentences.ts';
 import type { Run } from '../../../src/results/run-json.ts';
 import { literalRun } from '../../results/literal-results.ts';
 import { speedRun, steadyRun, sweepOf } from './literal-sweep.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readPoints } from '../../../src/analysis/tradeoff/points.ts';
-import { configLines } from '../../../src/reports/tradeoff-sentences.ts';
+import { configLines } from '../../../src/reports/tradeoff/sentences.ts';
 import type { Result } from '../../../src/results/results.ts';
 import { literalRun } from '../../results/literal-results.ts';
 import { at, measured, pointOf, speedRun, steadyRun, sweepOf, timeoutStudy } from './literal-sweep.ts';

@@ -7,8 +7,8 @@ import {
   type Limits,
   paretoFront,
 } from '../../../src/analysis/tradeoff/recommend.ts';
-import { describeRecommendation, describeSweep } from '../../../src/reports/tradeoff-sentences.ts';
-import { tradeoffTable } from '../../../src/reports/tradeoff-tables.ts';
+import { describeRecommendation, describeSweep } from '../../../src/reports/tradeoff/sentences.ts';
+import { tradeoffTable } from '../../../src/reports/tradeoff/tables.ts';
 import { at, measured, pointOf, speedRun, sweepOf, timeoutStudy } from './literal-sweep.ts';
 
 type Numbers = [outages: number[], failovers: number[]];

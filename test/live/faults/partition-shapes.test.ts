@@ -12,10 +12,10 @@ import { partition } from '../../../src/faults/partition.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { electPreferred, partitionState, reassign } from '../../../src/kafka/administration.ts';
 import { rawProducer } from '../../../src/kafka/raw-producer.ts';
-import { createClusterView } from '../../../src/runner/cluster-view.ts';
 import { waitForFullIsr } from '../../../src/runner/conditions.ts';
 import { createRandom } from '../../../src/runner/random.ts';
-import { resolve } from '../../../src/runner/resolve.ts';
+import { createClusterView } from '../../../src/runner/targets/cluster-view.ts';
+import { resolve } from '../../../src/runner/targets/resolve.ts';
 import { listResources } from '../engine.ts';
 import { eventually, heal, type LiveScene, liveScene, logOf, soonGivenUp } from '../scene.ts';
 

@@ -8,7 +8,7 @@ import minIsrRefuses from '../../../experiments/replication/min-isr-refuses-then
 import { buildImage } from '../../../src/docker/images/build.ts';
 import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
 import { readResults } from '../../../src/results/read-results.ts';
-import type { ExperimentInput } from '../../../src/runner/experiment.ts';
+import type { ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
 import { docker } from '../engine.ts';
 import { execute, resultsFolder } from '../program.ts';
 

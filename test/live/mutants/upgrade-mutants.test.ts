@@ -46,7 +46,7 @@ test.each([
   },
   {
     mutant: 'features upgraded too early',
-    file: 'src/runner/upgrade-experiment.ts',
+    file: 'src/runner/rehearsal/upgrade-experiment.ts',
     text: '...upgrade.map(',
     instead: "{ do: 'finalize' }, ...upgrade.map(",
     mode: 'kraft',

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { adaptToRun, readRuleFiles, toPrometheusFormat } from '../../../src/runner/alerts/rule-files.ts';
-import { loadExperiment } from '../../../src/runner/load.ts';
+import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 
 const rules = `groups:
   - name: kafka

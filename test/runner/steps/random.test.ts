@@ -5,8 +5,8 @@ import { createTopology } from '../../../src/cluster/topology.ts';
 import type { CheckedUse } from '../../../src/runner/fault-use.ts';
 import { expandMethod, type Step, type StepInput, stepSchema } from '../../../src/runner/method.ts';
 import { createRandom } from '../../../src/runner/random.ts';
-import { resolve } from '../../../src/runner/resolve.ts';
 import { defaultChoices } from '../../../src/runner/steps/random.ts';
+import { resolve } from '../../../src/runner/targets/resolve.ts';
 
 /** Adds the defaults. */
 const complete = (step: unknown): Step => stepSchema.parse(step as StepInput);

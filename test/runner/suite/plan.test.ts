@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
-import { checkExperiment, type ExperimentInput } from '../../../src/runner/experiment.ts';
-import { loadAllExperiments, loadExperiment } from '../../../src/runner/load.ts';
+import { checkExperiment, type ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
+import { loadAllExperiments, loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { plan, readShard, selectShard } from '../../../src/runner/suite/plan.ts';
 
 const experiment = (name: string, changes: Partial<ExperimentInput> = {}) =>

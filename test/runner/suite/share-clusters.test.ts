@@ -6,7 +6,7 @@ import { createTopology } from '../../../src/cluster/topology.ts';
 import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { deleteOwnResources, waitUntilForgotten } from '../../../src/kafka/own-resources.ts';
-import { checkExperiment } from '../../../src/runner/experiment.ts';
+import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
 import { planSharing, shareClusters } from '../../../src/runner/suite/share-clusters.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Span } from '../../../results/checks/unavailability.ts';
 import type { Timeline } from '../../../results/timeline.ts';
-import { brokerName } from '../../run-names.ts';
+import { brokerName } from '../../run/names.ts';
 import type { PageRun } from '../page-data.ts';
 import { colour, drawDot, drawState, type Pen, textWriter } from './canvas.ts';
 

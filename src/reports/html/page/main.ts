@@ -8,7 +8,7 @@ import './style/sweep.css';
 import './style/run.css';
 import './style/charts.css';
 import './style/scatter.css';
-import { findOnlyVerdict } from '../../verdict-word.ts';
+import { findOnlyVerdict } from '../../run/verdict-word.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { comparePage } from './compare.ts';
 import { h } from './dom.ts';

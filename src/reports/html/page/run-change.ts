@@ -1,6 +1,6 @@
 /** The parts of a run's page that only a watch has. */
 import type { MeasuredChange } from '../../../history/measures/change.ts';
-import { listHappenings } from '../../change.ts';
+import { listHappenings } from '../../run/change.ts';
 import type { PageRun } from '../page-data.ts';
 import { aside, h, section, table } from './dom.ts';
 import { outcomeMark, shortList, timeText } from './run-text.ts';

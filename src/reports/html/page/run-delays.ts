@@ -1,7 +1,7 @@
 /** Why a client or the user's application was unavailable for longer than Kafka: the breakdown that `--explain` prints. */
 import type { Delay } from '../../../history/measures/delays.ts';
 import { formatDuration } from '../../../text/words.ts';
-import { divideDelay } from '../../delays.ts';
+import { divideDelay } from '../../run/delays.ts';
 import { h, table } from './dom.ts';
 
 export function delayBreakdown(delay: Delay): HTMLElement {

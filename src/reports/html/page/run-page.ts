@@ -1,11 +1,11 @@
 /** The page of one run: the verdict, the user's own application, what the probe measured, and then the evidence, which is collapsed. */
 import { nameVariant } from '../../../results/outcomes.ts';
 import { formatLongDuration, formatUtc } from '../../../text/words.ts';
-import { summarizePipeline } from '../../pipeline.ts';
 import type { Row } from '../../rows.ts';
-import { listClients } from '../../run-clients.ts';
-import { describeChanges } from '../../run-details.ts';
-import { nameCluster } from '../../run-names.ts';
+import { listClients } from '../../run/clients.ts';
+import { describeChanges } from '../../run/details.ts';
+import { nameCluster } from '../../run/names.ts';
+import { summarizePipeline } from '../../run/pipeline.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { answerList, listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';

@@ -5,10 +5,10 @@ import { findInjectionMs } from '../../../results/injection.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
 import { formatBound, formatMeasure } from '../../../text/quantity.ts';
 import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../text/words.ts';
-import { describeFirstLoss, describeServerLoad, describeTrial } from '../../describe.ts';
-import { type ClientRow, listClients, tabulateClients } from '../../run-clients.ts';
-import { describeAction } from '../../run-details.ts';
-import { isLossExpected, listExpectedFindings } from '../../run-summary.ts';
+import { type ClientRow, listClients, tabulateClients } from '../../run/clients.ts';
+import { describeFirstLoss, describeServerLoad, describeTrial } from '../../run/describe.ts';
+import { describeAction } from '../../run/details.ts';
+import { isLossExpected, listExpectedFindings } from '../../run/summary.ts';
 import type { PageRun } from '../page-data.ts';
 import { aside, type Child, collapsible, h, list, table } from './dom.ts';
 import {

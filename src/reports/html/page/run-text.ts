@@ -7,8 +7,8 @@ import { formatTime, isOngoing } from '../../../results/outages.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
 import type { Service } from '../../../results/services.ts';
 import { formatCount, formatDuration } from '../../../text/words.ts';
-import { findingNames, nameTargets, outageLabels } from '../../run-names.ts';
-import { type Judged, nameResult } from '../../verdict-word.ts';
+import { findingNames, nameTargets, outageLabels } from '../../run/names.ts';
+import { type Judged, nameResult } from '../../run/verdict-word.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { type Child, collapsible, h, list } from './dom.ts';
 

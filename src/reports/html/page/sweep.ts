@@ -1,6 +1,6 @@
 /** The recommendation of a sweep, at the top of the overview. */
 
-import type { HeatMap } from '../../tradeoff-tables.ts';
+import type { HeatMap } from '../../tradeoff/tables.ts';
 import type { PageTradeoff } from '../page-data.ts';
 import { aside, collapsible, h, list, section, svgElement, table } from './dom.ts';
 

@@ -3,8 +3,8 @@
 import type { Span } from '../../../results/checks/unavailability.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
 import type { Timeline } from '../../../results/timeline.ts';
-import { listAbsences } from '../../change.ts';
-import { brokerName } from '../../run-names.ts';
+import { listAbsences } from '../../run/change.ts';
+import { brokerName } from '../../run/names.ts';
 import type { PageRun } from '../page-data.ts';
 import { colour, type Pen } from './canvas.ts';
 import { type Backdrop, type Chart, chartGroup } from './chart.ts';

@@ -1,0 +1,251 @@
+/**
+ * The report of a comparison for the terminal and as Markdown. Broken guarantees and failed expectations come first, then the cells
+ * with changes, the worst first.
+ */
+import { styleText } from 'node:util';
+import { cellName } from '../../analysis/compare/cells.ts';
+import {
+  type ComparedCell,
+  type ComparedFolders,
+  listCertainFailures,
+} from '../../analysis/compare/compare.ts';
+import { type JudgedComparison, verdicts } from '../../analysis/compare/judge.ts';
+import { escapeMarkdown } from '../../text/markup.ts';
+import { markdownTable, type RowStyle, type Table, terminalTable } from '../../text/table.ts';
+import { formatTimestamp, indent, pluralize, shortenList, wrapParagraph } from '../../text/words.ts';
+import { describeUnusedRuns } from '../run/describe.ts';
+import {
+  explainDiffering,
+  formatDifference,
+  formatFindings,
+  formatMedian,
+  formatMedianDifference,
+  formatNeededRuns,
+  formatP,
+  formatSizes,
+  formatVerdict,
+} from './formats.ts';
+
+/**
+ * @param all whether to show cells without changes, and lists in full
+ * @param isBrief leaves out intervals, p values and some reasons, so that tables fit a terminal
+ */
+export function reportSections(compared: ComparedFolders, all: boolean, isBrief = false): Table[] {
+  const cells = compared.cells.toSorted(worstCellFirst);
+  const shown = all ? cells : cells.filter(hasChanges);
+  const hidden = cells.filter((cell) => !shown.includes(cell));
+  const [onlyBase, onlyHead] = [compared.onlyBase, compared.onlyHead].map((only) =>
+    formatList(only.map(cellName), ', ', all),
+  );
+  const footer = [
+    hidden.length > 0 &&
+      `${pluralize(hidden.length, 'experiment')} without changes: ${countVerdicts(hidden.flatMap(({ comparisons }) => comparisons))} (--all shows them)`,
+    describeTooFewRuns(compared),
+    onlyBase !== '' && `only in BASE: ${onlyBase}`,
+    onlyHead !== '' && `only in HEAD: ${onlyHead}`,
+  ];
+  return [
+    { notes: describeFolders(compared, all, isBrief), heads: [], rows: [] },
+    guaranteeSection(cells),
+    expectationSection(cells),
+    overallSection(compared, isBrief),
+    ...shown.map((cell) => cellSection(cell, compared, isBrief)),
+    { notes: footer.filter((line) => line !== false), heads: [], rows: [] },
+  ].filter(({ notes = [], rows }) => notes.length > 0 || rows.length > 0);
+}
+
+function describeFolders(
+  { base, head, cells, differing, tests }: ComparedFolders,
+  all: boolean,
+  isBrief: boolean,
+): string[] {
+  const comparisons = cells.flatMap((each) => each.comparisons);
+  const notCompared = explainDiffering(differing);
+  return [
+    `BASE: ${describeSide(base)}`,
+    `HEAD: ${describeSide(head)}`,
+    ...(notCompared === undefined ? [] : [notCompared]),
+    ...describeDifferences(cells, all),
+    `${pluralize(cells.length, 'experiment')} (counted per mode), ${pluralize(comparisons.length, 'comparison')}: ${countVerdicts(comparisons) || 'nothing to compare'}`,
+    ...(tests === 0 || isBrief
+      ? []
+      : [`p-values are adjusted for multiple testing (${pluralize(tests, 'test')})`]),
+  ];
+}
+
+/** "suite nightly, started 2026-11-25 02:00: 97 runs; not used: 2 inconclusive, 1 not run". */
+function describeSide({ what, startedAt, runs }: ComparedFolders['base']): string {
+  const unused = describeUnusedRuns(runs);
+  const start = formatTimestamp(startedAt);
+  return `${shortenList(what)}, started ${start}: ${pluralize(runs.conclusive, 'run')}${unused === '' ? '' : `; not used: ${unused}`}`;
+}
+
+/** Each difference once, with the number of affected cells. */
+function describeDifferences(cells: readonly ComparedCell[], all: boolean): string[] {
+  const byName = Map.groupBy(
+    cells.flatMap(({ differences }) => differences),
+    (difference) => difference,
+  );
+  const byExtent = Map.groupBy(byName.keys(), (difference) => byName.get(difference)!.length);
+  return [...byExtent]
+    .sort(([one], [other]) => other - one)
+    .map(([extent, differences]) => {
+      const where = extent === cells.length ? '' : ` in ${pluralize(extent, 'experiment')}`;
+      return `changed${where}: ${formatList(differences, '; ', all)}`;
+    });
+}
+
+function guaranteeSection(cells: readonly ComparedCell[]): Table {
+  const rows = cells.flatMap(({ cell, brokenGuarantees }) =>
+    brokenGuarantees.map(({ violation, base, head }) => [
+      cellName(cell),
+      violation,
+      formatFindings(base),
+      formatFindings(head),
+      'worse',
+    ]),
+  );
+  return { title: 'Guarantees broken only in HEAD', heads: ['', 'violation', 'BASE', 'HEAD', ''], rows };
+}
+
+function expectationSection(cells: readonly ComparedCell[]): Table {
+  const rows = cells.flatMap((compared) => {
+    const { cell, newFailures } = compared;
+    const certain = listCertainFailures(compared);
+    return newFailures.map((failure) => [
+      cellName(cell),
+      failure.name,
+      `${failure.runs} of ${pluralize(cell.head.length, 'run')}`,
+      certain.includes(failure) ? 'worse' : 'may be due to chance',
+    ]);
+  });
+  return {
+    title: 'Expectations that failed only in HEAD',
+    heads: ['', 'expectation', 'failed in HEAD', ''],
+    rows,
+  };
+}
+
+function overallSection({ overall }: ComparedFolders, isBrief: boolean): Table {
+  const rows = overall.map(({ measure, cells, difference, verdict }) => [
+    measure.label,
+    String(cells),
+    formatMedianDifference(difference, measure, !isBrief),
+    verdict,
+  ]);
+  const heads = ['', 'experiments', `median difference${isBrief ? '' : ' (95 % CI)'}`, ''];
+  return { title: 'All experiments together', heads, rows };
+}
+
+const briefDoubts: Record<NonNullable<JudgedComparison['doubt']>, string> = {
+  'too few runs': 'too few runs',
+  'may be chance': 'not significant',
+  'may be too small': 'may be negligible',
+  ongoing: 'outage did not end',
+  'machine stalled': 'machine stalled',
+};
+
+function cellSection(
+  { cell, comparisons, differences }: ComparedCell,
+  { neededRuns, cells }: ComparedFolders,
+  isBrief: boolean,
+): Table {
+  // The first section lists the differences that all cells have.
+  const own = differences.filter((each) => cells.some((other) => !other.differences.includes(each)));
+  return {
+    title: `${cellName(cell)}, ${formatSizes(cell.base.length, cell.head.length)}`,
+    notes: own.length === 0 ? [] : [`changed: ${formatList(own, '; ', false)}`],
+    heads: ['', 'BASE', 'HEAD', ...(isBrief ? ['difference', ''] : ['difference (95 % CI)', 'p', ''])],
+    rows: comparisons.toSorted(worstFirst).map((each) => {
+      const { measure, base, head, adjustedP, verdict, doubt } = each;
+      return [
+        measure.label,
+        formatMedian(base, measure),
+        formatMedian(head, measure),
+        ...(isBrief
+          ? [formatDifference(each, false), doubt === undefined ? verdict : briefDoubts[doubt]]
+          : [formatDifference(each), formatP(adjustedP), formatVerdict(each, neededRuns)]),
+      ];
+    }),
+  };
+}
+
+function describeTooFewRuns(compared: ComparedFolders): string | false {
+  const comparisons = compared.cells.flatMap((each) => each.comparisons);
+  const few = comparisons.filter(({ doubt }) => doubt === 'too few runs');
+  const sizes = new Set(few.map(({ base, head }) => formatSizes(base.values.length, head.values.length)));
+  return (
+    few.length > 0 &&
+    `${pluralize(few.length, 'comparison')} with too few runs (${formatList([...sizes], ', ', false)}): ${formatNeededRuns(compared)}`
+  );
+}
+
+/** "2 worse, 1 better, 7 inconclusive". */
+export function countVerdicts(comparisons: readonly JudgedComparison[]): string {
+  return verdicts
+    .map((verdict) => ({ verdict, times: comparisons.filter((each) => each.verdict === verdict).length }))
+    .filter(({ times }) => times > 0)
+    .map(({ verdict, times }) => `${times} ${verdict}`)
+    .join(', ');
+}
+
+function hasChanges(cell: ComparedCell): boolean {
+  return getSeverity(cell) < 3 || cell.comparisons.some(({ verdict }) => verdict === 'better');
+}
+
+function worstCellFirst(a: ComparedCell, b: ComparedCell): number {
+  const [worst, otherWorst] = [a, b].map(({ comparisons }) => comparisons.toSorted(worstFirst)[0]!);
+  return getSeverity(a) - getSeverity(b) || worstFirst(worst!, otherWorst!);
+}
+
+function getSeverity({ brokenGuarantees, newFailures, comparisons }: ComparedCell): number {
+  if (brokenGuarantees.length > 0) return 0;
+  if (comparisons.some(({ verdict }) => verdict === 'worse')) return 1;
+  return newFailures.length > 0 ? 2 : 3;
+}
+
+/** By verdict, then by the size of the difference relative to its margin. */
+function worstFirst(a: JudgedComparison, b: JudgedComparison): number {
+  const size = ({ difference, margin }: JudgedComparison) =>
+    Math.min(Math.abs(difference.value) / Math.max(margin, 1), Number.MAX_VALUE);
+  return verdicts.indexOf(a.verdict) - verdicts.indexOf(b.verdict) || size(b) - size(a);
+}
+
+const maxListed = 6;
+
+function formatList(texts: readonly string[], separator: string, all: boolean): string {
+  if (all || texts.length <= maxListed) return texts.join(separator);
+  return `${texts.slice(0, maxListed).join(separator)}${separator}and ${texts.length - maxListed} more (--all lists them)`;
+}
+
+/** By the last cell of a row. */
+const styles: Record<string, RowStyle> = { worse: 'red', better: 'green', 'no difference': 'dim' };
+const signs: Record<string, string> = { worse: '❌ ', better: '✅ ' };
+
+/** No line is longer than 80 columns. */
+export function reportInTerminal(tables: readonly Table[]): string {
+  const parts = tables.map(({ title, notes = [], heads, rows }) => {
+    const table = { heads, rows, styles: rows.map((row) => styles[row.at(-1)!] ?? 'plain') };
+    return [
+      ...(title === undefined ? [] : [styleText('bold', title)]),
+      ...notes.map(wrapParagraph),
+      ...(rows.length === 0 ? [] : [indent(terminalTable(table, 78))]),
+    ].join('\n');
+  });
+  return `${parts.join('\n\n')}\n`;
+}
+
+export function reportInMarkdown(tables: readonly Table[]): string {
+  const parts = tables.flatMap(({ title, notes = [], heads, rows }) => {
+    const signed = rows.map((row) => {
+      const [verdict] = row.at(-1)!.split(':') as [string];
+      return row.with(-1, `${signs[verdict] ?? ''}${row.at(-1)}`);
+    });
+    return [
+      title === undefined ? '' : `## ${escapeMarkdown(title)}`,
+      notes.map((line) => `- ${escapeMarkdown(line)}`).join('\n'),
+      rows.length === 0 ? '' : markdownTable({ heads, rows: signed }),
+    ];
+  });
+  return `${['# HEAD compared with BASE', ...parts.filter((part) => part !== '')].join('\n\n')}\n`;
+}

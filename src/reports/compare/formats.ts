@@ -1,0 +1,101 @@
+/** The numbers and verdicts of a comparison as text. */
+
+import { getPatienceMs } from '../../analysis/compare/cells.ts';
+import type { ComparedFolders, Findings } from '../../analysis/compare/compare.ts';
+import { type JudgedComparison, type Sample, significanceLevel } from '../../analysis/compare/judge.ts';
+import type { ComparedMeasure } from '../../analysis/compare/measures.ts';
+import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
+import type { MedianInterval } from '../../results/median.ts';
+import { formatCount, formatDuration, formatInterval, pluralize } from '../../text/words.ts';
+
+/** "8.4 s", "≥ 60.0 s" for an ongoing outage, "not seen"; for the outcome, "2 of 8". */
+export function formatMedian({ values, median, ongoing }: Sample, measure: ComparedMeasure): string {
+  if (measure.measure === 'outcome') {
+    return `${values.filter((value) => value === 1).length} of ${values.length}`;
+  }
+  return median === Infinity ? 'not seen' : `${ongoing ? '≥ ' : ''}${formatValue(median, measure)}`;
+}
+
+/** "+5.1 s (+4.9 to +5.2 s)"; without the interval for a single run, or if it is not wanted, and empty for the outcome. */
+export function formatDifference(
+  { difference, base, head, measure }: JudgedComparison,
+  isWithInterval = true,
+): string {
+  if (measure.measure === 'outcome') return '';
+  const hasInterval = isWithInterval && Math.min(base.values.length, head.values.length) > 1;
+  return formatMedianDifference({ ...difference, median: difference.value }, measure, hasInterval);
+}
+
+/** "+25 ms (−8 to +210 ms)", or without the interval "+25 ms". */
+export function formatMedianDifference(
+  { median, from, to }: Pick<MedianInterval, 'median' | 'from' | 'to'>,
+  measure: ComparedMeasure,
+  isWithInterval: boolean,
+): string {
+  const format = (change: number) => formatChange(change, measure);
+  return isWithInterval ? formatInterval(median, from, to, format) : format(median);
+}
+
+function formatChange(change: number, measure: ComparedMeasure): string {
+  const size = Math.abs(change);
+  const sign = change === 0 ? '' : change > 0 ? '+' : '−';
+  return `${sign}${size === Infinity ? '∞' : formatValue(size, measure)}`;
+}
+
+/** "0.0012", "< 0.0001"; "–" without a test. */
+export function formatP(p: number | null): string {
+  if (p === null) return '–';
+  return p < 0.0001 ? '< 0.0001' : String(Number(p.toPrecision(2)));
+}
+
+/** "worse", "inconclusive: may be due to chance", "no difference: within ± 840 ms". The p value is the reason of a plain "worse". */
+export function formatVerdict(comparison: JudgedComparison, neededRuns: number): string {
+  const { verdict, doubt, isSame, margin, measure, base, head, adjustedP } = comparison;
+  const bound = formatValue(margin, measure);
+  if (verdict === 'no difference') return `${verdict}: ${isSame ? 'same values' : `within ± ${bound}`}`;
+  if (doubt === undefined) {
+    const { beyondChance } = measure;
+    if (beyondChance === undefined || (adjustedP !== null && adjustedP < significanceLevel)) return verdict;
+    return `${verdict}: by at least ${formatDuration(beyondChance.ms)} and a factor of ${beyondChance.ratio} in every run`;
+  }
+  const reasons = {
+    'too few runs': `${formatSizes(base.values.length, head.values.length)}, each side needs at least ${neededRuns} runs`,
+    'may be chance': 'may be due to chance',
+    'may be too small': `the difference may be smaller than ${bound}`,
+    ongoing: 'the outage was ongoing at the end of a run',
+    'machine stalled': 'the test machine stalled, which may hide a longer outage',
+  };
+  return `${verdict}: ${reasons[doubt]}`;
+}
+
+/** "1 run vs. 1". */
+export function formatSizes(base: number, head: number): string {
+  return `${pluralize(base, 'run')} vs. ${formatCount(head)}`;
+}
+
+/** "312 comparisons need at least 8 runs on each side". */
+export function formatNeededRuns({
+  neededRuns,
+  possibleTests,
+}: Pick<ComparedFolders, 'neededRuns' | 'possibleTests'>): string {
+  return `${pluralize(possibleTests, 'comparison')} ${possibleTests === 1 ? 'needs' : 'need'} at least ${neededRuns} runs on each side`;
+}
+
+/** "3 in 2 of 8 runs", "none in 8 runs". */
+export function formatFindings({ count, affectedRuns, runs }: Findings): string {
+  return `${count === 0 ? 'none in' : `${formatCount(count)} in ${affectedRuns} of`} ${pluralize(runs, 'run')}`;
+}
+
+function formatValue(value: number, { unit }: ComparedMeasure): string {
+  return unit === 'ms' ? formatDuration(value) : String(Number(value.toFixed(1)));
+}
+
+/** Which cells are not compared because of their probes, and what to do; undefined if there are none. */
+export function explainDiffering(differing: ComparedFolders['differing']): string | undefined {
+  const [first] = differing;
+  if (first === undefined) return undefined;
+  const [was, is] = [getPatienceMs(first.base), getPatienceMs(first.head)];
+  const older = is === defaultProbeTimeoutMs ? 'BASE' : 'HEAD';
+  const cells = `${pluralize(differing.length, 'experiment')} ${differing.length === 1 ? 'is' : 'are'}`;
+  return `${cells} not compared: the probe timeout was ${formatDuration(was)} in BASE and ${formatDuration(is)} in HEAD, and a longer timeout results in longer outages. Run ${older} again to compare them.`;
+}

@@ -1,0 +1,32 @@
+/** The rows of a run's summary about the user's application (`--app-health`). */
+import { formatOutage, isOngoing } from '../../results/outages.ts';
+import type { Run } from '../../results/run-json.ts';
+import { formatDuration } from '../../text/words.ts';
+import { labelRows, type Row } from '../rows.ts';
+import { outageLabels } from './names.ts';
+
+export const noAppLimit = 'no limit is set, so an outage of the application cannot fail the run';
+export const appLimitAdvice = 'set one with --max-outage';
+
+/** Whether the application had an outage that nothing judged. */
+export function hasUnjudgedAppOutage({ app, change, expectations }: Run): boolean {
+  if (!app?.longestMs) return false;
+  if (change !== null) return change.maxOutageMs === null;
+  return !expectations.some(({ measure, bound }) => measure?.startsWith('app.') && /[≤=]/.test(bound));
+}
+
+/** "35.5 s (the longest of 2 outages, 50.0 s in total)". */
+export function describeAppOutages(app: NonNullable<Run['app']>): string {
+  const { length } = app.partitions.flatMap(({ windows }) => windows);
+  const longest = `${formatOutage(app)}${isOngoing(app) ? ', still unavailable when the run ended' : ''}`;
+  if (length < 2 || app.unavailableMs === null) return longest;
+  return `${longest} (the longest of ${length} outages, ${formatDuration(app.unavailableMs)} in total)`;
+}
+
+export function summarizeApplication(run: Run): Row[] {
+  if (run.app === null) return [];
+  return [
+    [outageLabels['the application'], describeAppOutages(run.app)],
+    ...labelRows('App limit', hasUnjudgedAppOutage(run) ? `${noAppLimit}; ${appLimitAdvice}` : []),
+  ];
+}

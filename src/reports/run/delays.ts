@@ -1,0 +1,182 @@
+/** Why was my client slower than Kafka? The outages that lasted longer for a client than for the cluster, in words. */
+import type { Delay, DelayCause, DelayPart } from '../../history/measures/delays.ts';
+import type { Run } from '../../results/run-json.ts';
+import { findFaultsOf } from '../../results/several-faults.ts';
+import { formatDuration, wrapParagraph } from '../../text/words.ts';
+import { formatRows, type Row } from '../rows.ts';
+import { nameTimeOfFaults } from './names.ts';
+
+const phrases: Record<DelayCause, string> = {
+  detection: 'waiting for the cluster to declare the broker dead',
+  election: 'waiting for a new partition leader',
+  cluster: 'waiting for the cluster to become available',
+  cut: 'disconnected by the fault',
+  coordinator: 'waiting for a new group coordinator',
+  answer: 'waiting for a broker that did not respond',
+  retries: 'backing off between retries',
+  'idle-fetch': 'waiting for an empty fetch to return before it switched to the new leader',
+  metadata: 'sending requests to the old leader because of stale metadata',
+  session: 'waiting for the session of a former group member to expire',
+  rebalancing: 'waiting for a group rebalance',
+  silence: 'not sending any requests to Kafka',
+  unknown: 'unexplained',
+};
+
+const ofCluster: readonly DelayCause[] = ['detection', 'election', 'cluster', 'cut'];
+const isOfClient = ({ cause }: DelayPart): boolean => !ofCluster.includes(cause);
+
+const getTotalMs = (parts: readonly DelayPart[]) => parts.reduce((sum, { ms }) => sum + ms, 0);
+
+/** How much longer than the cluster the client was unavailable. */
+export const getOwnMs = ({ parts }: Delay): number => getTotalMs(parts.filter(isOfClient));
+
+export const isOfKafkajsGroup = ({ client, does }: Delay): boolean =>
+  client === 'kafkajs' && does === 'reads';
+
+export interface Culprit {
+  cause: DelayCause;
+  ms: number;
+  setting: string;
+  value: number;
+}
+
+/** The client's own time, with one part for each cause: an outage of the cluster can divide a part in two. */
+function sumOwnParts({ parts }: Delay): DelayPart[] {
+  const byCause = Map.groupBy(parts.filter(isOfClient), ({ cause, setting }) => `${cause} ${setting}`);
+  return [...byCause.values()].map((same) => ({ ...same[0]!, ms: getTotalMs(same) }));
+}
+
+/** The longest part of the client's own time. */
+const findLongest = (delay: Delay): DelayPart | undefined =>
+  sumOwnParts(delay).sort((a, b) => b.ms - a.ms)[0];
+
+function blame(longest: DelayPart | undefined): string {
+  if (longest?.cause === 'silence') {
+    return 'For most of the extra time, your application sent no requests to Kafka.';
+  }
+  return longest?.setting == null
+    ? 'There is not enough evidence to attribute the extra time to a setting.'
+    : `Most of the extra time was caused by ${longest.setting}.`;
+}
+
+/** The longest part of the client's own time, if a setting decides it; undefined if no setting is to blame. */
+export function findCulprit(delay: Delay): Culprit | undefined {
+  const longest = findLongest(delay);
+  if (longest === undefined) return undefined;
+  const { cause, ms, setting, value } = longest;
+  return setting === null || value === null ? undefined : { cause, ms, setting, value };
+}
+
+/** "java", "the kafkajs group", "your application". */
+function nameClient({ client, does }: Pick<Delay, 'client' | 'does'>): string {
+  if (does === 'serves') return 'your application';
+  return does === 'reads' ? `the ${client} group` : client;
+}
+
+function describeCause({ cause, setting, value, isLogged }: DelayPart, { does }: Delay): string {
+  if (setting === null) return phrases[cause];
+  if (isLogged)
+    return `${phrases[cause]} (${setting}${value === null ? '' : `=${value}`}, according to its log)`;
+  return `${phrases[cause]} (${setting}=${value}${does === 'serves' ? ' by default' : ''})`;
+}
+
+/** "java was unavailable 20.9 s longer than the cluster: 20.9 s waiting for a broker that did not respond (request.timeout.ms=30000)". */
+export function describeDelays({ delays, ...run }: Pick<Run, 'delays'> & Explainable): string[] {
+  return delays.map((delay) => {
+    const own = sumOwnParts(delay);
+    const parts = own.map((part) => `${formatDuration(part.ms)} ${describeCause(part, delay)}`);
+    const atLeast = delay.toMs === null ? 'at least ' : '';
+    const { faults = [], phases = [] } = run;
+    const when = faults.length > 1 ? `${nameTimeOfFaults(findFaultsOf({ faults, phases }, delay))}: ` : '';
+    const longer = `${when}${nameClient(delay)} was unavailable ${atLeast}${formatDuration(getOwnMs(delay))} longer than the cluster`;
+    if (own.every(isUnexplained)) return `${longer}, ${describeUnknown(run)}`;
+    return own.length === 1
+      ? `${longer}, ${describeCause(own[0]!, delay)}`
+      : `${longer}: ${parts.join(', ')}`;
+  });
+}
+
+/** The same beside a table that has the times of the kafkajs group. */
+export function summarizeDelays(run: Run): string[] {
+  return describeDelays(run).map((text, i) => {
+    const delay = run.delays[i]!;
+    const [only, ...others] = sumOwnParts(delay);
+    const isInTable = isOfKafkajsGroup(delay) && run.faults.length === 1;
+    if (!isInTable || only === undefined || others.length > 0) return text;
+    return `${nameClient(delay)} was ${isUnexplained(only) ? `delayed ${describeUnknown(run)}` : describeCause(only, delay)}`;
+  });
+}
+
+const isUnexplained = ({ cause }: DelayPart): boolean => cause === 'unknown';
+
+type Explainable = Partial<Pick<Run, 'change' | 'faults' | 'phases'>> & {
+  workload?: Pick<Run['workload'], 'requestLog'>;
+};
+
+/** `watch` has no --explain, because that needs the logs of the brokers. */
+const describeUnknown = ({ workload, change }: Explainable): string =>
+  `for an unknown reason${workload?.requestLog || change ? '' : '; --explain can find the cause'}`;
+
+/** The answer to "Why was my client slower than Kafka?": a line for each part of an outage. */
+export function formatDivision(delay: Delay | undefined): string {
+  if (delay === undefined) {
+    return wrapParagraph(
+      'No client was noticeably slower than the cluster, so no client setting caused a delay.',
+    );
+  }
+  const { parts } = delay;
+  const total = formatDuration(getTotalMs(parts));
+  const longest = findLongest(delay);
+  return [
+    wrapParagraph(`Why was my client slower than Kafka? The outage of ${nameClient(delay)} lasted ${total}:`),
+    formatRows(parts.map((part): Row => [formatDuration(part.ms), describeCause(part, delay)])),
+    wrapParagraph(blame(longest)),
+  ].join('\n\n');
+}
+
+/** How long the outage would have been with another value of the setting. */
+function predictOutageMs({ parts }: Delay, { cause, value, ms }: Culprit, otherValue: number): number {
+  // Metadata can have any age when the leader changes, so only the longest time is known.
+  if (cause === 'metadata') return getTotalMs(parts) - ms + Math.min(ms, otherValue);
+  // Up to two empty fetches follow each other.
+  const partMs = cause === 'idle-fetch' ? (ms * otherValue) / value : Math.max(0, ms - (value - otherValue));
+  return getTotalMs(parts) - ms + partMs;
+}
+
+interface Proof {
+  delay: Delay;
+  culprit: Culprit;
+  otherValue: number;
+  /** The outage with this value; null if it is unknown. */
+  measuredMs: number | null;
+}
+
+export function describeProof({ delay, culprit, otherValue, measuredMs }: Proof): string {
+  const { setting, value } = culprit;
+  const beforeMs = getTotalMs(delay.parts);
+  const predictedMs = predictOutageMs(delay, culprit, otherValue);
+  const measured = measuredMs === null ? 'unknown' : formatDuration(measuredMs);
+  const isProven = measuredMs !== null && beforeMs - measuredMs >= (beforeMs - predictedMs) / 2;
+  return [
+    `The outage of ${nameClient(delay)}:`,
+    formatRows([
+      [`${setting}=${value}`, formatDuration(beforeMs)],
+      [`${setting}=${otherValue}`, `${measured} (predicted: ${formatDuration(predictedMs)})`],
+    ]),
+    wrapParagraph(
+      isProven
+        ? `This confirms that ${setting} caused the delay.`
+        : `${setting} alone does not explain the delay, so there is another cause.`,
+    ),
+  ].join('\n\n');
+}
+
+/** The same parts as `formatDivision`, for report.html. */
+export function divideDelay(delay: Delay) {
+  const parts = delay.parts.map((part) => ({
+    ms: part.ms,
+    text: describeCause(part, delay),
+    isOfClient: isOfClient(part),
+  }));
+  return { client: nameClient(delay), parts, conclusion: blame(findLongest(delay)) };
+}

@@ -1,0 +1,112 @@
+/** The details of a run, as labelled lines of plain text. */
+
+import { findLongestOutage } from '../../results/checks/unavailability.ts';
+import type { Run } from '../../results/run-json.ts';
+import { getServiceAvailability, listServices, type Service } from '../../results/services.ts';
+import { formatCount, formatCounts, formatDuration, pluralize } from '../../text/words.ts';
+import { labelRows, type Row } from '../rows.ts';
+import { describeFirstLoss, describeServerLoad, describeTrial } from './describe.ts';
+import { nameTargets } from './names.ts';
+import { describeRecovery } from './recovery.ts';
+import { describeRecords } from './summary.ts';
+
+/** Everything about a run that its summary leaves out. */
+export function detailRun(run: Run): Row[] {
+  const { actions, faults, trials, produce, errors, predicted, healed, expectations } = run;
+  const rows: [label: string, texts: readonly string[]][] = [
+    ['Action', actions.map(describeAction)],
+    ['Evidence', faults.map(describeEvidence)],
+    ['Healed', healed === null ? [] : [formatEvidence(healed.evidence)]],
+    ['Check', (trials?.tried ?? []).map(describeTrial)],
+    ['Servers', describeServerLoad(run)],
+    ['Outage bounds', listServices([run]).flatMap((service) => describeBounds(run, service))],
+    ['Recovery', describeRecovery(run, true)],
+    ['Elections', describeChanges(run)],
+    [
+      'Write attempts',
+      [
+        `${formatCount(produce.ok)} acknowledged, ${formatCount(produce.fail)} rejected, ${formatCount(produce.unknown)} with unknown outcome`,
+        `errors: ${formatCounts(errors)}`,
+      ],
+    ],
+    ['Records', [describeRecords(run, true), ...describeFirstLoss(run)]],
+    [
+      'Expected',
+      predicted === null ? [] : [`at most ${formatDuration(predicted.atMostMs)}: ${predicted.because}`],
+    ],
+    ['Passed', expectations.flatMap(({ name, outcome }) => (outcome === 'passed' ? name : []))],
+    ['Test machine', describeStalls(run)],
+    ['Note', run.harness.notes.map(({ what }) => what)],
+  ];
+  return rows.flatMap(([label, texts]) => labelRows(label, texts));
+}
+
+export function describeAction({
+  what,
+  phase,
+  detail,
+  tookMs,
+}: Omit<Run['actions'][number], 'atMs'>): string {
+  return `${what}${phase === undefined ? '' : ` ${phase}`}: ${detail} (${formatDuration(tookMs)})`;
+}
+
+/** "kill: …", or one of several faults: "fault 2, kill broker-1: …". */
+function describeEvidence(fault: Run['faults'][number], index: number, all: Run['faults']): string {
+  const name =
+    all.length === 1 ? fault.kind : `fault ${index + 1}, ${fault.kind} ${nameTargets(fault)}`.trim();
+  return `${name}: ${formatEvidence(fault.evidence)}`;
+}
+
+/** "broker-2 exitCode 137, partitions led 1". Links with the same evidence are counted. */
+function formatEvidence(evidence: Run['faults'][number]['evidence']): string {
+  const facts = Object.entries(evidence);
+  const [links, others] = [
+    facts.filter(([name]) => name.includes('->')),
+    facts.filter(([name]) => !name.includes('->')),
+  ];
+  const sameLinks = [...Map.groupBy(links, ([, value]) => value)].map(([value, same]) => [
+    same.length === 1 ? same[0]![0] : `${same.length} links`,
+    value,
+  ]);
+  return [...others, ...sameLinks].map(([name, value]) => `${name} ${value}`).join(', ');
+}
+
+/** "writes 8.5 s to 8.7 s": the longest outage was at least and at most this long. */
+function describeBounds(run: Run, service: Service): string[] {
+  const longest = findLongestOutage(getServiceAvailability(run, service)!);
+  if (longest === null) return [];
+  if (longest.ongoing)
+    return [`${service}: at least ${formatDuration(longest.atMostMs)}, still unavailable when the run ended`];
+  return [
+    `${service}: at least ${formatDuration(longest.atLeastMs)}, at most ${formatDuration(longest.atMostMs)}`,
+  ];
+}
+
+export function describeChanges({
+  controllers,
+  replication,
+  faults,
+}: Pick<Run, 'controllers' | 'replication' | 'faults'>): string[] {
+  const { changes, electedMs, servesMs } = controllers;
+  const { isrShrinks, leaderChanges } = replication;
+  const when = [
+    ...(electedMs === null ? [] : [`elected after ${formatDuration(electedMs)}`]),
+    ...(servesMs === null ? [] : [`active after ${formatDuration(servesMs)}`]),
+    ...(faults.length > 1 && (electedMs ?? servesMs) !== null ? ['measured from fault 1'] : []),
+  ].join(', ');
+  const texts = [
+    ...(changes ? [`${pluralize(changes, 'new controller')}${when === '' ? '' : ` (${when})`}`] : []),
+    ...(leaderChanges ? [pluralize(leaderChanges, 'partition leader change')] : []),
+    ...(isrShrinks ? [pluralize(isrShrinks, 'ISR shrink')] : []),
+  ];
+  return texts.length === 0 ? [] : [texts.join(', ')];
+}
+
+export function describeStalls({ harness: { stalls } }: Pick<Run, 'harness'>): string[] {
+  if (stalls.length === 0) return [];
+  const lengths = stalls.map(({ fromMs, toMs }) => toMs - fromMs);
+  const totalMs = lengths.reduce((a, b) => a + b);
+  return [
+    `stalled ${pluralize(stalls.length, 'time')}, ${formatDuration(totalMs)} in total, ${formatDuration(Math.max(...lengths))} at most; this makes the measured outages less precise`,
+  ];
+}

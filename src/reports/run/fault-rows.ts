@@ -1,0 +1,68 @@
+/** The rows of a run's summary that say what was broken. Several faults get numbers, to which the other rows refer. */
+import type { Run } from '../../results/run-json.ts';
+import { pluralize } from '../../text/words.ts';
+import type { Row } from '../rows.ts';
+import { nameFaults, nameTargets } from './names.ts';
+
+/** What was done to the nodes or links, as a verb. A fault without an entry is shown by its name. */
+const faultVerbs: Record<string, string> = {
+  bandwidth: 'limited the bandwidth of',
+  blackhole: 'blackholed',
+  corrupt: 'corrupted a file of',
+  'cpu-starve': 'throttled the CPU of',
+  cut: 'cut',
+  'cut-consumer': 'cut off the consumer',
+  disconnect: 'disconnected',
+  'disk-full': 'filled the disk of',
+  'elect-preferred': 'elected the preferred leader',
+  kill: 'killed',
+  'kill-app': 'killed',
+  'pause-app': 'froze',
+  'stop-app': 'shut down',
+  latency: 'delayed',
+  'lose-metadata': 'deleted the metadata log of',
+  'out-of-memory': 'caused an out-of-memory error in',
+  'packet-loss': 'dropped packets of',
+  partition: 'partitioned',
+  pause: 'paused',
+  reassign: 'reassigned a partition',
+  reconfigure: 'changed the configuration',
+  reformat: 'reformatted all nodes',
+  reset: 'reset',
+  restart: 'restarted',
+  'slow-disk': 'slowed the disk of',
+  stop: 'shut down',
+  unregister: 'unregistered',
+  wipe: 'wiped',
+};
+
+/** Further rows are replaced by one that counts their faults. */
+const maxRows = 6;
+
+/** "Fault: killed broker-3, leader of 1 partition", or "Fault 1: …" and "Faults 2 to 5: …" for a fault that was repeated. */
+export function listFaultRows({ faults }: Pick<Run, 'faults'>): Row[] {
+  if (faults.length <= 1) return [['Fault', faults.map(describeFault)[0] ?? 'none']];
+  const groups: { first: number; last: number; text: string }[] = [];
+  for (const [index, text] of faults.map(describeFault).entries()) {
+    const previous = groups.at(-1);
+    if (previous?.text === text) previous.last++;
+    else groups.push({ first: index + 1, last: index + 1, text });
+  }
+  if (groups.length > maxRows) {
+    const { first } = groups[maxRows - 1]!;
+    groups.splice(maxRows - 1, Infinity, { first, last: faults.length, text: 'use --verbose to list them' });
+  }
+  return groups.map(({ text, ...range }) => [`F${nameFaults(range).slice(1)}`, text]);
+}
+
+function describeFault(fault: Run['faults'][number]): string {
+  const { kind, evidence } = fault;
+  if (kind === 'request') return String(evidence.request);
+  if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
+  const led = Number(evidence['partitions led'] ?? 0);
+  return [
+    `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim(),
+    ...(led > 0 ? [`leader of ${pluralize(led, 'partition')}`] : []),
+    ...(evidence['active controller'] === true ? ['active controller'] : []),
+  ].join(', ');
+}

@@ -1,0 +1,73 @@
+/** How reports name the parts of a run. */
+import { modeNames } from '../../cluster/mode.ts';
+import type { Run } from '../../results/run-json.ts';
+import type { Service } from '../../results/services.ts';
+import type { FaultRange } from '../../results/several-faults.ts';
+
+/** "KRaft 4.3.1". */
+export function nameCluster({ mode, kafkaVersion }: Pick<Run, 'mode' | 'kafkaVersion'>): string {
+  return `${modeNames[mode]} ${kafkaVersion}`;
+}
+
+export const outageLabels: Record<Service, string> = {
+  writes: 'Writes unavailable',
+  reads: 'Reads unavailable',
+  'kafkajs group': 'kafkajs group waited',
+  administration: 'Admin unavailable',
+  'new clients': 'New clients failed',
+  'the application': 'App unavailable',
+};
+
+/** Beside the user's own records or outages, those of kafka-chaos must not be mistaken for them. */
+export const nameRecords = (runs: readonly Pick<Run, 'change' | 'pipeline' | 'app'>[]): string =>
+  runs.some(({ change, pipeline, app }) => change ?? pipeline ?? app) ? 'Test records' : 'Records';
+
+/** "broker-1, broker-2", "clients->broker-3", "4 links of broker-3"; empty for a fault of the whole cluster. */
+export function nameTargets({ nodes, links }: Pick<Run['faults'][number], 'nodes' | 'links'>): string {
+  if (links.length <= 1) return [...nodes, ...links].join(', ');
+  const ends = links.map((link) => link.split('->'));
+  const shared = ends[0]!.find((node) => ends.every((each) => each.includes(node)));
+  return `${links.length} links${shared === undefined ? '' : ` of ${shared}`}`;
+}
+
+/** "fault 2", "faults 1 and 2", "faults 1 to 3". */
+export function nameFaults({ first, last }: FaultRange): string {
+  return first === last ? `fault ${first}` : `faults ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
+}
+
+/** When an outage happened: "after fault 2", or "during faults 1 and 2" if it lasted from one fault to the next. */
+export function nameTimeOfFaults(range: FaultRange): string {
+  if (range.last === 0) return 'before fault 1';
+  return `${range.first === range.last ? 'after' : 'during'} ${nameFaults(range)}`;
+}
+
+export type WithNodes = { cluster: Pick<Run['cluster'], 'nodes'> };
+
+export function brokerName({ cluster }: WithNodes, id: number | null): string {
+  if (id === null) return 'no leader';
+  const node = cluster.nodes.find((each) => each.id === id && each.roles.includes('broker'));
+  return node?.name ?? `broker ${id}`;
+}
+
+export const recoverySteps = [
+  ['detectedMs', 'detected'],
+  ['electedMs', 'new leader'],
+  ['clientMs', 'client found the new leader'],
+  ['firstAckMs', 'all partitions writable'],
+  ['steadyMs', 'back to normal'],
+  ['lagDrainedMs', 'consumer caught up'],
+  ['fullIsrMs', 'full ISR'],
+] as const;
+
+export const findingNames = {
+  lost: 'lost',
+  duplicates: 'duplicated',
+  undelivered: 'not delivered to the consumer',
+  reordered: 'out of order',
+  phantom: 'written although rejected',
+  corrupted: 'corrupted',
+  divergent: 'different between replicas',
+  offsetRewinds: 'committed offsets moved back',
+  skipped: 'skipped by the consumer',
+  redelivered: 'redelivered',
+} satisfies Partial<Record<keyof Run['safety'], string>>;

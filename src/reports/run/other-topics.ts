@@ -1,0 +1,85 @@
+/** What happened to the user's own topics and consumer groups, as text. */
+import { exactResolutionMs } from '../../results/checks/change-outages.ts';
+import { getOutageMs } from '../../results/fragile-topics.ts';
+import type { Run } from '../../results/run-json.ts';
+import { formatCount, formatDuration, pluralize, shortenList } from '../../text/words.ts';
+import { labelRows, type Row } from '../rows.ts';
+
+type OtherTopics = NonNullable<Run['otherTopics']>;
+
+export function describeOtherTopics({ otherTopics, change }: Pick<Run, 'otherTopics' | 'change'>): Row[] {
+  if (otherTopics === null) return [];
+  if (change === null || change.resolutionMs === null) {
+    const texts = [...describePartitions(otherTopics), ...describeLags(otherTopics.groups)];
+    return [
+      [
+        'Other topics',
+        texts.join('; ') || `${pluralize(otherTopics.partitions, 'partition')} stayed in sync`,
+      ],
+    ];
+  }
+  const { resolutionMs, brokenBefore, findings } = change;
+  const isNamed = (partition: string) => findings.some(({ text }) => text.split(/[ ,]/).includes(partition));
+  const broken = shortenList(brokenBefore.filter((each) => !isNamed(each)).join(', '), 3);
+  // The lag of an idle group only grows, and the verdict names a group that has stopped.
+  const lags = describeLags(otherTopics.groups.filter(({ lastLag = 0, longestLag }) => lastLag < longestLag));
+  const topics = [
+    describeOutages(otherTopics),
+    ...(broken === '' ? [] : [`${broken} already rejected writes before the change`]),
+    ...(resolutionMs > exactResolutionMs
+      ? [`polled every ${formatDuration(resolutionMs)}, so shorter periods without a leader can be missed`]
+      : []),
+  ];
+  return [...labelRows('Your topics', topics), ...labelRows('Your groups', lags)];
+}
+
+const mostTopics = 4;
+/** Shorter waits are within the time that polling takes. */
+const shortestWaitMs = 500;
+
+/** "writes unavailable for orders (21.0 s), payments (9.2 s)". */
+function describeOutages({ affected, partitions }: OtherTopics): string {
+  const noticeable = affected.filter(
+    (each) => each.offlineMs + each.refusedMs > 0 || getOutageMs(each) >= shortestWaitMs,
+  );
+  if (noticeable.length === 0) return `no outage seen on ${pluralize(partitions, 'partition')}`;
+  const shown = noticeable
+    .slice(0, mostTopics)
+    .map((each) => `${each.topic} (${formatDuration(getOutageMs(each))})`);
+  const rest = noticeable.slice(mostTopics);
+  const more =
+    rest.length === 0 ? [] : [`and ${rest.length} more (up to ${formatDuration(getOutageMs(rest[0]!))})`];
+  return `writes unavailable for ${[...shown, ...more].join(', ')}`;
+}
+
+/** "up to 5 of 12 partitions without a leader, for 8.9 s in total": the largest number at a time, and the time in which there were any. */
+function describePartitions({ partitions, offline, underMinIsr, underReplicated }: OtherTopics): string[] {
+  const troubles = [
+    [offline, 'without a leader'],
+    [underMinIsr, 'under min.insync.replicas'],
+    [underReplicated, 'with a replica out of sync'],
+  ] as const;
+  const isSame = (one: typeof offline, other: typeof offline | undefined) =>
+    one.partitions === other?.partitions && one.forMs === other.forMs;
+  return (
+    troubles
+      // A partition without a leader has the lesser troubles, too.
+      .filter(([trouble], i) => trouble.partitions > 0 && !isSame(trouble, troubles[i - 1]?.[0]))
+      .map(
+        ([trouble, what]) =>
+          `up to ${formatCount(trouble.partitions)} of ${formatCount(partitions)} partitions ${what}, for ${formatDuration(trouble.forMs)} in total`,
+      )
+  );
+}
+
+/** "group billing lagged by up to 120 records (4 at the end)": the two groups that fell furthest behind. */
+function describeLags(groups: OtherTopics['groups']): string[] {
+  return groups
+    .filter(({ lagBefore, longestLag }) => longestLag > lagBefore)
+    .toSorted((a, b) => b.longestLag - b.lagBefore - (a.longestLag - a.lagBefore))
+    .slice(0, 2)
+    .map(({ group, longestLag, lastLag }) => {
+      const atEnd = lastLag === undefined ? '' : ` (${formatCount(lastLag)} at the end)`;
+      return `group ${group} lagged by up to ${pluralize(longestLag, 'record')}${atEnd}`;
+    });
+}

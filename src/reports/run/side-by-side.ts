@@ -1,0 +1,156 @@
+/** Runs of one experiment side by side, for a terminal: the damage, what happened in which order, and each reason once. */
+import type { MeasuredTime } from '../../results/outages.ts';
+import { filterConclusive } from '../../results/outcomes.ts';
+import { computeSpread, getRecoveryTime, groupRepeats } from '../../results/repeats.ts';
+import type { Run } from '../../results/run-json.ts';
+import { listServices } from '../../results/services.ts';
+import { getRecoveryAfter, type RecoveryAfterFault, selectFaults } from '../../results/several-faults.ts';
+import { dividedTable } from '../../text/table.ts';
+import { labelRows, type Row } from '../rows.ts';
+import {
+  formatOutages,
+  formatOutcomes,
+  formatSpread,
+  formatTotal,
+  listPipelineColumns,
+  selectMeasured,
+  sortAppFirst,
+} from '../tables.ts';
+import { isOfKafkajsGroup } from './delays.ts';
+import { nameCluster, nameRecords, outageLabels } from './names.ts';
+import { summarizeBesideTable } from './summary.ts';
+
+/** Whether any run was repeated. An inconclusive attempt and its retry are no repeats. */
+export function hasRepeats(runs: readonly Run[]): boolean {
+  return groupRepeats(runs).some((repeats) => filterConclusive(repeats).length > 1);
+}
+
+/** A column for each run, or for each mode if runs were repeated. */
+export function compareRuns(runs: readonly Run[]): string {
+  const columns = hasRepeats(runs) ? groupRepeats(runs) : runs.map((run) => [run]);
+  const row = (name: string, format: (column: Run[]) => string) => [name, ...columns.map(format)];
+  // The group of a single fault is an event. As a length, its waiting would seem to be a part of the outage.
+  const hasOneFault = runs.every(({ faults }) => faults.length === 1);
+  const rows = [
+    ...(runs.every(({ outcome }) => outcome === 'passed') ? [] : [row('Result', formatResult)]),
+    ...listPipelineColumns(runs).map(([name, format]) => row(name, format)),
+    ...sortAppFirst(listServices(runs, hasOneFault ? ['kafkajs group'] : [])).map((service) =>
+      row(outageLabels[service], (column) => formatOutages(column, service)),
+    ),
+    row(`${nameRecords(runs)} lost`, (column) => formatTotal(column, 'lost')),
+    row(`${nameRecords(runs)} acknowledged`, (column) => formatTotal(column, 'acknowledged')),
+    ...listSections(runs).flatMap(([title, events]) => {
+      const times = tabulateEvents(columns, events);
+      return times.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...times];
+    }),
+  ];
+  return dividedTable({ heads: row('', ([first]) => nameCluster(first!)), rows });
+}
+
+/** A row for each event that happened in any run, in the order of time. */
+function tabulateEvents(columns: readonly Run[][], events: readonly RunEvent[]): string[][] {
+  return events
+    .map(([name, getTime, otherwise = '–']) => ({
+      name,
+      otherwise,
+      times: columns.map((column) => computeSpread(selectMeasured(column).filter(isBroken).map(getTime))),
+    }))
+    .filter(({ times }) => times.some((time) => time !== undefined))
+    .toSorted((a, b) => compareTimes(a.times, b.times))
+    .map(({ name, times, otherwise }) => [
+      `  ${name}`,
+      ...times.map((time) => (time ? formatSpread(time) : otherwise)),
+    ]);
+}
+
+const isBroken = ({ faults }: Run): boolean => faults.length > 0;
+
+const formatResult = (runs: readonly Run[]): string =>
+  runs.length === 1
+    ? formatOutcomes(runs)
+    : `${runs.filter(({ outcome }) => outcome === 'passed').length} of ${runs.length} passed`;
+
+/** Its time is null if it did not have to happen. Then the table has `otherwise`. */
+type RunEvent = readonly [name: string, getTime: (run: Run) => MeasuredTime | null, otherwise?: string];
+
+const stepNames: readonly [name: string, step: keyof RecoveryAfterFault][] = [
+  ['broker declared dead', 'detectedMs'],
+  ['new leader', 'electedMs'],
+  ['all partitions writable', 'firstAckMs'],
+  ['all replicas in sync', 'fullIsrMs'],
+];
+
+function listSections(runs: readonly Run[]): [title: string, events: RunEvent[]][] {
+  if (runs.every(({ faults }) => faults.length <= 1)) {
+    return [['After the fault', listEvents(runs.filter(isBroken))]];
+  }
+  const numbers = [...new Set(runs.flatMap(selectFaults))].sort((a, b) => a - b);
+  return numbers.map((number) => [
+    `After fault ${number}`,
+    stepNames.map(([name, step]) => [
+      name,
+      (run) => {
+        const ms = number > run.faults.length ? undefined : getRecoveryAfter(run, number)[step];
+        return ms === undefined ? null : { ms: ms ?? Infinity, ongoing: false };
+      },
+    ]),
+  ]);
+}
+
+/** Of runs with one fault. */
+function listEvents(runs: readonly Run[]): RunEvent[] {
+  const steps = stepNames.map(([name, step]): RunEvent => [name, (run) => getRecoveryTime(run, step)]);
+  const sinceFault = ({ faults }: Run, atMs: number | null): MeasuredTime => ({
+    ms: atMs === null ? Infinity : Math.max(0, atMs - faults[0]!.injectedAtMs),
+    ongoing: false,
+  });
+  const hasEnded = runs.every(({ faults }) => faults[0]!.kind === 'kill' || faults[0]!.kind === 'stop');
+  return [
+    ...steps,
+    [hasEnded ? 'node restarted' : 'fault healed', (run) => sinceFault(run, run.faults[0]!.healedAtMs)],
+    [
+      'kafkajs group resumed',
+      (run) => {
+        const delay = run.delays.find(isOfKafkajsGroup);
+        return delay === undefined ? null : sinceFault(run, delay.toMs);
+      },
+      'no delay',
+    ],
+  ];
+}
+
+type Times = readonly ReturnType<typeof computeSpread>[];
+
+/** By the first column that has both. */
+function compareTimes(one: Times, other: Times): number {
+  const column = one.findIndex((time, i) => time !== undefined && other[i] !== undefined);
+  return column === -1 ? 0 : one[column]!.median.ms - other[column]!.median.ms || 0;
+}
+
+/** What the table does not show. What all runs have in common is said once. */
+export function explainRuns(runs: readonly Run[]): Row[] {
+  const summaries = runs.map((run) => ({
+    name: nameCluster(run),
+    texts: groupByLabel(summarizeBesideTable(run)),
+  }));
+  const labels = new Set(summaries.flatMap(({ texts }) => [...texts.keys()]));
+  return [...labels].flatMap((label) => {
+    const lists = summaries.map(({ texts }) => texts.get(label) ?? []);
+    const shared = lists[0]!.filter((text) => lists.every((list) => list.includes(text)));
+    const own = summaries.flatMap(({ name }, i) =>
+      lists[i]!.filter((text) => !shared.includes(text)).map((text) => `${name}: ${text}`),
+    );
+    return labelRows(label, [...shared, ...own]);
+  });
+}
+
+/** A row without a label continues the one before it. */
+function groupByLabel(rows: readonly Row[]): Map<string, string[]> {
+  const groups = new Map<string, string[]>();
+  let current = '';
+  for (const [label, text] of rows) {
+    current = label || current;
+    groups.set(current, [...(groups.get(current) ?? []), text]);
+  }
+  return groups;
+}

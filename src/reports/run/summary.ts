@@ -1,0 +1,269 @@
+/** A run as labelled lines of plain text that fit one screen. */
+
+import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../results/outages.ts';
+import { listReasons } from '../../results/outcomes.ts';
+import type { Run } from '../../results/run-json.ts';
+import {
+  getServiceAvailability,
+  isKafkajsWanted,
+  isPerPartition,
+  listServices,
+  type Service,
+} from '../../results/services.ts';
+import { getRecoveryAfter, groupOutagesByFault, listFaultStartsMs } from '../../results/several-faults.ts';
+import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import { labelRows, type Row } from '../rows.ts';
+import { summarizeApplication } from './application.ts';
+import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
+import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
+import { describeActions, describeAlerts } from './describe.ts';
+import { listFaultRows } from './fault-rows.ts';
+import { findingNames, nameRecords, nameTimeOfFaults, outageLabels } from './names.ts';
+import { describeOtherTopics } from './other-topics.ts';
+import { summarizePipeline } from './pipeline.ts';
+import { summarizeProbeTimeout } from './probe-timeout.ts';
+import { describeRecovery } from './recovery.ts';
+
+/** What a person wants to know first. It begins with the reason if the run did not pass. */
+export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
+  const { faults, predicted, change } = run;
+  const actions = describeActions(run);
+  const delays = run.delays.filter((delay) => isKafkajsWanted(run) || !isOfKafkajsGroup(delay));
+  const hasFaultRow = change === null && (faults.length > 0 || actions === undefined);
+  return [
+    // The reasons for one verdict share its label.
+    ...explainReasons(run).map(([label, text], i): Row => [change !== null && i > 0 ? '' : label, text]),
+    ...(change === null ? [] : introduceChange(run, change)),
+    ...(hasFaultRow ? listFaultRows(run) : []),
+    ...labelRows('Actions', actions),
+    ...labelRows('Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
+    ...summarizePipeline(run),
+    ...summarizeApplication(run),
+    ...listServices([run], ['the application'])
+      .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
+      .flatMap((service) => labelRows(outageLabels[service], describeOutages(run, service))),
+    ...summarizeProbeTimeout(run),
+    ...labelRows('Groups waited', describeGroups(run)),
+    ...labelRows('Clients in zones', describeZones(run)),
+    ...labelRows('Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run)),
+    ...labelRows('Client delays', listDelays({ ...run, delays })),
+    ...labelRows('Client crashed', describeCrashes(run)),
+    [nameRecords([run]), describeRecords(run)],
+    ...describeOtherTopics(run),
+    ...(change === null ? [] : describeDifferences(run, change)),
+    ...labelRows('Alerts', describeAlerts(run)),
+    ...labelRows('Expected', predicted === null ? [] : describePrediction(run, predicted)),
+    ...labelRows('Test machine', describeStolenTime(run)),
+  ];
+}
+
+/** Kafka has nothing to recover from. */
+const isOfPipeline = ({ evidence }: Run['faults'][number]) =>
+  'instance' in evidence || evidence.of === 'pipeline';
+
+/** Whether the kafkajs group did not wait, or the row of slower clients has all of its waiting. */
+function isGroupSaid({ groups, delays }: Run): boolean {
+  const waitedMs = groups.kafkajs?.longestMs ?? Infinity;
+  const delay = delays.find(isOfKafkajsGroup);
+  return waitedMs === 0 || (delay !== undefined && waitedMs - getOwnMs(delay) < 1_000);
+}
+
+/** What a table of several runs does not say about a run that passed. It has no times if they differ from run to run anyway. */
+export function summarizeBesideTable(run: Run): Row[] {
+  const { produce, predicted, app } = run;
+  const isIntact = listFindings(run, false).every(({ number }) => number === 0);
+  // The table has only the longest outage.
+  const hasAppTotal = app !== null && app.unavailableMs !== app.longestMs;
+  const isAsPredicted = predicted === null || (produce.longestMs ?? 0) <= predicted.atMostMs;
+  const known = new Set<string>([
+    ...listServices([run], hasAppTotal ? ['the application'] : []).map((service) => outageLabels[service]),
+    'Recovery',
+    ...(isIntact ? [nameRecords([run])] : []),
+    ...(isAsPredicted ? ['Expected'] : []),
+  ]);
+  const outages = describeOutages(run, 'writes');
+  const partitions =
+    run.faults.length > 1 ? outages : outages[0]!.replace(`${formatOutage(produce)} on `, 'on ');
+  const timeout = run.recovery.detectedMs === null ? undefined : findTimeout(predicted);
+  const reasons = [
+    ...labelRows('Session timeout', timeout?.includes('session') ? timeout : []),
+    ...labelRows('Write outage', produce.longestMs ? partitions : []),
+  ];
+  let label = '';
+  return summarizeRun(run, summarizeDelays).flatMap((row) => {
+    // A row without a label continues the one before it.
+    label = row[0] || label;
+    if (row[0] === outageLabels.writes) return reasons;
+    return known.has(label) ? [] : [row];
+  });
+}
+
+/** "java-share 14.7 s, 3 records redelivered": the groups of applications. */
+function describeGroups({ groups }: Run): string[] {
+  const { kafkajs: _, ...ofApplications } = groups;
+  return Object.entries(ofApplications).map(([client, group]) => {
+    const { undelivered, redelivered } = group.safety ?? {};
+    const records = [
+      ...(undelivered ? [`${pluralize(undelivered, 'record')} not delivered`] : []),
+      ...(redelivered ? [`${pluralize(redelivered, 'record')} redelivered`] : []),
+    ];
+    return [`${client} ${formatOutage(group)}`, ...records].join(', ');
+  });
+}
+
+function describeCrashes({ harness: { notes } }: Run): string[] {
+  const crashes = Map.groupBy(
+    notes.filter(({ isCrash }) => isCrash),
+    ({ what }) => what,
+  );
+  return Array.from(crashes, ([what, { length }]) => (length > 1 ? `${what} (${length} times)` : what));
+}
+
+/** "a: writes unavailable 13.8 s, reads unavailable 13.4 s". */
+const describeZones = ({ zones }: Run): string[] =>
+  Object.entries(zones).map(([zone, { produce, consume, safety }]) =>
+    [
+      `${zone}: writes unavailable ${formatOutage(produce)}, reads unavailable ${formatOutage(consume)}`,
+      ...(safety.lost ? [`${pluralize(safety.lost, 'record')} lost`] : []),
+    ].join(', '),
+  );
+
+/** With less than this share, the host of a virtual machine disturbs nothing. */
+const noticeableShare = 0.02;
+
+function describeStolenTime({ harness: { processors } }: Run): string[] {
+  const { stolen } = processors;
+  if (stolen === null || stolen < noticeableShare) return [];
+  return [`the hypervisor withheld ${Math.round(stolen * 100)} % of the CPU time (steal time)`];
+}
+
+/** Why a run did not pass, failed expectations first; empty if it passed. */
+export function explainReasons(run: Run): Row[] {
+  // Without a limit, nobody has asked whether to go on.
+  const failed = (run.change?.maxOutageMs ?? null) === null ? 'Failed' : 'No-go';
+  return listReasons(run).map(({ outcome, reason }) => [
+    outcome === 'failed' ? failed : 'Inconclusive',
+    reason,
+  ]);
+}
+
+/** The outages after further faults share a line. */
+const maxOutageLines = 3;
+
+/** The longest outage of a service. With several faults, the longest after each of them: "after fault 2: 8.7 s on …". */
+function describeOutages(run: Run, service: Service): string[] {
+  const availability = getServiceAvailability(run, service)!;
+  if (run.faults.length <= 1 || !availability.longestMs) return [describeOutage(run, service, availability)];
+  const groups = groupOutagesByFault(run, availability);
+  const shown = groups.length > maxOutageLines ? groups.slice(0, maxOutageLines - 1) : groups;
+  const other = groups[shown.length];
+  return [
+    ...shown
+      .toSorted((a, b) => a.first - b.first || a.last - b.last)
+      .map(
+        (group) =>
+          `${nameTimeOfFaults(group)}: ${describeOutage(run, service, group.availability, group.first)}`,
+      ),
+    ...(other === undefined ? [] : [`at other times: up to ${formatOutage(other.availability)}`]),
+  ];
+}
+
+/**
+ * "8.7 s on 3 of 3 partitions (acks=all waited until the dead replica left the ISR)".
+ * @param faultNumber of the fault that these outages followed
+ */
+function describeOutage(run: Run, service: Service, availability: Run['produce'], faultNumber = 1): string {
+  const outage = formatOutage(availability);
+  const { partitions, longestMs } = availability;
+  if (!longestMs) return outage;
+  const ongoing = isOngoing(availability) ? ', still unavailable when the run ended' : '';
+  if (!isPerPartition(service)) return `${outage}${ongoing}`;
+  const affected = partitions.filter(({ windows }) => windows.length > 0).length;
+  // The errors of a run are counted as a whole, so they explain only its longest outage.
+  const isExplained = service === 'writes' && longestMs === run.produce.longestMs;
+  const reason = isExplained ? explainWriteOutage(run, affected, faultNumber) : '';
+  const { topicPartitions = partitions.length } = run.workload;
+  const all = topicPartitions > partitions.length ? 'probed partitions' : 'partitions';
+  return `${formatOutageOfPartitions(availability, all)}${ongoing}${reason}`;
+}
+
+/** Why writes were unavailable; empty unless the run proves a reason. */
+function explainWriteOutage(run: Run, affected: number, faultNumber: number): string {
+  const refused = run.errors.NOT_ENOUGH_REPLICAS ?? 0;
+  const failed = Object.values(run.errors).reduce((a, b) => a + b, 0);
+  if (refused > (failed * 2) / 3)
+    return ' (rejected with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
+  if (run.change !== null) return ` (${explainLongestOutage(run, run.change)})`;
+  if (!hasWaitedForReplica(run, affected, faultNumber)) return '';
+  const replica = run.faults[faultNumber - 1]!.kind === 'kill' ? 'dead' : 'missing';
+  return ` (acks=all waited until the ${replica} replica left the ISR)`;
+}
+
+/** Leaders accept writes this soon after the cluster has declared a broker dead, also with thousands of partitions. */
+const maxElectionMs = 5_000;
+
+/**
+ * Whether the other leaders waited for a replica: more partitions were unavailable than the broken nodes led, and the longest outage
+ * ended because a broker was declared dead.
+ */
+function hasWaitedForReplica(run: Run, affected: number, faultNumber: number): boolean {
+  const { faults, workload, produce, replication, recovery } = run;
+  const fault = faults[faultNumber - 1];
+  if (fault === undefined) return false;
+  const led = Number(fault.evidence['partitions led'] ?? Infinity);
+  // Without a change of the ISR, the partitions were slow for another reason.
+  if (workload.acks !== 'all' || affected <= led || replication.isrShrinks === 0) return false;
+  const windows = produce.partitions.flatMap((each) => each.windows);
+  const endMs = windows.find(({ atMostMs }) => atMostMs === produce.longestMs)?.toMs ?? Number.NaN;
+  const deadAtMs =
+    faults.length === 1
+      ? fault.injectedAtMs + (recovery.detectedMs ?? Infinity)
+      : listFaultStartsMs(run)[faultNumber - 1]! +
+        (getRecoveryAfter(run, faultNumber).detectedMs ?? Infinity);
+  return endMs >= deadAtMs && endMs <= deadAtMs + maxElectionMs;
+}
+
+/** "3,922 acknowledged, 0 lost, 0 duplicated", and whatever else was found. Redelivery is normal, so only the details have it. */
+export function describeRecords(run: Run, hasDetails = false): string {
+  const { acknowledged } = run.safety;
+  const findings = listFindings(run, hasDetails).map(({ key, name, number }) => {
+    const expected = listExpectedFindings(run).includes(key) ? ' (expected)' : '';
+    return number === null ? `${name}: unknown` : `${formatCount(number)} ${name}${expected}`;
+  });
+  return [`${formatCount(acknowledged)} acknowledged`, ...findings].join(', ');
+}
+
+/** Lost and duplicated records always, and the other findings if there are any. */
+function listFindings({ safety }: Run, hasDetails: boolean) {
+  return Object.entries(findingNames)
+    .map(([key, name]) => ({ key, name, number: safety[key as keyof typeof findingNames] }))
+    .filter(({ key, number }) => {
+      if (key === 'lost' || key === 'duplicates') return true;
+      return number !== 0 && (hasDetails || (number !== null && key !== 'redelivered'));
+    });
+}
+
+/** The keys of `safety` whose findings the experiment demands: some experiments must lose records. */
+export function listExpectedFindings({ expectations }: Pick<Run, 'expectations'>): string[] {
+  return expectations
+    .filter(({ bound, outcome }) => outcome === 'passed' && bound.startsWith('≥'))
+    .flatMap(({ measure = '' }) => /^safety\.(\w+)$/.exec(measure)?.[1] ?? []);
+}
+
+export const isLossExpected = (run: Pick<Run, 'expectations'>) => listExpectedFindings(run).includes('lost');
+
+/** "at most 12.1 s (broker.session.timeout.ms=9000 + election)": the details have all parts. */
+function describePrediction({ produce, faults }: Run, predicted: NonNullable<Run['predicted']>): string {
+  const { atMostMs, because } = predicted;
+  const timeout = findTimeout(predicted);
+  const when = faults.length > 1 ? ' after a broker dies' : '';
+  const bound = `at most ${formatDuration(atMostMs)}${when} (${timeout === undefined ? because : `${timeout} + election`})`;
+  if ((produce.longestMs ?? 0) <= atMostMs) return bound;
+  return `${bound}, but writes were unavailable for longer`;
+}
+
+/** "broker.session.timeout.ms=9000": the setting with which a prediction begins. */
+function findTimeout(predicted: Run['predicted']): string | undefined {
+  const [, key, value] = /^([\w.]+)[ =](\d+)/.exec(predicted?.because ?? '') ?? [];
+  return key && `${key}=${value}`;
+}

@@ -1,0 +1,172 @@
+/** `summary.md`: a suite on one screen, for a pull request or the summary page of a CI job. The worst runs come first. */
+import type { ComparedFolders } from '../../analysis/compare/compare.ts';
+import { formatOutageOfPartitions, groupOutages } from '../../results/outages.ts';
+import {
+  explainOutcome,
+  formatOutcomeCounts,
+  getFinalResults,
+  isFinalAttempt,
+  nameVariant,
+  sortWorstFirst,
+} from '../../results/outcomes.ts';
+import { groupRepeats } from '../../results/repeats.ts';
+import type { Result, Results } from '../../results/results.ts';
+import type { Run } from '../../results/run-json.ts';
+import {
+  getServiceAvailability,
+  isPerPartition,
+  listServices,
+  type Service,
+} from '../../results/services.ts';
+import { escapeMarkdown } from '../../text/markup.ts';
+import { markdownTable } from '../../text/table.ts';
+import { formatUtc, pluralize, shortenList } from '../../text/words.ts';
+import { alertTables } from '../alerts.ts';
+import { clientTables } from '../clients.ts';
+import { listWorsened } from '../compare/worsened.ts';
+import { appLimitAdvice, describeAppOutages, hasUnjudgedAppOutage, noAppLimit } from '../run/application.ts';
+import { nameCluster, nameRecords, outageLabels } from '../run/names.ts';
+import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from '../run/probe-timeout.ts';
+import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';
+import {
+  formatOutages,
+  formatOutcomes,
+  formatStep,
+  formatTotal,
+  listPipelineColumns,
+  selectMeasured,
+  sortAppFirst,
+} from '../tables.ts';
+import { sweepMarkdown } from '../tradeoff/text.ts';
+import { describeTime } from './time-spent.ts';
+
+const signs = { passed: '✅', failed: '❌', inconclusive: '❔', 'not run': '⏹️' } as const;
+
+/** @param compared the suite and earlier results */
+export function summaryMd(suite: Results, compared?: ComparedFolders): string {
+  const { what, startedAt, seed, parallel, results } = suite;
+  const last = getFinalResults(results);
+  const retries = results.length - last.length;
+  const repeats = groupRepeats(sortWorstFirst(last));
+  const time = describeTime(results);
+  const reasons = explainProblems(sortWorstFirst(results));
+  const sweep = sweepMarkdown(suite);
+  const parts = [
+    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${findOnlyVerdict(results) ?? formatOutcomeCounts(results)}`,
+    `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
+    ...(retries === 0
+      ? []
+      : [`${pluralize(retries, 'inconclusive run')} ${retries === 1 ? 'was' : 'were'} retried.`]),
+    ...(compared === undefined ? [] : worsenedMd(compared)),
+    ...reasons,
+    ...sweep,
+    ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),
+    runsTable(repeats),
+    ...(listRuns(last).some(hasUnjudgedAppOutage)
+      ? [`App unavailable: ${noAppLimit}; ${appLimitAdvice}.`]
+      : []),
+    ...explainSilentLeaders(repeats),
+    ...(repeats.some(({ length }) => length > 1) ? [aboutRepeats] : []),
+    ...(last.some(({ run }) => run !== undefined && run.faults.length > 1) ? [aboutSeveralFaults] : []),
+    ...[...clientTables(results), ...alertTables(results)].flatMap((table) => [
+      `## ${table.title}`,
+      ...(table.notes ?? []),
+      markdownTable(table),
+    ]),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}
+
+function worsenedMd(compared: ComparedFolders): string[] {
+  const [answer, ...others] = listWorsened(compared).map(escapeMarkdown);
+  if (answer === undefined) return [];
+  return [`**${answer}**`, ...(others.length === 0 ? [] : [others.map((line) => `- ${line}`).join('\n')])];
+}
+
+const aboutRepeats =
+  'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from both. Record counts are totals.';
+
+const aboutSeveralFaults =
+  'In runs with several faults, the table shows the longest outage after any fault, and "Full ISR after" is measured from the first fault.';
+
+const listRuns = (results: readonly Result[]) => results.flatMap(({ run }) => run ?? []);
+
+const nameExperiment = ({ experiment, set = [] }: Result) => [experiment, ...set].join(' ');
+
+/** Marks the outages that are longer for clients with default settings. */
+const footnoteSign = '†';
+
+function explainSilentLeaders(repeats: readonly Result[][]): string[] {
+  const affected = repeats
+    .map((results) => ({ first: results[0]!, runs: selectMeasured(listRuns(results)) }))
+    .filter(({ runs }) => runs.some(hasSilentLeader));
+  if (affected.length === 0) return [];
+  const outages = affected.flatMap(({ first, runs }) =>
+    describeClientOutages(runs).map(
+      (text) => `- ${escapeMarkdown(`${nameExperiment(first)}, ${nameCluster(first)}: ${text}`)}`,
+    ),
+  );
+  const warning = warnOfSilentLeader(affected.flatMap(({ runs }) => runs.filter(hasSilentLeader)));
+  return [
+    `${footnoteSign} ${warning}${warning.endsWith('.') ? '' : '.'}`,
+    ...(outages.length === 0 ? [] : [outages.join('\n')]),
+  ];
+}
+
+function runsTable(repeats: readonly Result[][]): string {
+  const always = ['writes', 'reads'] as const;
+  const runs = listRuns(repeats.flat());
+  const services = sortAppFirst([...always, ...listServices(runs, always)]);
+  const ofPipelines = listPipelineColumns(runs);
+  const records = nameRecords(runs);
+  const heads = [
+    ...['', 'Experiment', 'Cluster'],
+    ...ofPipelines.map(([head]) => head),
+    ...services.map((service) => outageLabels[service]),
+    ...['Full ISR after', `${records} acknowledged`, `${records} lost`],
+  ];
+  const rows = repeats.map((results) => {
+    const [first] = results as [Result];
+    const runs = listRuns(results);
+    const footnote = selectMeasured(runs).some(hasSilentLeader) ? ` ${footnoteSign}` : '';
+    const numbers = [
+      ...ofPipelines.map(([, format]) => format(runs)),
+      ...services.map(
+        (service) =>
+          `${tellApart(runs, service) ?? formatOutages(runs, service)}${service === 'writes' ? footnote : ''}`,
+      ),
+      formatStep(runs, 'fullIsrMs'),
+      formatTotal(runs, 'acknowledged'),
+      formatTotal(runs, 'lost'),
+    ];
+    return [
+      `${signs[first.outcome]} ${(results.length === 1 && findVerdictWord(first)) || formatOutcomes(results)}`,
+      nameExperiment(first),
+      nameCluster(first),
+      ...(runs.length === 0 ? numbers.map(() => '–') : numbers),
+    ];
+  });
+  return markdownTable({ heads, rows });
+}
+
+/** "22.0 s on 1 of 3 partitions, 8.1 s on 2"; undefined if they do not differ, or for repeated runs. */
+function tellApart([run, ...repeats]: readonly Run[], service: Service): string | undefined {
+  const availability = run && getServiceAvailability(run, service);
+  if (!availability || repeats.length > 0) return undefined;
+  if (service === 'the application') return describeAppOutages(availability);
+  if (!isPerPartition(service)) return undefined;
+  return groupOutages(availability).length > 1 ? formatOutageOfPartitions(availability) : undefined;
+}
+
+/** Why runs did not pass, inconclusive runs that were retried included. */
+function explainProblems(results: readonly Result[]): string[] {
+  const notPassed = results.filter(({ outcome }) => outcome !== 'passed');
+  if (notPassed.length === 0) return [];
+  const lines = notPassed.map((result) => {
+    const outcome = isFinalAttempt(result, results) ? nameResult(result) : `${nameResult(result)}, retried`;
+    const run = `${result.experiment} ${nameVariant(result)}`;
+    const reason = escapeMarkdown(explainOutcome(result) || 'unknown reason');
+    return `- **${escapeMarkdown(run)}** ${outcome}: ${reason}`;
+  });
+  return ['## Runs that did not pass', lines.join('\n')];
+}

@@ -1,0 +1,67 @@
+/**
+ * The expectations of an experiment: bounds for its measures, in general or only for some modes and versions.
+ */
+import { z } from 'zod';
+import { compareVersions, type Mode, modes } from '../../cluster/mode.ts';
+import type { Expectation } from '../../results/expectations.ts';
+import type { Measure } from '../../results/measures.ts';
+
+/** `predicted` is the longest outage that the configuration of the brokers allows. */
+const bound = z.union([z.number(), z.literal('predicted')], {
+  error: 'must be a number, in ms if it is a duration, or "predicted"',
+});
+
+const release = z.string().regex(/^\d+\.\d+$/, 'must be a Kafka release such as 4.1');
+
+export const expectationSchema = z.strictObject(
+  {
+    name: z.string().min(1),
+    measure: z.string() as z.ZodType<Measure, Measure>,
+    atMost: bound.optional(),
+    atLeast: z.number().optional(),
+    equals: z.number().optional(),
+    modes: z.array(z.enum(modes)).nonempty().optional(),
+    /** Only from this release of Kafka on. */
+    since: release.optional(),
+    /** Only before this release of Kafka. */
+    before: release.optional(),
+  },
+  {
+    error: ({ code, keys }) =>
+      code === 'unrecognized_keys'
+        ? `has an unknown field "${(keys as string[])[0]}"; set the limit with atMost, atLeast or equals`
+        : undefined,
+  },
+);
+export type WrittenExpectation = z.output<typeof expectationSchema>;
+
+/** For every experiment that does not damage records on purpose. */
+export const intact = [
+  { name: 'no acknowledged record is lost', measure: 'safety.lost', equals: 0 },
+  { name: 'no rejected record is in the log', measure: 'safety.phantom', equals: 0 },
+  { name: 'no record is damaged', measure: 'safety.corrupted', equals: 0 },
+  { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
+] satisfies WrittenExpectation[];
+
+export function isGeneral({ modes, since, before }: WrittenExpectation): boolean {
+  return modes === undefined && since === undefined && before === undefined;
+}
+
+export function isExpected(
+  { modes, since, before }: WrittenExpectation,
+  { mode, kafkaVersion }: { mode: Mode; kafkaVersion: string },
+): boolean {
+  return (
+    (modes?.includes(mode) ?? true) &&
+    (since === undefined || compareVersions(kafkaVersion, since) >= 0) &&
+    (before === undefined || compareVersions(kafkaVersion, before) < 0)
+  );
+}
+
+/** Replaces the bound `predicted` by the number for this cluster. */
+export function withBound(
+  { name, measure, atMost, atLeast, equals }: WrittenExpectation,
+  predictedMs: number | undefined,
+): Expectation {
+  return { name, measure, atMost: atMost === 'predicted' ? predictedMs : atMost, atLeast, equals };
+}

@@ -1,0 +1,153 @@
+/** An experiment as data: the cluster, the load, the steps that break something, and the expected result. */
+
+import { z } from 'zod';
+import { UsageError } from '../../base/errors.ts';
+import { checkClusterSettings } from '../../cluster/cluster-settings.ts';
+import {
+  type Mode,
+  mergeSizes,
+  modes,
+  type RequestedSizes,
+  spareRoles,
+  standingModes,
+} from '../../cluster/mode.ts';
+import { createTopology, listZones, type Topology } from '../../cluster/topology.ts';
+import { zonesSchema } from '../../cluster/zones.ts';
+import { checkExpectation } from '../../results/expectations.ts';
+import { parseData } from '../../text/parse-data.ts';
+import { listVersions, stepSchema, validateMethod } from '../method.ts';
+import { kebabCase, milliseconds } from './data-file.ts';
+import { expectationSchema, isGeneral, withBound } from './expectation.ts';
+import { expectGuarantee } from './pipeline.ts';
+import { validatePipelineUse } from './pipeline-use.ts';
+import { suites } from './suites.ts';
+import { describeTopic, topicSchema } from './topic.ts';
+import { listLibraries, workloadSchema } from './workload.ts';
+
+const size = z.int().positive().optional();
+
+const experimentSchema = z.strictObject({
+  name: kebabCase,
+  /** One sentence: what the experiment does, and what it shows. */
+  shows: z.string().min(1),
+  modes: z
+    .array(z.enum(modes))
+    .nonempty()
+    .default([...standingModes]),
+  suites: z.array(z.enum(suites)).default(['nightly']),
+  /** How many nodes it needs. Options of the command line override it. */
+  sizes: z
+    .strictObject({
+      brokers: size,
+      controllers: size,
+      zookeepers: size,
+      zones: zonesSchema.optional(),
+      spares: z.array(z.enum(spareRoles)).optional(),
+    })
+    .default({}),
+  topic: topicSchema.prefault({}),
+  workload: workloadSchema.prefault({}),
+  /** Configuration of the nodes by role, and `cluster: { security }`. `--set` overrides it. */
+  settings: z
+    .partialRecord(z.enum(['broker', 'controller', 'zookeeper', 'cluster']), z.record(z.string(), z.string()))
+    .default({}),
+  /** Maximum length of the warm-up. It is not measured. */
+  warmUpAtMostMs: milliseconds.default(20_000),
+  /** How long the cluster is measured before the method begins. The default gives enough writes for their 99th percentile. */
+  steadyMs: milliseconds.default(3_000),
+  method: z.array(stepSchema),
+  /** Whether a partition leader that gets a fault may have other roles. By default it has none (roles.ts). */
+  allowOtherRoles: z.boolean().default(false),
+  /** How long the cluster may need to be healthy after the method. */
+  healAtMostMs: milliseconds.default(120_000),
+  /** How long the healed cluster is measured. It is back to normal after three seconds without an outage. */
+  recoveryMs: milliseconds.default(4_000),
+  /**
+   * How long the consumer group may need to read the rest at the end. By default: after a restart of its coordinator, kafkajs retries
+   * for up to 30 s, and then the group waits for its old session, another 30 s.
+   */
+  catchUpAtMostMs: milliseconds.default(75_000),
+  /** How to compute the longest possible outage; see measures/prediction.ts. */
+  prediction: z.enum(['broker-death']).optional(),
+  /** At least one has to apply to every mode and version: without expectations, a run would always pass. */
+  expectations: z.array(expectationSchema).refine((all) => all.some(isGeneral), {
+    error: 'at least one expectation must apply to all modes and versions',
+  }),
+});
+
+export type ExperimentInput = z.input<typeof experimentSchema>;
+export type Experiment = z.output<typeof experimentSchema>;
+
+/** For the default export of an experiment file. It only gives the editor the types. */
+export function defineExperiment(experiment: ExperimentInput): ExperimentInput {
+  return experiment;
+}
+
+/**
+ * Validates an experiment and adds its defaults. Whether it fits a cluster depends on options such as `--zones`: `plan` judges that.
+ * @param source the name of the file, which begins the error message
+ * @throws UsageError with one sentence about the first problem
+ */
+export function parseExperiment(data: unknown, source: string): Experiment {
+  const experiment = parseData(experimentSchema, data, source, 'experiment');
+  checkClusterSettings(experiment.settings);
+  // The predicted bound is not known yet, and can have any length.
+  for (const each of experiment.expectations) checkExpectation(withBound(each, Number.MAX_SAFE_INTEGER));
+  const usesPrediction = experiment.expectations.some((each) => each.atMost === 'predicted');
+  if (usesPrediction && experiment.prediction === undefined) {
+    throw new UsageError(
+      `${source}: an expectation uses "predicted", but the experiment has no prediction; set \`prediction\``,
+    );
+  }
+  return experiment;
+}
+
+/** The same for an experiment that must run without any option, in at least one of its modes. */
+export function checkExperiment(data: unknown, source: string): Experiment {
+  const experiment = parseExperiment(data, source);
+  const problems = experiment.modes.map((mode) => validateMode(mode, experiment, {}));
+  if (!problems.includes(undefined)) throw new UsageError(`${source}: ${problems[0]}`);
+  return experiment;
+}
+
+/**
+ * @param requested sizes that override those of the experiment
+ * @param running the topology of a cluster that runs already
+ * @returns why the experiment cannot run in a mode, as a sentence; undefined if it can
+ */
+export function validateMode(
+  mode: Mode,
+  experiment: Experiment,
+  requested: RequestedSizes,
+  running?: Topology,
+): string | undefined {
+  const { method, topic, workload, settings } = experiment;
+  const sizes = mergeSizes(experiment.sizes, requested);
+  const { replicationFactor } = describeTopic(topic, settings);
+  if (replicationFactor > sizes.brokers) {
+    const advice = running === undefined ? `; use --brokers ${replicationFactor}` : '';
+    return `it needs ${replicationFactor} brokers for its replicas, but the cluster has ${sizes.brokers}${advice}`;
+  }
+  const topology = running ?? createTopology(mode, sizes);
+  const lost = workload.applications.find(
+    ({ zone }) => zone !== undefined && !listZones(topology).includes(zone),
+  );
+  if (lost !== undefined) {
+    return `the client ${lost.client} runs in zone ${lost.zone}, which the cluster does not have; use --zones 3`;
+  }
+  return validatePipelineUse(method, workload.pipeline) ?? validateMethod(method, topology, topic.partitions);
+}
+
+/** The versions of Kafka besides that of the cluster that the experiment needs, for upgrades and for Java clients. */
+export function listOtherVersions({ method, workload }: Experiment, ofCluster: string): string[] {
+  const ofClients = listLibraries(workload).flatMap(({ javaVersion }) => javaVersion?.(ofCluster) ?? []);
+  return [...listVersions(method), ...ofClients];
+}
+
+/** Those that are written, and that of its pipeline. */
+export function listExpectations({
+  expectations,
+  workload: { pipeline },
+}: Experiment): Experiment['expectations'] {
+  return pipeline === undefined ? expectations : [...expectations, expectGuarantee(pipeline)];
+}

@@ -1,0 +1,42 @@
+/** Changes the faults of an experiment: `--set fault:delayMs=2000` sets the parameter of every fault that has it. */
+
+import { UsageError } from '../../base/errors.ts';
+import type { Settings } from '../../cluster/settings.ts';
+import { findFault } from '../../faults/index.ts';
+import { parseData } from '../../text/parse-data.ts';
+import type { Step } from '../method.ts';
+import type { Experiment } from './experiment.ts';
+import { changeFaultDuration } from './fault-duration.ts';
+
+/** @throws UsageError if no fault has a parameter, or a value is not valid */
+export function changeFaults(original: Experiment, settings: Settings): Experiment {
+  const experiment = changeFaultDuration(original, settings);
+  const { forMs: _, ...values } = settings.fault ?? {};
+  const unused = new Set(Object.keys(values));
+  const change = (step: Step): Step => {
+    if ('steps' in step) return { ...step, steps: step.steps.map(change) };
+    const changed = 'meanwhile' in step ? { ...step, meanwhile: step.meanwhile?.map(change) } : step;
+    if (changed.do !== 'inject') return changed;
+    const { kind, parameters } = findFault(changed.fault);
+    const own = Object.entries(values).filter(([name]) => name in parameters.shape);
+    for (const [name] of own) unused.delete(name);
+    const wanted = {
+      ...changed.with,
+      ...Object.fromEntries(own.map(([name, text]) => [name, parseValue(text)])),
+    };
+    return { ...changed, with: parseData(parameters, wanted, `--set fault:… of ${kind}`, 'parameter') };
+  };
+  const method = unused.size === 0 ? experiment.method : experiment.method.map(change);
+  const [name] = unused;
+  if (name === undefined) return { ...experiment, method };
+  throw new UsageError(`--set fault:${name}: no fault of ${experiment.name} has the parameter "${name}"`);
+}
+
+/** A number, or JSON; any other text stays as it is. */
+export function parseValue(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}

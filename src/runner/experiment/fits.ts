@@ -1,0 +1,56 @@
+/** Whether an experiment can run on a cluster that runs already. */
+import { docsPath } from '../../base/installation.ts';
+import { type Cluster, explainMissing } from '../../cluster/cluster.ts';
+import { formatSettings } from '../../cluster/settings.ts';
+import { findNodes } from '../../cluster/topology.ts';
+import { findFault } from '../../faults/index.ts';
+import { pluralize } from '../../text/words.ts';
+import { allSteps, findStepKind, listFaultNeeds, listFaults } from '../method.ts';
+import { type Experiment, validateMode } from './experiment.ts';
+import { describeTopic } from './topic.ts';
+import { listLibraries } from './workload.ts';
+
+/** @returns why it cannot, as the end of a sentence; undefined if it can */
+export function explainUnfit(experiment: Experiment, cluster: Cluster): string | undefined {
+  const { topology } = cluster;
+  const sizes = { brokers: countBrokers(cluster) };
+  return explainIncapable(experiment, cluster) ?? validateMode(topology.mode, experiment, sizes, topology);
+}
+
+/**
+ * @returns that each of the experiments needs more brokers, as the end of a sentence, and what to do; undefined if more brokers would
+ * not help
+ */
+export function explainFewBrokers(experiments: readonly Experiment[], cluster: Cluster): string | undefined {
+  const brokers = countBrokers(cluster);
+  const needed = Math.min(
+    ...experiments.map(({ topic, settings }) => describeTopic(topic, settings).replicationFactor),
+  );
+  const wouldMoreHelp = experiments.some((each) => explainIncapable(each, cluster) === undefined);
+  if (brokers >= needed || !wouldMoreHelp) return undefined;
+  return `the cluster has ${pluralize(brokers, 'broker')}, but these experiments need ${needed}; write your own experiment with topic: { replicationFactor: ${brokers} } (${docsPath('guides/experiments.md')})`;
+}
+
+const countBrokers = ({ topology }: Cluster) => findNodes(topology, 'broker').length;
+
+/** The same, whatever the number of nodes is. */
+function explainIncapable(
+  { modes, settings, method, workload }: Experiment,
+  cluster: Cluster,
+): string | undefined {
+  const { topology } = cluster;
+  if (!modes.includes(topology.mode)) return `it runs only in ${modes.join(', ')} mode`;
+  const [setting] = formatSettings(settings);
+  if (setting !== undefined) return `it needs nodes with the setting ${setting}`;
+  if (workload.requestLog) return 'it changes the logging configuration of all brokers';
+  const changesBrokers = listFaults(method).some(({ fault, with: parameters }) =>
+    findFault(fault).reconfiguresBrokers?.(parameters),
+  );
+  if (changesBrokers) return 'it changes the configuration of all brokers';
+  const needs = [
+    ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
+    ...listFaultNeeds(method),
+    ...(listLibraries(workload).some(({ javaVersion }) => javaVersion) ? ['javaClients' as const] : []),
+  ];
+  return explainMissing(cluster, needs);
+}

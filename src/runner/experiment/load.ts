@@ -1,0 +1,97 @@
+/** Finds experiments: by name among the project's own, or by the path of a file. */
+import { readdirSync } from 'node:fs';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
+import { UsageError } from '../../base/errors.ts';
+import { renameExperiment } from '../../compatibility/names.ts';
+import { findFaultDurationMs } from '../../results/fault-duration.ts';
+import type { AboutExperiment, PlannedRun } from '../../results/results.ts';
+import { findByName, isPath, loadDefaultExport } from './data-file.ts';
+import { type Experiment, parseExperiment } from './experiment.ts';
+import { qualifyDescription } from './fault-duration.ts';
+
+const experimentsFolder = fileURLToPath(new URL('../../../experiments', import.meta.url));
+/** Studies are sweeps as data, not experiments. */
+const studiesFolder = join(experimentsFolder, 'studies');
+
+export async function loadAllExperiments(): Promise<Experiment[]> {
+  const experiments = await Promise.all(experimentFiles().map(loadFile));
+  return experiments.sort((a, b) => a.name.localeCompare(b.name, 'en'));
+}
+
+/**
+ * What reports need to know about experiments, by name.
+ * @param others further experiments, which replace the project's own of the same name
+ * @param runs the runs of the report; descriptions mention it if their fault duration was changed
+ */
+export async function loadAbout(
+  others: readonly Experiment[] = [],
+  runs: readonly Pick<PlannedRun, 'experiment' | 'set'>[] = [],
+): Promise<Map<string, AboutExperiment>> {
+  const about = new Map<string, AboutExperiment>();
+  for (const file of experimentFiles()) {
+    const experiment = await loadFile(file);
+    about.set(experiment.name, {
+      subject: relative(experimentsFolder, dirname(file)),
+      shows: experiment.shows,
+    });
+  }
+  for (const experiment of others) {
+    about.set(experiment.name, { ...about.get(experiment.name), shows: experiment.shows });
+  }
+  for (const [name, own] of Map.groupBy(runs, ({ experiment }) => experiment)) {
+    const durationsMs = [...new Set(own.flatMap((run) => findFaultDurationMs(run) ?? []))];
+    const known = about.get(name);
+    if (known !== undefined && durationsMs.length > 0)
+      known.shows = qualifyDescription(
+        known.shows,
+        durationsMs.sort((a, b) => a - b),
+      );
+  }
+  return about;
+}
+
+/**
+ * The project's own experiments have the names of their files.
+ * @throws UsageError if there is no such experiment, or the file is not a valid one
+ */
+export async function loadExperiment(nameOrPath: string): Promise<Experiment> {
+  if (isPath(nameOrPath)) return await loadFile(resolve(nameOrPath));
+  const files = experimentFiles().map((path) => ({ name: basename(path, extname(path)), path }));
+  return await loadFile(findByName(files, renameExperiment(nameOrPath), 'experiment').path);
+}
+
+/**
+ * Removes experiments that were named twice.
+ * @throws UsageError if two different experiments have the same name, because results are stored by name
+ */
+export function removeDuplicates(experiments: readonly Experiment[]): Experiment[] {
+  const byName = new Map<string, Experiment>();
+  for (const experiment of experiments) {
+    const { name } = experiment;
+    if (!isDeepStrictEqual(byName.get(name) ?? experiment, experiment)) {
+      throw new UsageError(`two different experiments have the name "${name}"; rename one of them`);
+    }
+    byName.set(name, experiment);
+  }
+  return [...byName.values()];
+}
+
+function experimentFiles(): string[] {
+  return modulesIn(experimentsFolder).filter((file) => dirname(file) !== studiesFolder);
+}
+
+export function studyFiles(): string[] {
+  return modulesIn(studiesFolder);
+}
+
+function modulesIn(folder: string): string[] {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return names.filter((name) => /\.[jt]s$/.test(name)).map((name) => join(folder, name));
+}
+
+async function loadFile(path: string): Promise<Experiment> {
+  const hint = 'write `export default defineExperiment({…})`';
+  return parseExperiment(await loadDefaultExport(path, hint), basename(path));
+}

@@ -1,0 +1,163 @@
+/** The clients that use the cluster during a run, as an experiment describes them. */
+
+import { z } from 'zod';
+import { type ClientChoice, findLibrary, libraryNames } from '../../clients/index.ts';
+import { kafkajs } from '../../clients/kafkajs.ts';
+import type { ClientLibrary, ClientRole, ClientSettings } from '../../clients/library.ts';
+import type { Settings } from '../../cluster/settings.ts';
+import { findNodes, type Topology } from '../../cluster/topology.ts';
+import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
+import { milliseconds } from './data-file.ts';
+import { pipelineSchema } from './pipeline.ts';
+
+/** As in Kafka's producer. With "0", a record counts as acknowledged when the client has sent it. */
+const acks = z.enum(['all', '1', '0']);
+export type Acks = z.output<typeof acks>;
+
+/** An application that uses a client library with its defaults, including its retries. */
+const applicationSchema = z
+  .strictObject({
+    /** A name of `list clients`, or any name for `program`. */
+    client: z.string().regex(/^[\w-]{1,40}$/, { error: 'expected letters, digits, _ or -' }),
+    /** The path of a program that joins as a client library (docs/guides/clients.md). */
+    program: z.string().min(1).optional(),
+    intervalMs: milliseconds.default(100),
+    acks: acks.default('all'),
+    /** By default, the library decides. */
+    idempotent: z.boolean().optional(),
+    /** The zone in which it runs. Consumers read from a replica there, if their library can. */
+    zone: z.string().optional(),
+    /** Whether the application also reads, in a consumer group of its own. Default: true. */
+    reads: z.boolean().optional(),
+  })
+  .refine(({ acks, idempotent }) => acks === 'all' || idempotent !== true, {
+    error: 'an idempotent producer needs acks "all"',
+  })
+  .refine((choice) => findLibrary(choice) !== undefined, {
+    error: ({ input }) => {
+      const { client } = input as ClientChoice;
+      return `there is no client "${client}"; the clients are ${libraryNames.join(', ')}`;
+    },
+  });
+export type Application = z.output<typeof applicationSchema>;
+
+/**
+ * The probe uses at most this many partitions, the first ones, or one for each broker. With more, its interval would become too long for short outages. Kafka
+ * spreads leaders evenly, so that every broker leads some of them.
+ */
+const maxProbedPartitions = 30;
+
+export const countProbedPartitions = (partitions: number, topology?: Topology): number =>
+  Math.min(partitions, Math.max(maxProbedPartitions, topology ? findNodes(topology, 'broker').length : 0));
+
+/** Of the producer that `transactions` starts. It also identifies the transaction coordinator. */
+export const transactionalId = 'kafka-chaos';
+
+export const workloadSchema = z.strictObject({
+  /**
+   * How often the probe sends to each partition. By default, the warm-up finds the shortest interval (at
+   * least 20 ms) at which the cluster answers in time.
+   */
+  intervalMs: milliseconds.optional(),
+  acks: acks.default('all'),
+  /**
+   * After this time the probe gives up an attempt, and asks again. With more, it notices a new leader later, which says nothing about the
+   * cluster. Runs with different values are not compared.
+   */
+  probeTimeoutMs: milliseconds.default(defaultProbeTimeoutMs),
+  /** Whether a consumer group of kafkajs reads all records. Default: true. */
+  consumer: z.boolean().optional(),
+  /** The members of that group. `cut-consumer` cuts off the first one. Default: 1. */
+  members: z.int().min(1).max(10).optional(),
+  /** Applications besides the probe, at most one for each library. */
+  applications: z
+    .array(applicationSchema)
+    .refine((all) => new Set(all.map(({ client }) => client)).size === all.length, {
+      error: 'a client library is listed twice',
+    })
+    .default([]),
+  /** Settings of all clients, as in `client.properties`, or with the prefix `producer.` or `consumer.`. Each library takes those that it has. */
+  clientSettings: z.record(z.string(), z.string()).optional(),
+  /** Transactions with one record for each partition. Each `abortEvery`-th is aborted on purpose. */
+  transactions: z
+    .strictObject({
+      intervalMs: milliseconds.default(200),
+      abortEvery: z.int().min(2).default(4),
+      /** Send all records of a transaction in one call of kafkajs, which loses some if a leader changes. */
+      oneSend: z.boolean().default(false),
+      /** 2: those of KIP-890, as plain requests, which need Kafka 4. By default they are those of kafkajs. */
+      version: z.literal([1, 2]).optional(),
+    })
+    .optional(),
+  /** Create, describe and delete a topic in this interval. */
+  administer: z.strictObject({ intervalMs: milliseconds.default(500) }).optional(),
+  /** Start a new client in this interval, which connects and requests the metadata of the topic. */
+  newClients: z.strictObject({ intervalMs: milliseconds.default(1_000) }).optional(),
+  /** The user's own application, which gets the brokers in KAFKA_BOOTSTRAP_SERVERS. */
+  app: z
+    .strictObject({
+      /** A command line for the shell. Missing for an application that runs already. */
+      command: z.string().min(1).optional(),
+      /** An address that answers with a success status while users are served. */
+      health: z.url({ protocol: /^https?$/ }),
+      intervalMs: milliseconds.default(100),
+    })
+    .optional(),
+  /** An application that reads one topic and writes another (docs/guides/pipelines.md). */
+  pipeline: pipelineSchema.optional(),
+  /** Record the brokers' request log, which explains more of what clients felt. It costs the brokers processor time. */
+  requestLog: z.boolean().optional(),
+  /** Isolation level of the consumer and of the final read. */
+  isolation: z.enum(['committed', 'uncommitted']).default('committed'),
+});
+export type Workload = z.output<typeof workloadSchema>;
+
+/** Adds an application for each library that has none yet. */
+export function withApplications(
+  workload: Workload,
+  choices: readonly z.input<typeof applicationSchema>[],
+): Workload {
+  const has = new Set(workload.applications.map(({ client }) => client));
+  const added = choices
+    .filter(({ client }) => !has.has(client))
+    .map((choice) => applicationSchema.parse(choice));
+  return { ...workload, applications: [...workload.applications, ...added] };
+}
+
+/** Whether the application reads in a consumer group of its own. The group of every run is over kafkajs. */
+export function hasOwnGroup({ reads, ...choice }: Application): boolean {
+  const library = findLibrary(choice);
+  return reads !== false && library?.read !== undefined && library !== kafkajs;
+}
+
+/** The settings of the clients: those of `--set`, and below them those of the workload. */
+export function mergeClientSettings(
+  { clientSettings }: Workload,
+  { producer, consumer }: Settings,
+): Record<ClientRole, ClientSettings> {
+  const read = (role: ClientRole) => {
+    const all = Object.entries(clientSettings ?? {});
+    const own = all.filter(([name]) => name.startsWith(`${role}.`));
+    return Object.fromEntries([
+      ...all.filter(([name]) => !/^(producer|consumer)\./.test(name)),
+      ...own.map(([name, value]) => [name.slice(role.length + 1), value]),
+    ]);
+  };
+  return { producer: { ...read('producer'), ...producer }, consumer: { ...read('consumer'), ...consumer } };
+}
+
+/** The libraries of the applications. */
+export const listLibraries = ({ applications }: Pick<Workload, 'applications'>): ClientLibrary[] =>
+  applications.flatMap((choice) => findLibrary(choice) ?? []);
+
+/** The libraries that write, and those that read in a group. */
+export const nameLibraries = ({
+  applications,
+  consumer = true,
+}: Workload): Record<'writers' | 'readers', string[]> => ({
+  writers: applications.filter((each) => findLibrary(each)?.write !== undefined).map(({ client }) => client),
+  readers: [
+    ...(consumer ? [kafkajs.name] : []),
+    ...applications.filter(hasOwnGroup).map(({ client }) => client),
+  ],
+});

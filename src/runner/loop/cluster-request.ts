@@ -1,0 +1,41 @@
+/** What a run needs of its cluster. */
+import type { ClusterRequest } from '../../cluster/driver.ts';
+import { defaultDiskBytes } from '../../cluster/driver.ts';
+import type { Settings } from '../../cluster/settings.ts';
+import { findCandidates, type NodeTarget } from '../../cluster/targets.ts';
+import type { Topology } from '../../cluster/topology.ts';
+import { findFault } from '../../faults/index.ts';
+import type { Experiment } from '../experiment/experiment.ts';
+import {
+  allSteps,
+  findStepKind,
+  listFaultNeeds,
+  listFaults,
+  needsProxies,
+  replacesProcesses,
+} from '../method.ts';
+
+export function requestCluster(
+  { name, method, workload }: Experiment,
+  topology: Topology,
+  settings: Settings,
+): ClusterRequest {
+  const faults = listFaults(method);
+  const fillsDisks = listFaultNeeds(method).includes('disks');
+  const slow = faults.flatMap(({ fault, target }) =>
+    findFault(fault).needs.includes('slowDisks') ? findCandidates(target as NodeTarget, topology) : [],
+  );
+  const leavesTraces =
+    faults.some(({ fault }) => findFault(fault).leavesTraces) ||
+    allSteps(method).some((step) => findStepKind(step).leavesTraces);
+  return {
+    topology,
+    settings,
+    // A disk of limited size can fill up, and it outlives the container of the node.
+    ...((fillsDisks || replacesProcesses(method)) && { diskBytes: defaultDiskBytes }),
+    ...(needsProxies(method) && { needsProxies: true }),
+    ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
+    // The user's application can leave anything in the cluster.
+    ...(!leavesTraces && (workload.app ?? workload.pipeline) === undefined && { sharedAs: name }),
+  };
+}

@@ -1,0 +1,156 @@
+/** The facts about a run that are known before the measurement. The history begins with them. */
+
+import { version } from '../../base/version.ts';
+import { findLibrary } from '../../clients/index.ts';
+import { kafkajs } from '../../clients/kafkajs.ts';
+import { mapToOwnNames, readTimeouts } from '../../clients/library-settings.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Settings } from '../../cluster/settings.ts';
+import { findNodes, type Node } from '../../cluster/topology.ts';
+import {
+  type EffectiveConfig,
+  type Prediction,
+  predictBrokerDeath,
+} from '../../history/measures/prediction.ts';
+import { openAdmin } from '../../kafka/admin.ts';
+import { describeConfig } from '../../kafka/configuration.ts';
+import { ifAllowed } from '../../kafka/request.ts';
+import type { RunFacts } from '../../results/run-facts.ts';
+import { zoneIntervalMs } from '../../workloads/probes.ts';
+import { isExpected, withBound } from '../experiment/expectation.ts';
+import { type Experiment, listExpectations } from '../experiment/experiment.ts';
+import {
+  type Application,
+  countProbedPartitions,
+  hasOwnGroup,
+  listLibraries,
+  mergeClientSettings,
+  type Workload,
+} from '../experiment/workload.ts';
+
+/** On a busy machine, a new broker may need that long for its first answer. A retry would only make it begin again. */
+const requestTimeoutMs = 30_000;
+
+/** Reads the configuration that each broker really uses, by its name. */
+export async function readEffectiveConfig(cluster: Cluster): Promise<Record<string, EffectiveConfig>> {
+  await using admin = openAdmin(cluster.access, 'kafka-chaos', { requestTimeoutMs });
+  const { topology } = cluster;
+  const hasZooKeeper = findNodes(topology, 'zookeeper').length > 0;
+  const configs = await Promise.all(
+    findNodes(topology, 'broker').map(async (node) => {
+      const { id, name } = node;
+      const config = (await ifAllowed(describeConfig(admin, { broker: id }))) ?? [];
+      const values = Object.fromEntries(Array.from(config, ([key, { value }]) => [key, value]));
+      // A broker reports the session timeout that it requested, but ZooKeeper may have granted another one.
+      const grantedMs = hasZooKeeper ? await readSessionTimeoutMs(cluster, node) : undefined;
+      const session = grantedMs === undefined ? {} : { 'zookeeper.session.timeout.ms': `${grantedMs}` };
+      return [name, { ...values, ...session }];
+    }),
+  );
+  return Object.fromEntries(configs);
+}
+
+/**
+ * Reads the session timeout that ZooKeeper granted a broker, in ms. ZooKeeper limits the requested timeout to
+ * 2 to 20 ticks, and the broker only logs the result.
+ * @returns undefined if the log has no session
+ */
+async function readSessionTimeoutMs({ logs }: Cluster, broker: Node): Promise<number | undefined> {
+  const log = (await logs?.read(broker)) ?? '';
+  const granted = [...log.matchAll(/negotiated timeout = (\d+)/g)].at(-1)?.[1];
+  return granted === undefined ? undefined : Number(granted);
+}
+
+/**
+ * @param effectiveConfig by node name, as the nodes reported it
+ * @param intervalMs how often the probe sends to each partition
+ */
+export function runFacts(
+  cluster: Cluster,
+  effectiveConfig: Record<string, EffectiveConfig>,
+  intervalMs: number,
+  plan: { experiment: Experiment; settings: Settings; seed: number },
+  { replicationFactor, minIsr }: Pick<RunFacts['workload'], 'replicationFactor' | 'minIsr'>,
+): RunFacts {
+  const { experiment, seed } = plan;
+  const { topology, kafkaVersion, images, bootMs, before } = cluster;
+  const { mode } = topology;
+  const predicted = predict(cluster, effectiveConfig, intervalMs, plan);
+  return {
+    mode,
+    kafkaVersion,
+    client: '@platformatic/kafka',
+    seed,
+    cluster: {
+      bootMs: Math.round(bootMs),
+      usedBy: [...(before?.experiments ?? [])],
+      nodes: topology.nodes.map(({ roles, ...node }) => ({ ...node, roles: [...roles] })),
+      images: { ...images },
+      effectiveConfig: effectiveConfig as RunFacts['cluster']['effectiveConfig'],
+    },
+    workload: {
+      ...experiment.workload,
+      applications: experiment.workload.applications.map(describeApplication),
+      timeouts: readAllTimeouts(experiment.workload, plan.settings),
+      ...(cluster.zones !== undefined && {
+        zones: { names: [...cluster.zones.keys()], intervalMs: zoneIntervalMs },
+      }),
+      intervalMs,
+      partitions: countProbedPartitions(experiment.topic.partitions, topology),
+      topicPartitions: experiment.topic.partitions,
+      replicationFactor,
+      minIsr,
+    },
+    predicted: predicted ?? null,
+    expectations: listExpectations(experiment)
+      .filter((each) => isExpected(each, { mode, kafkaVersion }))
+      .map((each) => withBound(each, predicted?.atMostMs)),
+    harness: { version, node: process.version },
+  };
+}
+
+/** The group of every run is over kafkajs. */
+function readAllTimeouts(workload: Workload, settings: Settings): RunFacts['workload']['timeouts'] {
+  const { producer, consumer } = mergeClientSettings(workload, settings);
+  const libraries = new Set([kafkajs, ...listLibraries(workload)]);
+  return Object.fromEntries(
+    Array.from(libraries, (library) => [
+      library.name,
+      {
+        writes: readTimeouts(library, 'producer', producer),
+        reads: readTimeouts(library, 'consumer', consumer),
+        areLogged: library.timeoutInLog !== undefined,
+        names: mapToOwnNames(library),
+      },
+    ]),
+  );
+}
+
+function describeApplication(application: Application): RunFacts['workload']['applications'][number] {
+  const library = findLibrary(application)!;
+  return {
+    ...application,
+    writes: library.write !== undefined,
+    reads: hasOwnGroup(application),
+    isOrdered: !library.sharesRecords,
+  };
+}
+
+/** From ZooKeeper's sample configuration, which the clusters use. */
+const defaultTickMs = 2_000;
+
+function predict(
+  { topology }: Cluster,
+  effectiveConfig: Record<string, EffectiveConfig>,
+  intervalMs: number,
+  { experiment: { prediction }, settings }: { experiment: Experiment; settings: Settings },
+): Prediction | undefined {
+  if (prediction === undefined) return undefined;
+  const [config] = Object.values(effectiveConfig);
+  // In KRaft mode, the controllers fence a dead broker, so their timeout counts.
+  const decisive = topology.mode === 'zk' ? config! : { ...config, ...settings.controller };
+  return predictBrokerDeath(topology.mode, decisive, {
+    intervalMs,
+    zookeeperTickMs: Number(settings.zookeeper?.tickTime ?? defaultTickMs),
+  });
+}

@@ -1,0 +1,62 @@
+/** Starts the clients of every run: the probe, which writes and reads, and a consumer group. */
+
+import { waitUntil } from '../../base/promises.ts';
+import { kafkajs } from '../../clients/kafkajs.ts';
+import { toOwnNames } from '../../clients/library-settings.ts';
+import { probeWorkload } from '../../history/measures/workload.ts';
+import { isCoordinated } from '../../kafka/group-offsets.ts';
+import { type RunningConsumer, startConsumer } from '../../workloads/consumer.ts';
+import type { Probe } from '../../workloads/probe.ts';
+import { probesAt } from '../../workloads/probes.ts';
+import { mergeClientSettings } from '../experiment/workload.ts';
+import type { Scene } from '../loop/scene.ts';
+import { asReader, asWriter, type Join } from './participant.ts';
+import { describeProbe } from './targets.ts';
+
+/** After this time the consumer starts anyway; its error says what is wrong. */
+const coordinatedWithinMs = 10_000;
+
+export async function startClients(
+  scene: Scene,
+  join: Join,
+): Promise<{ probe: Probe; consumer: RunningConsumer | undefined }> {
+  const { admin, topic, group, clock, signal } = scene;
+  const hasConsumer = scene.experiment.workload.consumer ?? true;
+  // Without a group coordinator, kafkajs retries with growing pauses, and the probe delays the brokers while
+  // they create the offsets topic.
+  await waitUntil(async () => !hasConsumer || (await isCoordinated(admin.connections, group, topic)), {
+    atMostMs: coordinatedWithinMs,
+    signal,
+  });
+
+  // A new group delays its first member for three seconds. Meanwhile the probe warms up the brokers.
+  const probes = probesAt(clock, describeProbe(scene));
+  const starting = [
+    hasConsumer ? joinGroup(scene) : undefined,
+    probes.startWriter(probeWorkload),
+    probes.startReader('reader'),
+  ] as const;
+  const [consuming, ...probing] = await Promise.allSettled(starting);
+  if (consuming.status === 'fulfilled' && consuming.value !== undefined)
+    join({ ...asReader(consuming.value), controls: { consumerGate: consuming.value.gate } });
+  for (const each of probing) if (each.status === 'fulfilled') join(asWriter(each.value));
+  const [consumer, writer, reader] = await Promise.all(starting);
+
+  const changeInterval = (intervalMs: number) => {
+    writer.changeInterval(intervalMs);
+    reader.changeInterval(intervalMs);
+  };
+  return { consumer, probe: { ...writer, changeInterval } };
+}
+
+function joinGroup({ cluster, topic, group, experiment, settings, clock, record, signal }: Scene) {
+  const { workload } = experiment;
+  return startConsumer(clock, {
+    ...{ topic, record, signal },
+    access: cluster.clientAccess,
+    groupId: group,
+    members: workload.members,
+    readUncommitted: workload.isolation === 'uncommitted',
+    settings: toOwnNames(kafkajs, mergeClientSettings(workload, settings).consumer),
+  });
+}

@@ -1,0 +1,92 @@
+/**
+ * Roles of brokers. If a partition leader that dies is also the active controller, a run measures two
+ * failures at once. So the leadership is moved away before the measurement, and each fault records the roles
+ * of its nodes.
+ */
+
+import { waitUntil } from '../../base/promises.ts';
+import { getNodeTargets, type LinkTarget } from '../../cluster/link-targets.ts';
+import type { NodeTarget } from '../../cluster/targets.ts';
+import { findBroker, type Node } from '../../cluster/topology.ts';
+import type { FaultContext } from '../../faults/fault.ts';
+import { findFault } from '../../faults/index.ts';
+import type { Evidence } from '../../history/entry.ts';
+import { electPreferred, reassign } from '../../kafka/administration.ts';
+import type { CheckedUse } from '../fault-use.ts';
+import type { ClusterView } from './cluster-view.ts';
+
+const settleMs = 20_000;
+/** A broken cluster may not report the roles. The fault does not wait longer for them. */
+const rolesTimeoutMs = 1_000;
+
+/** The roles of brokers at this moment, as evidence; empty for other nodes. */
+export async function findRoles(
+  nodes: readonly Node[],
+  view: ClusterView,
+  { admin, topic }: FaultContext,
+): Promise<Evidence> {
+  const brokers = nodes.filter(({ roles }) => roles.includes('broker'));
+  if (brokers.length === 0) return {};
+  const [state, controller, coordinator] = await Promise.all([
+    admin.topicState(topic).catch(() => undefined),
+    view.activeController(rolesTimeoutMs),
+    view.coordinator('group', rolesTimeoutMs),
+  ]);
+  const led = state?.partitions.filter(({ leader }) => brokers.some(({ id }) => id === leader));
+  return {
+    ...(led !== undefined && { 'partitions led': led.length }),
+    ...(state?.partitions.length && {
+      'smallest ISR': Math.min(...state.partitions.map(({ isr }) => isr.length)),
+    }),
+    ...(controller !== undefined && { 'active controller': brokers.includes(controller) }),
+    ...(coordinator !== undefined && { 'group coordinator': brokers.includes(coordinator) }),
+  };
+}
+
+/** The partitions whose leaders are targets of faults. */
+export function findTargetedLeaders(uses: readonly CheckedUse[]): number[] {
+  const targets = uses.flatMap((use): NodeTarget[] => {
+    const { target } = findFault(use.fault);
+    if (target === 'nodes') return [use.target as NodeTarget];
+    return target === 'links' ? getNodeTargets(use.target as LinkTarget) : [];
+  });
+  const led = targets.flatMap((target) =>
+    typeof target === 'object' && 'leaderOf' in target ? [target.leaderOf] : [],
+  );
+  return [...new Set(led)];
+}
+
+/**
+ * Moves the leadership of a partition to a replica that is neither active controller nor group coordinator.
+ * @returns what was done, as a sentence; undefined if the leader has no other role
+ */
+export async function separateRoles(
+  partition: number,
+  view: ClusterView,
+  { admin, topic, cluster, signal }: FaultContext,
+): Promise<string | undefined> {
+  const { topology } = cluster;
+  const { leader, replicas } = await view.partition(partition);
+  const [controller, coordinator] = await Promise.all([view.activeController(), view.coordinator('group')]);
+  const otherRoles = (id: number) =>
+    [
+      ...(controller?.roles.includes('broker') && controller.id === id ? ['the active controller'] : []),
+      ...(coordinator?.id === id ? ['the group coordinator'] : []),
+    ].join(' and ');
+  if (leader === null || otherRoles(leader) === '') return undefined;
+  const from = findBroker(topology, leader).name;
+  const successor = replicas.find((id) => otherRoles(id) === '');
+  if (successor === undefined) {
+    return `${from} leads partition ${partition} and is also ${otherRoles(leader)}; the leadership was not moved, because every other replica also has a second role`;
+  }
+  await reassign(admin, topic, partition, [successor, ...replicas.filter((id) => id !== successor)]);
+  const leadsNow = async () => {
+    const state = await view.partition(partition);
+    if (state.leader === successor) return true;
+    if (state.replicas[0] === successor) await electPreferred(admin, topic, partition).catch(() => {});
+    return false;
+  };
+  const moved = await waitUntil(leadsNow, { atMostMs: settleMs, signal });
+  const to = findBroker(topology, successor).name;
+  return `${moved ? 'moved' : 'could not move'} the leadership of partition ${partition} from ${from}, which is also ${otherRoles(leader)}, to ${to}`;
+}

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { summarizeRun } from '../../../src/reports/run/summary.ts';
+import { findOnlyVerdict, nameResult } from '../../../src/reports/run/verdict-word.ts';
+import { literalResult } from '../../results/literal-results.ts';
+import { watchResult } from '../html/watch-result.ts';
+
+test.each([
+  ['go', 10_000, 'Go'],
+  ['no-go', 10_000, 'No-go'],
+  ['no change', 10_000, 'No change'],
+  ['inconclusive', 10_000, 'Inconclusive'],
+  ['go', null, 'Passed'],
+  ['no-go', null, 'Failed'],
+] as const)('%s with the limit %s has the word of the terminal', (verdict, maxOutageMs, word) => {
+  const result = watchResult(literalResult(), verdict, maxOutageMs);
+  expect(nameResult(result)).toBe(word);
+  expect(summarizeRun(result.run!)[0]![0]).toBe(word);
+});
+
+test('an experiment has its outcome, and no verdict', () => {
+  expect(nameResult(literalResult({ outcome: 'failed' }))).toBe('failed');
+  expect(findOnlyVerdict([literalResult()])).toBeUndefined();
+});
+
+test('a no-go counts although a later attempt was a go', () => {
+  const attempts = [watchResult(literalResult(), 'no-go'), watchResult(literalResult({ attempt: 2 }), 'go')];
+  expect(findOnlyVerdict(attempts)).toBe('No-go');
+});

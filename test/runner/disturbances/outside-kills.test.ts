@@ -1,0 +1,43 @@
+import { expect, test, vi } from 'vitest';
+import type { Cluster } from '../../../src/cluster/cluster.ts';
+import { watchKills } from '../../../src/runner/disturbances/outside-kills.ts';
+
+const node = (name: string) => ({ name, id: 1, roles: ['broker'] }) as const;
+const exit = (name: string, exitCode: number | null) =>
+  ({ type: 'event', timeNs: 0, kind: 'process', node: name, running: exitCode === null, exitCode }) as const;
+
+function watch() {
+  const processes = { signal: vi.fn(async () => {}), state: vi.fn() };
+  const memory = { consume: vi.fn(async () => {}) };
+  const replacement = { exchange: vi.fn(async () => {}) };
+  const kills = watchKills({ processes, memory, replacement } as unknown as Cluster);
+  return { ...kills, signal: processes.signal };
+}
+
+test('a node that the run has ended is no surprise', async () => {
+  const { cluster, notice, noticed, signal } = watch();
+  await cluster.processes!.signal(node('broker-1'), 'SIGKILL');
+  expect(signal).toHaveBeenCalledWith(node('broker-1'), 'SIGKILL');
+  await cluster.memory!.consume(node('broker-2'), 1_000);
+  await cluster.replacement!.exchange(node('broker-3'), {});
+  for (const name of ['broker-1', 'broker-2', 'broker-3']) notice(exit(name, 137));
+  expect(noticed.aborted).toBe(false);
+});
+
+test.each([
+  [137, 'broker-2 was killed by something other than this run'],
+  [143, 'broker-2 was stopped by something other than this run'],
+])('another hand ended a node: exit code %i', async (exitCode, message) => {
+  const { cluster, notice, noticed } = watch();
+  await cluster.processes!.signal(node('broker-1'), 'SIGKILL');
+  await cluster.processes!.state(node('broker-2'));
+  notice(exit('broker-2', exitCode));
+  expect(noticed.reason.message).toBe(message);
+});
+
+test('a crash is for the expectations to judge', () => {
+  const { notice, noticed } = watch();
+  notice(exit('broker-1', 1));
+  notice(exit('broker-1', null));
+  expect(noticed.aborted).toBe(false);
+});

@@ -1,0 +1,43 @@
+import { describe, expect, test } from 'vitest';
+import type { Settings } from '../../../src/cluster/settings.ts';
+import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
+import { refuseUnknownClientSettings } from '../../../src/runner/experiment/refuse-client-settings.ts';
+
+const driver = {
+  kafkaVersion: '4.4.0',
+  readClientSettings: async () => new Map([['linger.ms', { default: '5', type: 'long', validValues: '' }]]),
+};
+
+function check(settings: Settings, ...clients: string[]) {
+  const experiment = checkExperiment(
+    {
+      name: 'settings',
+      shows: 'Settings of clients.',
+      workload: { applications: clients.map((client) => ({ client })) },
+      method: [],
+      expectations: [{ name: 'nothing is lost', measure: 'safety.lost', equals: 0 }],
+    },
+    'test',
+  );
+  return refuseUnknownClientSettings(driver, { experiment, settings });
+}
+
+describe('a setting of clients', () => {
+  test.each([
+    [{ producer: { 'linger.ms': '1' } }, ['java', 'kafkajs']],
+    [{ producer: { requestTimeout: '1' } }, ['java', 'kafkajs']],
+    [{ consumer: { sessionTimeout: '6000' } }, ['java']],
+  ])('is accepted if one of them has it: %o', async (settings, clients) => {
+    await expect(check(settings, ...clients)).resolves.toBeUndefined();
+  });
+
+  test('is refused by its name if none has it', async () => {
+    const settings = { producer: { 'socket.timeout.ms': '1' } };
+    await expect(check(settings, 'java', 'kafkajs')).rejects.toThrow(
+      '--set producer:socket.timeout.ms: the Java producer of Kafka 4.4.0 has no such setting',
+    );
+    await expect(check(settings, 'kafkajs')).rejects.toThrow(
+      /producer:socket.timeout.ms: none of the selected clients/,
+    );
+  });
+});

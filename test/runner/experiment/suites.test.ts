@@ -1,0 +1,32 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { hasDynamicQuorum } from '../../../src/cluster/cluster-settings.ts';
+import { loadAbout, loadAllExperiments } from '../../../src/runner/experiment/load.ts';
+
+const experiments = await loadAllExperiments();
+const nightly = experiments.filter(({ suites }) => suites.includes('nightly'));
+
+const notInNightly = {
+  scale: 'its experiments test claims whose answer depends only on the Kafka version',
+  upgrades: 'its experiments need several Kafka versions, and belong before an upgrade',
+};
+
+test('nightly has an experiment of every subject, except for those with a reason', async () => {
+  const about = await loadAbout();
+  const listSubjects = (some: typeof experiments) =>
+    new Set(some.map(({ name }) => about.get(name)!.subject));
+  const missing = listSubjects(experiments).difference(listSubjects(nightly));
+  expect([...missing].sort()).toEqual(Object.keys(notInNightly));
+});
+
+test('the guide to nightly runs states the size of nightly', () => {
+  const guide = readFileSync(new URL('../../../docs/guides/nightly-runs.md', import.meta.url), 'utf8');
+  const runs = nightly.flatMap(({ modes }) => modes.filter((mode) => mode === 'zk' || mode === 'kraft'));
+  expect(guide).toContain(`${nightly.length} experiments in ${runs.length} runs`);
+});
+
+test('nightly needs neither a JDK nor the dynamic quorum of Kafka 3.9', () => {
+  const pipelines = nightly.flatMap(({ workload }) => workload.pipeline?.known ?? []);
+  expect(pipelines).toEqual(['kafkajs-loop']);
+  expect(nightly.filter(({ settings }) => hasDynamicQuorum(settings))).toEqual([]);
+});

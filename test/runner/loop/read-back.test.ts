@@ -1,0 +1,46 @@
+import { expect, test, vi } from 'vitest';
+import { startClock } from '../../../src/history/clock.ts';
+import type { EventBody } from '../../../src/history/entry.ts';
+import type { Admin } from '../../../src/kafka/admin.ts';
+import type { PartitionRead } from '../../../src/kafka/final-reader.ts';
+import { workloadSchema } from '../../../src/runner/experiment/workload.ts';
+import { readBack } from '../../../src/runner/loop/read-back.ts';
+
+const found = vi.hoisted(() => ({ partitions: [] as PartitionRead[], replicas: 0 }));
+vi.mock('../../../src/kafka/final-reader.ts', () => ({
+  readAll: async () => found.partitions,
+  readReplicas: async () => {
+    found.replicas++;
+    return [];
+  },
+}));
+
+test('reports partitions that cannot be read, then reads the replicas', async () => {
+  const read = { endOffset: 3 };
+  found.partitions = [
+    { partition: 0, ...read, stopped: 'at offset 3 of 6: CORRUPT_MESSAGE', hasHangingTransaction: false },
+    { partition: 1, ...read, stopped: null, hasHangingTransaction: true },
+    { partition: 2, endOffset: 6, stopped: null, hasHangingTransaction: false },
+  ];
+  const events: EventBody[] = [];
+  const clock = startClock();
+  const scene = {
+    admin: {} as Admin,
+    topic: 't',
+    clock,
+    record: () => {},
+    emit: (event: EventBody) => void events.push(event),
+  };
+  await readBack(scene, workloadSchema.parse({}));
+  expect(events).toEqual([
+    {
+      kind: 'trouble',
+      what: 'partition 0 could not be read from its leader at offset 3 of 6: CORRUPT_MESSAGE',
+    },
+    {
+      kind: 'trouble',
+      what: 'partition 1 could be read only up to offset 3, because of a hanging transaction',
+    },
+  ]);
+  expect(found.replicas).toBe(1);
+});
