@@ -29,7 +29,7 @@ export async function readKeyStore(
   const file = findFile(name);
   const keyPassword = get('ssl.key.password');
   const bytes = readBytes(file, name);
-  const convert = `convert it with: keytool -importkeystore -srckeystore ${file} -destkeystore new.p12 -deststoretype PKCS12`;
+  const convert = `convert the key store with: keytool -importkeystore -srckeystore ${file} -destkeystore new.p12 -deststoretype PKCS12`;
   if (startOf(bytes) === 'cececece')
     throw new UsageError(`${name}: kafka-chaos cannot read JCEKS key stores; ${convert}`);
   const open = findFormat(bytes);

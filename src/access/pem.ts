@@ -20,7 +20,9 @@ export function readPem(text: string, name: string, password?: string): KeyStore
   const certificates = find('CERTIFICATE');
   const keys = find('PRIVATE KEY');
   if (certificates.length + keys.length === 0) {
-    throw new UsageError(`${name} contains no certificate or key: it is not in JKS, PKCS12 or PEM format`);
+    throw new UsageError(
+      `${name} contains no certificate or key: the content is not in JKS, PKCS12 or PEM format`,
+    );
   }
   return {
     certificates: certificates.map((pem) => readCertificate(pem, name)),

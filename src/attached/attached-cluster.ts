@@ -124,7 +124,8 @@ export function createAttachedCluster(
     release: async () => {},
     openProxies: async () => await proxies?.open(),
     coordinatedBy: (node) => getInitialCoordination(topology, node),
-    explainMissing: (ability) => reasons[ability] ?? 'its nodes were not started by kafka-chaos',
+    explainMissing: (ability) =>
+      reasons[ability] ?? 'the nodes of the cluster were not started by kafka-chaos',
     ...abilities,
     ...(engine && {
       javaClients: javaClients(engine.docker, { id, images: engine.kafkaImages }),

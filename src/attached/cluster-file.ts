@@ -96,7 +96,7 @@ export function formatClusterFile(
     { aliasDuplicateObjects: false },
   );
   document.commentBefore = [
-    ' This file describes the cluster that kafka-chaos is allowed to break. Its guide "Attached clusters" explains the fields.',
+    ' This file describes the cluster that kafka-chaos is allowed to break. The guide "Attached clusters" explains the fields.',
     ' Keep every node in the list: kafka-chaos refuses to run if the cluster has a broker that is not listed here.',
     ' To control a node with shell commands instead of Docker, replace its "container" field with commands such as:',
     '   kill: ssh kafka1 sudo systemctl kill --signal=KILL kafka',

@@ -89,7 +89,7 @@ async function readCluster(admin: Admin, access: Access): Promise<FoundCluster> 
     metadata.brokers.map(
       async ({ nodeId: id, host, port, rack }): Promise<[FoundNode, Config, Service[]]> => {
         const own = `${host.includes(':') ? `[${host}]` : host}:${port}`;
-        const silence = `broker ${id} is not responding at ${own}, the address that it advertises to clients that connect through ${address}`;
+        const silence = `broker ${id} is not responding at ${own}; the broker advertises this address to clients that connect through ${address}`;
         const { answer } = await ask(own, pingOf(access), { timeoutMs: 3_000, idleMs: 20 });
         if (answer === 'unreachable') throw new EnvironmentError(silence);
         if (answer !== 'bytes') throw new NotReadyError(silence, { missing: `broker ${id} at ${own}` });

@@ -112,7 +112,7 @@ async function checkContainers(docker: Docker, file: ClusterFile, access: Access
       node.roles.some((role) => roles.includes(role)) && (node.id === id || roles.includes('zookeeper'));
     if ([...containers].some(([node, found]) => found === own && isIts(node))) continue;
     throw new UsageError(
-      `${name} is not running in container ${container}, so no fault was injected; run "attach" again, or replace the container with commands in cluster.yaml`,
+      `${name} is not running in container ${container}, so no fault was injected; run "attach" again, or replace the "container" field of this node in cluster.yaml with shell commands`,
     );
   }
 }

@@ -127,7 +127,7 @@ function choose(containers: Found['containers'], node: FoundNode, candidates: re
   if (others.length > 0) {
     const names = [first, ...others].map(({ name }) => name).join(' and ');
     throw new UsageError(
-      `${node.roles.join(' and ')} ${node.id} could be running in any of these containers: ${names}; stop the ones that are not part of this cluster, or specify the address of another listener`,
+      `${node.roles.join(' and ')} ${node.id} could be running in any of these containers: ${names}; stop the containers that are not part of this cluster, or specify the address of another listener`,
     );
   }
   containers.set(node, first);

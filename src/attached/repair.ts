@@ -44,7 +44,7 @@ function setAside(path: string, say: Say): void {
   const aside = `${path}.damaged`;
   renameSync(path, aside);
   say(
-    `${aside} cannot be read: it lists the faults that an interrupted run left in one of your clusters; check that all nodes of that cluster are running`,
+    `${aside} cannot be read. This file lists the faults that an interrupted run left in one of your clusters, so kafka-chaos cannot heal those faults. Check that all nodes of that cluster are running`,
   );
 }
 

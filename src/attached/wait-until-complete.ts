@@ -44,7 +44,7 @@ export async function waitUntilComplete<T>(
       if (found instanceof Error) throw found;
       if (doubtful !== '') {
         say(
-          `assuming that ${doubtful} ${possibleBrokers.length > 1 ? 'have' : 'has'} only the controller role. If that is wrong, attach again when all brokers are up`,
+          `assuming that ${doubtful} ${possibleBrokers.length > 1 ? 'have' : 'has'} only the controller role. If that is wrong, run "attach" again when all brokers are up`,
         );
       }
       return found;

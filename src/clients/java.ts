@@ -70,7 +70,7 @@ const newGroups: JavaLibrary = {
 
 const shareGroups: JavaLibrary = {
   name: 'java-share',
-  summary: 'a share group (KIP-932) with the Java client',
+  summary: 'the Java consumer in a share group (KIP-932)',
   ...inClusterVersion,
   settings: { producer: {}, consumer: common },
   refuses: [...ofClassicGroups, 'auto.offset.reset', 'enable.auto.commit', 'isolation.level'],

@@ -34,7 +34,7 @@ export const linkTargetForms = [
   {
     form: '{ between: END, and: END }',
     summary:
-      'links in both directions; between two nodes this is a partial partition, because the other nodes can still reach both',
+      'links in both directions; blocking the links between two nodes causes a partial network partition, because the other nodes can still reach both nodes',
     schema: z.strictObject({ between: end, and: end, service }),
   },
   {
@@ -61,7 +61,7 @@ export const linkTargetForms = [
   },
   {
     form: "{ link: 'SOURCE->DESTINATION' }",
-    summary: `the link with this name; the other link targets can be limited to one \`service\`: ${services.join(', ')}`,
+    summary: `the link with this name. In all other link targets, \`service\` selects only the links of one service: ${services.join(', ')}`,
     schema: z.strictObject({ link: z.string() }),
   },
 ] as const;

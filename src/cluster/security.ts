@@ -47,10 +47,10 @@ export function rejectUnsupportedSecurity(mode: Mode, kafkaVersion: string, sett
 
 /** Why a cluster lacks the abilities that depend on its security. */
 export const missingForSecurity = {
-  requests: 'its requests are encrypted with TLS, so the proxy cannot read them',
-  acls: 'it does not authenticate clients, so ACLs do not apply; use --security SSL',
-  certificates: 'its brokers have no certificates; use --security SSL',
-  logins: 'its clients do not use SCRAM; use --security SASL_SSL:SCRAM-SHA-512',
+  requests: 'requests are encrypted with TLS, so the proxy that injects request faults cannot read them',
+  acls: 'the brokers do not authenticate clients, so ACLs do not apply; use --security SSL',
+  certificates: 'the brokers have no certificates; use --security SSL',
+  logins: 'the clients do not use SCRAM; use --security SASL_SSL:SCRAM-SHA-512',
 } as const;
 
 /** @returns why a cluster that boots with these settings will lack one of the abilities; undefined if security is no obstacle */

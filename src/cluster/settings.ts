@@ -89,7 +89,9 @@ export function rejectUnknownSettings(
 export function rejectReservedSettings(settings: Settings): void {
   rejectKeys(settings, (role, key) => {
     const isReserved = role === 'zookeeper' ? reservedZooKeeperKey.test(key) : reservedKafkaKeys.has(key);
-    return isReserved ? 'kafka-chaos sets this key itself; remove it' : undefined;
+    return isReserved
+      ? 'kafka-chaos manages this setting itself, so you cannot change it; remove the setting'
+      : undefined;
   });
 }
 

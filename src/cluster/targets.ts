@@ -73,7 +73,7 @@ export const nodeTargetForms = [
   },
   {
     form: '{ any: COUNT, of: ROLE }',
-    summary: 'this many nodes with the role, chosen at random (see --seed)',
+    summary: 'the given number of nodes with this role, chosen at random (see --seed)',
     schema: z.strictObject({ any: z.int().positive(), of: role }),
   },
   {
@@ -93,8 +93,7 @@ export const nodeTargetForms = [
   },
   {
     form: "{ zone: 'NAME' }",
-    summary:
-      'every node in the zone (its `broker.rack`); network faults also include the clients in the zone',
+    summary: 'every node in the zone (its `broker.rack`); network faults also affect the clients in the zone',
     schema: z.strictObject({ zone: z.string() }),
   },
   {

@@ -59,7 +59,7 @@ export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, 
     const steps = points.slice(1).map(({ name }) => `  ${name}\n`);
     const last = describeSession(wanted, plans.at(-1)!, cluster);
     process.stdout.write(
-      `${extent}:\n${steps.join('')}\nEach run has the same steps as this run with ${bad}:\n\n${last}`,
+      `${extent}:\n${steps.join('')}\nAll runs follow the same plan. This is the plan for ${bad}:\n\n${last}`,
     );
     return exitStatus.passed;
   }

@@ -29,7 +29,7 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
     outcomes.push(run.outcome, differences === undefined || differences.length === 0 ? 'passed' : 'failed');
     const beside =
       differences === undefined
-        ? ['there is no run.json in the same folder to compare with']
+        ? ['the folder has no run.json to compare the recomputed results with']
         : differences.length > 0
           ? differences
           : ['the recomputed results match run.json'];

@@ -78,7 +78,7 @@ export async function describeLeftovers(docker: EngineConnection['docker']): Pro
   const containers = left.reduce((sum, each) => sum + each.containers.length, 0);
   return left.length === 0
     ? ''
-    : `, but an interrupted run left ${pluralize(containers, 'container')}; "${programName} clean" removes them`;
+    : `, but an interrupted run left ${pluralize(containers, 'container')}; run "${programName} clean" to clean up`;
 }
 
 async function removeKept(

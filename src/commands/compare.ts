@@ -33,7 +33,9 @@ export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
   if (!flags.gate) return exitStatus.passed;
   if (isWorse(compared)) return exitStatus.failed;
   if (!hasMoreInconclusiveRuns(before, after)) return exitStatus.passed;
-  process.stderr.write('HEAD has more inconclusive runs than BASE, so --gate cannot decide\n');
+  process.stderr.write(
+    'the new results have more inconclusive runs than the old results, so --gate cannot decide whether anything got worse\n',
+  );
   return exitStatus.inconclusive;
 };
 

@@ -23,7 +23,9 @@ export const compose: Command<'compose'> = async (flags, { say }) => {
     throw new UsageError('--out writes one file, so it works with only one --mode');
   }
   if (settings.cluster !== undefined) {
-    throw new UsageError('--set cluster:…: a Compose file would expose the passwords; use "up" instead');
+    throw new UsageError(
+      '--set cluster:… is not supported here, because a Compose file would expose the passwords of the cluster; use "up" instead',
+    );
   }
   const topologies = modes.map((mode) => createTopology(mode, mergeSizes(sizes)));
   for (const topology of topologies) rejectUnknownSettings(topology, settings, kafkaVersion, undefined);

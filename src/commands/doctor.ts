@@ -93,7 +93,10 @@ async function aboutEngine(): Promise<Diagnosis[]> {
     {
       subject: 'storage',
       found: `${info.Driver} in ${info.DockerRootDir}`,
-      fix: info.Driver === 'vfs' ? 'use overlay2: vfs copies the whole image for every container' : undefined,
+      fix:
+        info.Driver === 'vfs'
+          ? 'use the overlay2 storage driver, because vfs copies the whole image for every container'
+          : undefined,
     },
     ...aboutDisk(info.DockerRootDir),
     ...aboutSize({ cores: info.NCPU, memoryBytes: info.MemTotal }),
@@ -110,7 +113,7 @@ function aboutSize({ cores, memoryBytes }: { cores: number; memoryBytes: number 
       fix:
         cores >= required.cores
           ? undefined
-          : `use a machine with at least ${required.cores} cores; with fewer, results are inconclusive`,
+          : `use a machine with at least ${required.cores} cores; with fewer cores, results are inconclusive`,
     },
     {
       subject: 'memory',
@@ -118,7 +121,7 @@ function aboutSize({ cores, memoryBytes }: { cores: number; memoryBytes: number 
       fix:
         memoryBytes >= required.memoryBytes
           ? undefined
-          : `six nodes need ${formatGibibytes(required.memoryBytes)}: give Docker more memory, or use fewer nodes`,
+          : `a cluster of six nodes needs ${formatGibibytes(required.memoryBytes)}: give Docker more memory, or use fewer nodes`,
     },
   ];
 }
@@ -166,7 +169,10 @@ async function aboutLeftovers(docker: EngineConnection['docker']): Promise<Diagn
   return {
     subject: 'leftovers',
     found: leftovers.length === 0 ? 'none' : `from ${pluralize(leftovers.length, 'interrupted run')}`,
-    fix: leftovers.length === 0 ? undefined : `"${programName} clean" removes them, and so does the next run`,
+    fix:
+      leftovers.length === 0
+        ? undefined
+        : `"${programName} clean" removes these leftovers; the next run also removes them`,
   };
 }
 

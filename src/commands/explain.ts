@@ -18,12 +18,15 @@ import { runSelected } from './run-selected.ts';
 
 /** @returns the exit status of the first run, or of the proof if that is worse */
 export const explain: Command<'run'> = async (flags, terminal) => {
-  if (flags.json) throw new UsageError('--explain prints text; remove --json, and read "delays" in run.json');
+  if (flags.json)
+    throw new UsageError(
+      '--explain cannot be combined with --json; remove --json. To get the explanation as JSON, read the field "delays" in run.json',
+    );
   const { status, results } = await runSelected(flags, terminal, { change: gatherEvidence(flags) });
   const runs = chooseRuns(results);
   if (flags.dryRun) {
     process.stdout.write(
-      'If --explain finds a setting that delayed a client, a second run with a different value confirms it.\n',
+      'If --explain finds a setting that delayed a client, a second run with a different value confirms the cause.\n',
     );
   }
   if (runs.length === 0) return status;

@@ -119,7 +119,7 @@ function skipUnsuitable(experiments: readonly Experiment[], request: Request<'ru
   const explain = (experiment: Experiment) => {
     if (experiment.workload.pipeline !== undefined && suite !== 'pipelines') {
       if (app !== undefined && input === undefined)
-        return 'it tests a pipeline, and --app has no --input and --output';
+        return 'pipeline experiments need --input and --output in addition to --app';
       if (partitions > maxPartitions) return `a pipeline can have at most ${maxPartitions} partitions`;
     }
     const reason = findFaultDurationMs(request) === undefined ? undefined : explainFixedDuration(experiment);
@@ -172,9 +172,7 @@ async function planRuns(
   const changeWorkload = await readWorkloadFlags(request);
   const suitable =
     suite === undefined ? selected.experiments : skipUnsuitable(selected.experiments, request, say);
-  const changed = suitable.map((each) =>
-    limitAppOutage(change(changeWorkload(each)), request.maxOutage),
-  );
+  const changed = suitable.map((each) => limitAppOutage(change(changeWorkload(each)), request.maxOutage));
   const experiments = running === undefined ? changed : selectFit(changed, running, { suite, say });
   const fitting = plan(experiments, cluster, {
     useOwnModes: request.mode === undefined,
@@ -193,7 +191,7 @@ async function planRuns(
   if (runs.length === 0) throw new UsageError(`this shard is empty: ${what} has only ${whole.length} runs`);
   if (request.keep && runs.length > 1) {
     say(
-      `--keep keeps only the cluster of the last of ${runs.length} runs; use --mode to select a single run`,
+      `there are ${runs.length} runs, and --keep keeps only the cluster of the last run; use --mode to select a single run`,
     );
   }
   if (request.app !== undefined && parallel > 1) {
@@ -208,7 +206,9 @@ async function planRuns(
 function limitAppOutage(experiment: Experiment, atMost: number | undefined): Experiment {
   if (atMost === undefined) return experiment;
   if (experiment.workload.app === undefined)
-    throw new UsageError('--max-outage limits the outage of your application; add --app and --app-health');
+    throw new UsageError(
+      '--max-outage sets a limit for the outage of your own application, so it needs an application; add --app and --app-health',
+    );
   const limit = { name: "the application's longest outage", measure: 'app.longestMs', atMost } as const;
   return { ...experiment, expectations: [...experiment.expectations, limit] };
 }

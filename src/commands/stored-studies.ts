@@ -40,7 +40,7 @@ const formatSweep = (name: string) => `${programName} sweep --study ${name}`;
 export function describeOrigin(name: string, { results, startedAt }: Results): string {
   const versions = [...new Set(results.map(({ kafkaVersion }) => kafkaVersion))].join(' and ');
   return [
-    `These results come with kafka-chaos, and were not measured on your machine: ${pluralize(results.length, 'run')} on Kafka ${versions}, from ${startedAt.slice(0, 10)}, with all nodes on one machine with two CPUs. To measure your own, run:`,
+    `These results come with kafka-chaos, and were not measured on your machine: ${pluralize(results.length, 'run')} on Kafka ${versions}, from ${startedAt.slice(0, 10)}, with all nodes on one machine with two CPUs. To repeat the study on your machine, run:`,
     formatSweep(name),
   ].join('\n');
 }

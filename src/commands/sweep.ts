@@ -162,7 +162,7 @@ function describeExtent(
   const experiments = new Set([...speed, ...steadiness].map(({ name }) => name)).size;
   const sampled =
     points.length < gridSize(axes)
-      ? ` (a Latin hypercube sample of all ${gridSize(axes)}; raise --points to measure more)`
+      ? ` (an evenly spread sample of all ${gridSize(axes)} combinations; raise --points to measure more)`
       : '';
   const runs = points.length * experiments * repeat;
   return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${pluralize(repeat, 'time')} in ${mode}: ${pluralize(runs, 'run')} of ~1 min each`;

@@ -40,7 +40,7 @@ export function readUpgrade(flags: Request<'upgrade'>): Rehearsal {
   const { before, after } = flags;
   if ((before === undefined) !== (after === undefined)) {
     throw new UsageError(
-      '--before and --after must be used together: they are the results on the old and on the new version',
+      '--before and --after must be used together: --before is the folder with results on the old version, and --after is the folder with results on the new version',
     );
   }
   const isMigration = from === 'zk' || to === 'kraft';

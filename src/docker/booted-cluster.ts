@@ -39,7 +39,7 @@ interface BootedParts extends BootOptions {
 
 const missing: Partial<Record<AbilityName, string>> = {
   ...missingForSecurity,
-  slowDisks: 'it was started without support for slow disks; start it with --slow-disks',
+  slowDisks: 'the nodes were started without support for slow disks; start the cluster with --slow-disks',
 };
 
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {

@@ -75,8 +75,8 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
     '# A guarantee was violated',
     experiment.shows,
     broken === 0
-      ? `It happened once, but could not be reproduced in ${pluralize(repeats, 'run')}, each on a different cluster.`
-      : `It was reproduced in ${broken} of ${pluralize(repeats, 'run')}, each on a different cluster.`,
+      ? `The violation happened once, but could not be reproduced in ${pluralize(repeats, 'run')}, each on a different cluster.`
+      : `The violation was reproduced in ${broken} of ${pluralize(repeats, 'run')}, each on a different cluster.`,
     '## Cluster',
     [
       `- Kafka ${kafkaVersion}, mode ${mode}, nodes: ${cluster.nodes.map(({ name }) => name).join(', ')}`,

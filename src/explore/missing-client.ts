@@ -45,7 +45,7 @@ export function findMissingClient(run: Run): MissingClient | undefined {
     const disturbance = explainDisturbance(run, availability);
     const doubt = disturbance !== undefined ? 'disturbed' : absentMs < backWithinMs ? 'early' : 'none';
     const reason =
-      doubt === 'none' ? '' : `; inconclusive: ${disturbance ?? 'it may need more time to recover'}`;
+      doubt === 'none' ? '' : `; inconclusive: ${disturbance ?? 'the client may need more time to recover'}`;
     const what = `${who} did not ${does} for ${formatDuration(absentMs)}, although the cluster was healthy${reason}`;
     return [{ service: { name: `${who} can ${does} again`, measure }, what, doubt }];
   });
@@ -98,7 +98,7 @@ function measureAbsence({ healed, harness }: Run, { partitions }: Run['produce']
 function explainDisturbance(run: Run, { ok }: Run['produce']): string | undefined {
   const { faults, harness, produce, consume } = run;
   if (faults.length === 0) return 'no fault was injected';
-  if (ok === 0) return 'it did not work before the faults either';
+  if (ok === 0) return 'the client did not work before the faults either';
   if (isOverloaded(run) || harness.noiseBeforeFault.length > 0) return 'the test machine was too busy';
   if (isOngoing(produce) || (consume !== null && isOngoing(consume))) return 'the probe was also unavailable';
   return undefined;

@@ -143,7 +143,7 @@ export async function continueSearch(
     // Otherwise the search would try it again and again.
     if (repeated.length === 0)
       throw new EnvironmentError(
-        `finding ${number} could not be confirmed, because none of its repeat runs could be completed`,
+        `finding ${number} could not be confirmed, because none of the runs that tried to reproduce it could be completed`,
       );
     finding.repeats = repeated.map(({ judgement }) => judgement);
     save();

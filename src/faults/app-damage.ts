@@ -7,7 +7,11 @@ import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
 
 const parameters = z.strictObject({
-  instance: z.int().positive().default(1).describe('number of the application instance, starting at 1'),
+  instance: z
+    .int()
+    .positive()
+    .default(1)
+    .describe('which instance of the application to affect; the first instance is 1'),
 });
 
 /** Outputs that were on their way. */
@@ -51,7 +55,7 @@ export function appFault<const Kind extends string>(options: {
         explainMiss: () =>
           pid === undefined
             ? `instance ${number} had already exited`
-            : 'the pipeline still produces output, so the signal did not reach it; start the application directly, not through Docker or Gradle',
+            : 'the pipeline still produces output, so the signal did not reach the application process; start the application directly, not through Docker or Gradle',
         undo: async () => (undo === undefined ? await pipeline.join(instance) : undo(instance)),
         proveHealed: async () => (instance.pid() === undefined ? undefined : { pid: instance.pid() }),
       });

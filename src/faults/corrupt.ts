@@ -68,13 +68,13 @@ export const corrupt = nodeFault({
       .positive()
       .default(16)
       .describe(
-        'number of bytes to corrupt; flip changes only the newest data, even if this number is larger',
+        'number of bytes to corrupt; flip never changes more than the newest data, even if you specify more bytes',
       ),
     after: z
       .enum(['crash', 'clean-stop'])
       .default('crash')
       .describe(
-        'signal that stops the process first: SIGKILL, or SIGTERM (Kafka does not check its files after a clean shutdown)',
+        'how the process is stopped before the file is corrupted: crash (SIGKILL) or clean-stop (SIGTERM). Kafka does not check its files after a clean shutdown',
       ),
   }),
   async damage(context, node, { file, how, bytes, after }) {

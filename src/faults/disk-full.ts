@@ -12,7 +12,7 @@ import { nodeFault } from './damage.ts';
 export const diskFull = nodeFault({
   kind: 'disk-full',
   summary:
-    'fills the disk completely; healed by freeing the space and restarting the process if it has exited',
+    'fills the disk completely; healed by freeing the space, and by restarting the process if it has exited',
   needs: ['processes', 'disks'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

@@ -19,7 +19,7 @@ import { defineFault, type FaultContext } from './fault.ts';
 export const loseMetadata = defineFault({
   kind: 'lose-metadata',
   summary:
-    'kills the process and deletes its metadata log; healed by restoring the log and starting it again',
+    'kills the process and deletes its metadata log; healed by restoring the log and starting the process again',
   leavesTraces: true,
   target: 'nodes',
   needs: ['processes', 'files'],

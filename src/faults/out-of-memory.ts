@@ -13,7 +13,7 @@ const marginBytes = 32 * 1024 ** 2;
 export const outOfMemory = nodeFault({
   kind: 'out-of-memory',
   summary:
-    "limits the node's memory and exhausts it, so that the kernel's OOM killer kills the process; healed by starting it again without the limit",
+    "limits the node's memory and exhausts it, so that the kernel's OOM killer kills the process; healed by starting the process again without the limit",
   needs: ['processes', 'memory'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

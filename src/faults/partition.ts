@@ -32,7 +32,7 @@ export const partition = defineFault({
       .enum(['silence', 'refusal', 'lost-packets'])
       .default('silence')
       .describe(
-        'how the partition appears to each side: silence (no response), refusal (connections are refused) or lost-packets (like silence, but connections are never closed)',
+        'how the network partition appears to each side: silence (no response), refusal (connections are refused) or lost-packets (like silence, but connections are never closed)',
       ),
   }),
   inject: (context, links, { as }) => damageLinks(context, links, damages[as]()),

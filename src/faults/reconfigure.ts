@@ -29,8 +29,12 @@ export const reconfigure = defineFault({
   needs: [],
   parameters: z
     .strictObject({
-      topic: values.optional().describe('settings to change on the topic under test (default: none)'),
-      brokers: values.optional().describe('settings to change on all brokers (default: none)'),
+      topic: values
+        .optional()
+        .describe('settings to change on the topic under test; specify this parameter, `brokers`, or both'),
+      brokers: values
+        .optional()
+        .describe('settings to change on all brokers; specify this parameter, `topic`, or both'),
     })
     .refine(({ topic, brokers }) => Object.keys({ ...topic, ...brokers }).length > 0, {
       error: 'needs at least one setting in "topic" or "brokers"',

@@ -37,7 +37,7 @@ const fields = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      `whose requests to affect: a client id, the name of a client library in the run, probe, transactions, ${eachLibrary}, or pipeline (all clients that do not belong to kafka-chaos)`,
+      `the client whose requests are affected: a client id, the name of a client library in the run, or one of the values "probe", "transactions", "${eachLibrary}" and "pipeline" ("pipeline" means all clients that do not belong to kafka-chaos)`,
     ),
   topic: z.string().min(1).max(249).optional().describe('affect only requests for this topic'),
   group: z
@@ -51,10 +51,10 @@ const fields = z.strictObject({
     .positive()
     .max(120_000)
     .optional()
-    .describe('delay of the request, the repeated request or the response, in ms'),
+    .describe('how long to delay the request, its repeated copy or the response (depending on `do`), in ms'),
   error: namesOf(errorCodes)
     .optional()
-    .describe("with do: 'error', the Kafka error to return, such as NOT_COORDINATOR"),
+    .describe("the Kafka error to return, such as NOT_COORDINATOR; only for do: 'error'"),
   connection: z
     .enum(['closes', 'hangs'])
     .optional()
@@ -65,11 +65,11 @@ const fields = z.strictObject({
     .int()
     .nonnegative()
     .optional()
-    .describe("with do: 'old-answer', a partition to leave out of the stale metadata"),
+    .describe("a partition to leave out of the outdated Metadata response; only for do: 'old-answer'"),
   mayMiss: z
     .boolean()
     .optional()
-    .describe('with waits: false, whether the run is valid even if no request matched'),
+    .describe('if true, the run is valid even if the fault affected no request; only for waits: false'),
   waits: z
     .boolean()
     .optional()
@@ -98,9 +98,9 @@ function findContradiction({ api, do: action, ...others }: RequestParameters): s
   }
   const apis = [api].flat();
   if (action === 'old-answer' && apis.join() !== 'Metadata')
-    return 'old-answer works only for Metadata requests';
+    return "do: 'old-answer' works only for Metadata requests";
   if (action !== 'error' || apis.every((each) => refusableApis.includes(each))) return undefined;
-  return `error works only for these requests: ${refusableApis.join(', ')}`;
+  return `do: 'error' works only for these requests: ${refusableApis.join(', ')}`;
 }
 
 /** The connections with which kafka-chaos itself observes and administers. */

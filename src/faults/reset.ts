@@ -9,7 +9,8 @@ import { defaultPing, hasBytes, linkFault } from './link-damage.ts';
 
 export const reset = linkFault({
   kind: 'reset',
-  summary: "drops a connection's first response and resets it; healed by forwarding traffic again",
+  summary:
+    'drops the first response on each connection, and then resets the connection; healed by forwarding traffic again',
   needs: 'toxics',
   parameters: z.strictObject({
     afterMs: z

@@ -10,7 +10,7 @@ import { storedChange } from './stored-change.ts';
 
 export const revokeAccess = defineFault({
   kind: 'revoke-access',
-  summary: 'denies the clients access to the topic under test; healed by removing the ACL that denies it',
+  summary: 'denies the clients access to the topic under test; healed by removing the deny ACL',
   leavesTraces: true,
   target: 'cluster',
   needs: ['acls'],
@@ -43,7 +43,8 @@ export const revokeAccess = defineFault({
     return applyDamage(signal, {
       effect: `${user} is denied the operation ${operation} on the topic`,
       ...storedChange({ cluster, admin }, [repair], async () => {
-        if (!(await createAcls(admin, [rule]))) throw refuse('it has no authorizer, so ACLs have no effect');
+        if (!(await createAcls(admin, [rule])))
+          throw refuse('no authorizer is configured, so ACLs have no effect');
       }),
       async proveEffect() {
         // Brokers do not tell the value of super.users.

@@ -166,18 +166,21 @@ export async function commitOffsets(
 
 /** Brokers learn of changes shortly after the controller has confirmed them. */
 async function waitForBrokers(admin: Admin, expected: readonly string[]): Promise<void> {
-  await retryRequest('the seeded data has not reached every broker', async () => {
-    const { topics, ...found } = await takeInventory(admin);
-    const known = new Set([
-      ...Object.entries(topics).map(([name, topic]) => topicText(name, countPartitions(topic))),
-      ...Object.keys(found.brokerConfigs).map((name) => `the configuration of ${name}`),
-      ...Object.keys(found.quotas).map((entity) => `the quota of ${entity}`),
-      ...Object.keys(found.groups).map((name) => `group ${name}`),
-      ...(found.acls ?? []).map((acl) => `ACL ${acl}`),
-    ]);
-    const missing = expected.find((each) => !known.has(each));
-    if (missing !== undefined) throw new Error(`${missing} is missing`);
-  });
+  await retryRequest(
+    'the topics, ACLs and other test data that kafka-chaos created have not reached every broker',
+    async () => {
+      const { topics, ...found } = await takeInventory(admin);
+      const known = new Set([
+        ...Object.entries(topics).map(([name, topic]) => topicText(name, countPartitions(topic))),
+        ...Object.keys(found.brokerConfigs).map((name) => `the configuration of ${name}`),
+        ...Object.keys(found.quotas).map((entity) => `the quota of ${entity}`),
+        ...Object.keys(found.groups).map((name) => `group ${name}`),
+        ...(found.acls ?? []).map((acl) => `ACL ${acl}`),
+      ]);
+      const missing = expected.find((each) => !known.has(each));
+      if (missing !== undefined) throw new Error(`${missing} is missing`);
+    },
+  );
 }
 
 const topicText = (name: string, partitions: number) =>

@@ -104,7 +104,7 @@ export async function startPipelineTest(
     async untilFlowing() {
       if (await pipeline.untilFlowing(options.patienceMs)) return;
       throw new Error(
-        `no new input record appeared in the output topic ${options.output} within ${formatDuration(options.patienceMs)}`,
+        `no new record from the input topic arrived in the output topic ${options.output} within ${formatDuration(options.patienceMs)}`,
       );
     },
     async result(expect = 'exactly-once') {

@@ -44,7 +44,7 @@ export const oneMode = {
 
 export const runOptions = {
   repeat: option('<n>', 'run each experiment n times', count),
-  parallel: option('<n>', 'run n clusters at a time; each needs two CPUs', count),
+  parallel: option('<n>', 'run n clusters at a time; each cluster needs two CPUs', count),
   retry: no('do not retry inconclusive runs'),
   seed: option('<n>', 'seed for random choices; use the seed of an earlier run to repeat its choices', seed),
   dryRun: yes('print the steps without starting anything'),
@@ -66,7 +66,7 @@ export const sizeOptions = {
 export const zones = {
   zones: text(
     '<n>',
-    'spread the nodes over n availability zones, or give the zone of each node as a letter: brokers=aabc,controllers=aab',
+    'spread the nodes over n availability zones, or give one zone letter per node. For example, brokers=aabc,controllers=aab puts the first two brokers in zone a, the third in zone b, and so on',
   ),
 };
 export const image = {
@@ -79,7 +79,7 @@ export const image = {
 export const settings = {
   set: list(
     '<role:key=value>',
-    'override a setting, such as topic:min.insync.replicas=1. The role is broker, controller, zookeeper, topic, producer or consumer. Can be repeated',
+    'override a setting, such as topic:min.insync.replicas=1. The part before the colon is broker, controller, zookeeper, topic, producer or consumer. Can be repeated',
   ),
 };
 export const security = {
@@ -100,7 +100,7 @@ export const nodesOnly = {
   ...sizeOptions,
   set: list(
     '<role:key=value>',
-    'override a setting, such as broker:num.io.threads=16. The role is broker, controller or zookeeper. Can be repeated',
+    'override a setting, such as broker:num.io.threads=16. The part before the colon is broker, controller or zookeeper. Can be repeated',
   ),
   ...image,
 };
@@ -111,7 +111,7 @@ export const ownCluster = {
     '<file>',
     'inject the faults into the existing cluster that this file describes, instead of starting a test cluster; "attach" writes the file',
   ),
-  yes: yes('do not ask for confirmation before injecting faults into that cluster'),
+  yes: yes('do not ask for confirmation before injecting faults into the cluster given with --cluster'),
 };
 
 export const clients = {
@@ -138,11 +138,11 @@ export const clients = {
 export const application = {
   app: text(
     '<command>',
-    'command that starts your application; it gets the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS. Use it with --app-health, or with --input and --output',
+    'command that starts your application; the command receives the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS. Use this option with --app-health, or with --input and --output',
   ),
   appHealth: text(
     '<url>',
-    'health check URL of your application, polled to measure its outages; it must return a success status only while the application works',
+    'health check URL of your application; kafka-chaos polls it to measure outages of the application. The URL must return a success status only while the application works',
   ),
 };
 export const pipelineHeading = 'Your pipeline (from one topic to another):';
@@ -157,14 +157,14 @@ export const ownPipeline = {
   ),
   record: text(
     '<template>',
-    `template for the test records, such as '{"id":"{id}","amount":5}'; or a file that contains a template, or a .ts file with functions that create and recognize records`,
+    `template for the test records, such as '{"id":"{id}","amount":5}'. You can also specify a file that contains a template, or a .ts file with functions that create input records and recognize them in the output topic`,
   ),
   expect: option(
     '<guarantee>',
     'the guarantee to check: exactly-once (default; duplicates fail the run) or at-least-once (duplicates are allowed)',
     oneOf(guarantees),
   ),
-  anyOrder: yes('do not fail if records with the same key arrive in the output in a different order'),
+  anyOrder: yes('do not fail if records with the same key arrive in the output topic in a different order'),
   inputRate: option(
     '<n>',
     'test records per second that are written to the input topic (default: 50)',
@@ -172,7 +172,7 @@ export const ownPipeline = {
   ),
   patience: option(
     '<duration>',
-    'how long to wait for output before the pipeline counts as stuck (default: 2m)',
+    'how long to wait for a new record in the output topic before the pipeline counts as stuck (default: 2m)',
     duration,
   ),
 };
@@ -189,7 +189,7 @@ export const pipeline = {
     instances,
   ),
   abortedInput: no(
-    'do not write an aborted transaction to the input topic; by default, exactly-once tests write one to check that the pipeline ignores it',
+    'do not write an aborted transaction to the input topic; by default, exactly-once tests write such a transaction to check that the pipeline ignores aborted records',
   ),
 };
 export type WorkloadFlags = FlagsOf<typeof clients & typeof application & typeof pipeline>;

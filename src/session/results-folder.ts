@@ -46,7 +46,7 @@ export async function lockResultsFolder(path: string): Promise<ResultsFolder> {
   const lock = await tryLock(`results-${hash}`);
   if (lock !== undefined) return { path, [Symbol.dispose]: () => lock[Symbol.dispose]() };
   throw new UsageError(
-    `another kafka-chaos process is writing to ${path}; wait for it, or choose another folder`,
+    `another kafka-chaos process is writing to ${path}; wait for that process to finish, or choose another folder`,
   );
 }
 

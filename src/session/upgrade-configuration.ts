@@ -45,7 +45,7 @@ export function readBrokerConfigFile(
   const protocol = kept['inter.broker.protocol.version'];
   if (mode === 'zk-to-kraft' && protocol !== undefined && compareVersions(protocol, '3.4') < 0) {
     throw new UsageError(
-      `${option} ${path}: a migration needs inter.broker.protocol.version 3.4 or newer, not ${protocol}; raise it first`,
+      `${option} ${path}: a migration needs inter.broker.protocol.version 3.4 or newer, not ${protocol}; raise this setting on your brokers before you migrate`,
     );
   }
   return { ...file, ...(security !== undefined && { security }) };

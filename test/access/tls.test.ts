@@ -168,7 +168,7 @@ describe('PEM', () => {
 });
 
 const convert = (file: string) =>
-  `convert it with: keytool -importkeystore -srckeystore ${join(folder, file)} -destkeystore new.p12 -deststoretype PKCS12`;
+  `convert the key store with: keytool -importkeystore -srckeystore ${join(folder, file)} -destkeystore new.p12 -deststoretype PKCS12`;
 test.each([
   ['client.jceks', `kafka-chaos cannot read JCEKS key stores; ${convert('client.jceks')}`],
   [
@@ -221,7 +221,7 @@ test.each([
   ['ssl.truststore.location=cut.jks', 'ssl.truststore.location contains a corrupt certificate'],
   [
     'ssl.truststore.location=client.properties',
-    'ssl.truststore.location contains no certificate or key: it is not in JKS, PKCS12 or PEM format',
+    'ssl.truststore.location contains no certificate or key: the content is not in JKS, PKCS12 or PEM format',
   ],
   ['ssl.truststore.location=folder', 'ssl.truststore.location: this is a folder, not a file'],
 ])('explains a wrong store without its secrets: case %#', async (content, message) => {

@@ -85,7 +85,7 @@ describe('what is possible', () => {
       expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss']),
     );
     expect(Object.fromEntries(impossible)).toEqual({
-      'its nodes were not started by kafka-chaos':
+      'the nodes of the cluster were not started by kafka-chaos':
         'out-of-memory, disk-full, slow-disk, corrupt, wipe, lose-metadata, reformat, expire-certificate, wrong-certificate, revoke-login',
       'the clients do not authenticate': 'revoke-access',
     });

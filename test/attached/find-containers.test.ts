@@ -138,7 +138,7 @@ test('a proxy is no broker', async () => {
 test('refuses to choose between two containers, unless their ports are at different addresses', async () => {
   const other: Container = { name: 'test-kafka1-1', published: ['29092', '9092'] };
   await expect(match([kafka1, other], [broker(1, 'localhost:29092')])).rejects.toThrow(
-    'broker 1 could be running in any of these containers: shop-kafka1-1 and test-kafka1-1; stop the ones that are not part of this cluster, or specify the address of another listener',
+    'broker 1 could be running in any of these containers: shop-kafka1-1 and test-kafka1-1; stop the containers that are not part of this cluster, or specify the address of another listener',
   );
   const elsewhere: Container = { ...other, published: ['29092', '9092', '10.0.0.7'] };
   expect(await match([kafka1, elsewhere], [broker(1, 'localhost:29092')])).toEqual({ 1: 'shop-kafka1-1' });

@@ -39,7 +39,9 @@ describe('keys that kafka-chaos sets itself', () => {
   test.each(['broker:log.dirs', 'controller:node.id', 'zookeeper:dataDir', 'zookeeper:server.1'])(
     'rejects %s',
     (setting) => {
-      const error = new UsageError(`setting ${setting}: kafka-chaos sets this key itself; remove it`);
+      const error = new UsageError(
+        `setting ${setting}: kafka-chaos manages this setting itself, so you cannot change it; remove the setting`,
+      );
       const settings = parseSettings([`${setting}=1`]);
       expect(() =>
         rejectUnknownSettings(createTopology('zk', defaultSizes), settings, '3.9.2', undefined),

@@ -73,6 +73,6 @@ test('"down" and "status" name what a killed run left, and which command removes
   });
   await status({}, terminalOf(say));
   vi.restoreAllMocks();
-  const left = /no cluster is running, but an interrupted run left 1 container; ".* clean" removes them/g;
+  const left = /no cluster is running, but an interrupted run left 1 container; run ".* clean" to clean up/g;
   expect(said.match(left)).toHaveLength(2);
 });

@@ -316,7 +316,7 @@ test('does not mind --yes of npm, which many machines set', async () => {
 test('the security of --broker-config decides which faults an upgrade can have', async () => {
   const upgrade =
     'upgrade --from 3.9.2 --to 4.3.1 --fault-in brokers=wrong-certificate:broker-1 --dry-run'.split(' ');
-  expect((await execute(upgrade)).stderr).toContain('its brokers have no certificates');
+  expect((await execute(upgrade)).stderr).toContain('the brokers have no certificates');
   const secured = await execute([
     ...upgrade,
     '--broker-config',
@@ -329,5 +329,5 @@ test('nightly skips its pipeline experiment for an application that is no pipeli
   const app = ['--app', 'node shop.js', '--app-health', 'http://127.0.0.1:3000/health'];
   const { status, stderr } = await execute(['run', '--suite', 'nightly', ...app, '--dry-run']);
   expect(status).toBe(0);
-  expect(stderr).toMatch(/skipped, because it tests a pipeline.*kafkajs-app-dies-before-commit/);
+  expect(stderr).toMatch(/skipped, because pipeline experiments need.*kafkajs-app-dies-before-commit/);
 });

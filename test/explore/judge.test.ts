@@ -72,7 +72,7 @@ describe('is no finding:', () => {
   test('a client that may need longer, which another run can tell', () => {
     const { judgement, what, guarantee, client } = judge(withApp(silentFor(60_000)));
     expect({ judgement, guarantee }).toEqual({ judgement: 'unknown', guarantee: undefined });
-    expect(what).toContain('it may need more time to recover');
+    expect(what).toContain('the client may need more time to recover');
     expect(client).toBeDefined();
   });
 
@@ -83,7 +83,7 @@ describe('is no finding:', () => {
       harness({ processors: { busy: 0.99, stolen: null } }),
     ],
     ['the probe was also unavailable', silentFor(130_000), { produce: silentFor(130_000) }],
-    ['it did not work before the faults either', { ...silentFor(130_000), ok: 0 }, {}],
+    ['the client did not work before the faults either', { ...silentFor(130_000), ok: 0 }, {}],
     ['no fault was injected', silentFor(130_000), { faults: [] }],
   ])('%s', (reason, app, changes) => {
     const judged = judge(withApp(app, changes));

@@ -32,8 +32,11 @@ test.each([
   [{ api: 'Produce', do: 'delay-answer' }, 'delay-answer needs delayMs'],
   [{ api: 'Produce', do: 'lose-answer', delayMs: 5 }, 'lose-answer does not accept delayMs'],
   [{ api: 'Heartbeat', do: 'error' }, 'error needs error'],
-  [{ api: 'Fetch', do: 'error', error: 'NOT_COORDINATOR' }, 'error works only for these requests: Produce, '],
-  [{ api: 'Produce', do: 'old-answer' }, 'old-answer works only for Metadata'],
+  [
+    { api: 'Fetch', do: 'error', error: 'NOT_COORDINATOR' },
+    "do: 'error' works only for these requests: Produce, ",
+  ],
+  [{ api: 'Produce', do: 'old-answer' }, "do: 'old-answer' works only for Metadata"],
 ])('refuses %j', (parameters, message) => {
   expect(requestParameters.safeParse(parameters).error?.issues[0]?.message).toContain(message);
 });

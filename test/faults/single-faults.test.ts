@@ -162,7 +162,7 @@ describe('lose-metadata', () => {
 
 test.each([
   ['ignored', /^not possible in this cluster: application is a super user, so ACLs do not apply to it/],
-  ['missing', /^not possible in this cluster: it has no authorizer/],
+  ['missing', /^not possible in this cluster: no authorizer is configured/],
 ] as const)('revoke-access says at once why ACLs are %s', async (acls, reason) => {
   const simulation = new SimulatedCluster('kraft');
   simulation.acls = acls;

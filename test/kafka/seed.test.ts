@@ -118,7 +118,7 @@ describe('seedCluster', () => {
       intercept: (apiKey) => (apiKey === apiKeys.describeQuotas ? { entries: [] } : undefined),
     });
     await expect(seedCluster(admin)).rejects.toThrow(
-      'the seeded data has not reached every broker: the quota of user CN=seeded,OU=orders & returns is missing',
+      'the topics, ACLs and other test data that kafka-chaos created have not reached every broker: the quota of user CN=seeded,OU=orders & returns is missing',
     );
   });
 

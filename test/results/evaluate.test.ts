@@ -228,7 +228,7 @@ describe('"check"', () => {
     expect(reworded).not.toBe(stored);
     writeFileSync(join(folder, 'run.json'), reworded);
     await check({ dir: folder }, terminalOf());
-    expect(lines.join('')).toMatch(/its run\.json has the same numbers/);
+    expect(lines.join('')).toMatch(/the recomputed results match run\.json/);
   });
 
   test('fails if run.json differs, and names the differences', async () => {
@@ -254,7 +254,7 @@ describe('"check"', () => {
     const lines = printed();
     history([...whole, ...ending]);
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(/there is no run\.json in the same folder to compare with/);
+    expect(lines.join('')).toMatch(/the folder has no run\.json to compare the recomputed results with/);
   });
 
   test('reports an unreadable history, and continues with the next one', async () => {
@@ -268,7 +268,7 @@ describe('"check"', () => {
     rmSync(path);
     // The two others fail, which is worse than inconclusive.
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('').match(/there is no run\.json/g)).toHaveLength(2);
+    expect(lines.join('').match(/the folder has no run\.json/g)).toHaveLength(2);
     expect(lines.join('')).toMatch(/b.history\.ndjson is damaged at line \d+/);
     // Alone it is refused.
     await expect(check({ dir: join(folder, 'b') }, terminalOf())).rejects.toThrow(UsageError);

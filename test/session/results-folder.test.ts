@@ -31,7 +31,7 @@ test('locks a folder for one program, also under another name', async () => {
       expect(mine.path).toBe(place);
       await expect(create(place)).rejects.toThrow(
         new UsageError(
-          `another kafka-chaos process is writing to ${place}; wait for it, or choose another folder`,
+          `another kafka-chaos process is writing to ${place}; wait for that process to finish, or choose another folder`,
         ),
       );
       await expect(lockResultsFolder(other)).rejects.toThrow(UsageError);

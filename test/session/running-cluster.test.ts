@@ -42,7 +42,9 @@ test('does not ask for more brokers if they would not help', async () => {
   expect(selectAll).toThrow(
     'no experiment of the suite disks can run on this cluster, for the reasons above',
   );
-  expect(said.join('\n')).toContain('left out, because its nodes were not started by kafka-chaos:');
+  expect(said.join('\n')).toContain(
+    'left out, because the nodes of the cluster were not started by kafka-chaos:',
+  );
 });
 
 test('an experiment that was named is refused with its own reason', async () => {

@@ -71,7 +71,7 @@ function explainError(file: string, error: Error): Error {
   if (lock !== null) {
     const process = lock[1] === undefined ? '' : ` (process ${lock[1]})`;
     return new EnvironmentError(
-      `${file} is in use by another program${process}: wait for it to finish, or stop it`,
+      `${file} is in use by another program${process}: wait for that program to finish, or stop it`,
     );
   }
   if (/not a valid DuckDB database|^IO Error: Extension/.test(message)) {

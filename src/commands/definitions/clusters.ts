@@ -5,7 +5,10 @@ import { versions } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
 
 const control = {
-  cluster: text('<cluster>', 'name of the cluster, as printed by "up"; required only if several are running'),
+  cluster: text(
+    '<cluster>',
+    'name of the cluster, as printed by "up"; required only if several clusters are running',
+  ),
   ...json,
 };
 
@@ -22,7 +25,8 @@ export const clusterCommands = {
   },
   up: {
     summary: 'Start a test cluster and leave it running.',
-    details: 'Your own tests, in any language, can then control it with "inject", "heal" and "status".',
+    details:
+      'Your own tests, in any language, can then control the cluster with "inject", "heal" and "status".',
     options: {
       'Cluster:': {
         ...nodesOnly,
@@ -37,7 +41,10 @@ export const clusterCommands = {
   down: {
     summary: 'Remove the clusters that "up" or "run --keep" left running.',
     arguments: { '[cluster]': 'remove only this cluster; "up" prints its name' },
-    options: { cluster: text('<cluster>', 'alternative to the [cluster] argument'), ...json },
+    options: {
+      cluster: text('<cluster>', 'remove only this cluster; same as the [cluster] argument'),
+      ...json,
+    },
     examples: ['down'],
   },
   inject: {
@@ -46,7 +53,7 @@ export const clusterCommands = {
     arguments: {
       '<fault>': 'the kind of fault, such as kill (see "list faults")',
       '[target]':
-        'where to inject it: a node such as broker-1, active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, TOPIC/PARTITION, or JSON (see "list targets")',
+        'where to inject the fault: a node such as broker-1, active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, TOPIC/PARTITION, or JSON (see "list targets")',
     },
     options: {
       with: list('<name=value>', 'set a parameter of the fault, such as latencyMs=200; can be repeated'),

@@ -38,13 +38,13 @@ export const experimentCommands = {
         ),
         faultFor: option(
           '<duration>',
-          'heal the fault after this time, such as 20s. Expectations that were written for the original duration are not checked. In a suite, experiments without a single fault duration are skipped',
+          'heal the fault after this time, such as 20s. Expectations that were written for the original duration are not checked. The experiment must have exactly one period with a fault; a suite skips all other experiments',
           atMostOneDay,
         ),
         ...runOptions,
         clusters: option(
           '<how>',
-          '"shared" reuses a cluster after experiments that leave it unchanged (default); "fresh" starts a new cluster for every run',
+          '"shared" (default) reuses the cluster for the next run if an experiment left the cluster unchanged; "fresh" starts a new cluster for every run',
           oneOf(['fresh', 'shared']),
         ),
         shard: text(
@@ -75,7 +75,7 @@ export const experimentCommands = {
         verbose: yes('show all details of each run'),
         json: yes('print the results as JSON'),
         explain: yes(
-          'if a client recovers later than the cluster, find the client setting that caused the delay, and confirm it with a second run',
+          'if a client recovers later than the cluster, find the client setting that caused the delay, and confirm the cause with a second run that uses a different value',
         ),
       },
     },
@@ -89,7 +89,7 @@ export const experimentCommands = {
   sweep: {
     summary: 'Compare several values of a setting, such as a timeout.',
     details:
-      'For each value, the experiments that you specify measure the outage after a failure. The experiments of --against count false failovers: elections that happen although no node has died. "recommend" then chooses a value from the results.',
+      'For each value, the experiments that you specify measure the outage after a failure. The experiments that you pass to --against count false failovers: elections that happen although no node has died. "recommend" then chooses a value from the results.',
     arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
     options: {
       'Sweep:': {
@@ -97,15 +97,15 @@ export const experimentCommands = {
         set: list('<role:key=a,b,…>', 'a setting and the values to compare; can be repeated'),
         against: list(
           '<experiment>',
-          'an experiment in which no node dies, such as leader-pauses, to count false failovers; can be repeated',
+          'also run this experiment to count false failovers (elections although no node died). Choose an experiment in which no node dies, such as leader-pauses. Can be repeated',
         ),
         measure: text(
           '<name>',
-          'the field of run.json that measures the outage (default: produce.longestMs, unless the study sets another)',
+          'the metric that measures the outage, as named in run.json (default: produce.longestMs, unless the study sets another metric)',
         ),
         points: option(
           '<n>',
-          'maximum number of value combinations to measure; if there are more, a random sample is measured (default: 32)',
+          'maximum number of combinations of --set values to measure; if there are more combinations, a random sample is measured (default: 32)',
           count,
         ),
       },
@@ -138,7 +138,7 @@ export const experimentCommands = {
   explore: {
     summary: "Search for combinations of faults that violate Kafka's guarantees.",
     details:
-      'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover from it, the schedule is reduced to as few faults as possible.',
+      'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover, kafka-chaos looks for the fewest faults that still cause the problem.',
     options: {
       'Search:': {
         for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
@@ -147,7 +147,7 @@ export const experimentCommands = {
           '<dir>',
           'folder for the findings; use the same folder again to resume an interrupted search',
         ),
-        dryRun: yes('print the first schedule without starting anything'),
+        dryRun: yes('print the first fault schedule without starting anything'),
       },
       'Cluster:': { ...oneMode, ...testCluster },
       'Your own cluster:': ownCluster,
@@ -165,7 +165,10 @@ export const experimentCommands = {
       'Search:': {
         good: text('<version>', 'the Kafka version or server.properties file that has the shorter outage'),
         bad: text('<version>', 'the Kafka version or server.properties file that has the longer outage'),
-        measure: text('<name>', 'the field of run.json that got worse (default: produce.longestMs)'),
+        measure: text(
+          '<name>',
+          'the metric that got worse, as named in run.json (default: produce.longestMs)',
+        ),
         seed: runOptions.seed,
         out: text(
           '<dir>',
@@ -243,37 +246,43 @@ export const experimentCommands = {
         ),
         rollbackAfter: text(
           '<phase>',
-          'also rehearse a rollback after this phase. Upgrade: controllers or brokers. Migration: controllers, migration-mode, copied, dual-write or kraft-brokers',
+          'also rehearse a rollback after this phase. For an upgrade, specify "controllers" or "brokers". For a migration, specify "controllers", "migration-mode", "copied", "dual-write" or "kraft-brokers"',
         ),
         faultIn: list(
           '<phase=fault:target>',
-          'inject a fault during a phase. For example, brokers=kill:active-controller kills the active controller for 10 s while the brokers are upgraded; append :20s for another duration. Can be repeated',
+          'inject a fault during a phase. For example, brokers=kill:active-controller kills the active controller for 10 s while the brokers are upgraded; to change the duration, append it, as in brokers=kill:active-controller:20s. Can be repeated',
         ),
         maxOutage: option(
           '<duration>',
-          'No-go if writes are unavailable for longer than this (default: 10s)',
+          'report No-go if writes are unavailable for longer than this time (default: 10s)',
           duration,
         ),
         maxReadOutage: option(
           '<duration>',
-          'No-go if reads are unavailable for longer than this (default: same as --max-outage)',
+          'report No-go if reads are unavailable for longer than this time (default: same as --max-outage)',
           duration,
         ),
         maxGroupWait: option(
           '<duration>',
-          'No-go if a consumer group receives nothing for longer than this while records are waiting (default: no limit)',
+          'report No-go if a consumer group receives nothing for longer than this time while records are waiting (default: no limit)',
           duration,
         ),
         brokerConfig: text(
           '<file>',
-          "your brokers' server.properties; the test cluster uses its settings, and they are checked against the new version",
+          "your brokers' server.properties; the test cluster uses these settings, and kafka-chaos checks them against the new Kafka version",
         ),
         topics: text(
           '<file>',
-          'the output of kafka-topics.sh --describe; these topics are created in the test cluster',
+          'file with the output of kafka-topics.sh --describe; the topics in the file are created in the test cluster',
         ),
-        before: text('<dir>', 'results of "run" on the old version, to compare with --after in the report'),
-        after: text('<dir>', 'results of the same experiments on the new version; requires --before'),
+        before: text(
+          '<dir>',
+          'folder with results of the "run" command on the old Kafka version; the report compares them with the results in --after',
+        ),
+        after: text(
+          '<dir>',
+          'folder with results of the same experiments on the new Kafka version; requires --before',
+        ),
       },
       'Migration:': {
         kafka: option(
@@ -285,7 +294,7 @@ export const experimentCommands = {
         then: option('<version>', 'after the migration, also upgrade to this Kafka version', versions),
         skipBroker: text(
           '<broker>',
-          'do not restart this broker, such as broker-3, in migration mode; shows that the migration waits for it',
+          'leave out this broker, such as broker-3, when the brokers are restarted in migration mode. This shows that the migration waits until every broker has been restarted',
         ),
       },
       'Cluster:': { ...sizeOptions, ...zones, ...settings, ...security },
@@ -293,7 +302,7 @@ export const experimentCommands = {
       [pipelineHeading]: {
         app: text(
           '<command>',
-          'command that starts your pipeline; it gets the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS',
+          'command that starts your pipeline; the command receives the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS',
         ),
         ...pipeline,
       },

@@ -47,16 +47,20 @@ export const resultCommands = {
   trend: {
     summary: 'Show how results have changed from one nightly run to the next.',
     arguments: {
-      '[experiment]': 'show every night of this experiment (default: one summary line per experiment)',
+      '[experiment]':
+        'show the result of this experiment for every night (default: one summary line per experiment)',
       '[results]': 'folder that contains one results folder per night (default: results)',
     },
     options: {
-      results: text('<dir>', 'alternative to the [results] argument'),
+      results: text(
+        '<dir>',
+        'folder that contains one results folder per night; same as the [results] argument',
+      ),
       db: text(
         '<file>',
         'database that keeps the measurements, even after you delete old results (default: trend.duckdb in the results folder)',
       ),
-      measure: text('<name>', 'the field of run.json to show (default: produce.longestMs)'),
+      measure: text('<name>', 'the metric to show, as named in run.json (default: produce.longestMs)'),
       mode: option('<modes>', 'show only these modes, such as zk,kraft', listOfModes),
       kafka: option('<version>', 'show only this Kafka version', versions),
       svg: text('<file>', 'also write a chart of the experiment to this SVG file'),
@@ -77,7 +81,7 @@ export const resultCommands = {
     options: {
       longestPause: option(
         '<duration>',
-        'the longest pause of your brokers, for example for garbage collection, such as 5s or 800ms',
+        'the longest time for which one of your brokers pauses (for example during garbage collection), such as 5s or 800ms',
         duration,
       ),
       gcLog: list(
@@ -91,7 +95,7 @@ export const resultCommands = {
       ),
       maxFalseFailovers: option(
         '<n>',
-        'the acceptable number of false failovers (elections although no node died) when each --against experiment of the sweep runs once',
+        'how many false failovers (elections although no node died) you accept. The limit applies to the total from one run of each experiment that was passed to "sweep --against"',
         decimal,
       ),
       out: text('<file>', 'also write the recommendation to this Markdown file'),
@@ -116,13 +120,13 @@ export const resultCommands = {
       ),
       file: text('<file>', 'write the table as Markdown to this file'),
       run: yes(
-        'first run the experiments of claims that do not have enough runs for a verdict; requires Docker',
+        'if a claim does not have enough runs for a verdict, run its experiments first; requires Docker',
       ),
       'With --run:': {
         mode: option('<modes>', 'modes for the new runs (default: zk,kraft)', listOfModes),
         kafka: option('<version>', 'Kafka version for the new runs', versions),
         out: text('<dir>', 'new folder for the results of the new runs'),
-        dryRun: yes('list the missing runs without starting anything'),
+        dryRun: yes('list the runs that --run would add, without starting anything'),
       },
     },
     examples: ['claims', 'claims --run --dry-run', 'claims --run --mode kraft --out for-claims'],
@@ -137,7 +141,7 @@ export const resultCommands = {
     summary: 'List experiments, suites, faults, targets and more.',
     arguments: {
       '[name]':
-        'what to list: experiments, suites, studies, steps, faults, targets, modes, clients, pipelines or claims; or the name of one entry, to show its details (default: the most common experiments; in a pipe, all experiments)',
+        'what to list: experiments, suites, studies, steps, faults, targets, modes, clients, pipelines or claims; or the name of one entry, to show its details (default: the most common experiments; all experiments if the output is piped)',
     },
     options: {
       cluster: text(

@@ -6,9 +6,9 @@ import type { CommandDefinition } from './definition.ts';
 
 export const watchCommands = {
   watch: {
-    summary: 'Measure how a change that you make to any cluster affects clients.',
+    summary: 'Measure how your own change to an existing cluster affects clients.',
     details:
-      'It injects no faults and does not need Docker. It writes and reads test records in its own topic until your command exits, the time of --for has passed, or you press Ctrl-C. If your command fails, watch exits with the same status.',
+      'It injects no faults and does not need Docker. It writes and reads test records in its own topic. It stops when your command exits, when the --for time limit is reached, or when you press Ctrl-C. If your command fails, watch exits with the same status.',
     arguments: {
       '<address>': 'address of any broker, such as localhost:9092',
       '[command...]': 'the command that makes the change, such as your upgrade script; put "--" before it',
@@ -22,15 +22,15 @@ export const watchCommands = {
         ),
         maxOutage: option(
           '<duration>',
-          'No-go if writes or reads are unavailable for longer than this (default: 10s with a command, otherwise no limit)',
+          'report No-go if writes or reads are unavailable for longer than this time (default: 10s if you specify a command, otherwise no limit)',
           duration,
         ),
         allow: list(
           '<name>',
-          "accept an expected difference instead of reporting No-go. Specify a topic or consumer group that may stop or change, a setting that may change, or a pattern such as 'ci-*'. Special values: overlapping-restarts (a broker may stop before the previous one is in sync), latency (writes may stay slower), versions (brokers may end up on different versions), lost-records (allowed topics may be truncated). Can be repeated",
+          "do not report No-go for an expected effect of your change. Specify a topic or consumer group that may stop or change, a setting that may change, or a pattern such as 'ci-*'. Special values: overlapping-restarts (a broker may stop before the previously restarted broker is back in sync), latency (writes may remain slower after the change), versions (brokers may end up on different versions), lost-records (topics that you passed to --allow may lose records). Can be repeated",
         ),
         requireChange: yes(
-          'exit with status 2 if no restart, leader change or other difference was seen; use it in CI to catch a script that did nothing',
+          'exit with status 2 if kafka-chaos saw no restart, no leader change and no other change in the cluster; use this option in CI to catch a script that did nothing',
         ),
         recoverWithin: option(
           '<duration>',
@@ -51,7 +51,7 @@ export const watchCommands = {
         app: application.app,
         appHealth: text(
           '<url>',
-          'health check URL of your application, polled to measure its outages; without --app, the application must already be running',
+          'health check URL of your application; kafka-chaos polls it to measure outages of the application. Without --app, the application must already be running',
         ),
       },
       'Your pipeline (it receives test records):': ownPipeline,

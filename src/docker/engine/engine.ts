@@ -40,7 +40,7 @@ export async function reachEngine(): Promise<EngineConnection | undefined> {
   for (const address of findEngineAddresses()) {
     if (address.uri.startsWith('ssh:')) {
       throw new EnvironmentError(
-        `${address.how} points to ${address.uri}, but kafka-chaos cannot use Docker over ssh, because its clients must reach the published ports`,
+        `${address.how} points to ${address.uri}, but kafka-chaos cannot use Docker over ssh, because the clients of kafka-chaos must reach the ports that Docker publishes`,
       );
     }
     try {
@@ -67,12 +67,12 @@ export function adviseInstall(machine = thisMachine()): string {
   if (machine.platform !== 'linux') return 'install Docker Desktop and start it';
   if (findProgram('dockerd') !== undefined) {
     return machine.isRoot
-      ? 'Docker is installed but not running; the command "setup" or "run" starts it'
+      ? 'Docker is installed but not running; "kafka-chaos setup" or "kafka-chaos run" will start it'
       : 'Docker is installed but not running; start it (systemctl start docker), or run kafka-chaos as root';
   }
   const reason = findInstallObstacle(machine);
   return reason === undefined
-    ? 'the command "setup" or "run" installs and starts Docker'
+    ? '"kafka-chaos setup" or "kafka-chaos run" will install and start Docker'
     : `install Docker Engine and start it (${reason})`;
 }
 

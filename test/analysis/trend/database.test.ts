@@ -70,7 +70,7 @@ describe('with two programs at once', () => {
     const error = await refusal();
     expect(error).toBeInstanceOf(EnvironmentError);
     expect(error.message).toBe(
-      `${file} is in use by another program (process ${other.pid}): wait for it to finish, or stop it`,
+      `${file} is in use by another program (process ${other.pid}): wait for that program to finish, or stop it`,
     );
   });
 });

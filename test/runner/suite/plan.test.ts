@@ -97,11 +97,15 @@ describe('a plan', () => {
   });
 
   test.each([
-    ['SSL', 'lost-answer', 'its requests are encrypted with TLS, so the proxy cannot read them'],
+    [
+      'SSL',
+      'lost-answer',
+      'requests are encrypted with TLS, so the proxy that injects request faults cannot read them',
+    ],
     [
       'SASL_SSL:PLAIN',
       'app-dies-before-commit',
-      'its requests are encrypted with TLS, so the proxy cannot read them',
+      'requests are encrypted with TLS, so the proxy that injects request faults cannot read them',
     ],
   ])(
     'with %s, refuses %s before a cluster boots, or leaves it out of a suite',

@@ -131,7 +131,7 @@ export const controllers: readonly Claim[] = [
   {
     id: 'controller-memory',
     // 20 and 5 KB for each partition.
-    says: 'For 100,000 partitions, the controller needs 2 GB of memory with ZooKeeper and 500 MB with KRaft (tested with 3,000 partitions, which would need 60 and 15 MB).',
+    says: 'For 100,000 partitions, the controller needs 2 GB of memory with ZooKeeper and 500 MB with KRaft (tested with 3,000 partitions; at that size, the claim means 60 MB and 15 MB).',
     evidence: [
       { ...inMode('controller-memory', 'zk'), measure: 'heap.grownBytes', atLeast: 60_000_000 },
       { ...inMode('controller-memory', 'kraft'), measure: 'heap.grownBytes', atMost: 15_000_000 },

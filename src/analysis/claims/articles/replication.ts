@@ -20,7 +20,7 @@ export const replication: readonly Claim[] = [
   },
   {
     id: 'unclean-trades-loss',
-    says: 'With unclean.leader.election.enable=true, a partition recovers but loses records. With false, it stays offline and loses no records.',
+    says: 'With unclean.leader.election.enable=true, a partition recovers but loses records. With false, the partition stays offline and loses no records.',
     evidence: [
       { experiment: 'unclean-on', measure: 'safety.lost', atLeast: 1 },
       { experiment: 'unclean-off', measure: 'safety.lost', atMost: 0 },

@@ -76,7 +76,7 @@ export const zookeeper: readonly Claim[] = [
   },
   {
     id: 'jitter-flaps-6s',
-    says: 'Network delays of 120 ms with peaks of 500 ms cause repeated controller changes with a session timeout of 6 s, but not with 12 s.',
+    says: 'Network delays of 120 ms, with peaks of 500 ms, cause repeated controller changes if the session timeout is 6 s, but not if it is 12 s.',
     // 12 s need no test unless there are changes with 6 s.
     evidence: [
       {
