@@ -59,7 +59,7 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
     seed,
     say,
     signal,
-    howToResume: `to resume after an interruption, run the same command with --out ${shortenPath(path)}`,
+    howToResume: `after an interruption, run the same command with --out ${shortenPath(path)}`,
     /** A driver that boots a cluster for each run. */
     boot: (cluster: WantedCluster): Promise<DockerDriver> => prepareEnvironment(cluster, say, signal),
     /** Lets runs that leave no traces use the same clusters. */

@@ -87,7 +87,7 @@ describe('restartOneByOne', () => {
   test('stops if a node does not serve', async () => {
     const { restart, operations, scene } = createContext('kraft', 'controller-1');
     scene.node('broker-1').diskFilled = true;
-    await expect(restart('broker')).rejects.toThrow('broker-1 stopped');
+    await expect(restart('broker')).rejects.toThrow('broker-1 exited before it was ready');
     expect(operations).toEqual(['broker-1 → 4.3.1']);
   });
 

@@ -3,7 +3,7 @@ import { registerHooks } from 'node:module';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-const program = new URL(`../index${extname(import.meta.filename)}`, import.meta.url).href;
+const program = new URL(`../../index${extname(import.meta.filename)}`, import.meta.url).href;
 
 /**
  * In the file, `kafka-chaos` is this program, even if it is installed elsewhere. TypeScript is an ES module, even where `npm init` wrote
