@@ -102,6 +102,11 @@ it('divides the outage of the application between Kafka and the client', () =>
     expect([spentIn[0], spentIn.at(-1)]).toEqual(['Kafka', 'client']);
   }));
 
+it('says next to the outage of an application that it has no limit', () =>
+  open('app', {}, async (page) => {
+    expect(await textOf(page, '.answers')).toContain('No limit is set');
+  }));
+
 it('has the verdict in the title and in the overview', () =>
   open('no-go', {}, async (page) => {
     expect(await page.title()).toMatch(/^No-go: /);

@@ -24,6 +24,13 @@ const linesFrom = ({ trace }: Stage, first: string) => trace.slice(trace.indexOf
 const listTroubles = ({ events }: Stage) => events.filter((event) => event.kind === 'trouble');
 
 describe('a run', () => {
+  test('gives faults control over the connections of the consumer', async () => {
+    const stage = stageRun({ method: [{ do: 'inject', fault: 'cut-consumer' }] });
+    await stage.run();
+    expect(listTroubles(stage)).toEqual([]);
+    expect(stage.trace).toContain('fault-healed');
+  });
+
   test('takes its steps in order', async () => {
     const stage = stageEverybody();
     await stage.run();

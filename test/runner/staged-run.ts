@@ -63,6 +63,16 @@ vi.mock('../../src/workloads/observers/index.ts');
 vi.mock('../../src/workloads/pipeline/pipeline.ts');
 vi.mock('../../src/workloads/transactions.ts');
 
+function createGate(): RunningConsumer['gate'] {
+  let connections = 1;
+  return {
+    close: async () => connections--,
+    open: async () => void connections++,
+    connections: () => connections,
+    refused: () => 1,
+  } as RunningConsumer['gate'];
+}
+
 /** Every participant that an experiment can ask for. */
 export const everybody = {
   applications: [{ client: 'platformatic' }],
@@ -301,7 +311,7 @@ function replaceWorkloads(
   }));
   vi.mocked(startConsumer).mockImplementation(async (clock) => ({
     ...(await startGroup('consumer', clock)),
-    gate: {} as RunningConsumer['gate'],
+    gate: createGate(),
   }));
   vi.mocked(startWriter).mockImplementation((clock, { library, record }) =>
     startBusy(`${library.name}-0`, 'produce', clock, record),

@@ -9,7 +9,11 @@ export const noAppLimit = 'no limit is set, so an outage of the application cann
 export const appLimitAdvice = 'set one with --max-outage';
 
 /** Whether the application had an outage that nothing judged. */
-export function hasUnjudgedAppOutage({ app, change, expectations }: Run): boolean {
+export function hasUnjudgedAppOutage({
+  app,
+  change,
+  expectations,
+}: Pick<Run, 'app' | 'change' | 'expectations'>): boolean {
   if (!app?.longestMs) return false;
   if (change !== null) return change.maxOutageMs === null;
   return !expectations.some(({ measure, bound }) => measure?.startsWith('app.') && /[≤=]/.test(bound));

@@ -1,6 +1,7 @@
 /** What happened to the user's own application and pipeline, in one line each. Every page shows this before the probe. */
 import { isOngoing } from '../../../results/outages.ts';
 import { formatCount, formatDuration, pluralize } from '../../../text/words.ts';
+import { hasUnjudgedAppOutage } from '../../run/application.ts';
 import type { PageRun } from '../page-data.ts';
 import { type Child, h } from './dom.ts';
 
@@ -12,19 +13,19 @@ interface Answer {
   isHarmed: boolean;
 }
 
-type Own = Pick<PageRun, 'app' | 'pipeline' | 'faults'>;
-
-export function listAnswers({ app, pipeline, faults }: Own): Answer[] {
+export function listAnswers(run: PageRun): Answer[] {
+  const { app, pipeline } = run;
   return [
     ...(pipeline === null ? [] : [{ subject: 'Pipeline', ...answerPipeline(pipeline) }]),
-    ...(app === null ? [] : [{ subject: 'Your application', ...answerApp(app, faults[0]?.injectedAtMs) }]),
+    ...(app === null ? [] : [{ subject: 'Your application', ...answerApp(app, run) }]),
   ];
 }
 
 /** An outage starts at the last success, which is a little before the fault that caused it. */
 const leadMs = 2_000;
 
-function answerApp(app: NonNullable<Own['app']>, faultAtMs = 0): Omit<Answer, 'subject'> {
+function answerApp(app: NonNullable<PageRun['app']>, run: PageRun): Omit<Answer, 'subject'> {
+  const faultAtMs = run.faults[0]?.injectedAtMs ?? 0;
   const { longestMs, unavailableMs, partitions } = app;
   if (longestMs === null) return { text: 'not measured', isHarmed: false };
   if (longestMs === 0) return { text: 'no outage', isHarmed: false };
@@ -35,6 +36,8 @@ function answerApp(app: NonNullable<Own['app']>, faultAtMs = 0): Omit<Answer, 's
     length > 1 && `The longest of ${length} outages lasted ${formatDuration(longestMs)}.`,
     outages.some(({ fromMs }) => fromMs < faultAtMs - leadMs) && 'It already had an outage before the fault.',
     isOngoing(app) && 'It had not recovered when the run ended.',
+    hasUnjudgedAppOutage(run) &&
+      'No limit is set, so this outage cannot fail the run. Set one with --max-outage.',
   ];
   return {
     text: `unavailable for ${total}${length > 1 ? ' in total' : ''}`,
@@ -43,7 +46,7 @@ function answerApp(app: NonNullable<Own['app']>, faultAtMs = 0): Omit<Answer, 's
   };
 }
 
-function answerPipeline(pipeline: NonNullable<Own['pipeline']>): Omit<Answer, 'subject'> {
+function answerPipeline(pipeline: NonNullable<PageRun['pipeline']>): Omit<Answer, 'subject'> {
   const { inputs, state, lost, late, malformed, duplicated, reordered, aborted, problems } = pipeline;
   if (inputs === 0) return { text: 'not checked, because no input was written', isHarmed: false };
   const counts: [count: number | null, finding: string][] = [
@@ -83,7 +86,7 @@ function answerPipeline(pipeline: NonNullable<Own['pipeline']>): Omit<Answer, 's
 }
 
 /** In large type. */
-export function answerList(run: Own | undefined): Child {
+export function answerList(run: PageRun | undefined): Child {
   const items = (run === undefined ? [] : listAnswers(run)).map(({ subject, text, note, isHarmed }) =>
     h(
       'div',

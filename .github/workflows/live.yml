@@ -1,0 +1,22 @@
+# Runs the live tests that are too slow for every commit. Each suite has a machine of its own, because a cluster needs two CPU cores.
+name: live tests
+on:
+  schedule:
+    - cron: "43 0 * * *"
+  workflow_dispatch:
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [live, faults, upgrades, attached, in-use, mutants, versions]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 24 }
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: 17 }
+      - run: npm run test:${{ matrix.suite }}
