@@ -82,7 +82,7 @@ describe('sizes and settings', () => {
     // Each value is valid. Only together with the lag that a broker accepts, Kafka refuses it.
     const settings = parseSettings(['broker:replica.fetch.wait.max.ms=40000']);
     await expect(boot(image, 'kraft-combined', { settings })).rejects.toThrow(
-      /node-\d stopped.*replica\.fetch\.wait\.max\.ms/s,
+      /node-\d exited before it was ready.*replica\.fetch\.wait\.max\.ms/s,
     );
   });
 });

@@ -46,9 +46,10 @@ test.each([
   },
   {
     mutant: 'features upgraded too early',
-    file: 'src/runner/rehearsal/upgrade-experiment.ts',
-    text: '...upgrade.map(',
-    instead: "{ do: 'finalize' }, ...upgrade.map(",
+    // Not in the plan, because the verdict compares the executed steps with that plan.
+    file: 'src/runner/rehearsal/rehearsal-method.ts',
+    text: '...final.flatMap(',
+    instead: "{ do: 'finalize' }, ...final.flatMap(",
     mode: 'kraft',
     reason: /features/,
   },
