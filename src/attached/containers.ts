@@ -72,7 +72,7 @@ export function containersOf(
     const mode = HostConfig.NetworkMode ?? '';
     if (mode !== 'host' && !mode.startsWith('container:')) return find(node).container!;
     throw new EnvironmentError(
-      `${node.name} has no network of its own, because its container uses network_mode: ${mode}`,
+      `${node.name} shares its network with the host or with another container (network_mode: ${mode}), so kafka-chaos cannot change the network of this node alone`,
     );
   };
   /** By node. Nodes may share several networks, and any of them can have the connection. */

@@ -26,7 +26,9 @@ export async function requireExpected(admin: Admin, file: ClusterFile): Promise<
     });
   });
   if (id !== file.id) {
-    throw new UsageError(`the brokers belong to cluster ${id}, not to ${file.id}; run "attach" again`);
+    throw new UsageError(
+      `the brokers belong to cluster ${id}, but the cluster file describes cluster ${file.id}; run "attach" again`,
+    );
   }
   const { brokers } = await admin.topicState('');
   const stranger = brokers.find((each) => !file.nodes.some((node) => node.id === each.id));

@@ -19,7 +19,7 @@ export function createPings(
   const needContainers = ({ name }: { name: string }) => {
     if (containers !== undefined && find({ name }).container !== undefined) return containers;
     throw new EnvironmentError(
-      `${name} cannot be pinged: cluster.yaml has no address and no container for it`,
+      `${name} cannot be checked for a response: cluster.yaml has no address and no container for this node`,
     );
   };
   return {
@@ -33,7 +33,7 @@ export function createPings(
       const port = ports[service];
       if (port === undefined) {
         throw new EnvironmentError(
-          `${node.name} cannot be pinged: add its "${service}" port to cluster.yaml`,
+          `${node.name} cannot be checked for a response: add its "${service}" port to cluster.yaml`,
         );
       }
       // A dead container has no address, and no network to ping from.

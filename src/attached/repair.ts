@@ -44,7 +44,7 @@ function setAside(path: string, say: Say): void {
   const aside = `${path}.damaged`;
   renameSync(path, aside);
   say(
-    `${aside} cannot be read. This file lists the faults that an interrupted run left in one of your clusters, so kafka-chaos cannot heal those faults. Check that all nodes of that cluster are running`,
+    `${aside} lists the faults that an interrupted run left in one of your clusters. The file cannot be read, so kafka-chaos cannot heal those faults. Check that all nodes of that cluster are running`,
   );
 }
 
@@ -89,7 +89,9 @@ async function repair(
     }
     await forceRestart(cluster as ClusterWith<'processes'>, nodeOf(each));
     if (!(await waitUntil(isRegistered, { atMostMs: servesWithinMs }))) {
-      throw new EnvironmentError(`${each.node} did not register again after its restart`);
+      throw new EnvironmentError(
+        `${each.node} did not rejoin the cluster after kafka-chaos restarted it to heal a fault left by an interrupted run`,
+      );
     }
     healed(each.node);
   }

@@ -182,7 +182,9 @@ async function readInGroup(path: string, options: ReadOptions): Promise<Reading>
   });
   void program.ended.then((reason) => {
     options.log(`the program exited (${reason})`);
-    reading.reject(new EnvironmentError(`${path} consume exited (${reason}) before it delivered a record`));
+    reading.reject(
+      new EnvironmentError(`the command "${path} consume" exited (${reason}) before it delivered a record`),
+    );
   });
   try {
     await unlessAborted(reading.promise, signal);

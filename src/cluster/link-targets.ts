@@ -19,7 +19,7 @@ import { clients, clientsIn, isClients, type Link, type Node, services, type Top
 /** `others` are the nodes that are not at the other end. `everyone` also includes the clients. */
 const endNames = [clients, 'others', 'everyone'] as const;
 const end = z.union([z.enum(endNames), nodeTarget], {
-  error: `is not a valid end of a link; "${programName} list targets" shows all targets`,
+  error: `is not a valid source or destination of a network link; "${programName} list targets" shows all targets`,
 });
 const service = z.enum(services).optional();
 
@@ -28,7 +28,7 @@ export const linkTargetForms = [
   {
     form: '{ from: END, to: END }',
     summary:
-      "links in one direction; END is a node target, 'clients', 'others' (all other nodes) or 'everyone' (all other nodes and the clients)",
+      "the network links from the first END to the second, in that direction only; END is a node target, 'clients', 'others' (all other nodes) or 'everyone' (all other nodes and the clients)",
     schema: z.strictObject({ from: end, to: end, service }),
   },
   {
@@ -61,7 +61,7 @@ export const linkTargetForms = [
   },
   {
     form: "{ link: 'SOURCE->DESTINATION' }",
-    summary: `the link with this name. In all other link targets, \`service\` selects only the links of one service: ${services.join(', ')}`,
+    summary: `the link with this name. Every other link target accepts the field \`service\`, which limits it to one kind of traffic: ${services.join(', ')}`,
     schema: z.strictObject({ link: z.string() }),
   },
 ] as const;

@@ -22,5 +22,7 @@ export async function measureLiveHeap(
     if (bytes !== undefined) return Number(bytes);
   }
   signal.throwIfAborted();
-  throw new EnvironmentError(`${node.name} did not print its heap histogram within ${timeoutMs / 1000} s`);
+  throw new EnvironmentError(
+    `${node.name} did not report its heap usage (a JVM class histogram) within ${timeoutMs / 1000} s`,
+  );
 }

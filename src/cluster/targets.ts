@@ -18,7 +18,7 @@ const role = z.enum(targetRoles);
 export const nodeTargetForms = [
   {
     form: '{ leaderOf: PARTITION }',
-    summary: 'the leader of a partition of the topic under test',
+    summary: 'the leader of this partition of the test topic',
     schema: z.strictObject({ leaderOf: partition }),
   },
   {
@@ -194,7 +194,7 @@ export function validateNodeTarget(
   const count = countTargets(target, topology);
   if (count === 0 || count > length) return `${refusal}: the cluster has only ${length} of these nodes`;
   if ((target === 'standby-controller' || target === 'zookeeper-follower') && length < 2) {
-    return `${refusal}: the cluster has only one node with that role`;
+    return `${refusal}: the cluster has only one node with that role, so there is no standby or follower`;
   }
   return undefined;
 }

@@ -152,7 +152,7 @@ function describeFound(
   const doubtful = unclear.map((index) => points[index]!.name).join(', ');
   return [
     `${points[firstBad]!.name} made ${experiment} worse.`,
-    `${measure}: ${before} before this change, ${after} after it (medians; ${pluralize(steps.length, 'step')} measured between --good and --bad).`,
+    `${measure}: ${before} before this change, ${after} after it (medians). The search between --good and --bad took ${pluralize(steps.length, 'step')}.`,
     ...(doubtful === '' ? [] : [`Still uncertain after ${mostRuns} runs: ${doubtful}.`]),
   ].join('\n');
 }

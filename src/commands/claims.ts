@@ -39,8 +39,11 @@ export const claims: Command<'claims'> = async (
     allClaims.map((claim) => decideClaim(claim, known)),
     kafkaVersion,
   );
-  for (const study of studies) say(`some claims need a sweep: run "${programName} sweep --study ${study}"`);
-  if (experiments.length === 0) say(`no runs are missing: every claim already has ${minRuns} runs`);
+  for (const study of studies)
+    say(
+      `some claims can be checked only with the results of a sweep: run "${programName} sweep --study ${study}"`,
+    );
+  if (experiments.length === 0) say(`there is nothing to run: every claim already has ${minRuns} runs`);
   // The runs complete those of this version, even if only runs in KRaft mode are missing.
   const request = { ...flags, kafka: kafkaVersion, experiment: experiments, repeat: minRuns };
   const { status, results } =

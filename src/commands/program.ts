@@ -122,7 +122,9 @@ export function createProgram(
         const args = command.registeredArguments.map((argument, i) => [argument.name(), given[i]]);
         const [twice] = args.find(([key, value]) => value !== undefined && key in command.opts()) ?? [];
         if (twice !== undefined)
-          throw new UsageError(`--${twice} and the argument specify the same thing; remove one of them`);
+          throw new UsageError(
+            `--${twice} and the positional argument specify the same thing; remove one of them`,
+          );
         return act(name as CommandName, { ...Object.fromEntries(args), ...command.opts() }, getTyped());
       });
     }
@@ -143,7 +145,7 @@ function rejectOptionsOfNpm(command: Command): void {
   });
   if (taken === undefined) return;
   throw new UsageError(
-    `npm took ${taken.long} as one of its own options; put "--" before the command: ${programName} ${command.name()} …`,
+    `npm treated ${taken.long} as its own option and did not pass it to kafka-chaos; put "--" before the command: ${programName} ${command.name()} …`,
   );
 }
 

@@ -81,7 +81,7 @@ export const recommend: Command<'recommend'> = async (flags) => {
 function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): number | undefined {
   if (gcLog === undefined) return longestPause;
   const { ms, file, pauses, files } = readLongestPause(gcLog);
-  const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}: ${file}. If your machines or your network can freeze for longer than that, specify the longer time with --longest-pause.`;
+  const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}, and is in ${file}. If your machines or your network can freeze for longer than that, specify the longer time with --longest-pause.`;
   process.stdout.write(`${wrapText(text, 80).join('\n')}\n\n`);
   return Math.max(ms, longestPause ?? 0);
 }

@@ -199,7 +199,10 @@ async function planRuns(
   const runs = shard === undefined ? whole : selectShard(whole, shard);
   if (whole.length === 0)
     throw new UsageError(`none of these experiments can run in mode ${modes.join(', ')}`);
-  if (runs.length === 0) throw new UsageError(`this shard is empty: ${what} has only ${whole.length} runs`);
+  if (runs.length === 0)
+    throw new UsageError(
+      `this shard is empty: there are more shards than runs (${whole.length} for ${what})`,
+    );
   if (request.keep && runs.length > 1) {
     say(
       `there are ${runs.length} runs, and --keep keeps only the cluster of the last run; use --mode to select a single run`,

@@ -24,7 +24,9 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   const { experiment, results } = readArguments(request);
   const measure = readMeasure(request.measure ?? 'produce.longestMs');
   if (svg !== undefined && experiment === undefined) {
-    throw new UsageError('--svg draws a chart of one experiment; add its name, such as "trend kill-leader"');
+    throw new UsageError(
+      '--svg draws a chart of one experiment; add the name of the experiment, such as "trend kill-leader"',
+    );
   }
   const folder = resolve(results);
   const suites = findSuites(folder);
@@ -46,7 +48,7 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
     mode.includes(run.mode) &&
     run.kafkaVersion === (kafka ?? run.kafkaVersion);
   const wanted = (name === undefined ? points : pointsOf(name, points)).filter(isWanted);
-  if (wanted.length === 0) throw new UsageError('there are no runs with this version and mode');
+  if (wanted.length === 0) throw new UsageError('no runs match the selected Kafka version and mode');
   if (wanted.every(({ value }) => value === null)) {
     throw new UsageError(`none of these runs has a value for ${measure}`);
   }

@@ -138,7 +138,7 @@ export function controlCpus(containerOf: FindContainer): Cpus {
       const { HostConfig } = await containerOf(node).inspect();
       if (HostConfig.NanoCpus) {
         throw new EnvironmentError(
-          `${node.name} was started with its own CPU limit, and kafka-chaos does not change that limit`,
+          `${node.name} runs in a container that already has a CPU limit (--cpus), so kafka-chaos cannot set another limit`,
         );
       }
       return HostConfig.CpuQuota ? HostConfig.CpuQuota / (HostConfig.CpuPeriod || cpuPeriod) : -1;

@@ -21,7 +21,7 @@ export async function controlDisk(
 ): Promise<DiskSpace> {
   if (disk === undefined) {
     throw new EnvironmentError(
-      `${node.name} uses the host's disk, because this cluster was started without size-limited disks`,
+      `${node.name} has no disk of its own that kafka-chaos can fill or clear: it uses the host's disk, because this cluster was started without size-limited disks`,
     );
   }
   return (await runHostProgram(container, [command, dataDirectory])) as DiskSpace;

@@ -23,7 +23,7 @@ export async function runHostProgram(
   const { exitCode, stdout, stderr } = await executeIn(container, [hostProgram, ...command]);
   if (exitCode === 0) return JSON.parse(stdout);
   throw new EnvironmentError(
-    `the command "${command[0]}" failed on a node's host with exit code ${exitCode}: ${stderr.trim()}`,
+    `the command "${command[0]}" failed in the helper container of a node with exit code ${exitCode}: ${stderr.trim()}`,
   );
 }
 

@@ -121,7 +121,9 @@ export function createProcesses(
       },
       async exchange(node, change) {
         if (hosts.get(node.name)!.disk === undefined) {
-          throw new EnvironmentError(`${node.name} has no disk of its own, so its data cannot be kept`);
+          throw new EnvironmentError(
+            `${node.name} has no separate data volume, so replacing its container would delete its data`,
+          );
         }
         changes.set(node.name, { ...changes.get(node.name), ...change });
         await stop(node);

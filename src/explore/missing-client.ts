@@ -98,7 +98,7 @@ function measureAbsence({ healed, harness }: Run, { partitions }: Run['produce']
 function explainDisturbance(run: Run, { ok }: Run['produce']): string | undefined {
   const { faults, harness, produce, consume } = run;
   if (faults.length === 0) return 'no fault was injected';
-  if (ok === 0) return 'the client did not work before the faults either';
+  if (ok === 0) return 'the client had no successful operation, even before the faults';
   if (isOverloaded(run) || harness.noiseBeforeFault.length > 0) return 'the test machine was too busy';
   if (isOngoing(produce) || (consume !== null && isOngoing(consume))) return 'the probe was also unavailable';
   return undefined;

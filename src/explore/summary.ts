@@ -20,7 +20,7 @@ export function summarizeSearch(search: Search, choices: readonly CheckedUse[]):
     [
       `${pluralize(runs.length, 'schedule')} in ${formatLongDuration(spentMs)} on Kafka ${kafkaVersion}, seed ${seed}` +
         `${unknown === 0 ? '' : `; ${unknown} had no result because the run was disturbed`}.`,
-      `Coverage (two faults that overlap or follow each other): ${percent(seen.targets)} possible pairs of targets, and ${percent(seen.faults)} possible pairs of faults, counting each target separately.`,
+      `Coverage: the search tested ${percent(seen.targets)} possible pairs of targets, and ${percent(seen.faults)} possible pairs of faults. A pair is tested if its two faults overlap or follow each other. The same fault on another target counts as a different fault.`,
       `Distinct cluster states in which a fault was injected: ${formatCount(seen.situations)}.`,
     ].join('\n'),
   ].join('\n\n');

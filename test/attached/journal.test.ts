@@ -59,7 +59,7 @@ test.each(['', '{"owner":"{}","cluster":', '{}', 'null'])(
     writeFileSync(path, content);
     const said: string[] = [];
     expect(await repairInterrupted((line) => said.push(line))).toBe(0);
-    expect(said).toEqual([expect.stringContaining(`${path}.damaged cannot be read`)]);
+    expect(said).toEqual([expect.stringContaining(`${path}.damaged lists the faults`)]);
     expect(findInterrupted()).toEqual([]);
     rmSync(`${path}.damaged`);
   },

@@ -45,6 +45,6 @@ test('fails if the process does not print the total in time', async () => {
   setTimeout(() => late.abort(), 20);
   const { cluster } = clusterThatPrints(...histogram.slice(0, -1), '[2026-11-24] INFO Total 3 4 records');
   await expect(measureLiveHeap(cluster, node, never)).rejects.toThrow(
-    'controller-1 did not print its heap histogram within 30 s',
+    'controller-1 did not report its heap usage (a JVM class histogram) within 30 s',
   );
 });

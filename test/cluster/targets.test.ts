@@ -123,12 +123,12 @@ describe('validateNodeTarget rejects', () => {
     ],
     [
       ...(['standby-controller', 'kraft'] as const),
-      'the standby controller cannot be a target: the cluster has only one node with that role',
+      'the standby controller cannot be a target: the cluster has only one node with that role, so there is no standby or follower',
       { controllers: 1 },
     ],
     [
       ...(['zookeeper-follower', 'zk'] as const),
-      'the ZooKeeper follower cannot be a target: the cluster has only one node with that role',
+      'the ZooKeeper follower cannot be a target: the cluster has only one node with that role, so there is no standby or follower',
       { zookeepers: 1 },
     ],
     [

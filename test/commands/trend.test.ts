@@ -142,13 +142,13 @@ test.each<[string, string | undefined, Partial<Request<'trend'>>, RegExp]>([
     'a version without runs',
     'kill-leader',
     { kafka: '4.3.1' },
-    /^there are no runs with this version and mode$/,
+    /^no runs match the selected Kafka version and mode$/,
   ],
   [
     'a chart of all experiments',
     undefined,
     { svg: 'x.svg' },
-    /^--svg draws a chart of one experiment; add its name, such as "trend kill-leader"$/,
+    /^--svg draws a chart of one experiment; add the name of the experiment, such as "trend kill-leader"$/,
   ],
   [
     'a chart that cannot be written',

@@ -116,13 +116,13 @@ test.each<[string, string[], RegExp]>([
   [
     'two folders of nights',
     ['trend', 'kill-leader', 'a', '--results', 'b'],
-    /--results and the argument specify the same thing/,
+    /--results and the positional argument specify the same thing/,
   ],
   ['an empty argument', ['list', ''], /there is no "" to list/],
   [
     'two clusters to remove',
     ['down', 'a', '--cluster', 'b'],
-    /--cluster and the argument specify the same thing/,
+    /--cluster and the positional argument specify the same thing/,
   ],
   ['no experiment', ['run'], /specify an experiment, such as/],
   [
@@ -302,7 +302,7 @@ test('refuses a command whose options npm has kept: without --dry-run, it would 
   const { status, stderr } = await execute(['run', 'kill-leader']);
   expect(status).toBe(64);
   expect(stderr).toMatch(
-    /npm took --dry-run as one of its own options; put "--" before the command: .* run …/,
+    /npm treated --dry-run as its own option and did not pass it to kafka-chaos; put "--" before the command: .* run …/,
   );
 });
 

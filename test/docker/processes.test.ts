@@ -139,7 +139,9 @@ describe('exchange', () => {
     await processes.replacement.start(node('broker-1'), 'id');
     const exchange = processes.replacement.exchange(node('broker-1'), { coordinatedBy: 'both' });
     await expect(exchange).rejects.toThrow(EnvironmentError);
-    await expect(exchange).rejects.toThrow('broker-1 has no disk of its own, so its data cannot be kept');
+    await expect(exchange).rejects.toThrow(
+      'broker-1 has no separate data volume, so replacing its container would delete its data',
+    );
     expect(did).toEqual(['launch broker-1#1']);
     expect(processes.coordinatedBy(node('broker-1'))).toBe('zookeeper');
   });

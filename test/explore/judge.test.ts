@@ -83,7 +83,7 @@ describe('is no finding:', () => {
       harness({ processors: { busy: 0.99, stolen: null } }),
     ],
     ['the probe was also unavailable', silentFor(130_000), { produce: silentFor(130_000) }],
-    ['the client did not work before the faults either', { ...silentFor(130_000), ok: 0 }, {}],
+    ['the client had no successful operation, even before the faults', { ...silentFor(130_000), ok: 0 }, {}],
     ['no fault was injected', silentFor(130_000), { faults: [] }],
   ])('%s', (reason, app, changes) => {
     const judged = judge(withApp(app, changes));

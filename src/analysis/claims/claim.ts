@@ -31,8 +31,8 @@ export function countsMode({ modes }: ClaimEvidence, mode: Mode): boolean {
 }
 
 export const openReasons = {
-  largeClusters: 'refuted only for clusters with few partitions',
-  otherTimeouts: 'refuted only for the default timeouts',
+  largeClusters: 'the runs contradict the claim, but they tested only clusters with few partitions',
+  otherTimeouts: 'the runs contradict the claim, but they tested only the default timeouts',
   otherMachines: 'the times depend on the hardware',
 };
 

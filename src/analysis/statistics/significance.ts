@@ -13,7 +13,7 @@ const maxExactPairs = 2_500;
  */
 export function mannWhitney(one: readonly number[], other: readonly number[]): { u: number; p: number } {
   if (one.length === 0 || other.length === 0) {
-    throw new RangeError('the Mann-Whitney test needs values on both sides');
+    throw new RangeError('the Mann-Whitney test needs at least one value in each of the two samples');
   }
   const ranks = doubledRanks([...one, ...other]);
   const rankSum = sum(ranks.slice(0, one.length));

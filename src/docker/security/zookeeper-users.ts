@@ -49,7 +49,9 @@ export async function createZooKeeperUsers(
   await waitUntil(isAnswered, { atMostMs: electedWithinMs, signal });
   if (bytes !== expectedBytes) {
     throw new EnvironmentError(
-      bytes === 0 ? 'ZooKeeper has no leader' : 'ZooKeeper refused to create the users of the cluster',
+      bytes === 0
+        ? 'ZooKeeper has no leader'
+        : 'ZooKeeper refused to store the SCRAM credentials of the Kafka users',
     );
   }
 }

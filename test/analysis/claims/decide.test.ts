@@ -170,7 +170,7 @@ describe('a claim', () => {
   });
 
   test('is not refuted by runs under conditions that its author may not have meant', () => {
-    const open = 'refuted only for clusters with few partitions';
+    const open = 'the runs contradict the claim, but they tested only clusters with few partitions';
     const ofModes: Claim = {
       ...claim,
       evidence: [

@@ -124,14 +124,14 @@ export const controllers: readonly Claim[] = [
         ...inMode('load-3000-partitions', 'kraft'),
         measure: 'controllers.servesMs',
         atMost: 300,
-        open: 'KRaft does not report the loading time separately from the election',
+        open: 'KRaft does not report the loading time separately, so the measured time also includes the election',
       },
     ],
   },
   {
     id: 'controller-memory',
     // 20 and 5 KB for each partition.
-    says: 'For 100,000 partitions, the controller needs 2 GB of memory with ZooKeeper and 500 MB with KRaft (tested with 3,000 partitions; at that size, the claim means 60 MB and 15 MB).',
+    says: 'For 100,000 partitions, the controller needs 2 GB of memory with ZooKeeper and 500 MB with KRaft (tested with 3,000 partitions; scaled to that size, the claim is 60 MB with ZooKeeper and 15 MB with KRaft).',
     evidence: [
       { ...inMode('controller-memory', 'zk'), measure: 'heap.grownBytes', atLeast: 60_000_000 },
       { ...inMode('controller-memory', 'kraft'), measure: 'heap.grownBytes', atMost: 15_000_000 },

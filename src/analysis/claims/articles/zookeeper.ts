@@ -70,7 +70,7 @@ export const zookeeper: readonly Claim[] = [
         at: sessionOf(6_000, 'zookeeper-jitter'),
         measure: 'controllers.changes',
         atLeast: 1,
-        open: 'refuted only for responses delayed by up to 0.5 s',
+        open: 'the runs contradict the claim, but they tested only delays of up to 0.5 s',
       },
     ],
   },
