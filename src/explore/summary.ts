@@ -41,7 +41,7 @@ function describeFinding({ what, shortest, faults, repeats }: Finding, index: nu
     repeats.length === 0
       ? 'not minimized yet'
       : broken === 0
-        ? `not reproduced in ${runs}; the original run is in found-${number}-first`
+        ? `not reproduced in ${runs}; the run that found the violation is in the folder found-${number}-first`
         : `reproduced in ${broken} of ${runs}; to reproduce it yourself, run found-${number}.ts`;
   return `${number}. ${what}\n   ${(shortest?.faults ?? faults).map(nameOf).join(', then ')}: ${how}`;
 }

@@ -56,7 +56,7 @@ export function appFault<const Kind extends string>(options: {
         explainMiss: () =>
           pid === undefined
             ? `instance ${number} had already exited`
-            : 'the pipeline still produces output, so the signal did not reach the application process; start the application directly, not through Docker or Gradle',
+            : 'the pipeline still produces output, so the signal that the fault sent did not reach the application process; start the application directly, not through Docker or Gradle',
         undo: async () => (undo === undefined ? await pipeline.join(instance) : undo(instance)),
         proveHealed: async () => (instance.pid() === undefined ? undefined : { pid: instance.pid() }),
       });

@@ -32,7 +32,8 @@ import { waitForSessionEnd } from './session-end.ts';
 
 const descriptions = {
   'metadata-log': 'the last segment of the metadata log, or the newest transaction log of a ZooKeeper server',
-  partition: 'the last log segment of the first partition of the topic on this broker',
+  partition:
+    'the last log segment of the lowest-numbered partition of the test topic that has a replica on this broker',
   checkpoint:
     'the file replication-offset-checkpoint, from which a broker reads the high watermarks at startup',
 } as const;
@@ -61,14 +62,14 @@ export const corrupt = nodeFault({
       .enum(['flip', 'truncate'])
       .default('flip')
       .describe(
-        'flip: inverts bytes in the middle of the newest data; truncate: removes bytes from the end of that data',
+        'how the newest data in the file (such as the last record batch) is corrupted: flip (inverts bytes in its middle) or truncate (removes bytes from its end)',
       ),
     bytes: z
       .int()
       .positive()
       .default(16)
       .describe(
-        'number of bytes to corrupt; flip never changes more than the newest data, even if you specify more bytes',
+        'number of bytes to corrupt; flip changes only the newest data in the file (such as the last record batch), even if you specify more bytes',
       ),
     after: z
       .enum(['crash', 'clean-stop'])

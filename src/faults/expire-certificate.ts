@@ -14,7 +14,9 @@ export const expireCertificate = nodeFault({
     listener: z
       .enum(listeners)
       .default('clients')
-      .describe('the listener whose certificate expires: clients or brokers'),
+      .describe(
+        'the listener whose certificate expires: clients (the listener for clients) or brokers (the inter-broker listener)',
+      ),
     afterMs: z
       .int()
       .min(2_000)

@@ -15,7 +15,7 @@ export const direction = z
   .enum(['requests', 'answers', 'both'])
   .default('answers')
   .describe(
-    'which traffic is affected: requests (from the source of the link), answers (the responses to the source) or both',
+    'which traffic is affected: requests (sent by the side that opened the connection), answers (the responses to those requests) or both',
   );
 
 export interface LinkDamage {

@@ -34,13 +34,17 @@ export const loseMetadata = defineFault({
       .int()
       .nonnegative()
       .default(5_000)
-      .describe('age of the backup at the time the log is lost, in ms'),
+      .describe(
+        'how long before the deletion of the metadata log the backup is taken, in ms; only for healedBy: backup',
+      ),
   }),
   validateTopology: ({ mode }) => (mode === 'zk' ? 'metadata logs exist only in KRaft mode' : undefined),
   async inject(context, nodes, { healedBy, backupAgeMs }) {
     const others = findNodes(context.cluster.topology, 'controller').filter((each) => !nodes.includes(each));
     if (healedBy === 'copy' && others.length === 0) {
-      throw new UsageError('lose-metadata: no other controller has a log to copy; use healedBy: backup');
+      throw new UsageError(
+        'lose-metadata: there is no other controller from which the metadata log could be copied to heal the fault; use healedBy: backup',
+      );
     }
     return await injectEach(nodes, async (node) => {
       const { cluster, signal } = context;

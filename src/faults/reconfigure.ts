@@ -31,10 +31,12 @@ export const reconfigure = defineFault({
     .strictObject({
       topic: values
         .optional()
-        .describe('settings to change on the topic under test; specify this parameter, `brokers`, or both'),
+        .describe(
+          'settings to change on the topic under test; at least one of `topic` and `brokers` is required',
+        ),
       brokers: values
         .optional()
-        .describe('settings to change on all brokers; specify this parameter, `topic`, or both'),
+        .describe('settings to change on all brokers; at least one of `topic` and `brokers` is required'),
     })
     .refine(({ topic, brokers }) => Object.keys({ ...topic, ...brokers }).length > 0, {
       error: 'needs at least one setting in "topic" or "brokers"',

@@ -37,7 +37,7 @@ const fields = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      `the client whose requests are affected: a client id, the name of a client library in the run, or one of the values "probe", "transactions", "${eachLibrary}" and "pipeline" ("pipeline" means all clients that do not belong to kafka-chaos)`,
+      `the client whose requests are affected: a client id, the name of a client library in the run, "probe" or "transactions" (built-in clients of kafka-chaos), "${eachLibrary}" (every client library in the run that sends such requests), or "pipeline" (all clients that do not belong to kafka-chaos)`,
     ),
   topic: z.string().min(1).max(249).optional().describe('affect only requests for this topic'),
   group: z
@@ -65,7 +65,9 @@ const fields = z.strictObject({
     .int()
     .nonnegative()
     .optional()
-    .describe("a partition to leave out of the outdated Metadata response; only for do: 'old-answer'"),
+    .describe(
+      "a partition to leave out of the outdated Metadata response that clients receive with do: 'old-answer'; not allowed with other values of `do`",
+    ),
   mayMiss: z
     .boolean()
     .optional()
@@ -74,7 +76,7 @@ const fields = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'whether the next step waits until the fault has affected the requests (default: true, except for old-answer)',
+      'whether the experiment waits for the fault to affect matching requests before it starts the next step (default: true, but false if `do` is old-answer)',
     ),
 });
 type RequestParameters = z.output<typeof fields>;

@@ -24,7 +24,7 @@ export async function writeAborted(access: Access, records: Records, signal: Abo
   const attempt = () =>
     writeOnce(access, transactionalId, records).catch((cause: unknown) => {
       throw new EnvironmentError(
-        `could not write an aborted transaction to the input topic: ${kafkajsError(cause).name}; use --no-aborted-input to skip it`,
+        `could not write an aborted transaction to the input topic: ${kafkajsError(cause).name}; use --no-aborted-input to test the pipeline without aborted transactions`,
         { cause },
       );
     });

@@ -13,7 +13,10 @@ function summarize(repeats: Finding['repeats']) {
 test.each<[Finding['repeats'], string]>([
   [[], 'not minimized yet'],
   [['intact', 'broken'], 'reproduced in 1 of 2 runs; to reproduce it yourself, run found-1.ts'],
-  [['intact', 'intact'], 'not reproduced in 2 runs; the original run is in found-1-first'],
+  [
+    ['intact', 'intact'],
+    'not reproduced in 2 runs; the run that found the violation is in the folder found-1-first',
+  ],
 ])('a finding whose repetitions were %j', (repeats, how) => {
   expect(summarize(repeats)).toBe(`   kill {"leaderOf":0}: ${how}`);
 });

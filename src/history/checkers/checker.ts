@@ -21,12 +21,19 @@ export function worstOutcome(outcomes: readonly Outcome[]): Outcome {
 
 const witness = z.object({
   finding: z.string().describe('What is wrong, as text'),
-  value: z.string().nullable().describe('The value of the record; null if the finding is not about a record'),
+  value: z
+    .string()
+    .nullable()
+    .describe(
+      'The value of the record that violates the guarantee; null if the violation is not about a record',
+    ),
   partition: z.int().nonnegative(),
   offsets: z.array(z.int()),
   leaderEpochs: z
     .array(z.int().nullable())
-    .describe('The leader epoch when each operation completed; null if it was not observed'),
+    .describe(
+      'For each entry of `operations`, the leader epoch of the partition when the operation completed; null if the epoch was not observed',
+    ),
   operations: z.array(
     z.object({
       kind: z.string(),
@@ -41,7 +48,11 @@ const witness = z.object({
         .describe('The broker that received the write, or whose replica was read; missing if unknown'),
     }),
   ),
-  forensics: forensics.optional().describe('For lost records: what happened at their offset'),
+  forensics: forensics
+    .optional()
+    .describe(
+      'Details of a lost record: what is at its offset now, the next leader, and the replicas that still contain the record',
+    ),
 });
 export type Witness = z.output<typeof witness>;
 

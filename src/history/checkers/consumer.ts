@@ -31,7 +31,7 @@ export const noUndelivered = defineChecker('no-undelivered', ({ writes, findings
       } else if (states.get(row) === undelivered) {
         states.set(row, wasDelivered);
         findings.add(
-          'acknowledged and in the log, but never delivered to the consumer, although it was running',
+          'the record was acknowledged and is in the log, but the consumer never received it, although the consumer was running',
           () => [writes.operationAt(row), operation],
         );
       }
@@ -79,7 +79,7 @@ export const noSkips = defineChecker('no-skips', ({ writes, finalRead, findings 
       while (progress.nextGap < gaps.length && gaps[progress.nextGap + 1]! <= offset) progress.nextGap += 2;
       const [from, to] = gaps.slice(progress.nextGap, progress.nextGap + 2);
       if (from === undefined || to === undefined || offset < from) return;
-      findings.add(`skipped: the consumer received offset ${from - 1} and then ${to}`, () => {
+      findings.add(`records were skipped: the consumer received offset ${from - 1} and then ${to}`, () => {
         const row = writes.rowOf(value);
         return writes.outcomeOf(row) === undefined ? [operation] : [writes.operationAt(row), operation];
       });

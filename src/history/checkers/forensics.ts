@@ -61,22 +61,31 @@ export const forensics = z.object({
   offset: z
     .int()
     .nullable()
-    .describe('The acknowledged offset; null if the acknowledgement contained no offset'),
+    .describe(
+      'The offset at which the lost record was acknowledged; null if the acknowledgement contained no offset',
+    ),
   acknowledgedInEpoch: z
     .int()
     .nullable()
-    .describe('The leader epoch of the acknowledgement; null if unknown'),
-  nextEpoch: z.int().nullable().describe('The next epoch that had a leader; null if none was observed'),
+    .describe('The leader epoch in which the lost record was acknowledged; null if unknown'),
+  nextEpoch: z
+    .int()
+    .nullable()
+    .describe(
+      'The first leader epoch after the acknowledgement in which the partition had a leader; null if none was observed',
+    ),
   nextLeader: z.int().nullable().describe('The leader in the next epoch'),
   nowThere: z
     .object({ value: z.string(), leaderEpoch: z.int().nullable() })
     .nullable()
-    .describe('The record that is at the offset now; null if there is none'),
+    .describe('The record that is now at the offset of the lost record; null if there is none'),
   logEndsAt: z.int().describe('The offset after the last record of the partition'),
   heldBy: z
     .array(z.int())
     .nullable()
-    .describe('The brokers whose replica contains the record at any offset; null if no replica was read'),
+    .describe(
+      'The brokers whose replica contains the lost record, at any offset; null if no replica was read',
+    ),
 });
 export type Forensics = z.output<typeof forensics>;
 

@@ -79,7 +79,7 @@ export const noDuplicates = defineChecker('no-duplicates', ({ writes, findings }
       const [firstPlace, place] = [formatPlace(first), formatPlace(copy)];
       if (place === firstPlace || countedPlaces.has(place)) return;
       countedPlaces.add(place);
-      findings.add(`in the log twice, at ${firstPlace} and at ${place}`, () => [first, copy]);
+      findings.add(`the record is in the log twice, at ${firstPlace} and at ${place}`, () => [first, copy]);
     },
   };
 });
@@ -108,10 +108,10 @@ export const noReordering = defineChecker('no-reordering', ({ writes, findings }
         const isOriginal = outcome === 'ok' && (writes.offsetOf(row) ?? offset) === offset;
         const other = sentLast;
         if (isOriginal && other !== undefined && writes.completedNs(row) < writes.invokedNs(other)) {
-          findings.add('acknowledged before the other write was sent, but stored after it in the log', () => [
-            writes.operationAt(row),
-            writes.operationAt(other),
-          ]);
+          findings.add(
+            'two writes are out of order: the first was acknowledged before the second was sent, but the second comes earlier in the log',
+            () => [writes.operationAt(row), writes.operationAt(other)],
+          );
         }
         if (other === undefined || writes.invokedNs(row) > writes.invokedNs(other)) sentLast = row;
       }

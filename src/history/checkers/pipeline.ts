@@ -30,33 +30,39 @@ export const pipeline = z
       ),
     inputs: count('Input records that are in the log and were expected in the output'),
     violations: countOrNull('Violations of the expected delivery guarantee; null if unknown'),
-    lost: countOrNull('Inputs that never appeared in the output; null unless the pipeline caught up'),
+    lost: countOrNull(
+      'Number of input records that never appeared in the output; null if the pipeline had not caught up with its input by the end of the run',
+    ),
     lostByKafka: count('Acknowledged inputs that Kafka lost before the pipeline read them'),
     late: count(
-      'Inputs that were not yet in the output when the run ended, if the pipeline had not caught up',
+      'Number of input records that were not yet in the output when the run ended; 0 if the pipeline had caught up, because missing records then count as lost',
     ),
     malformed: count(
-      'Inputs whose outputs all had an empty value, or did not have the input id in the same place (key or value) as the outputs before the first fault',
+      'Number of input records that produced only malformed output records. An output record is malformed if its value is empty, or if the id of the input record is not where it was before the first fault (in the key or in the value)',
     ).default(0),
     defect: z
       .enum(outputDefects)
       .nullable()
       .default(null)
-      .describe('What was missing from the first malformed output'),
+      .describe(
+        'What was missing from the first malformed output record; null if no output record was malformed',
+      ),
     duplicated: count('Inputs that appeared in the output more than once'),
     maxCopies: count('The largest number of times that one input appeared in the output'),
     reordered: countOrNull(
       'Inputs that appeared in the output after a later input with the same key; null if no key appeared twice',
     ),
     aborted: countOrNull(
-      'Inputs from aborted transactions that appeared in the output; null unless such inputs were written and exactly-once is expected',
+      'Inputs from aborted transactions that appeared in the output; null if no aborted transaction was written, or if exactly-once is not expected',
     ),
     problems: z
       .array(z.string())
       .nullable()
       .describe(`The problems that the user's "check" function found; null if there is no such function`),
     lostSent: period.nullable().describe('When the first and the last lost input were sent'),
-    silenceMs: ms('The longest time in which an input partition produced no output'),
+    silenceMs: ms(
+      'The longest time in which the pipeline produced no output for one of its input partitions',
+    ),
     before: latency('before the first fault'),
     during: latency('during the faults'),
     after: latency('after the last fault was healed'),

@@ -72,7 +72,7 @@ export const replicasAgree = defineChecker('replicas-agree', ({ writes, findings
           if (lastRead === undefined || (last?.offset ?? -1) >= lastOffset) continue;
           const end = last === undefined ? 'is empty' : `ends at offset ${last.offset}`;
           all.add(
-            `the replica on broker ${broker} ${end}, but the final read ended at offset ${lastOffset}`,
+            `the replica on broker ${broker} ${end}, but reading the partition at the end of the run returned records up to offset ${lastOffset}`,
             () => (last === undefined ? [lastRead] : [last, lastRead]),
           );
         }

@@ -13,15 +13,19 @@ const alert = z.object({
   severity: z.string().optional(),
   forMs: ms('How long the condition must be true before the alert fires'),
   state: state.describe(
-    'fired: the alert fired because of a fault; pending: it would have fired if the fault had lasted longer; false alarm: its condition was true without a fault; silent: it did not react; no data: it cannot fire, or fires only because a series does not exist',
+    'How the alert reacted. fired: it fired because of a fault; pending: it would have fired if the fault had lasted longer; false alarm: its condition was true without a fault; silent: it did not react; no data: it cannot fire, or it fires only because a Prometheus time series does not exist',
   ),
-  afterMs: msOrNull('Time from the first fault until the alert fired, or would have fired; null if never'),
+  afterMs: msOrNull(
+    'Time from the first fault until the alert fired (for a pending alert: until it would have fired if the fault had lasted longer); null if never',
+  ),
   active: z
     .array(z.object({ fromMs: ms('Start'), toMs: ms('End'), firingMs: msOrNull('When it fired') }))
-    .describe('When the condition was true, counted from the start of the run'),
+    .describe('The periods in which the condition of the alert was true, counted from the start of the run'),
   missing: z
     .array(z.string())
-    .describe('Why the alert cannot fire: series that do not exist, or an error of Prometheus'),
+    .describe(
+      'Why the alert cannot fire: the time series in its query that do not exist, or an error that Prometheus reported',
+    ),
 });
 export type Alert = z.output<typeof alert>;
 
@@ -29,7 +33,9 @@ export const alerts = z
   .object({
     fired: count('Alerts that fired because of a fault'),
     falseAlarms: count('Alerts that fire without a fault'),
-    withoutData: count('Alerts that cannot fire, usually because a series does not exist'),
+    withoutData: count(
+      'Number of alerts that cannot fire, usually because a time series in their query does not exist',
+    ),
     rules: z.array(alert),
   })
   .nullable()

@@ -9,8 +9,16 @@ import { ceilMs } from './time.ts';
 const happening = z.object({
   atMs: ms('When the event was seen, counted from the start of the run'),
   what: z.enum([...brokerEvents, 'mark', 'leaders-moved', 'out-of-sync', 'in-sync']),
-  broker: z.int().optional().describe('The broker that left, joined or moved'),
-  text: z.string().optional().describe('The text that was passed to "mark"'),
+  broker: z
+    .int()
+    .optional()
+    .describe(
+      'The id of the broker that the event is about, such as a broker that left or joined the cluster',
+    ),
+  text: z
+    .string()
+    .optional()
+    .describe('The text of a mark: a note that the user added to the timeline with the command "mark"'),
   partitions: count('Number of partitions of the test topic whose leader changed').optional(),
 });
 export type Happening = z.output<typeof happening>;
@@ -18,7 +26,7 @@ export type Happening = z.output<typeof happening>;
 const finding = z.object({
   statement: z.enum(statementNames),
   state: z.enum(findingStates),
-  text: z.string().describe('What was found, or what was not checked'),
+  text: z.string().describe('What the check found, or what it could not check, as text'),
   reason: z.string().optional().describe('Why the check was not possible'),
 });
 
@@ -39,36 +47,55 @@ export const change = z
     endedBy: z
       .enum(changeEndings)
       .nullable()
-      .describe('What ended the change: it finished, the --for limit was reached, or a signal arrived'),
-    exitStatus: z.int().nullable().describe('Exit status of the command; null if there is none'),
+      .describe(
+        'Why "watch" stopped measuring: the change finished, the time limit (--for) was reached, or kafka-chaos received a signal',
+      ),
+    exitStatus: z
+      .int()
+      .nullable()
+      .describe('Exit status of the command that made the change; null if there is no exit status'),
     maxOutageMs: msOrNull('The longest outage that the user accepts; null if there is no limit'),
     allowed: z
       .array(z.string())
-      .describe('The names passed to --allow; the named items may change or become unavailable'),
+      .describe(
+        'The names that were passed to --allow, such as topics; the verdict accepts that these change or become unavailable',
+      ),
     happenings: z.array(happening).describe("The events seen in Kafka and the user's marks, in order"),
     unwritableBefore: z.array(z.string()).describe('Topics that could not be written to before the change'),
     changed: z
       .array(z.string())
-      .describe('Differences that do not affect the verdict, such as new topics and versions'),
+      .describe(
+        'Differences between the cluster before and after the change that do not affect the verdict, such as new topics and versions',
+      ),
     incidental: z
       .array(z.string())
       .default([])
-      .describe('The entries of "changed" that other users of the cluster cause routinely'),
-    notCompared: z.array(z.string()).describe('What kafka-chaos had no permission to read'),
+      .describe(
+        'The entries of the field "changed" that are typical of normal use of the cluster, such as an added topic or consumer group',
+      ),
+    notCompared: z
+      .array(z.string())
+      .describe(
+        'What was not compared before and after the change, because kafka-chaos had no permission to read it',
+      ),
     findings: z
       .array(finding)
       .default([])
-      .describe('The findings on which the checks of the verdict are based'),
-    resolutionMs: msOrNull('The longest time between two polls of the other topics; null if unknown'),
+      .describe('What each check found; the verdict is based on these findings'),
+    resolutionMs: msOrNull(
+      "The longest time between two checks of the state of the user's topics; null if unknown",
+    ),
     brokenBefore: z
       .array(z.string())
       .default([])
       .describe('Partitions that could not be written to before the change'),
-    movedLeaders: count("Number of the user's partitions that have a different leader at the end").default(0),
+    movedLeaders: count(
+      "Number of the user's partitions that have a different leader after the change than before it",
+    ).default(0),
     emptyStops: z
       .array(emptyStop)
       .default([])
-      .describe("Stops of brokers that held none of the user's replicas"),
+      .describe("The periods in which a broker without replicas of the user's topics was stopped"),
   })
   .nullable()
   .describe('The change that "watch" measured; null for all other runs');

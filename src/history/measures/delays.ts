@@ -53,7 +53,9 @@ const part = z.object({
   isLogged: z
     .literal(true)
     .optional()
-    .describe('Present if the application logged the setting, or how long it waited'),
+    .describe(
+      "True if this part of the outage is explained by the application's own log, which showed the setting or the waiting time; otherwise missing",
+    ),
 });
 export type DelayPart = z.output<typeof part>;
 
@@ -61,12 +63,12 @@ const delay = z.object({
   client: z.string().describe(`The client library, or "app" for the user's application`),
   does: z.enum(['writes', 'reads', 'serves']),
   partition: z.int().nonnegative(),
-  fromMs: ms('The last success before the outage, counted from the start of the run'),
+  fromMs: ms('When the client last succeeded before the outage, counted from the start of the run'),
   toMs: msOrNull(
-    'The first success after the outage, counted from the start of the run; null if it was ongoing at the end',
+    'When the client first succeeded after the outage, counted from the start of the run; null if the outage was ongoing at the end',
   ),
   clusterMs: ms('How long the partition was unavailable in the cluster itself'),
-  parts: z.array(part).describe('The parts of the outage, in chronological order'),
+  parts: z.array(part).describe("The client's outage, divided into parts by cause, in chronological order"),
 });
 export type Delay = z.output<typeof delay>;
 export const delays = z

@@ -18,12 +18,17 @@ export const controllers = z
     changes: sinceMethodBegan('Number of times that the controller epoch increased'),
     electedMs: recoveryStep('a controller with a higher epoch was elected'),
     servesMs: recoveryStep('admin requests succeeded again'),
-    loadingMs: msOrNull('Time from electedMs to servesMs; null if either is null, or if servesMs is smaller'),
+    loadingMs: msOrNull(
+      'Time from the election of the new controller (electedMs) until admin requests succeeded again (servesMs); null if one of these times is null, or if the requests succeeded before the election',
+    ),
     epochs: z
       .array(
         z.object({
-          atMs: ms('When the epoch was first seen, counted from the start of the run'),
-          node: z.string().nullable().describe('The controller; null if it is not known'),
+          atMs: ms('When this controller epoch was first seen, counted from the start of the run'),
+          node: z
+            .string()
+            .nullable()
+            .describe('The node that was the active controller in this epoch; null if unknown'),
           epoch: z.int(),
         }),
       )
@@ -105,13 +110,13 @@ export const replication = z
       'Number of times that a partition got a different leader with a higher epoch',
     ),
     decisiveElections: sinceMethodBegan(
-      'Number of leader elections in which the first in-sync replica in the replica list was not the one with the smallest id',
+      'Number of leader elections that show how Kafka chooses a leader, because the first in-sync replica in the replica list was not the in-sync replica with the smallest broker id',
     ),
     electedFirstInList: sinceMethodBegan(
-      'Number of decisiveElections won by the first in-sync replica in the list',
+      'Number of the elections in decisiveElections that were won by the first in-sync replica in the replica list',
     ),
     electedSmallestId: sinceMethodBegan(
-      'Number of decisiveElections won by the replica with the smallest id',
+      'Number of the elections in decisiveElections that were won by the in-sync replica with the smallest broker id',
     ),
   })
   .describe('Changes of leaders and ISRs');

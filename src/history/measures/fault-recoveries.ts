@@ -13,7 +13,7 @@ import { ceilMs, nsPerMs, type Span } from './time.ts';
 
 const faultRecovery = z.object({
   detectedMs: msOrNull(
-    'Time from this fault until the cluster declared its broker dead; null if the broker was not declared dead',
+    'Time from this fault until the cluster declared the affected broker dead; null if the broker was not declared dead',
   ),
   electedMs: msOrNull(
     'Time from this fault until new leaders, or a new controller, were elected; null if there was no election',

@@ -91,7 +91,7 @@ const fault = z.object({
   injectedAtMs: ms('When the fault took effect, counted from the start of the run'),
   healedAtMs: msOrNull('When the fault was healed, counted from the start of the run; null if never'),
   leaderChanges: count(
-    'Number of partition leader changes before the next fault; missing if unknown',
+    'Number of partition leader changes between this fault and the next one; missing if unknown',
   ).optional(),
   evidence: evidence.describe('Proof that the fault took effect'),
   healingEvidence: evidence

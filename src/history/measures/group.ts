@@ -17,7 +17,11 @@ const safety = z.object({
 });
 
 export const group = availability.extend({
-  safety: safety.optional().describe('What this group received; missing in files from older versions'),
+  safety: safety
+    .optional()
+    .describe(
+      'Checks for records that this group missed or received more than once; missing in files from older versions of kafka-chaos',
+    ),
 });
 
 type MeasuredGroup = Availability & { safety: z.output<typeof safety> };

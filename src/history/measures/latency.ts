@@ -28,9 +28,11 @@ const quantiles = z.object({
 type Quantiles = z.output<typeof quantiles>;
 
 export const latencies = z.object({
-  before: quantiles.describe('Operations scheduled before the first step of the experiment'),
+  before: quantiles.describe(
+    'Latency of the operations that were scheduled before the first step of the experiment',
+  ),
   during: quantiles.describe(
-    'Operations scheduled from the first step until the last fault was healed, the last action finished, or the last outage ended',
+    'Latency of the operations that were scheduled from the first step of the experiment until the last fault was healed, the last action finished, or the last outage ended',
   ),
   after: quantiles.describe('Operations scheduled after the "during" period'),
 });

@@ -67,7 +67,7 @@ export function measureProcesses(): Fold<ProcessLives> {
 
 export const heap = z
   .object({
-    node: z.string().describe('The node whose heap was measured last'),
+    node: z.string().describe('The node that was the active controller at the last measurement of the heap'),
     liveBytes: count('Heap usage of the active controller after a full garbage collection, in bytes'),
     grownBytes: z
       .int()
@@ -91,7 +91,7 @@ export function measureHeap(): Fold<Heap> {
 }
 
 const ensembleSpan = z.object({
-  forMs: ms('Time between the two samples of the ZooKeeper load'),
+  forMs: ms('Length of the period over which the ZooKeeper load was measured'),
   writesPerSecond: z
     .number()
     .nonnegative()
@@ -108,11 +108,11 @@ const ensembleSpan = z.object({
 
 export const ensemble = z
   .object({
-    first: ensembleSpan.describe('ZooKeeper load between the first two samples'),
-    last: ensembleSpan.describe('ZooKeeper load between the last two samples'),
+    first: ensembleSpan.describe("ZooKeeper load between the first two readings of the servers' counters"),
+    last: ensembleSpan.describe("ZooKeeper load between the last two readings of the servers' counters"),
   })
   .nullable()
-  .describe('Load of the ZooKeeper servers; null with fewer than two samples');
+  .describe('Load of the ZooKeeper servers; null if their counters were read fewer than two times');
 type Ensemble = z.output<typeof ensemble>;
 
 export function measureEnsemble(): Fold<Ensemble> {

@@ -7,7 +7,9 @@ import { count } from './schema.ts';
 export const operationCounts = z.object({
   ok: count('Operations that succeeded'),
   fail: count('Operations that definitely had no effect'),
-  unknown: count('Operations that may have had an effect'),
+  unknown: count(
+    'Operations that may or may not have had an effect, because the client received no definite response',
+  ),
   notSent: count('Operations that were not sent, because too many others were still waiting for a response'),
 });
 export type OperationCounts = z.output<typeof operationCounts>;

@@ -36,7 +36,9 @@ export const recovery = z
     electedMs: recoveryStep('every partition whose leader was hit by a fault had a new leader'),
     clientMs: recoveryStep('the client found the new leaders'),
     firstAckMs: recoveryStep('all partitions acknowledged writes again'),
-    steadyMs: recoveryStep('service was back to normal and stayed normal for three seconds'),
+    steadyMs: recoveryStep(
+      'the success rate and the latency of writes were back to normal (and then stayed normal for three seconds)',
+    ),
     fullIsrMs: recoveryStep('all replicas were in sync again'),
     lagDrainedMs: recoveryStep('the consumer group caught up'),
   })

@@ -39,7 +39,9 @@ const action = z.object({
   phase: z
     .enum(migrationPhases)
     .optional()
-    .describe('The phase of a migration in which the action took place, or from which it rolled back'),
+    .describe(
+      'The phase of the migration from ZooKeeper to KRaft in which the action took place; for a rollback, the phase from which the cluster was rolled back',
+    ),
   command: z.string().optional().describe('The command that an administrator would type for this action'),
   outOfSync: z
     .string()
@@ -58,8 +60,12 @@ export const inventory = z
     comparisons: count(
       'Number of times that topics, configurations, offsets and ACLs were compared with their state at the start of the run',
     ),
-    compared: z.string().describe('What the last comparison covered, as text'),
-    differences: count('Total number of differences found in these comparisons'),
+    compared: z
+      .string()
+      .describe('What was compared with the start of the run in the last comparison, as text'),
+    differences: count(
+      'Total number of differences from the state at the start of the run, over all comparisons',
+    ),
     found: z
       .array(
         z.object({
@@ -83,11 +89,17 @@ export function collectInventory(): Fold<InventoryChanges> {
 
 export const trials = z
   .object({
-    made: count('Number of settings, programs and configurations that were tried'),
-    failed: count('Number of the tried settings, programs and configurations that do not work'),
+    made: count(
+      'Number of Kafka settings, command-line tools and configurations that were tested to see whether they work in this Kafka version',
+    ),
+    failed: count(
+      'Number of tested settings, command-line tools and configurations that do not work in this Kafka version',
+    ),
     tried: z.array(
       z.object({
-        atMs: ms('When the setting, program or configuration was tried, counted from the start of the run'),
+        atMs: ms(
+          'When the setting, command-line tool or configuration was tested, counted from the start of the run',
+        ),
         what: z.string(),
         works: z.boolean(),
         found: z.string().describe("Kafka's response"),
@@ -95,7 +107,9 @@ export const trials = z
     ),
   })
   .nullable()
-  .describe('Settings and programs that were tried, and whether they work; null if none were');
+  .describe(
+    'Tests of whether Kafka settings, command-line tools and configurations work in this Kafka version; null if there were no such tests',
+  );
 
 export function collectTrials(): Fold<z.output<typeof trials>> {
   return mapResult(collectEvents('trial'), (tried) => {
@@ -110,7 +124,7 @@ const trouble = remark.extend({
     .string()
     .optional()
     .describe(
-      'The step that failed; "recovery" if the cluster was not healthy in time; "effect" if a fault matched no request; "environment" if a helper process or the disk failed',
+      'What failed: a step of the experiment, "recovery" (the cluster did not become healthy in time), "effect" (a fault matched no request) or "environment" (a helper process of kafka-chaos or the disk failed)',
     ),
   phase: z.enum(migrationPhases).optional().describe('The phase of a migration that failed'),
   error: z.string().optional().describe('Why it failed'),
@@ -119,12 +133,19 @@ const note = remark.extend({
   inventoryChanges: z
     .array(z.string())
     .optional()
-    .describe('Changes of topics, configurations, offsets and ACLs that are expected'),
-  disturbs: z.literal(true).optional().describe('Present if the noted event may have prolonged an outage'),
+    .describe(
+      'Changes of topics, configurations, offsets and ACLs that are expected because of the event in this note',
+    ),
+  disturbs: z
+    .literal(true)
+    .optional()
+    .describe('True if the event in this note may have made an outage longer; otherwise missing'),
   isCrash: z
     .literal(true)
     .optional()
-    .describe('Present if a client library threw an error that would crash an application'),
+    .describe(
+      'True if this note reports that a client library threw an error that would crash an application; otherwise missing',
+    ),
 });
 
 export const remarks = z.object({

@@ -10,15 +10,15 @@ import { ceilMs, floorMs, merge, nsPerMs, type Span, toSpan } from './time.ts';
 
 export const window = z
   .object({
-    fromMs: ms('The last success before the outage, counted from the start of the run'),
+    fromMs: ms('When the last operation before the outage succeeded, counted from the start of the run'),
     toMs: msOrNull(
-      'The first success after the outage, counted from the start of the run; null if the outage was ongoing at the end',
+      'When the first operation after the outage succeeded, counted from the start of the run; null if the outage was ongoing at the end',
     ),
-    atLeastMs: ms('The outage was at least this long'),
+    atLeastMs: ms('Lower bound of the duration of the outage'),
     atMostMs: ms(
-      'The outage was at most this long, or had lasted this long if it was ongoing when the measurement ended',
+      'Upper bound of the duration of the outage; for an outage that was ongoing when the measurement ended, its duration until then',
     ),
-    ongoing: z.boolean().describe('The outage was ongoing when the measurement ended'),
+    ongoing: z.boolean().describe('Whether the outage was ongoing when the measurement ended'),
   })
   .describe('An outage of one partition');
 export type Window = z.output<typeof window>;
@@ -26,23 +26,29 @@ export type Window = z.output<typeof window>;
 const partitionAvailability = z.object({
   partition: z.int().nonnegative(),
   windows: z.array(window),
-  longestMs: msOrNull('The longest outage (atMostMs); null if the partition was not observed'),
-  unavailableMs: msOrNull('The sum of all outages (atMostMs); null if the partition was not observed'),
+  longestMs: msOrNull(
+    'Duration of the longest outage of this partition (its upper bound, atMostMs); null if the partition was not observed',
+  ),
+  unavailableMs: msOrNull(
+    'Total duration of the outages of this partition (the sum of their upper bounds, atMostMs); null if the partition was not observed',
+  ),
 });
 export type PartitionAvailability = z.output<typeof partitionAvailability>;
 
 export const availability = z.object({
-  thresholdMs: ms('Only gaps longer than this count as outages'),
+  thresholdMs: ms(
+    'The threshold for outages: a gap between successful operations counts as an outage only if it is longer than this',
+  ),
   partitions: z.array(partitionAvailability),
   longestMs: msOrNull('The longest outage of any partition; null if a partition was not observed'),
   unavailableMs: msOrNull(
-    'The time in which at least one partition was unavailable (atMostMs); null if unknown',
+    'Total time in which at least one partition was unavailable (an upper bound); null if unknown',
   ),
   longestMaskedMs: ms(
-    'The longest gap that was not counted as an outage because the test machine stalled (it may hide an outage)',
+    'The longest gap between successful operations that was not counted as an outage because the test machine stalled (such a gap may hide a real outage)',
   ),
   totalMaskedMs: ms(
-    'Total length, on any partition, of the gaps that were not counted because the test machine stalled',
+    'Total time in which at least one partition had a gap between successful operations that was not counted as an outage because the test machine stalled',
   ),
   ...operationCounts.shape,
 });

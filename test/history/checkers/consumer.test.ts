@@ -25,7 +25,7 @@ describe('no-skips', () => {
       witnesses: [{ value: 'b' }, { value: 'c' }],
     });
     const [known, unknown] = verdict.witnesses;
-    expect(known!.finding).toBe('skipped: the consumer received offset 0 and then 3');
+    expect(known!.finding).toBe('records were skipped: the consumer received offset 0 and then 3');
     expect(known!.operations.map(({ kind }) => kind)).toEqual(['produce', 'read']);
     expect(unknown).toMatchObject({ offsets: [2], operations: [{ kind: 'read' }] });
   });

@@ -83,7 +83,7 @@ describe.each(readOrders)('replicas-agree, with replicas read %s', (_, readIn) =
     const verdict = check(all);
     expect(verdict).toMatchObject({ outcome: 'failed', count: 1, witnesses: [{ offsets: [1, 3] }] });
     expect(verdict.witnesses[0]!.finding).toBe(
-      'the replica on broker 2 ends at offset 1, but the final read ended at offset 3',
+      'the replica on broker 2 ends at offset 1, but reading the partition at the end of the run returned records up to offset 3',
     );
   });
 
@@ -194,7 +194,11 @@ describe('replicas-agree', () => {
       outcome: 'failed',
       count: 1,
       witnesses: [
-        { finding: 'the replica on broker 3 is empty, but the final read ended at offset 3', offsets: [3] },
+        {
+          finding:
+            'the replica on broker 3 is empty, but reading the partition at the end of the run returned records up to offset 3',
+          offsets: [3],
+        },
       ],
     });
     const left = [...inSync, leadership(50, 1, 3, [1, 2])];
