@@ -201,7 +201,9 @@ export const runSchema = z
       lost: findings('Acknowledged writes that are not in the log'),
       undelivered: findings('Acknowledged writes in the log that were never delivered to the consumer group'),
       duplicates: findings('Extra copies of records in the log'),
-      redelivered: findings('Repeated deliveries to the consumer group (allowed)'),
+      redelivered: findings(
+        'Records that were delivered to the consumer group more than once; this is not a violation',
+      ),
       reordered: findings(
         'Writes that are out of order: write A was acknowledged before write B was sent, but A comes after B in the log',
       ),
@@ -215,7 +217,7 @@ export const runSchema = z
     predicted: z
       .object({
         atMostMs: ms('The longest outage that the effective configuration allows'),
-        because: z.string().describe('The terms that add up to the predicted outage, as text'),
+        because: z.string().describe('How the predicted outage was calculated, as text'),
       })
       .nullable()
       .describe('The predicted outage; null if the experiment has no prediction'),
@@ -225,7 +227,9 @@ export const runSchema = z
         measure: z
           .string()
           .optional()
-          .describe('The measure that the expectation limits; missing in old files'),
+          .describe(
+            'The name of the measure that the expectation checks; missing in files from earlier versions of kafka-chaos',
+          ),
         bound: z.string().describe('The limit, as text'),
         measured: z
           .number()
@@ -242,18 +246,20 @@ export const runSchema = z
         notChecked: z
           .array(z.object({ subject: z.string(), reason: z.string() }))
           .default([])
-          .describe('What the verdict does not cover, and why'),
+          .describe('The checks that could not be made for the verdict, each with the reason'),
         notes: z
           .array(z.string())
           .default([])
-          .describe('What is worse than before, but does not affect the verdict'),
+          .describe('Problems that appeared with the change, but do not affect the verdict'),
         advice: z.array(z.string()).default([]).describe('What to do about a no-go'),
         checklist: z.array(
           z.object({ title: z.string(), passed: z.boolean().nullable(), finding: z.string() }),
         ),
       })
       .optional()
-      .describe('The verdict on a change, which determines the outcome; only for "watch"'),
+      .describe(
+        'The verdict on the change that "watch" measured. It determines the outcome of the run. Other commands do not write this field',
+      ),
     healed,
     harness: z.object({
       ...remarks.shape,
@@ -262,7 +268,7 @@ export const runSchema = z
       noiseBeforeFault: z
         .array(window)
         .describe(
-          'Outages before any fault while the test machine was too busy. They make the run inconclusive',
+          'Outages that occurred before the first fault, while the test machine was overloaded. These outages make the run inconclusive',
         ),
       version: z.string().describe('Version of kafka-chaos'),
       node: z.string().describe('Version of Node.js'),

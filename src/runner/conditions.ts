@@ -173,7 +173,7 @@ async function waitForTopic(
 
 function describeGaps(topology: Topology, state: TopicState | undefined): string {
   if (state === undefined) return 'no broker responds';
-  if (state.partitions.length === 0) return 'the topic is missing from the metadata of the brokers';
+  if (state.partitions.length === 0) return 'the test topic is missing from the metadata of the brokers';
   const { partitions } = state;
   const leaderless = partitions.filter(({ leader }) => leader === null);
   const behind = partitions.flatMap(({ replicas, isr }) => replicas.filter((id) => !isr.includes(id)));

@@ -157,7 +157,7 @@ function keepMinIsr(written: Readonly<Record<string, string>>, hasFile: boolean)
   const value = hasFile ? `=${minIsr}` : '';
   return isAtRisk
     ? [
-        `set min.insync.replicas${value} as a cluster-wide dynamic default, or the feature upgrade may lower it to 1`,
+        `set min.insync.replicas${value} as a cluster-wide dynamic default, because otherwise the feature upgrade may lower this setting to 1`,
       ]
     : [];
 }
@@ -167,7 +167,7 @@ function keepReporter(written: Readonly<Record<string, string>>): string[] {
   const isOverridden = reporters !== undefined && !reporters.includes(jmxReporter);
   return isOverridden
     ? [
-        `add ${jmxReporter} to metric.reporters, or raft-metrics, socket-server-metrics and other metrics will be missing from JMX`,
+        `add ${jmxReporter} to metric.reporters, because otherwise raft-metrics, socket-server-metrics and other metrics will be missing from JMX`,
       ]
     : [];
 }

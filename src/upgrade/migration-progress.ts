@@ -180,7 +180,7 @@ export async function verifyDualWrite(
   try {
     await changeTopic('create');
     await changeTopic('delete');
-    return 'a topic was created and deleted in Kafka and in ZooKeeper';
+    return 'a topic was created and deleted in Kafka, and both changes reached ZooKeeper';
   } finally {
     await requests.close();
   }

@@ -76,7 +76,7 @@ async function waitUntilWritten(context: UpgradeContext): Promise<string | undef
   if (await waitUntil(isWritten, { atMostMs: writtenWithinMs, pollMs, signal })) return undefined;
   return lag === undefined
     ? 'no controller reported whether ZooKeeper was up to date'
-    : `ZooKeeper was ${lag} records behind when the controllers were shut down`;
+    : `ZooKeeper was ${lag} records behind the KRaft metadata log when the controllers were shut down`;
 }
 
 /**

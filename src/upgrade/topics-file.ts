@@ -24,7 +24,7 @@ const configSeparator = /,(?=[a-z][a-z0-9]*(?:[._-][a-z0-9]+)*=)/;
 
 const formats =
   'the output of kafka-topics.sh --describe or a list of {name, partitions, replicationFactor, config}';
-const nameRule = 'must be a topic name: up to 249 of a-z, A-Z, 0-9, ".", "_" and "-"';
+const nameRule = 'must be a topic name: up to 249 characters from a-z, A-Z, 0-9, ".", "_" and "-"';
 
 /** All values are read as text, as Kafka expects them: a number would lose digits of 9223372036854775807. */
 function wholeNumber(max: number) {
@@ -103,7 +103,11 @@ function readConfigs(text: string, line: number): Record<string, string> {
   return Object.fromEntries(
     text.split(configSeparator).map((setting) => {
       const at = setting.indexOf('=');
-      if (at < 1) throw lineError(line, `"${setting}" is not a setting such as retention.ms=1000`);
+      if (at < 1)
+        throw lineError(
+          line,
+          `"${setting}" is not a setting in the form key=value, such as retention.ms=1000`,
+        );
       return [setting.slice(0, at), setting.slice(at + 1)];
     }),
   );

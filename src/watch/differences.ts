@@ -197,6 +197,6 @@ function countMoves({ inventory: was, reassigned }: Stock, { inventory: is }: St
       : [`replicas of ${pluralize(moved.length - earlier, 'partition')} moved`]),
     ...(earlier === 0
       ? []
-      : [`a reassignment of ${pluralize(earlier, 'partition')} that was already running has ended`]),
+      : [`a reassignment of ${pluralize(earlier, 'partition')} that began before the watch has ended`]),
   ];
 }

@@ -41,7 +41,7 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
     const admin = openAdmin(access, 'kafka-chaos');
     const release = async () => {
       await deleteTraces(access, traces, admin).then(journal.close, ({ message }: Error) =>
-        say(`${message}; the next kafka-chaos command on this machine will try again`),
+        say(`${message}; the next kafka-chaos command on this machine will retry the cleanup`),
       );
       await admin.close();
     };
@@ -51,7 +51,9 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
       else for (const group of groups) await commitOffsets(admin, group, topic.name, topic.firstOffsets);
       const { degradedBefore, findProblems } = await rememberHealth(admin, access, plan);
       if (degradedBefore > 0)
-        say(`${pluralize(degradedBefore, 'partition')} already out of sync; the verdict ignores this`);
+        say(
+          `${pluralize(degradedBefore, 'partition')} already out of sync before the change; this does not affect the verdict`,
+        );
       await onProvided(access);
       const { firstOffsets } = topic;
       const brokerAt = (server: string) => ids.get(server);

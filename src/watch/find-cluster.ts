@@ -57,7 +57,7 @@ export async function findCluster(
   await Promise.all(
     brokers.map(({ id, server }) =>
       connections.send(server, fetchKnownRequests).catch((cause) => {
-        const message = `broker ${id} does not respond at ${server}, which is its advertised address on the listener of ${first}`;
+        const message = `broker ${id} does not respond at ${server}, the address that the bootstrap server ${first} returned for this broker (advertised.listeners)`;
         throw new EnvironmentError(message, { cause });
       }),
     ),

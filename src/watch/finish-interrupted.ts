@@ -22,7 +22,7 @@ export async function finishInterruptedWatches(say: Say): Promise<void> {
       for (const topic of topics) say(`deleted topic ${topic}, which an earlier watch left behind`);
     } catch (error) {
       say(
-        `an earlier watch left a topic behind on ${servers[0]}: ${(error as Error).message} (to stop trying to remove it, delete ${path})`,
+        `an earlier watch left a topic behind on ${servers[0]}: ${(error as Error).message} (to stop kafka-chaos from trying to remove the topic, delete the file ${path})`,
       );
     }
   }

@@ -133,7 +133,7 @@ export function chooseInterval(
   if (maxOutageMs < finestMs)
     throw new UsageError(`outages shorter than ${finestMs} ms cannot be measured; raise --max-outage`);
   throw new UsageError(
-    `at ${perSecond} records per second, outages shorter than ${formatDuration(noticedMs)} cannot be detected; for this --max-outage, use --rate ${Math.ceil((perSecond * noticedMs) / maxOutageMs) + 1}`,
+    `at ${perSecond} records per second, outages shorter than ${formatDuration(noticedMs)} cannot be detected; to check a --max-outage this short, use --rate ${Math.ceil((perSecond * noticedMs) / maxOutageMs) + 1}`,
   );
 }
 
@@ -158,7 +158,7 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
       : [
           `To test your pipeline, kafka-chaos will also ${describePipelineLoad(pipeline)}. These records are not deleted, and every consumer of these topics will receive them.`,
         ]),
-    `kafka-chaos needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on this topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because that would need ${ofGroups}.`}`,
+    `kafka-chaos needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on the test topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because that would need ${ofGroups}.`}`,
     ...(invisible === ''
       ? []
       : [

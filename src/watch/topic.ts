@@ -35,7 +35,7 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
   const advice = 'or specify an empty topic with --topic';
   if (settings?.get('delete.topic.enable')?.value === 'false')
     throw new UsageError(
-      `a new test topic could not be deleted afterwards, because delete.topic.enable=false; change this setting, ${advice}`,
+      `kafka-chaos needs a temporary test topic, but would be unable to delete it, because delete.topic.enable=false; change this setting, ${advice}`,
     );
   const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
   const replicationFactor = Math.min(brokers.length, Math.max(3, usual));

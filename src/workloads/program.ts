@@ -35,12 +35,14 @@ const maxStarts = 3;
 export async function startProgram(options: ProgramOptions): Promise<{ stop(): Promise<void> }> {
   const { command, health, access, logFile, onLine, onRestart, signal } = options;
   if (!/^https?:$/.test(URL.parse(health)?.protocol ?? ''))
-    throw new UsageError(`"${health}" is not a valid URL, such as http://127.0.0.1:3000/health`);
+    throw new UsageError(`"${health}" is not a valid URL; use a URL such as http://127.0.0.1:3000/health`);
   const { host } = new URL(health);
   // Otherwise, two test files that run at the same time would measure the same program.
   const lock = await tryLock(`program-${host.replaceAll(/[^\w.]/g, '-')}`);
   if (lock === undefined) {
-    throw new UsageError(`another test is running its program at ${host}; give each test file its own port`);
+    throw new UsageError(
+      `another test is already running an application at ${host}; give each test file its own port`,
+    );
   }
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.use(lock);

@@ -51,7 +51,7 @@ describe('waitForHealth', () => {
     const gone = { ...scene, topic: 'a topic that is gone' };
     expect(await waitForHealth(gone, 4_000)).toMatchObject({
       error:
-        'after 4 s, not all replicas are in sync (the topic is missing from the metadata of the brokers)',
+        'after 4 s, not all replicas are in sync (the test topic is missing from the metadata of the brokers)',
     });
     expect(await waitForHealth(gone, 6_000)).toEqual({
       kind: 'healed',
@@ -69,7 +69,7 @@ describe('waitForHealth', () => {
     const { scene } = stageOf('zk');
     expect(await waitForHealth({ ...scene, topic: 'a topic that is gone' }, 6_000)).toMatchObject({
       error:
-        'after 6 s, not all replicas are in sync (the topic is missing from the metadata of the brokers)',
+        'after 6 s, not all replicas are in sync (the test topic is missing from the metadata of the brokers)',
     });
   });
 });

@@ -307,9 +307,9 @@ describe('migration steps', () => {
       'start the KRaft controllers alongside ZooKeeper',
       'restart every broker in migration mode, one at a time',
       'wait until the controllers have copied the metadata from ZooKeeper',
-      'check that metadata changes are written to ZooKeeper as well',
+      'check that the KRaft controllers also write metadata changes to ZooKeeper',
       'restart every broker in KRaft mode, one at a time',
-      'restart every controller without ZooKeeper, one at a time, and stop ZooKeeper',
+      'restart every controller without its ZooKeeper settings, one at a time, and stop ZooKeeper',
     ]);
     expect(
       words({

@@ -54,7 +54,7 @@ describe('a run', () => {
       'start probe',
       'start reader',
       'move the leader',
-      'note: moved the leadership of partition 0 from broker-1, which is also the group coordinator, to broker-2',
+      'note: moved the leadership of partition 0 from broker-1 to broker-2 (broker-1 is also the group coordinator, and the fault is meant to hit only a partition leader)',
       'start platformatic-0',
       'start platformatic group',
       'start zone-a',

@@ -194,7 +194,7 @@ test('metric reporters need a new entry from Kafka 4 on', () => {
   const upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' } as const;
   const own = { 'metric.reporters': 'com.example.Reporter' };
   expect(findPreparations(own, upgrade)).toEqual([
-    'add org.apache.kafka.common.metrics.JmxReporter to metric.reporters, or raft-metrics, socket-server-metrics and other metrics will be missing from JMX',
+    'add org.apache.kafka.common.metrics.JmxReporter to metric.reporters, because otherwise raft-metrics, socket-server-metrics and other metrics will be missing from JMX',
   ]);
   const both = { 'metric.reporters': 'com.example.Reporter,org.apache.kafka.common.metrics.JmxReporter' };
   expect([findPreparations(both, upgrade), findPreparations({}, upgrade)]).toEqual([[], []]);
@@ -204,7 +204,8 @@ test('metric reporters need a new entry from Kafka 4 on', () => {
 test('the minimum of in-sync replicas has to be set for all brokers, before Kafka takes it from the controllers', () => {
   const upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' } as const;
   const file = { 'default.replication.factor': '3', 'min.insync.replicas': '2' };
-  const phrase = 'as a cluster-wide dynamic default, or the feature upgrade may lower it to 1';
+  const phrase =
+    'as a cluster-wide dynamic default, because otherwise the feature upgrade may lower this setting to 1';
   expect(findPreparations(file, upgrade)).toEqual([`set min.insync.replicas=2 ${phrase}`]);
   expect(findPreparations({}, upgrade, false)).toEqual([`set min.insync.replicas ${phrase}`]);
   const harmless = [

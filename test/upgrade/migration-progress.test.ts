@@ -44,7 +44,9 @@ describe('verifyDualWrite', () => {
   test('waits until ZooKeeper has created and deleted the topic', async () => {
     const { cluster, requests, verify } = writeAfter({ created: 3_000, deleted: 3_000 });
     const began = performance.now();
-    expect(await verify()).toBe('a topic was created and deleted in Kafka and in ZooKeeper');
+    expect(await verify()).toBe(
+      'a topic was created and deleted in Kafka, and both changes reached ZooKeeper',
+    );
     expect(performance.now() - began).toBeGreaterThanOrEqual(6_000);
     expect(cluster.operations).toEqual(['create', 'delete', 'close']);
     expect(requests.create).toHaveBeenCalledWith('kafka-chaos-dual-write');

@@ -91,7 +91,10 @@ describe('rollBackToZooKeeper', () => {
   });
 
   test.each([
-    { lag: 12, remark: 'ZooKeeper was 12 records behind when the controllers were shut down' },
+    {
+      lag: 12,
+      remark: 'ZooKeeper was 12 records behind the KRaft metadata log when the controllers were shut down',
+    },
     { lag: undefined, remark: 'no controller reported whether ZooKeeper was up to date' },
   ])('continues after 30 s with a lag of $lag, and records it', async ({ lag, remark }) => {
     const cluster = migratingCluster({ ...controllers, ...all('broker', 'both') });

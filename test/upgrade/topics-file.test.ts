@@ -124,7 +124,7 @@ describe('the output of kafka-topics.sh', () => {
     ],
     [
       'Topic: b\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: nonsense',
-      'line 2: "nonsense" is not a setting such as retention.ms=1000',
+      'line 2: "nonsense" is not a setting in the form key=value, such as retention.ms=1000',
     ],
     [
       'Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: ',
@@ -189,7 +189,7 @@ describe('a list of topics', () => {
     ['- name: a\n  partitions: 1.5', 'line 2: partitions must be a whole number from 1 to 100000'],
     [
       '- name: ..\n  partitions: 1\n  replicationFactor: 1',
-      'line 1: name must be a topic name: up to 249 of a-z, A-Z, 0-9, ".", "_" and "-"',
+      'line 1: name must be a topic name: up to 249 characters from a-z, A-Z, 0-9, ".", "_" and "-"',
     ],
     [
       '- name: a\n  partitions: 1\n  replicationFactor: 1\n  config:\n    retention.ms: [1]',

@@ -124,7 +124,7 @@ describe('only lists', () => {
     };
     const { differences, incidental } = compareStock(first, before, []);
     expect(differences).toEqual([]);
-    expect(incidental).toEqual(['a reassignment of 1 partition that was already running has ended']);
+    expect(incidental).toEqual(['a reassignment of 1 partition that began before the watch has ended']);
   });
 
   test('the min.insync.replicas that Kafka moves when it enables eligible leader replicas', () => {

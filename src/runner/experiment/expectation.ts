@@ -8,7 +8,7 @@ import type { Measure } from '../../results/measures.ts';
 
 /** `predicted` is the longest outage that the configuration of the brokers allows. */
 const bound = z.union([z.number(), z.literal('predicted')], {
-  error: 'must be a number, in ms if it is a duration, or "predicted"',
+  error: 'must be a number (in ms for a duration) or the word "predicted"',
 });
 
 const release = z.string().regex(/^\d+\.\d+$/, 'must be a Kafka release such as 4.1');

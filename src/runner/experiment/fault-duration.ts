@@ -126,7 +126,7 @@ const formatSeconds = (ms: number) => `${ms / 1000} s`;
 
 /** A description may state the original duration, and its consequences. */
 export const qualifyDescription = (shows: string, durationsMs: readonly number[]): string =>
-  `The fault duration was set to ${durationsMs.map(formatSeconds).join(' or ')}. Original experiment: ${shows}`;
+  `The fault duration was set to ${durationsMs.map(formatSeconds).join(' or ')}. With its original duration, the experiment is described as follows: ${shows}`;
 
 /** Such as "25 s". @returns undefined if `--fault-for` cannot change it */
 export function describeFaultDuration(experiment: Experiment): string | undefined {

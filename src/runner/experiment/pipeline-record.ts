@@ -56,7 +56,7 @@ function readTemplate(record: string): string {
   const template = bytes.toString().trim();
   const problem = template.includes('id}')
     ? validateTemplate(template)
-    : "put {id} where the record's id belongs";
+    : 'the template does not contain {id}; add {id} where the id of each record should be inserted';
   if (problem !== undefined) throw new UsageError(`${record}: ${problem}`);
   return template;
 }

@@ -104,6 +104,6 @@ export function requireFastWrites(probe: Probe, isWarm: boolean): void {
   if (isWarm && slow.length === 0) return;
   const error = probe.status().find(({ lastError }) => lastError !== null)?.lastError;
   throw new EnvironmentError(
-    `writing or consuming is already slow${error ? ` (${error})` : ''}, so nothing was started; check the cluster, or use a lower --rate`,
+    `writing or consuming is already slow${error ? ` (${error})` : ''}, so the run stopped during the warm-up; check the cluster, or use a lower --rate`,
   );
 }

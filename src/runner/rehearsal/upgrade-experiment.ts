@@ -97,7 +97,10 @@ export function upgradeExpectations(maxOutageMs: number, crashes = 0): Experimen
 function refuseUnsupported({ from, to, mode, rollbackAfter, meanwhile }: UpgradeOptions): void {
   const reason = explainUnsupported('kraft', from) ?? explainUnsupported('kraft', to);
   if (reason !== undefined) throw new UsageError(reason);
-  if (from === to) throw new UsageError(`--from ${from} --to ${to}: this is the same version`);
+  if (from === to)
+    throw new UsageError(
+      `--from ${from} --to ${to}: the two versions are the same; specify a newer version with --to`,
+    );
   if (compareVersions(from, to) > 0)
     throw new UsageError(`--from ${from} is newer than --to ${to}: Kafka does not support downgrades`);
   if (mode === 'zk' || mode === 'zk-to-kraft') {

@@ -12,9 +12,13 @@ export const compareInventory = defineStep({
   summary: 'compares topics, configurations, ACLs, quotas and offsets with their state after the seed step',
   schema: z.strictObject({
     do: z.literal('compare-inventory'),
-    judged: z.boolean().default(true).describe('whether differences affect the outcome of the run'),
+    judged: z
+      .boolean()
+      .default(true)
+      .describe('whether the differences that this step finds affect the outcome of the run'),
   }),
-  describe: () => 'compare topics, configurations, ACLs, quotas and offsets with their state after seeding',
+  describe: () =>
+    'compare topics, configurations, ACLs, quotas and offsets with their state after the seed step',
   phase: 'fault',
   async execute({ judged }, { admin, cluster, seeded, emit }) {
     if (seeded === undefined) {

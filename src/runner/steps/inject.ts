@@ -10,7 +10,10 @@ export const inject = defineStep({
   summary: 'injects a fault, and verifies that it has taken effect',
   schema: useSchema({
     do: z.literal('inject'),
-    optional: z.boolean().default(false).describe('skip the fault if no healthy target is left'),
+    optional: z
+      .boolean()
+      .default(false)
+      .describe('skip the fault, instead of failing, if no healthy node or link matches its target'),
   }),
   describe: (step, topology) =>
     describeUse(step, topology) + (step.optional ? ', if a healthy target is left' : ''),

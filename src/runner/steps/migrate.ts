@@ -11,9 +11,9 @@ const descriptions: Record<MigrationPhase, string> = {
   controllers: 'start the KRaft controllers alongside ZooKeeper',
   'migration-mode': 'restart every broker in migration mode, one at a time',
   copied: 'wait until the controllers have copied the metadata from ZooKeeper',
-  'dual-write': 'check that metadata changes are written to ZooKeeper as well',
+  'dual-write': 'check that the KRaft controllers also write metadata changes to ZooKeeper',
   'kraft-brokers': 'restart every broker in KRaft mode, one at a time',
-  finalized: 'restart every controller without ZooKeeper, one at a time, and stop ZooKeeper',
+  finalized: 'restart every controller without its ZooKeeper settings, one at a time, and stop ZooKeeper',
 };
 
 export const migrate = defineStep({
@@ -23,7 +23,10 @@ export const migrate = defineStep({
   schema: z.strictObject({
     do: z.literal('migrate'),
     phase: z.enum(migrationPhases),
-    skippedNodes: z.array(z.string()).optional().describe('nodes that are not restarted with the others'),
+    skippedNodes: z
+      .array(z.string())
+      .optional()
+      .describe('the names of the nodes that this phase does not restart'),
     expectStuck: z
       .boolean()
       .optional()

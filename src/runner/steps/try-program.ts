@@ -13,7 +13,7 @@ export const tryProgram = defineStep({
     arguments: z
       .array(z.string())
       .describe(
-        'ADDRESS is replaced with the address of the node, and LOG with the path of the metadata log',
+        'the arguments of the tool; the word ADDRESS is replaced with the address of the node, and LOG with the path of the metadata log',
       ),
     on: z.literal('broker').optional().describe('run the tool on a broker instead of the active controller'),
   }),

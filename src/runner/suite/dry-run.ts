@@ -130,7 +130,9 @@ function describeClients({
 function describeTasks({ intervalMs, acks, reads, ...choice }: Workload['applications'][number]): string[] {
   const { write, read } = findLibrary(choice)!;
   return [
-    ...(write === undefined ? [] : [`sends to each partition every ${intervalMs} ms with acks=${acks}`]),
+    ...(write === undefined
+      ? []
+      : [`sends a record to each partition every ${intervalMs} ms with acks=${acks}`]),
     ...(reads !== false && read !== undefined ? ['reads in a consumer group'] : []),
   ];
 }

@@ -76,7 +76,7 @@ async function resolveNodes(target: NodeTarget, context: TargetContext): Promise
     const known = nodes.filter((node) => node !== undefined);
     if (known.length >= Math.max(1, count)) return known;
     throw new NoTargetError(
-      `${describeNodeTarget(target)} cannot be targeted: no node matches it at the moment`,
+      `${describeNodeTarget(target)} cannot be targeted: no node matches this target at the moment`,
     );
   };
   const anyOf = (nodes: readonly Node[], count = 1) =>
@@ -133,7 +133,7 @@ async function resolveLinks(
   ).filter(isUndamaged);
   if (links.length === 0) {
     throw new NoTargetError(
-      `${describeLinkTarget(target)}: there is currently no matching link without a fault`,
+      `${describeLinkTarget(target)}: no network link matches this target, or all matching links already have a fault`,
     );
   }
   const facts = [...ends].map(([each, nodes]) => [

@@ -77,7 +77,7 @@ export async function separateRoles(
   const from = findBroker(topology, leader).name;
   const successor = replicas.find((id) => otherRoles(id) === '');
   if (successor === undefined) {
-    return `${from} leads partition ${partition} and is also ${otherRoles(leader)}; the leadership was not moved, because every other replica also has a second role`;
+    return `${from} leads partition ${partition} and is also ${otherRoles(leader)}, so a fault on this broker affects more than the partition leader; no other replica could take over as leader, because each is the active controller or the group coordinator`;
   }
   await reassign(admin, topic, partition, [successor, ...replicas.filter((id) => id !== successor)]);
   const leadsNow = async () => {
@@ -88,5 +88,5 @@ export async function separateRoles(
   };
   const moved = await waitUntil(leadsNow, { atMostMs: settleMs, signal });
   const to = findBroker(topology, successor).name;
-  return `${moved ? 'moved' : 'could not move'} the leadership of partition ${partition} from ${from}, which is also ${otherRoles(leader)}, to ${to}`;
+  return `${moved ? 'moved' : 'could not move'} the leadership of partition ${partition} from ${from} to ${to} (${from} is also ${otherRoles(leader)}, and the fault is meant to hit only a partition leader)`;
 }

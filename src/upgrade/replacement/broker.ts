@@ -27,7 +27,7 @@ export async function replaceBroker(context: UpgradeContext, { dead, spare }: Re
   await runRecorded(
     context,
     spare,
-    `${partitions.length} replicas are reassigned to ${spare.name}; the file lists every partition of ${dead.name}, such as ${JSON.stringify({ version: 1, partitions: partitions.slice(0, 1) })}`,
+    `${partitions.length} replicas are reassigned to ${spare.name}; the reassignment file lists every partition of ${dead.name}, such as ${JSON.stringify({ version: 1, partitions: partitions.slice(0, 1) })}`,
     commands.moveReplicas,
     values,
     files,
@@ -38,7 +38,7 @@ export async function replaceBroker(context: UpgradeContext, { dead, spare }: Re
   await waitUntilInSync(context, `the replicas moved to ${spare.name}`);
   recordAction({
     what: 'replace',
-    detail: `the replicas are on ${spare.name} and in sync`,
+    detail: `the reassigned replicas are on ${spare.name} and in sync`,
     command: `on ${spare.name}: ${fillIn(commands.verifyReplicas, values)}, until no reassignment is in progress`,
   });
   if (cluster.topology.mode === 'zk') return;

@@ -59,7 +59,7 @@ export function evaluateRehearsal(
 
 /** The verdict without a rehearsal: no broker of the new version starts with these settings. */
 export function refuseUpgrade(request: UpgradeRequest, refused: readonly string[]): Rehearsal {
-  const reason = `no broker starts with Kafka ${request.to}: ${refused.join('; ')}. Change this in production first`;
+  const reason = `no broker starts with Kafka ${request.to}: ${refused.join('; ')}. Fix this configuration in production before you upgrade`;
   return { request, verdict: 'no-go', reasons: [reason], endsOnOldVersion: false, report: null };
 }
 

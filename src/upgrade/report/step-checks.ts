@@ -77,7 +77,7 @@ function findOrderViolation({ groups }: Execution): string[] {
 }
 
 export function checkMigration(execution: Execution): Check {
-  const title = 'All brokers on KRaft and ZooKeeper shut down at the end';
+  const title = 'At the end, all brokers use KRaft and ZooKeeper is stopped';
   const state = migrationStateWords[findMigrationState(execution)];
   if (state !== undefined) return { title, passed: false, finding: state, failures: [state] };
   const isIncomplete = execution.groups.some(({ missing }) => missing.some(isMigrationStep));
@@ -148,7 +148,7 @@ export function checkReplicas({ steps }: Execution): Check {
     passed: verified > 0 && verified === steps.length ? true : null,
     finding:
       verified === 0
-        ? 'the run waited for all replicas after each step, but has no timeline that shows that they were in sync'
+        ? 'the run waited for the replicas to catch up after each step, but its results contain no timeline to confirm that they were in sync'
         : `verified after ${verified} of ${pluralize(steps.length, 'step')}`,
   };
 }

@@ -117,7 +117,9 @@ export function coverBrokers(
 }
 
 function explainUncovered({ topic }: WatchPlan): string {
-  const cause = 'no partition of the test topic has its leader there';
+  const cause = 'the test topic has no partition leader on the listed brokers';
   if (!topic.isNew) return `${cause}; give topic ${topic.name} a partition leader on every broker`;
-  return topic.mayAddPartitions ? cause : `${cause}; grant Alter on topics with the prefix kafka-chaos-`;
+  return topic.mayAddPartitions
+    ? cause
+    : `${cause}; grant Alter on topics with the prefix kafka-chaos-, so that kafka-chaos can add partitions`;
 }

@@ -34,7 +34,7 @@ export async function rememberContents(
       )
       .map(([topic]) => topic);
     // The last records of a quiet topic can expire at any time, so this does not decide.
-    const text = `all earlier records of ${listNames(topics)} were deleted, either by the change or by retention`;
+    const text = `all records that were in ${listNames(topics)} before the change were deleted, either by the change or by retention`;
     return {
       topics,
       findings: topics.length === 0 ? [] : [{ statement: 'topic-records', state: 'noted', text }],

@@ -107,7 +107,7 @@ export function trackGroupProgress(
     if (silentNs > 3 * group.intervalNs) return { state: 'broken', text };
     return {
       state: 'unknown',
-      text: `${text}; if the group normally commits this rarely, pass its name to --allow`,
+      text: `${text}; if such long pauses between commits are normal for this group, pass its name to --allow`,
     };
   };
 

@@ -52,12 +52,12 @@ export async function observePermissions(scene: ConnectedScene): Promise<Permiss
           report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
       }
       if (calmPauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
-      const text = `ACLs that were missing for less than ${formatDuration(calmPauseMs)}`;
+      const text = `whether any ACL was missing for less than ${formatDuration(calmPauseMs)}`;
       report({
         statement,
         state: 'not-checked',
         text,
-        reason: 'there are too many ACLs to poll them more often',
+        reason: 'the cluster has too many ACLs to poll them often enough',
       });
     },
   };

@@ -118,7 +118,7 @@ export function trackTruncation({
       const statement = 'topic-records';
       for (const [name, leader] of uncleanLeaders) {
         if (truncated.has(getTopic(name)) || mayLose(getTopic(name))) continue;
-        const text = `${name} may have lost its newest records: ${nameBroker(leader)} became its leader although it was out of sync`;
+        const text = `${name} may have lost its newest records: ${nameBroker(leader)} became the leader without being in the ISR`;
         report({ statement, state: 'unknown', text });
       }
       const unchecked = unanswered.filter(({ topic }) => !isAllowed(topic)).map(({ name }) => name);

@@ -133,7 +133,7 @@ export function createRecordFormat(
 }
 
 const syncAdvice =
-  'return the result directly, and await anything that the function needs, such as a schema, at the top level of the file';
+  'make the function synchronous. If it needs to load something, such as a schema, use await at the top level of the file';
 
 /** @throws UsageError for an async function, whose promise would be taken for its result */
 export function refuseAsyncFunctions(functions: RecordFunctions): void {

@@ -57,8 +57,8 @@ describe('the document of a migration', () => {
       | ✓ | No node crashed | none |
       | ✓ | New clients can connect | 90 new clients connected |
       | ✓ | All steps completed, in the planned order | 26 steps |
-      | ✓ | All brokers on KRaft and ZooKeeper shut down at the end | all phases completed |
-      | – | All replicas in sync after each step | the run waited for all replicas after each step, but has no timeline that shows that they were in sync |
+      | ✓ | At the end, all brokers use KRaft and ZooKeeper is stopped | all phases completed |
+      | – | All replicas in sync after each step | the run waited for the replicas to catch up after each step, but its results contain no timeline to confirm that they were in sync |
       | ✓ | Topics, configurations, offsets and ACLs unchanged | compared 2 times: 6 topics, 12 configurations, 4 offsets, 3 ACLs |
       | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
       | – | Topics writable while one broker restarts | unknown |

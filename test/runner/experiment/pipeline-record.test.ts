@@ -30,7 +30,11 @@ test.each([
 
 test.each([
   ['missing.json', undefined, 'there is no file '],
-  ['fixed.json', '{"id":7}', "fixed.json: put {id} where the record's id belongs"],
+  [
+    'fixed.json',
+    '{"id":7}',
+    'fixed.json: the template does not contain {id}; add {id} where the id of each record should be inserted',
+  ],
   ['mustache.json', '{"id":"{{id}}"}', 'mustache.json: the template contains {{id}}; use {id} instead'],
   [
     'create.ts',

@@ -80,7 +80,7 @@ describe('a rolling upgrade', () => {
   });
 
   test.each<[string, Partial<UpgradeOptions>, RegExp]>([
-    ['the same version', { to: '3.9.2' }, /the same version/],
+    ['the same version', { to: '3.9.2' }, /the two versions are the same/],
     ['an older version', { from: '4.3.1', to: '3.9.2' }, /4\.3\.1 is newer than --to 3\.9\.2/],
     ['a downgrade from 3.10 to 3.9', { from: '3.10.0', to: '3.9.2' }, /3\.10\.0 is newer/],
     ['a version before 3.3', { from: '3.2.3' }, /3\.2\.3 is too old/],

@@ -135,7 +135,7 @@ describe.each(standingModes)('in %s', (mode) => {
   ])('%j throws if no node is left (%j)', async (target, around) => {
     await expect(hit(target, mode, around)).rejects.toThrow(NoTargetError);
     await expect(hit(target, mode, around)).rejects.toThrow(
-      /cannot be targeted: no node matches it at the moment$/,
+      /cannot be targeted: no node matches this target at the moment$/,
     );
   });
 
@@ -156,7 +156,7 @@ describe.each(standingModes)('in %s', (mode) => {
     const all = [broker(1), broker(2), broker(3)];
     const nothingLeft = cut(target, mode, { damagedNodes: all, careful: true });
     await expect(nothingLeft).rejects.toThrow(NoTargetError);
-    await expect(nothingLeft).rejects.toThrow(/there is currently no matching link without a fault/);
+    await expect(nothingLeft).rejects.toThrow(/all matching links already have a fault/);
   });
 
   test('the seed decides which broker is the bridge', async () => {

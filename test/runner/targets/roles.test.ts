@@ -29,7 +29,7 @@ describe('a partition leader that gets a fault', () => {
   test('hands the leadership to a replica that is neither active controller nor group coordinator', async () => {
     const { scene, view, world } = stageOf('zk', { controller: 'broker-1', coordinator: 'broker-2' });
     expect(await separateRoles(0, view, scene)).toBe(
-      'moved the leadership of partition 0 from broker-1, which is also the active controller, to broker-3',
+      'moved the leadership of partition 0 from broker-1 to broker-3 (broker-1 is also the active controller, and the fault is meant to hit only a partition leader)',
     );
     expect(world.state.partitions[0]).toMatchObject({ leader: 3, replicas: [3, 1, 2] });
   });

@@ -162,7 +162,10 @@ describe('a migration is a no-go', () => {
     });
     const state = 'the cluster was rolled back to ZooKeeper';
     expect(headlineOf(request, run)).toBe(`${noGo}phase copied failed: ${error}; ${state}`);
-    expect(findCheck(run, 'All brokers on KRaft')).toMatchObject({ passed: false, finding: state });
+    expect(findCheck(run, 'At the end, all brokers use KRaft')).toMatchObject({
+      passed: false,
+      finding: state,
+    });
     // This rollback began within a phase, not at its end.
     expect(reportOf(request, run).rollbacks.every(({ cost }) => cost === null)).toBe(true);
     expect(findCheck(run, 'Rollback')).toMatchObject({ passed: true, finding: 'after a failed phase' });
@@ -258,7 +261,7 @@ describe('a migration is a no-go', () => {
   ] as const)('if phase %s skipped %s', (phase, node, name) => {
     const run = literalMigration({ actions: timed(without(is('migrate', phase, node))) });
     expect(headlineOf(request, run)).toBe(`${noGo}skipped: ${name}`);
-    expect(findCheck(run, 'All brokers on KRaft')).toMatchObject({ passed: false });
+    expect(findCheck(run, 'At the end, all brokers use KRaft')).toMatchObject({ passed: false });
   });
 
   it('if it stopped without an error', () => {

@@ -97,7 +97,7 @@ test('an unclean election is not proved harmless by an old high watermark', () =
   truncation.add(after, new Map());
   truncation.conclude(after, []);
   expect(said()).toEqual([
-    'unknown: payments-0 may have lost its newest records: broker-2 became its leader although it was out of sync',
+    'unknown: payments-0 may have lost its newest records: broker-2 became the leader without being in the ISR',
   ]);
 });
 
