@@ -16,6 +16,9 @@ export class NotReadyError extends EnvironmentError {
   }
 }
 
+/** The port accepted a connection and closed it. Docker does that until the broker behind a published port listens. */
+export class ClosedPortError extends NotReadyError {}
+
 /** Any broker answers it, before any login. */
 export const pingOf = ({ tls }: Pick<Access, 'tls'>) =>
   tls === undefined ? pingRequest('client') : withTls(pingRequest('client'));
@@ -73,10 +76,10 @@ async function ask(
 ): Promise<Buffer> {
   return await new Promise<Buffer>((resolve, reject) => {
     const socket = connect({ ...address, timeout: connectWithinMs }, () => socket.write(request));
-    // Docker closes the connections to a published port behind which nobody listens yet.
     const fail = (reason: string, isPassing = false) => {
       socket.destroy();
-      reject(new (isPassing ? NotReadyError : EnvironmentError)(describe(reason)));
+      const Failure = reason === closed ? ClosedPortError : isPassing ? NotReadyError : EnvironmentError;
+      reject(new Failure(describe(reason)));
     };
     socket.once('data', (data) => {
       socket.destroy();

@@ -1,6 +1,5 @@
 /** Finds the brokers behind an address, with requests that need no permission. */
 import { readSecurity } from '../attached/access.ts';
-import { requireReachable } from '../attached/reach.ts';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import type { Access } from '../cluster/access.ts';
@@ -10,7 +9,7 @@ import { openAdmin } from '../kafka/admin.ts';
 import { fetchKnownRequests, findRelease, hasQuorum } from '../kafka/kafka-version.ts';
 import { fetchQuorum } from '../kafka/quorum.ts';
 import { fetchMetadata, formatServer, ifAllowed } from '../kafka/request.ts';
-import { waitUntilStarted } from './wait-for-start.ts';
+import { findListeningAddress, waitUntilStarted } from './wait-for-start.ts';
 
 export interface FoundCluster {
   id: string;
@@ -37,11 +36,7 @@ export async function findCluster(
   const security = await readSecurity(clientConfig, say);
   // People copy `PLAINTEXT://localhost:9092` from `advertised.listeners`.
   const given = addresses.split(',').map((each) => each.trim().replace(/^\w+:\/\//, ''));
-  const reach = (server: string) =>
-    requireReachable({ ...security, bootstrapServers: [server] }).then(() => server);
-  const first = await Promise.any(given.map(reach)).catch(({ errors }: AggregateError) => {
-    throw errors[0];
-  });
+  const first = await findListeningAddress(given, security, say);
   await using admin = openAdmin({ ...security, bootstrapServers: [first] }, 'kafka-chaos');
   const { connections } = admin;
   const requests = await connections.sendToAny(fetchKnownRequests);

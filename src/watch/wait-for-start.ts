@@ -1,6 +1,8 @@
 /** Waits for the brokers of a cluster that is still starting: a watch that began without them would not measure them. */
+import { ClosedPortError, requireReachable } from '../attached/reach.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
+import type { Access } from '../cluster/access.ts';
 import { nameBroker } from '../cluster/watched.ts';
 import type { Admin } from '../kafka/admin.ts';
 import { describeConfig } from '../kafka/configuration.ts';
@@ -13,6 +15,33 @@ import { pluralize, shortenList } from '../text/words.ts';
 const atMostMs = 60_000;
 /** With as many brokers, the test topic gets all its replicas, and brokers that join later get a probe of their own. */
 const enoughBrokers = 3;
+
+/**
+ * Waits while the ports are open but their brokers do not listen yet, as right after `docker compose up`.
+ * @returns the first address at which a broker responds
+ * @throws UsageError or EnvironmentError with the reason why the first address cannot be used
+ */
+export async function findListeningAddress(
+  addresses: readonly string[],
+  security: Omit<Access, 'bootstrapServers'>,
+  say: Say,
+): Promise<string> {
+  const reach = (server: string) =>
+    requireReachable({ ...security, bootstrapServers: [server] }).then(() => server);
+  let failure: Error | undefined;
+  const attempt = () =>
+    Promise.any(addresses.map(reach)).catch(({ errors: [error] }: AggregateError) => {
+      // A broker without TLS also closes the connection of a client with TLS, and that mistake is reported at once.
+      if (!(error instanceof ClosedPortError) || security.tls !== undefined) throw error;
+      if (failure === undefined)
+        say(`the cluster seems to be starting: waiting up to ${atMostMs / 1_000} s for ${addresses[0]}`);
+      failure = error;
+      return undefined;
+    });
+  const address = await waitUntil(attempt, { atMostMs, pollMs: 1_000 });
+  if (address === false) throw failure;
+  return address;
+}
 
 export async function waitUntilStarted(admin: Admin, hasQuorum: boolean, say: Say): Promise<void> {
   let missing: string | undefined;
