@@ -80,7 +80,7 @@ export function readBatches(
       return invalid(`offset ${offset}, with a high watermark of ${highWatermark}`);
     const headerLength = magic === currentMagic ? at.records : at.checksum;
     if (length < headerLength || (previous === undefined && length > sent))
-      return invalid(`length ${length} bytes, but the response has only ${sent}`);
+      return invalid(`length ${length} bytes, but the response contains only ${sent} bytes`);
     if (length > sent) break;
     const read = magic === currentMagic ? readBatch : readOldBatch;
     const batch = read(bytes.subarray(begin, begin + length), offset);

@@ -133,7 +133,7 @@ export async function seedCluster(
   const partitions = wanted.reduce((sum, each) => sum + each.partitions, 0);
   return [
     `${pluralize(wanted.length, 'topic')} (${pluralize(partitions, 'partition')})`,
-    hasAcls ? pluralize(acls.length, 'ACL') : 'no ACLs, because there is no authorizer',
+    hasAcls ? pluralize(acls.length, 'ACL') : 'no ACLs (the cluster has no authorizer)',
     pluralize(quotas.flatMap(({ ops }) => ops).length, 'quota'),
     `offsets of ${pluralize(first === undefined ? 0 : 1, 'group')}`,
     pluralize(2, 'broker configuration'),

@@ -23,7 +23,7 @@ const optionsSchema = z.strictObject({
     .custom<string | RecordFunctions>(
       (record) =>
         typeof record === 'string' ? record.includes('id}') : typeof record === 'object' && record !== null,
-      'must be a template that contains {id}, or an object with functions',
+      'must be a template that contains {id}, or an object with functions that create and identify records',
     )
     .superRefine((record, context) => {
       const message = typeof record === 'string' ? validateTemplate(record) : undefined;

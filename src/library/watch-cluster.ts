@@ -98,7 +98,7 @@ export async function watchCluster(
       return judged;
     },
     async [Symbol.asyncDispose]() {
-      cutShort.abort(new EnvironmentError('the program stopped the watch without waiting for its result'));
+      cutShort.abort(new EnvironmentError('your program stopped the watch without waiting for its result'));
       over.resolve({ by: 'signal', exitStatus: null });
       await judged.catch(() => {});
     },

@@ -137,7 +137,7 @@ function listProblems(results: readonly Result[]): Table[] {
     {
       title: `Writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, and no alert fired`,
       notes: [
-        `An alert fired in ${noticeable.filter(hasFired).length} of ${pluralize(noticeable.length, 'failure')} with an outage this long. In the failures below, writes recovered before any alert fired. In production, alerts arrive later than shown here if your Prometheus scrapes less often or your alerts are grouped.`,
+        `An alert fired in ${noticeable.filter(hasFired).length} of ${pluralize(noticeable.length, 'failure')} that made writes unavailable for at least this long. In the failures below, writes recovered before any alert fired. In production, alerts arrive later than shown here if your Prometheus scrapes less often or your alerts are grouped.`,
       ],
       heads: ['failure', 'writes unavailable'],
       rows: findSilent(results).map((run) => [nameRun(run), describeSilence(run)]),

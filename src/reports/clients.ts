@@ -39,7 +39,7 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
   const resolutionMs = Math.max(
     ...runs.flatMap(({ clients }) => Object.values(clients).map((each) => each.produce.thresholdMs)),
   );
-  const note = `The longest outage in a run, as the median of ${Math.min(...failures.map(([, each]) => each.length))} or more runs. "${none}" means no outage longer than ${formatDuration(resolutionMs)}. The "cluster" column is measured by the probe.`;
+  const note = `Each value is the longest outage of a run, shown as the median of ${Math.min(...failures.map(([, each]) => each.length))} or more runs. "${none}" means no outage longer than ${formatDuration(resolutionMs)}. The "cluster" column is measured by the probe.`;
   return [
     {
       title: `Writes unavailable, ${cluster}`,

@@ -45,7 +45,10 @@ const workload = z.object({
           .boolean()
           .optional()
           .describe("Whether the producer was idempotent; missing if the library's default was used"),
-        program: z.string().optional().describe('The external program that acted as the client library'),
+        program: z
+          .string()
+          .optional()
+          .describe('The external program that wrote and read, if no built-in client was used'),
         writes: z.boolean().optional().describe('false if the application only consumed'),
         reads: z.boolean().optional().describe('true if the application had its own consumer group'),
         isOrdered: z
@@ -78,7 +81,9 @@ const workload = z.object({
     })
     .optional(),
   administer: z
-    .object({ intervalMs: interval('Interval at which a topic was created and deleted') })
+    .object({
+      intervalMs: interval('Interval at which a topic was created and deleted to test admin requests'),
+    })
     .optional(),
   newClients: z.object({ intervalMs: interval('Interval at which new clients connected') }).optional(),
   app: z
@@ -120,7 +125,9 @@ const workload = z.object({
         names: z
           .record(z.string(), z.string())
           .optional()
-          .describe("The library's own names for settings that are named differently in the Java client"),
+          .describe(
+            'The name of each setting in this client library, if it differs from the name in the Java client',
+          ),
       }),
     )
     .optional()
@@ -157,7 +164,7 @@ export const runSchema = z
       effectiveConfig: z
         .record(z.string(), z.record(z.string(), z.string().nullable()))
         .describe(
-          'The configuration that each node reported; for a ZooKeeper session, the negotiated timeout',
+          'The configuration that each node reported. The ZooKeeper session timeout is the value negotiated with ZooKeeper',
         ),
     }),
     ...partSchemas,
@@ -165,7 +172,7 @@ export const runSchema = z
     consume: availability
       .nullable()
       .describe(
-        'Read availability, measured with fetch requests outside a consumer group; null if there were none',
+        'Read availability, measured with fetch requests outside a consumer group; null if no fetch requests were sent',
       ),
     groups: z
       .record(z.string(), group)
@@ -173,11 +180,13 @@ export const runSchema = z
       .describe(
         'For each client library, the periods in which its consumer group waited for records that were already in the log',
       ),
-    admin: availability.nullable().describe('Availability of admin requests; null if there were none'),
+    admin: availability
+      .nullable()
+      .describe('Availability of admin requests; null if no admin requests were sent'),
     newClients: availability
       .nullable()
       .describe(
-        'Availability for new clients, which know only the bootstrap servers; null if there were none',
+        'Availability for new clients, which know only the bootstrap servers; null if the run had no new clients',
       ),
     app: availability
       .nullable()

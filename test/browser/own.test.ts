@@ -72,7 +72,7 @@ describe('the timeline', () => {
       expect(await textOf(page, '.chart h3')).toBe('Pipeline');
       expect(await readOwnChart(page, -1.8)).toBe('pipeline: producing output · 5 duplicated');
       expect(await readOwnChart(page, 2)).toBe(
-        'pipeline: no output from at least one input partition · 40 lost',
+        'pipeline: no output for the records of at least one input partition · 40 lost',
       );
       expect(await readOwnChart(page, 8)).toBe('pipeline: producing output');
     }));

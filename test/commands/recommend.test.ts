@@ -108,8 +108,9 @@ failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per
 round; 15000 has an outage of 13.0 s and 0.2 false failovers per round. The best
 choice depends on how long your brokers pause. To choose by the longest outage
 that you accept, use "recommend --max-outage".
-The recommended setting had no false failover in 5 rounds. Still, up to 45 % of
-all rounds may have a false failover (95 % confidence).
+The recommended setting had no false failover in 5 rounds. Still, the
+probability of a false failover in a round may be up to 45 % (95 % confidence).
+A round is one run of each experiment in which no node dies.
 
 server.properties of the brokers:
     zookeeper.session.timeout.ms=18000

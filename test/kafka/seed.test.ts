@@ -55,7 +55,7 @@ describe('seedCluster', () => {
 
   test('skips ACLs without an authorizer', async () => {
     const { admin } = clusterOf({ ...emptyCluster(), acls: null });
-    expect(await seedCluster(admin)).toContain(', no ACLs, because there is no authorizer, ');
+    expect(await seedCluster(admin)).toContain(', no ACLs (the cluster has no authorizer), ');
   });
 
   test('creates given topics, and commits offsets in the first', async () => {

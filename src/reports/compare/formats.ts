@@ -97,5 +97,5 @@ export function explainDiffering(differing: ComparedFolders['differing']): strin
   const [was, is] = [getPatienceMs(first.base), getPatienceMs(first.head)];
   const older = is === defaultProbeTimeoutMs ? 'BASE' : 'HEAD';
   const cells = `${pluralize(differing.length, 'experiment')} ${differing.length === 1 ? 'is' : 'are'}`;
-  return `${cells} not compared: the probe timeout was ${formatDuration(was)} in BASE and ${formatDuration(is)} in HEAD, and a longer timeout results in longer outages. Run ${older} again to compare them.`;
+  return `${cells} not compared: the probe timeout was ${formatDuration(was)} in BASE and ${formatDuration(is)} in HEAD, and a longer timeout results in longer outages. Run ${older} again, so that BASE and HEAD use the same timeout.`;
 }

@@ -31,7 +31,7 @@ export function listWorsened({ cells, onlyBase }: Pick<ComparedFolders, 'cells' 
   const nothing =
     doubtful === 0
       ? `Nothing got worse in ${count}.`
-      : `Nothing got significantly worse in ${count}. An outage was longer in ${doubtful} of them, but that may be due to chance.`;
+      : `Nothing got significantly worse in ${count}. In ${doubtful} of them, an outage was longer than before, but that may be due to chance.`;
   return [
     worse.length === 0 ? nothing : `Worse than before: ${worse.length} of ${count}.`,
     ...worse.map(({ line }) => line),

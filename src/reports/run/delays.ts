@@ -52,11 +52,11 @@ const findLongest = (delay: Delay): DelayPart | undefined =>
 
 function blame(longest: DelayPart | undefined): string {
   if (longest?.cause === 'silence') {
-    return 'For most of the extra time, your application sent no requests to Kafka.';
+    return 'Your application was unavailable for longer than Kafka. For most of the extra time, it sent no requests to Kafka.';
   }
   return longest?.setting == null
-    ? 'There is not enough evidence to attribute the extra time to a setting.'
-    : `Most of the extra time was caused by ${longest.setting}.`;
+    ? 'There is not enough evidence to tell which setting made the client slower than Kafka.'
+    : `Most of the extra time, compared with the outage of Kafka itself, was caused by ${longest.setting}.`;
 }
 
 /** The longest part of the client's own time, if a setting decides it; undefined if no setting is to blame. */

@@ -107,6 +107,6 @@ export function describeStalls({ harness: { stalls } }: Pick<Run, 'harness'>): s
   const lengths = stalls.map(({ fromMs, toMs }) => toMs - fromMs);
   const totalMs = lengths.reduce((a, b) => a + b);
   return [
-    `stalled ${pluralize(stalls.length, 'time')}, ${formatDuration(totalMs)} in total, ${formatDuration(Math.max(...lengths))} at most; this makes the measured outages less precise`,
+    `stalled ${pluralize(stalls.length, 'time')}, for ${formatDuration(totalMs)} in total (longest stall: ${formatDuration(Math.max(...lengths))}); this makes the measured outages less precise`,
   ];
 }

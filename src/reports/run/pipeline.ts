@@ -22,7 +22,10 @@ export function summarizePipeline({ pipeline, faults, actions, change }: Omit<Ru
       'Pipeline',
       describePipeline(pipeline, faults[0]?.injectedAtMs, faults.length > 1 ? 'fault 1' : 'the fault'),
     ],
-    ['Longest stall', `no output for ${formatDuration(silenceMs)} from an input partition`],
+    [
+      'Longest stall',
+      `the records of one input partition produced no output for ${formatDuration(silenceMs)}`,
+    ],
     ...labelRows('Pipeline latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     ...labelRows('Application', restarts === 0 ? [] : restarted),
   ];

@@ -47,7 +47,7 @@ export function warnOfSilentLeader(runs: readonly Run[]): string {
   const hasClients = runs.every(({ clients }) => Object.keys(clients).length > 0);
   return [
     `Outages were measured with a ${timeouts.join(' or ')} client timeout.`,
-    `Clients with default settings can wait ${formatSeconds(defaultRequestTimeoutMs)} or more for the unresponsive leader.${hasClients ? '' : ' Measure their outage with --client java.'}`,
+    `Clients with default settings can wait ${formatSeconds(defaultRequestTimeoutMs)} or more for a leader that does not respond.${hasClients ? '' : ' Measure their outage with --client java.'}`,
   ].join(' ');
 }
 

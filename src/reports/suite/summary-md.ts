@@ -84,7 +84,7 @@ function worsenedMd(compared: ComparedFolders): string[] {
 }
 
 const aboutRepeats =
-  'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from both. Record counts are totals.';
+  'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from the median and the interval. Record counts are totals over the repeated runs.';
 
 const aboutSeveralFaults =
   'In runs with several faults, the table shows the longest outage after any fault, and "Full ISR after" is measured from the first fault.';

@@ -96,7 +96,7 @@ function describeRanges({ ranges, point }: RecommendedByPause): string[] {
       : `${name} if the pause is at most ${formatDuration(upToMs)}`,
   );
   return [
-    `${outage} Whether a shorter timeout is safe depends on the longest pause of your brokers: use ${choices.join(', ')}. Pass that pause to "recommend" with --gc-log or --longest-pause.`,
+    `${outage} Whether a shorter timeout is safe depends on the longest pause of your brokers: use ${choices.join(', ')}. Pass the longest pause to "recommend" with --gc-log or --longest-pause.`,
   ];
 }
 
@@ -112,7 +112,7 @@ function describeTolerance({ point, candidates }: RecommendedByPause, pauseMs: n
   const measuredMs = listPauses(point).at(-1)!.lengthMs;
   return pauseMs > measuredMs
     ? `The sweep measured no pause longer than ${formatDuration(measuredMs)}, so a pause of ${pause} can trigger an election. Writes are unavailable for ${formatDeath(point)}.`
-    : `Writes are unavailable for ${formatDeath(point)}. A pause of ${pause} can trigger an election, and only a value with a longer outage could avoid that.`;
+    : `Writes are unavailable for ${formatDeath(point)}. A pause of ${pause} can trigger an election, and any timeout that could avoid this election has a longer outage.`;
 }
 
 /** Measured pauses are a little longer than planned. */
@@ -140,8 +140,8 @@ function describeFaster(chosen: CompletePoint, fastest: CompletePoint, pauseMs: 
   const { elections, outage } = findPause(fastest, pauseMs);
   const price =
     elections === 0
-      ? 'But a pause that begins just before a heartbeat would trigger an election.'
-      : `But this pause triggered an election in ${elections} of ${outage.runs} runs.`;
+      ? `But with ${fastest.name}, a pause that begins just before a heartbeat would trigger an election.`
+      : `But this pause triggered an election in ${elections} of ${outage.runs} runs with ${fastest.name}.`;
   return [`${compareOutages(fastest, chosen, pauseMs)} ${price}`];
 }
 
@@ -150,7 +150,7 @@ function describeSlower(chosen: CompletePoint, all: readonly CompletePoint[], pa
   const slower = all.find((point) => getToleratedPauseMs(point) >= pauseMs);
   if (slower === undefined || getLength(slower.outage) <= getLength(chosen.outage)) return [];
   return [
-    `${compareOutages(slower, chosen, pauseMs)} That value would avoid the election, but every broker crash would cause a longer outage.`,
+    `${compareOutages(slower, chosen, pauseMs)} With ${slower.name}, the pause would not trigger an election, but every broker crash would cause a longer outage.`,
   ];
 }
 
@@ -175,6 +175,6 @@ function adviseHeartbeat(point: SweepPoint): string[] {
   const needed = findNeededHeartbeat(point);
   if (needed === undefined) return [];
   return [
-    `Also set ${needed.key}=${needed.value}, because otherwise a single lost heartbeat triggers an election. The sweep ran without this setting; with it, the outage is closer to the full timeout.`,
+    `Also set ${needed.key}=${needed.value}, because otherwise a single lost heartbeat triggers an election. The sweep ran without this setting. With this setting, the outage after a crash is closer to the full session timeout.`,
   ];
 }

@@ -37,7 +37,7 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
           ...others,
           ...warnOfFewRuns(
             tradeoff,
-            `A rare election may have been missed; use "sweep --repeat ${minRuns}" for a more reliable result.`,
+            `So few runs can miss an election that happens only rarely; use "sweep --repeat ${minRuns}" for a more reliable result.`,
           ),
         ];
       }
@@ -59,7 +59,7 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
           : 'No recommendation: the sweep measured only false failovers. To measure outages too, add an experiment with a fault.',
       ];
     case 'nothing measured':
-      return ['No recommendation: no setting has conclusive runs of every experiment.'];
+      return ['No recommendation: for every setting, at least one experiment has no conclusive run.'];
   }
 }
 
@@ -140,7 +140,7 @@ function describeZeroRate({ falseFailovers, steadiness }: CompletePoint, noun: s
   if (falseFailovers.value > 0) return [];
   const rounds = Math.min(...steadiness.map((each) => each.falseFailovers.length));
   return [
-    `The recommended setting had no ${noun} in ${pluralize(rounds, 'round')}. Still, up to ${Math.round(100 * (1 - 0.05 ** (1 / rounds)))} % of all rounds may have a ${noun} (95 % confidence).`,
+    `The recommended setting had no ${noun} in ${pluralize(rounds, 'round')}. Still, the probability of a ${noun} in a round may be up to ${Math.round(100 * (1 - 0.05 ** (1 / rounds)))} % (95 % confidence). A round is one run of each experiment in which no node dies.`,
   ];
 }
 
@@ -166,7 +166,9 @@ function compareWithDefault(
   const { defaults } = sweep;
   if (point.isDefault) return [];
   if (defaults === undefined)
-    return ["Not compared with Kafka's default: the sweep does not specify the default."];
+    return [
+      "Not compared with Kafka's default: the default value is not recorded in the results of this sweep.",
+    ];
   if (comparedWithDefault === undefined) {
     const tried = points.find(({ set }) => isSameSet(set, defaults));
     const name = tried?.name ?? defaults.map((text) => parseSetting(text).value).join(' / ');

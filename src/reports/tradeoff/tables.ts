@@ -146,7 +146,7 @@ function describePoint(point: SweepPoint, tradeoff: Tradeoff): string {
 function describeDominated(point: CompletePoint, better: CompletePoint, noun: string): string {
   const [length, betterLength] = [getLength(point.outage), getLength(better.outage)];
   if (length === Infinity && betterLength < Infinity) {
-    return `outage ongoing at the end of the run, unlike ${better.name}`;
+    return `the outage lasted until the end of the run; with ${better.name}, it ended earlier`;
   }
   const speed =
     length === betterLength

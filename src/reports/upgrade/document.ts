@@ -93,7 +93,9 @@ function writeChecklist(checks: readonly Check[]): Table {
   const rows = checks
     .toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false))
     .map(({ title, passed, finding }) => [formatKnown(passed, markOf, '–'), title, finding]);
-  const notes = ['✓ passed, ✗ failed, – not checked, inconclusive, or left to your judgement.'];
+  const notes = [
+    '✓ means passed, and ✗ means failed. A dash (–) means not checked, inconclusive, or left to your judgement.',
+  ];
   return { title: 'Checklist', heads: ['', 'check', 'result'], rows, notes };
 }
 

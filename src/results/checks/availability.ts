@@ -55,7 +55,9 @@ export function checkNewClients({ newClients }: MeasuredRun): Check {
   if (newClients === null)
     return { title, passed: null, finding: 'not checked', gaps: [{ subject, reason: 'not measured' }] };
   const failures =
-    newClients.ok === 0 || isOngoing(newClients) ? ['new clients could not connect at the end'] : [];
+    newClients.ok === 0 || isOngoing(newClients)
+      ? ['new clients could not connect at the end of the measurement']
+      : [];
   const finding = failures[0] ?? `${pluralize(newClients.ok, 'new client')} connected`;
   return { title, passed: failures.length === 0, finding, failures, advice };
 }

@@ -37,7 +37,7 @@ export function checkProbedOutages(run: MeasuredRun, change: MeasuredChange): Ch
   const isExcused = countWindows(produce) < countWindows(run.produce);
   const notes = isExcused
     ? [
-        `${emptyBrokers} held none of your replicas, so the outage that it caused in the test topic is ignored`,
+        `${emptyBrokers} held no replicas of your topics when stopped, so the resulting outage of the test topic is ignored`,
       ]
     : [];
   const checks = [

@@ -135,7 +135,8 @@ function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredCha
   const title = 'Command succeeded';
   if (endedBy === 'itself') {
     const failures = exitStatus === 0 ? [] : [`the command exited with status ${exitStatus}`];
-    const advice = 'Read the output of the command above, and check which of its steps were completed.';
+    const advice =
+      'Read the output of your command (printed above), and check which steps the command completed.';
     return { title, passed: exitStatus === 0, finding: `exit status ${exitStatus}`, failures, advice };
   }
   const doubt =

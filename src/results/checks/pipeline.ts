@@ -20,7 +20,7 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
     pipeline;
   const { malformed, defect } = pipeline;
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
-  if (inputs === 0) return 'not checked: no input was written';
+  if (inputs === 0) return 'not checked: no input record was written';
   if (state === 'caught-up' && problems !== null) {
     if (problems.length === 0)
       return `correct in this run: your check function accepts the output of ${pluralize(inputs, 'input')}`;
@@ -33,7 +33,7 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
       : 'the output that your check function expects is missing';
   const pending =
     (problems?.length ?? late) === 0
-      ? 'nothing is missing, but the output topic was not read to the end'
+      ? 'no output is missing, but kafka-chaos did not read the output topic to the end'
       : `${waiting}, but may still arrive`;
   const copies = `${ofAll(duplicated)} appeared in the output ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
   const findings = [

@@ -37,7 +37,7 @@ export const statements = {
     title: 'Each broker was in sync before the next one stopped',
     subject: 'the order of restarts',
     advice:
-      'Wait until there are no under-replicated partitions before you stop the next broker; an open port is not enough. If the overlap is intended, add --allow overlapping-restarts.',
+      'Wait until there are no under-replicated partitions before you stop the next broker; an open port is not enough. If you meant the restarts to overlap, add --allow overlapping-restarts.',
   },
   'groups-resume': {
     title: 'Your consumer groups resumed where they left off',
@@ -53,7 +53,7 @@ export const statements = {
   },
   'leader-spread': { title: 'Leaders distributed as before', subject: 'the distribution of leaders' },
   'brokers-measured': {
-    title: 'Every broker that leads your partitions was measured',
+    title: 'Writes were measured on every broker that leads your partitions',
     subject: 'new brokers',
   },
 } as const satisfies Record<StatementName, Statement>;

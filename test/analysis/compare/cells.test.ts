@@ -51,7 +51,7 @@ describe('cells', () => {
     expect(both.map(cellName)).toEqual(['kill-leader zk']);
     expect([onlyBase, onlyHead]).toEqual([[], []]);
     expect(explainDiffering(differing)).toBe(
-      '1 experiment is not compared: the probe timeout was 30.0 s in BASE and 2.0 s in HEAD, and a longer timeout results in longer outages. Run BASE again to compare them.',
+      '1 experiment is not compared: the probe timeout was 30.0 s in BASE and 2.0 s in HEAD, and a longer timeout results in longer outages. Run BASE again, so that BASE and HEAD use the same timeout.',
     );
     const alike = matchCells(base.results, base.results);
     expect(alike.both).toHaveLength(2);

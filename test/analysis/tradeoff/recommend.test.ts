@@ -27,7 +27,7 @@ describe('the recommendation', () => {
     expect(texts()).toEqual([
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). It is the only setting with no false failover. Its outage lasts 15.5 s (15.0 to 16.4 s).",
       'Other settings have shorter outages: 6000 has an outage of 5.5 s and 2 false failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per round; 15000 has an outage of 13.0 s and 0.2 false failovers per round. The best choice depends on how long your brokers pause. To choose by the longest outage that you accept, use "recommend --max-outage".',
-      'The recommended setting had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
+      'The recommended setting had no false failover in 5 rounds. Still, the probability of a false failover in a round may be up to 45 % (95 % confidence). A round is one run of each experiment in which no node dies.',
     ]);
   });
 
@@ -69,7 +69,7 @@ describe('the recommendation', () => {
     });
     expect(texts({}, alike)).toEqual([
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). Among the settings with no false failover, 17000 has the shortest outage: 15.1 s (14.8 to 15.9 s). The difference from 18000 (15.5 s (15.0 to 16.4 s)) may be due to chance, and 18000 is preferred because it is Kafka's default.",
-      'The recommended setting had no false failover in 5 rounds. Still, up to 45 % of all rounds may have a false failover (95 % confidence).',
+      'The recommended setting had no false failover in 5 rounds. Still, the probability of a false failover in a round may be up to 45 % (95 % confidence). A round is one run of each experiment in which no node dies.',
     ]);
   });
 
@@ -141,7 +141,7 @@ describe('the recommendation', () => {
     }
     expect(texts({}, results)[0]).toMatch(/^Recommended: zookeeper\.session\.timeout\.ms=18000/);
     expect(JSON.stringify(tradeoffTable(tradeoff({}, results), 'page').rows)).toContain(
-      'outage ongoing at the end of the run, unlike 18000',
+      'the outage lasted until the end of the run; with 18000, it ended earlier',
     );
   });
 
@@ -174,7 +174,7 @@ describe('the recommendation', () => {
     });
     const [outages] = measured[6000]!;
     expect(texts({}, study({ 6000: [outages, []] }))).toEqual([
-      'No recommendation: no setting has conclusive runs of every experiment.',
+      'No recommendation: for every setting, at least one experiment has no conclusive run.',
     ]);
   });
 
@@ -188,7 +188,7 @@ describe('the recommendation', () => {
 
   it('says that the default is unknown', () => {
     expect(texts({}, timeoutStudy({ defaults: undefined })).at(-1)).toBe(
-      "Not compared with Kafka's default: the sweep does not specify the default.",
+      "Not compared with Kafka's default: the default value is not recorded in the results of this sweep.",
     );
   });
 });

@@ -218,7 +218,7 @@ test.each([
     'an open transaction may hide duplicates',
     judge(2, [0, 1], { state: 'behind' }),
     null,
-    'not caught up: nothing is missing, but the output topic was not read to the end',
+    'not caught up: no output is missing, but kafka-chaos did not read the output topic to the end',
   ],
   [
     'an input that may be left out comes out twice',
@@ -226,7 +226,7 @@ test.each([
     false,
     'at least once: 1 of 2 inputs appeared in the output twice',
   ],
-  ['there is no input', judge(0, []), null, 'not checked: no input was written'],
+  ['there is no input', judge(0, []), null, 'not checked: no input record was written'],
 ])('%s', (_, { answer, passed }, isPassed, sentence) => {
   expect({ answer, passed }).toEqual({ answer: sentence, passed: isPassed });
 });

@@ -16,7 +16,7 @@ test.each([
     'an outage that may be longer by chance',
     [8_000, 9_000],
     [12_000, 9_000],
-    'Nothing got significantly worse in 2 experiments. An outage was longer in 1 of them, but that may be due to chance.',
+    'Nothing got significantly worse in 2 experiments. In 1 of them, an outage was longer than before, but that may be due to chance.',
   ],
   [
     'an outage that is longer for certain',

@@ -39,7 +39,8 @@ describe('why a client was slower than Kafka', () => {
   21.0 s  waiting for a broker that did not respond (request.timeout.ms=30000)
   1.0 s   backing off between retries
 
-Most of the extra time was caused by request.timeout.ms.`);
+Most of the extra time, compared with the outage of Kafka itself, was caused by
+request.timeout.ms.`);
   });
 
   test('names no culprit without evidence', () => {

@@ -53,7 +53,7 @@ describe('upgrade.md', () => {
 
       |  | in the rehearsal |
       | --- | --- |
-      | Producers | Writes to the test topic were unavailable for 700 ms to 1.0 s (broker-1 to 4.3.1; limit 10.0 s). A client that retries for longer sees a delay instead of an error. |
+      | Producers | Writes to the test topic were unavailable for 700 ms to 1.0 s (broker-1 to 4.3.1; limit 10.0 s). A client that keeps retrying until the outage ends sees a delay instead of an error. |
       | Consumers | Reads from the test topic were unavailable for 600 ms to 1.1 s (broker-1 to 4.3.1; limit 10.0 s). |
       | Test records | 0 of 4,812 acknowledged records lost, 0 duplicated. |
 
@@ -63,7 +63,7 @@ describe('upgrade.md', () => {
       | --- | --- | --- |
       | all controllers on 4.3.1 | Restart each controller with Kafka 3.9.2 on its old disk. | 3 restarts in 30.0 s, writes unavailable: none |
       | all nodes on 4.3.1 | Restart the brokers, then the controllers, one at a time, with Kafka 3.9.2 on the old disks. | not rehearsed |
-      | feature upgrade | Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers set aside the data of newer topics. | – |
+      | feature upgrade | Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to "-stray" directories. | – |
 
       ## Checklist
 
@@ -85,7 +85,7 @@ describe('upgrade.md', () => {
       | ✓ | Rollback to Kafka 3.9.2 | after controllers: 3 restarts in 30.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |
 
-      ✓ passed, ✗ failed, – not checked, inconclusive, or left to your judgement.
+      ✓ means passed, and ✗ means failed. A dash (–) means not checked, inconclusive, or left to your judgement.
 
       ## Check in production
 
@@ -93,9 +93,9 @@ describe('upgrade.md', () => {
       | --- | --- |
       | Every replica is in sync before you start, and again after each broker restart. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions prints nothing. |
       | Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts. | Both kafka-topics.sh --bootstrap-server HOST:9092 --describe --at-min-isr-partitions and kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions print nothing. |
-      | No topic has segment.bytes below 1048576. Otherwise no broker starts with the new version. | kafka-configs.sh --bootstrap-server HOST:9092 --describe --entity-type topics \\| grep segment.bytes. Or rehearse with --topics, which checks all settings of your topics. |
+      | No topic has segment.bytes below 1048576. If a topic has a lower value, no broker starts with the new version. | kafka-configs.sh --bootstrap-server HOST:9092 --describe --entity-type topics \\| grep segment.bytes. Or rehearse with --topics, which checks all settings of your topics. |
       | Every node has Java 17 or newer. | java -version |
-      | No client is too old. Kafka 4 rejects Java clients older than 2.1. | After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,\\* (since Kafka 3.7). If the MBean exists, its tags identify the client. Clients older than 2.4 appear as "unknown". To find their addresses in the request log, set kafka.request.logger to DEBUG. |
+      | No client is too old. Kafka 4 rejects Java clients older than 2.1. | After a day of typical traffic, check that no broker has the MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,\\* (since Kafka 3.7). If the MBean exists, its tags identify the client. Clients older than 2.4 appear as "unknown". To find their addresses in the request log, set kafka.request.logger to DEBUG. |
 
       ## Steps
 
@@ -115,9 +115,9 @@ describe('upgrade.md', () => {
       | 12 | broker-3 to 4.3.1 | 120 s | 10.0 s | none | none | 0 | 3 | to 3.9.2 |
       | 13 | feature upgrade | 130 s | 1.0 s | none | none | 0 | 0 | impossible |
 
-      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. The true value lies between the two numbers. An outage is attributed to the step in which it began.
+      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
 
-      The test client does not retry. Where it counts a failed write, a client that retries would see a delay. It reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
+      The test client does not retry. Where it counts a failed write, a client that retries would see a delay. The test client reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
 
       When you no longer need to be able to roll back, run the feature upgrade: kafka-features.sh --bootstrap-server HOST:9092 upgrade --feature metadata.version=29
       "
@@ -231,7 +231,7 @@ describe('the configuration', () => {
 | linger.ms | 0 | 5 |
 | log.retention.ms | none | empty |
 
-These defaults change, and your configuration does not set them.
+The defaults of these settings change, and your configuration does not override them.
 
 The brokers used 2 settings from server.properties.
 

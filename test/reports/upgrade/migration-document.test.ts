@@ -34,7 +34,7 @@ describe('the document of a migration', () => {
 
       |  | in the rehearsal |
       | --- | --- |
-      | Producers | Writes to the test topic were unavailable for 800 to 900 ms (broker-1 back to ZooKeeper; limit 10.0 s). A client that retries for longer sees a delay instead of an error. |
+      | Producers | Writes to the test topic were unavailable for 800 to 900 ms (broker-1 back to ZooKeeper; limit 10.0 s). A client that keeps retrying until the outage ends sees a delay instead of an error. |
       | Consumers | Reads were always available. |
       | Test records | 0 of 4,812 acknowledged records lost, 0 duplicated. |
 
@@ -68,7 +68,7 @@ describe('the document of a migration', () => {
       | ✓ | Rollback to ZooKeeper | after dual-write: 3 restarts in 32.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |
 
-      ✓ passed, ✗ failed, – not checked, inconclusive, or left to your judgement.
+      ✓ means passed, and ✗ means failed. A dash (–) means not checked, inconclusive, or left to your judgement.
 
       ## Check in production
 
@@ -108,9 +108,9 @@ describe('the document of a migration', () => {
       | 25 | controller-3 off ZooKeeper | 170 s | 10.0 s | none | none | impossible |
       | 26 | ZooKeeper shut down | 180 s | 2.0 s | none | none | impossible |
 
-      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. The true value lies between the two numbers. An outage is attributed to the step in which it began.
+      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
 
-      The test client does not retry. Where it counts a failed write, a client that retries would see a delay. It reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
+      The test client does not retry. Where it counts a failed write, a client that retries would see a delay. The test client reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
 
       ## Phases
 
@@ -127,10 +127,10 @@ describe('the document of a migration', () => {
 
       | after phase | instructions |
       | --- | --- |
-      | migration-mode, copied, dual-write | Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller\\_epoch higher than the kraftControllerEpoch in /controller, unless it already is; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings. |
+      | migration-mode, copied, dual-write | Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller\\_epoch higher than the kraftControllerEpoch in /controller, unless it is already higher; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings. |
       | kraft-brokers | Restart every broker with its ZooKeeper configuration and the migration settings. Then follow the instructions in the row above, which restart every broker a second time. |
 
-      Use these commands in ZooKeeper: "zookeeper-shell.sh HOST:2181 get /controller" shows the kraftControllerEpoch. "zookeeper-shell.sh HOST:2181 get /controller\\_epoch" shows the epoch in ZooKeeper. If that epoch is not the higher one, run "zookeeper-shell.sh HOST:2181 set /controller\\_epoch N" with a higher N. Then run "zookeeper-shell.sh HOST:2181 delete /controller" and "zookeeper-shell.sh HOST:2181 delete /migration".
+      Use these commands in ZooKeeper: "zookeeper-shell.sh HOST:2181 get /controller" shows the kraftControllerEpoch. "zookeeper-shell.sh HOST:2181 get /controller\\_epoch" shows the epoch in ZooKeeper. If the epoch in ZooKeeper is not higher than the kraftControllerEpoch, run "zookeeper-shell.sh HOST:2181 set /controller\\_epoch N", where N is higher than the kraftControllerEpoch. Then run "zookeeper-shell.sh HOST:2181 delete /controller" and "zookeeper-shell.sh HOST:2181 delete /migration".
       "
     `);
   });

@@ -34,8 +34,9 @@ function answerApp(app: NonNullable<PageRun['app']>, run: PageRun): Omit<Answer,
   const total = `${isOngoing(app) ? 'at least ' : ''}${formatDuration(unavailableMs ?? longestMs)}`;
   const notes = [
     length > 1 && `The longest of ${length} outages lasted ${formatDuration(longestMs)}.`,
-    outages.some(({ fromMs }) => fromMs < faultAtMs - leadMs) && 'It already had an outage before the fault.',
-    isOngoing(app) && 'It had not recovered when the run ended.',
+    outages.some(({ fromMs }) => fromMs < faultAtMs - leadMs) &&
+      'The application already had an outage before the fault.',
+    isOngoing(app) && 'The application had not recovered when the run ended.',
     hasUnjudgedAppOutage(run) &&
       'No limit is set, so this outage cannot fail the run. Set one with --max-outage.',
   ];
@@ -48,7 +49,7 @@ function answerApp(app: NonNullable<PageRun['app']>, run: PageRun): Omit<Answer,
 
 function answerPipeline(pipeline: NonNullable<PageRun['pipeline']>): Omit<Answer, 'subject'> {
   const { inputs, state, lost, late, malformed, duplicated, reordered, aborted, problems } = pipeline;
-  if (inputs === 0) return { text: 'not checked, because no input was written', isHarmed: false };
+  if (inputs === 0) return { text: 'not checked, because no input record was written', isHarmed: false };
   const counts: [count: number | null, finding: string][] = [
     [lost, 'lost'],
     [late, 'still missing'],

@@ -49,7 +49,7 @@ export function latencyChart({ latency }: Timeline, scales: Scales): Chart | nul
         h('i', { class: `dot-${each}` }),
         `${name} `,
       ]),
-      `– measured from the scheduled send time; of ${formatCount(attempts)} writes, the chart shows the fastest, median and slowest per ${formatDuration(binMs)}`,
+      `– latency is measured from the scheduled send time; the chart shows the fastest, median and slowest write in each interval of ${formatDuration(binMs)} (${formatCount(attempts)} writes in total)`,
     ),
     height: 170,
     y: { min: minMs, max: 1.5 * 10 ** Math.ceil(Math.log10(scales.latencyMs)), log: true },

@@ -122,13 +122,13 @@ function legend({ results }: PageData): HTMLElement {
     { class: 'legend' },
     h('summary', 'Each bar shows the longest time for which the probe could not write to a partition.'),
     aside(
-      'The solid part of a bar is the lower bound, and the pale part is the upper bound. The thin line is the predicted maximum. ',
+      'The outage lasted at least to the end of the solid part, and at most to the end of the pale part. The thin line is the predicted maximum. ',
       '“≥” means that the outage had not ended when the run ended.',
     ),
     hasRepeats &&
       aside(
         'Repeated runs share one entry, which you can expand. It shows the median and its 95 % confidence interval, or the whole range if there are fewer than six runs. ',
-        'Its bar is solid up to the median, and the error bar shows the interval.',
+        'The bar of such an entry is solid up to the median, and the error bar shows the interval or range.',
       ),
   );
 }

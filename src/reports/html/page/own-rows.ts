@@ -45,7 +45,7 @@ function pipelineRows({ pipeline }: PageRun, { pipeline: overTime }: Timeline): 
   return [
     laneRow('pipeline', overTime, labelled, [
       'producing output',
-      'no output from at least one input partition',
+      'no output for the records of at least one input partition',
     ]),
     ...findingRows(lost === null ? 'missing' : 'lost', missing),
     ...findingRows('malformed', malformed),

@@ -24,7 +24,7 @@ export function changeSections(run: PageRun, change: MeasuredChange): HTMLElemen
         ? shortList(differences)
         : aside(
             run.inventory === null
-              ? 'The cluster was not compared before and after the change.'
+              ? 'The topics, settings and ACLs before the change were not compared with the ones after it.'
               : 'The comparison found no difference.',
           ),
     ),

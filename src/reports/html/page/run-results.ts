@@ -75,7 +75,7 @@ export function expectationTable({ expectations, predicted, app, pipeline }: Pag
       : table({ title: 'expectations', heads: ['expectation', 'expected', 'measured', ''], rows }),
     (app ?? pipeline) !== null &&
       aside(
-        'Unless an expectation mentions the application or the pipeline, it is about Kafka and the test records.',
+        'An expectation applies to the application or the pipeline only if it mentions one of them. All other expectations apply to Kafka and the test records.',
       ),
     predicted !== null &&
       collapsible(

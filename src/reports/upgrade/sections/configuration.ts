@@ -16,8 +16,8 @@ export function writeConfiguration({ from, to, configuration }: UpgradeRequest):
     rows.length === 0
       ? `Kafka ${to} does not change any default that the brokers use.`
       : file === null
-        ? 'These defaults change. Check whether you set them.'
-        : 'These defaults change, and your configuration does not set them.';
+        ? 'The defaults of these settings change. Check whether your configuration overrides them.'
+        : 'The defaults of these settings change, and your configuration does not override them.';
   return [{ title, heads, rows, notes: [change, ...about] }];
 }
 

@@ -26,7 +26,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const ofProducers =
     writes === null
       ? 'Writes were always available.'
-      : `Writes to the test topic were ${describe(writes, maxOutageMs)}. A client that retries for longer sees a delay instead of an error.`;
+      : `Writes to the test topic were ${describe(writes, maxOutageMs)}. A client that keeps retrying until the outage ends sees a delay instead of an error.`;
   const ofConsumers =
     reads === null
       ? 'Reads were always available.'

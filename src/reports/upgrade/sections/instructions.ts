@@ -21,7 +21,7 @@ export function writeProductionChecks({ from, to, configuration }: UpgradeReques
   ];
   if (reaches('4.1') && configuration?.topics === undefined) {
     rows.push([
-      'No topic has segment.bytes below 1048576. Otherwise no broker starts with the new version.',
+      'No topic has segment.bytes below 1048576. If a topic has a lower value, no broker starts with the new version.',
       `${commands.describeTopicSettings.text} | grep segment.bytes. Or rehearse with --topics, which checks all settings of your topics.`,
     ]);
   }
@@ -30,7 +30,7 @@ export function writeProductionChecks({ from, to, configuration }: UpgradeReques
       ['Every node has Java 17 or newer.', commands.showJava.text],
       [
         'No client is too old. Kafka 4 rejects Java clients older than 2.1.',
-        'After a typical day, no broker has an MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,* (since Kafka 3.7). If the MBean exists, its tags identify the client. Clients older than 2.4 appear as "unknown". To find their addresses in the request log, set kafka.request.logger to DEBUG.',
+        'After a day of typical traffic, check that no broker has the MBean kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,* (since Kafka 3.7). If the MBean exists, its tags identify the client. Clients older than 2.4 appear as "unknown". To find their addresses in the request log, set kafka.request.logger to DEBUG.',
       ],
     );
   }
@@ -57,7 +57,7 @@ export function writeInstructions({ mode }: UpgradeRequest) {
   const rows = [
     [
       'migration-mode, copied, dual-write',
-      'Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller_epoch higher than the kraftControllerEpoch in /controller, unless it already is; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings.',
+      'Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller_epoch higher than the kraftControllerEpoch in /controller, unless it is already higher; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings.',
     ],
     [
       'kraft-brokers',
@@ -69,7 +69,7 @@ export function writeInstructions({ mode }: UpgradeRequest) {
   const steps = [
     `Use these commands in ZooKeeper: "${readController.text}" shows the kraftControllerEpoch.`,
     `"${readControllerEpoch.text}" shows the epoch in ZooKeeper.`,
-    `If that epoch is not the higher one, run "${setControllerEpoch.text}" with a higher N.`,
+    `If the epoch in ZooKeeper is not higher than the kraftControllerEpoch, run "${setControllerEpoch.text}", where N is higher than the kraftControllerEpoch.`,
     `Then run "${deleteController.text}" and "${deleteMigration.text}".`,
   ];
   const heads = ['after phase', 'instructions'];

@@ -43,7 +43,7 @@ function describeRollback(
   if (after === 'finalize') {
     return [
       'feature upgrade',
-      'Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers set aside the data of newer topics.',
+      'Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to "-stray" directories.',
     ];
   }
   if (after === 'controllers') {

@@ -30,8 +30,8 @@ export function writeSteps({ request, endsOnOldVersion }: Rehearsal, report: Upg
     rows: rows.map((row) => row.filter(isUsed)),
     notes: [
       ...(missing.length === 0 ? [] : [`Not completed: ${missing.join(', ')}.`]),
-      '"Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. The true value lies between the two numbers. An outage is attributed to the step in which it began.',
-      'The test client does not retry. Where it counts a failed write, a client that retries would see a delay. It reads without a consumer group. A consumer group can wait longer, for example until its old session expires.',
+      '"Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.',
+      'The test client does not retry. Where it counts a failed write, a client that retries would see a delay. The test client reads without a consumer group. A consumer group can wait longer, for example until its old session expires.',
       ...steps.flatMap(describeFeatureUpgrade),
     ],
   };
