@@ -116,7 +116,7 @@ export async function runExperiment(
   const lookForOtherClusters = watchOtherClusters(driver, note);
   await lookForOtherClusters();
   const intervalMs = await warmUpRun(scene, { probe, consumer, movedAtNs });
-  const facts = runFacts(cluster, effectiveConfig, intervalMs, plan, { ...shape, minIsr });
+  const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
   watcher.progress(`probing each partition every ${intervalMs} ms`);
   enter('steady');

@@ -2,6 +2,7 @@ import './staged-run.ts';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
+import { intact } from '../../src/runner/experiment/expectation.ts';
 import { startObservers } from '../../src/workloads/observers/index.ts';
 import { everybody, fail, type Stage, stageRun } from './staged-run.ts';
 
@@ -29,6 +30,17 @@ describe('a run', () => {
     await stage.run();
     expect(listTroubles(stage)).toEqual([]);
     expect(stage.trace).toContain('fault-healed');
+  });
+
+  test('with another fault duration does not check the expectations of the original duration', async () => {
+    const outage = {
+      name: 'writes become unavailable',
+      measure: 'produce.longestMs',
+      atLeast: 1_000,
+    } as const;
+    const stage = stageRun({ expectations: [outage, ...intact] });
+    const { expectations } = await stage.run({ settings: { fault: { forMs: '100' } } });
+    expect(expectations.map(({ name }) => name)).toEqual(intact.map(({ name }) => name));
   });
 
   test('takes its steps in order', async () => {
