@@ -16,6 +16,7 @@ import { readWorkloadFlags } from '../request/workload.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../results/fault-duration.ts';
 import type { Result } from '../results/results.ts';
 import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
+import { appOutage } from '../runner/experiment/expectation.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import {
   changeFaultDuration,
@@ -220,8 +221,7 @@ function limitAppOutage(experiment: Experiment, atMost: number | undefined): Exp
     throw new UsageError(
       '--max-outage sets a limit for the outage of your own application, so it needs an application; add --app and --app-health',
     );
-  const limit = { name: "the application's longest outage", measure: 'app.longestMs', atMost } as const;
-  return { ...experiment, expectations: [...experiment.expectations, limit] };
+  return { ...experiment, expectations: [...experiment.expectations, { ...appOutage, atMost }] };
 }
 
 function readAlerts({ alerts, cluster, clusters }: Request<'run'>): RuleFile[] | undefined {

@@ -136,3 +136,9 @@ test('--fault-for is stored with each run, and the result lists the expectations
     /Note kill-leader: with a fault duration of 20 s, .* not checked.*"a new leader is elected"/,
   );
 });
+
+test('--max-outage is also checked with --fault-for', async () => {
+  const app = { app: 'serve', appHealth: 'http://127.0.0.1:3000/' };
+  await runLeader({ ...app, maxOutage: 5_000, faultFor: 20_000, dryRun: true });
+  expect(printed.stdout).toContain('app.longestMs ≤ 5.0 s');
+});

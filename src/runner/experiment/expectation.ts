@@ -43,6 +43,9 @@ export const intact = [
   { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
 ] satisfies WrittenExpectation[];
 
+/** What `run --max-outage` limits. */
+export const appOutage = { name: "the application's longest outage", measure: 'app.longestMs' } as const;
+
 export function isGeneral({ modes, since, before }: WrittenExpectation): boolean {
   return modes === undefined && since === undefined && before === undefined;
 }

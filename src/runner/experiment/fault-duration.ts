@@ -5,7 +5,7 @@ import type { Mode } from '../../cluster/mode.ts';
 import type { Settings } from '../../cluster/settings.ts';
 import type { FaultKind } from '../../faults/index.ts';
 import { listFaults, type Step } from '../method.ts';
-import { isExpected, isGeneral, type WrittenExpectation } from './expectation.ts';
+import { appOutage, isExpected, isGeneral, type WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
 
 /** These faults are over, or their nodes are starting again, when the next step begins. Healing them later changes nothing. */
@@ -71,10 +71,12 @@ const getMinimum = ({ atLeast = 0, equals = 0 }: WrittenExpectation) => Math.max
 
 /**
  * Records must be safe however long a fault lasts. The predicted outage follows from the configuration of the brokers, so it holds, too.
+ * The user chose `--max-outage` together with the duration.
  * Every other bound was chosen for the original duration: a shorter fault may cause no election, and a longer one may end a session.
  */
 function isValidForAnyDuration(expectation: WrittenExpectation): boolean {
-  const { measure, atMost } = expectation;
+  const { name, measure, atMost } = expectation;
+  if (name === appOutage.name) return true;
   if (getMinimum(expectation) > 0) return false;
   return isAboutRecords(expectation) || (measure === 'produce.longestMs' && atMost === 'predicted');
 }
