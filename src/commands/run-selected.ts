@@ -83,7 +83,7 @@ export async function runSelected(
   const planned = await addRepeatCommands(
     sharing?.planned ?? runs,
     typed,
-    { ...request, seed: wanted.seed },
+    { ...flags, seed: wanted.seed },
     cluster,
   );
   const ended = await session.run(planned, driver, {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defaultKafkaVersion, newestKafkaVersion } from '../../src/cluster/mode.ts';
 import { alerts } from '../../src/commands/alerts.ts';
+import type { TypedCommand } from '../../src/commands/definitions/definition.ts';
 import type { Request } from '../../src/commands/definitions/index.ts';
 import { run } from '../../src/commands/run.ts';
 import type { Alert } from '../../src/history/measures/alerts.ts';
@@ -141,4 +142,15 @@ test('--max-outage is also checked with --fault-for', async () => {
   const app = { app: 'serve', appHealth: 'http://127.0.0.1:3000/' };
   await runLeader({ ...app, maxOutage: 5_000, faultFor: 20_000, dryRun: true });
   expect(printed.stdout).toContain('app.longestMs ≤ 5.0 s');
+});
+
+test('the command that repeats a run sets the fault duration only once', async () => {
+  const typed: TypedCommand = {
+    name: 'run',
+    options: [['--fault-for', '20s']],
+    known: ['--fault-for', '--set'],
+  };
+  await run({ experiment: ['kill-leader'], out, faultFor: 20_000 }, { ...terminalOf(), typed });
+  const { planned } = vi.mocked(runAndReport).mock.lastCall![0];
+  expect(planned[0]!.command).toBe('run kill-leader --fault-for 20s');
 });
