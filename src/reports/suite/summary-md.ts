@@ -1,5 +1,6 @@
 /** `summary.md`: a suite on one screen, for a pull request or the summary page of a CI job. The worst runs come first. */
 import type { ComparedFolders } from '../../analysis/compare/compare.ts';
+import { findFaultDurationMs } from '../../results/fault-duration.ts';
 import { formatOutageOfPartitions, groupOutages } from '../../results/outages.ts';
 import {
   explainOutcome,
@@ -62,6 +63,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
     ...sweep,
     ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),
     runsTable(repeats),
+    ...(last.some((result) => findFaultDurationMs(result) !== undefined) ? [aboutFaultDuration] : []),
     ...(listRuns(last).some(hasUnjudgedAppOutage)
       ? [`App unavailable: ${noAppLimit}; ${appLimitAdvice}.`]
       : []),
@@ -82,6 +84,9 @@ function worsenedMd(compared: ComparedFolders): string[] {
   if (answer === undefined) return [];
   return [`**${answer}**`, ...(others.length === 0 ? [] : [others.map((line) => `- ${line}`).join('\n')])];
 }
+
+const aboutFaultDuration =
+  'fault:forMs sets the duration of the fault. Expectations that were written for a different duration are not checked, so they cannot fail the run. junit.xml lists them for each run.';
 
 const aboutRepeats =
   'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from both. Record counts are totals.';
