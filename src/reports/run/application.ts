@@ -19,6 +19,19 @@ export function hasUnjudgedAppOutage({
   return !expectations.some(({ measure, bound }) => measure?.startsWith('app.') && /[≤=]/.test(bound));
 }
 
+export const earlyAppOutage =
+  'the application already had an outage before the fault, so the fault may not be the cause';
+
+/** An outage starts at the last success, which is a little before the fault that caused it. */
+const leadMs = 2_000;
+
+export function hasEarlyAppOutage({ app, faults: [first] }: Pick<Run, 'app' | 'faults'>): boolean {
+  if (app === null || first === undefined) return false;
+  return app.partitions.some(({ windows }) =>
+    windows.some(({ fromMs }) => fromMs < first.injectedAtMs - leadMs),
+  );
+}
+
 /** "35.5 s (the longest of 2 outages, 50.0 s in total)". */
 export function describeAppOutages(app: NonNullable<Run['app']>): string {
   const { length } = app.partitions.flatMap(({ windows }) => windows);
@@ -31,6 +44,7 @@ export function summarizeApplication(run: Run): Row[] {
   if (run.app === null) return [];
   return [
     [outageLabels['the application'], describeAppOutages(run.app)],
+    ...labelRows('App health', hasEarlyAppOutage(run) ? earlyAppOutage : []),
     ...labelRows('App limit', hasUnjudgedAppOutage(run) ? `${noAppLimit}; ${appLimitAdvice}` : []),
   ];
 }

@@ -25,7 +25,14 @@ import { formatUtc, pluralize, shortenList } from '../../text/words.ts';
 import { alertTables } from '../alerts.ts';
 import { clientTables } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';
-import { appLimitAdvice, describeAppOutages, hasUnjudgedAppOutage, noAppLimit } from '../run/application.ts';
+import {
+  appLimitAdvice,
+  describeAppOutages,
+  earlyAppOutage,
+  hasEarlyAppOutage,
+  hasUnjudgedAppOutage,
+  noAppLimit,
+} from '../run/application.ts';
 import { nameCluster, nameRecords, outageLabels } from '../run/names.ts';
 import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from '../run/probe-timeout.ts';
 import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';
@@ -64,6 +71,9 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
     ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),
     runsTable(repeats),
     ...(last.some((result) => findFaultDurationMs(result) !== undefined) ? [aboutFaultDuration] : []),
+    ...last
+      .filter(({ run }) => run !== undefined && hasEarlyAppOutage(run))
+      .map((result) => escapeMarkdown(`${result.experiment} ${nameVariant(result)}: ${earlyAppOutage}.`)),
     ...(listRuns(last).some(hasUnjudgedAppOutage)
       ? [`App unavailable: ${noAppLimit}; ${appLimitAdvice}.`]
       : []),

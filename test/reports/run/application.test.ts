@@ -65,3 +65,14 @@ test('a table does not hide findings that it has no row for', () => {
   expect(formatResults(inBothModes({}))).not.toContain('acknowledged, 0 lost');
   expect(formatResults(inBothModes({ safety: { ...safety, reordered: 3 } }))).toContain('3 out of order');
 });
+
+test('an outage of the application that began before the fault is pointed out', () => {
+  const early = { ...app, partitions: [{ ...partition!, windows: [{ ...second, fromMs: 6_000 }] }] };
+  const describeAll = (results: ReturnType<typeof inBothModes>) =>
+    [formatResults(results.slice(0, 1)), formatResults(results), summaryMd(literalResults(results))].map(
+      (text) => text.replaceAll(/\s+/g, ' '),
+    );
+  for (const text of describeAll(inBothModes({ app: early })))
+    expect(text).toContain('outage before the fault');
+  for (const text of describeAll(inBothModes({ app }))) expect(text).not.toContain('outage before the fault');
+});
