@@ -225,7 +225,9 @@ export const runSchema = z
     verdicts: z.array(verdict).describe('The result of checking each safety guarantee'),
     predicted: z
       .object({
-        atMostMs: ms('The longest outage that the effective configuration allows'),
+        atMostMs: ms(
+          'The longest outage that is to be expected, calculated from the timeout settings of the cluster',
+        ),
         because: z.string().describe('How the predicted outage was calculated, as text'),
       })
       .nullable()

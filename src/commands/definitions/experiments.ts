@@ -281,7 +281,7 @@ export const experimentCommands = {
         ),
         after: text(
           '<dir>',
-          'folder with results of the same experiments on the new Kafka version; requires --before',
+          'folder with results of "run" on the new Kafka version, which the report compares with --before',
         ),
       },
       'Migration:': {

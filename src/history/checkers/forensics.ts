@@ -72,7 +72,7 @@ export const forensics = z.object({
     .int()
     .nullable()
     .describe(
-      'The first leader epoch after the acknowledgement in which the partition had a leader; null if none was observed',
+      'The epoch of the first new leader that was elected after the record was acknowledged; null if none was observed',
     ),
   nextLeader: z.int().nullable().describe('The leader in the next epoch'),
   nowThere: z

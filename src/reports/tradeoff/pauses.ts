@@ -109,9 +109,14 @@ function describeTolerance({ point, candidates }: RecommendedByPause, pauseMs: n
       ? `Among ${others}, the recommended value has the shortest outage: ${formatDeath(point)}.`
       : `With the recommended value, writes are unavailable for ${formatDeath(point)}. Among ${others}, none has a significantly shorter outage.`;
   }
-  const measuredMs = listPauses(point).at(-1)!.lengthMs;
-  return pauseMs > measuredMs
-    ? `The sweep measured no pause longer than ${formatDuration(measuredMs)}, so a pause of ${pause} can trigger an election. Writes are unavailable for ${formatDeath(point)}.`
+  const { lengthMs, elections } = listPauses(point).at(-1)!;
+  const longest = formatDuration(lengthMs);
+  const risk =
+    elections > 0
+      ? `Expect an election during a pause of ${pause}: the longest measured pause (${longest}) already triggered one.`
+      : `The sweep measured no pause longer than ${longest}, so a pause of ${pause} can trigger an election.`;
+  return pauseMs > lengthMs
+    ? `${risk} Writes are unavailable for ${formatDeath(point)}.`
     : `Writes are unavailable for ${formatDeath(point)}. A pause of ${pause} can trigger an election, and any timeout that could avoid this election has a longer outage.`;
 }
 

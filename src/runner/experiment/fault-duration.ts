@@ -70,7 +70,7 @@ const isAboutRecords = ({ measure }: WrittenExpectation) => /(^|\.)safety\./.tes
 const getMinimum = ({ atLeast = 0, equals = 0 }: WrittenExpectation) => Math.max(atLeast, equals);
 
 /**
- * Records must be safe however long a fault lasts. The predicted outage follows from the configuration of the brokers, so it holds, too.
+ * Records must be safe, and every node must return, however long a fault lasts. The predicted outage follows from the configuration of the brokers, so it holds, too.
  * The user chose `--max-outage` together with the duration.
  * Every other bound was chosen for the original duration: a shorter fault may cause no election, and a longer one may end a session.
  */
@@ -78,6 +78,7 @@ function isValidForAnyDuration(expectation: WrittenExpectation): boolean {
   const { name, measure, atMost } = expectation;
   if (name === appOutage.name) return true;
   if (getMinimum(expectation) > 0) return false;
+  if (measure === 'processes.down') return true;
   return isAboutRecords(expectation) || (measure === 'produce.longestMs' && atMost === 'predicted');
 }
 
@@ -128,7 +129,7 @@ const formatSeconds = (ms: number) => `${ms / 1000} s`;
 
 /** A description may state the original duration, and its consequences. */
 export const qualifyDescription = (shows: string, durationsMs: readonly number[]): string =>
-  `The fault duration was set to ${durationsMs.map(formatSeconds).join(' or ')}. With its original duration, the experiment is described as follows: ${shows}`;
+  `The fault duration was set to ${durationsMs.map(formatSeconds).join(' or ')}. This description was written for the default duration: ${shows}`;
 
 /** Such as "25 s". @returns undefined if `--fault-for` cannot change it */
 export function describeFaultDuration(experiment: Experiment): string | undefined {

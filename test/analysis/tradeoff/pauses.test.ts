@@ -108,7 +108,9 @@ describe('the timeout for a team', () => {
   });
 
   test('says that longer pauses were not measured', () => {
-    expect(describeFor({ longestPauseMs: 60_000 })).toContain('measured no pause longer than 10.2 s');
+    expect(describeFor({ longestPauseMs: 60_000 })).toContain(
+      'the longest measured pause (10.2 s) already triggered one',
+    );
   });
 
   test('keeps the limit of the outage in its pauses, too', () => {

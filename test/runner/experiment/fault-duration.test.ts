@@ -71,6 +71,11 @@ test('checks the records and the predicted outage, and lists the other expectati
   );
 });
 
+test('still expects that every node is running again', async () => {
+  const { expectations } = await change('zk-disk-full');
+  expect(expectations.map(({ measure }) => measure)).toContain('processes.down');
+});
+
 test('the original duration keeps all expectations', async () => {
   const experiment = await loadExperiment('pause-leader');
   const same = { fault: { forMs: '25000' } };

@@ -1,7 +1,7 @@
 /** What happened to the user's own application and pipeline, in one line each. Every page shows this before the probe. */
 import { isOngoing } from '../../../results/outages.ts';
 import { formatCount, formatDuration, pluralize } from '../../../text/words.ts';
-import { hasUnjudgedAppOutage } from '../../run/application.ts';
+import { hasEarlyAppOutage, hasUnjudgedAppOutage } from '../../run/application.ts';
 import type { PageRun } from '../page-data.ts';
 import { type Child, h } from './dom.ts';
 
@@ -21,21 +21,15 @@ export function listAnswers(run: PageRun): Answer[] {
   ];
 }
 
-/** An outage starts at the last success, which is a little before the fault that caused it. */
-const leadMs = 2_000;
-
 function answerApp(app: NonNullable<PageRun['app']>, run: PageRun): Omit<Answer, 'subject'> {
-  const faultAtMs = run.faults[0]?.injectedAtMs ?? 0;
   const { longestMs, unavailableMs, partitions } = app;
   if (longestMs === null) return { text: 'not measured', isHarmed: false };
   if (longestMs === 0) return { text: 'no outage', isHarmed: false };
-  const outages = partitions.flatMap(({ windows }) => windows);
-  const { length } = outages;
+  const { length } = partitions.flatMap(({ windows }) => windows);
   const total = `${isOngoing(app) ? 'at least ' : ''}${formatDuration(unavailableMs ?? longestMs)}`;
   const notes = [
     length > 1 && `The longest of ${length} outages lasted ${formatDuration(longestMs)}.`,
-    outages.some(({ fromMs }) => fromMs < faultAtMs - leadMs) &&
-      'The application already had an outage before the fault.',
+    hasEarlyAppOutage(run) && 'The application already had an outage before the fault.',
     isOngoing(app) && 'The application had not recovered when the run ended.',
     hasUnjudgedAppOutage(run) &&
       'No limit is set, so this outage cannot fail the run. Set one with --max-outage.',
