@@ -13,13 +13,11 @@ import { runProgram } from '../../src/commands/program.ts';
 const schema = z.strictObject({
   question: z.string(),
   /** RESULTS stands for a copy of the results below, or of the folder of the decision. */
-  command: z.string().optional(),
+  command: z.string(),
   /** Stored results of the project. */
   results: z.string().optional(),
   /** A file that the command writes into RESULTS, and that has the answer. */
   file: z.string().optional(),
-  /** Instead of a command: the page that answers the question. */
-  page: z.string().optional(),
   /** Parts of the answer, in any order. */
   answer: z.array(z.string()).nonempty(),
   reason: z.string(),
@@ -69,14 +67,13 @@ const unwrap = (text: string) => text.replaceAll(/\s+/g, ' ');
 
 test.each(folders)('%s', async (name) => {
   const folder = join(import.meta.dirname, name);
-  const { command, file, page, results, answer, never } = schema.parse(
+  const { command, file, results, answer, never } = schema.parse(
     parse(readFileSync(join(folder, 'decision.yaml'), 'utf8')),
   );
   const stored = results ?? folder;
   expect(existsSync(stored)).toBe(true);
-  const output = command === undefined ? undefined : await executeOnce(command, stored);
-  const path = file === undefined ? page : join(output!.copy, file);
-  const text = unwrap(path === undefined ? output!.printed : readFileSync(path, 'utf8'));
+  const { printed, copy } = await executeOnce(command, stored);
+  const text = unwrap(file === undefined ? printed : readFileSync(join(copy, file), 'utf8'));
   for (const part of answer) expect(text).toContain(unwrap(part));
   for (const part of never) expect(text).not.toContain(unwrap(part));
 });

@@ -10,7 +10,7 @@ export const processes = z
     crashes: sinceMethodBegan('Number of node processes that crashed (exited without a signal)'),
     leftEnsemble: sinceMethodBegan('Number of times that a ZooKeeper server left its ensemble'),
     down: countOrNull(
-      'Nodes that were not running, or not part of their ensemble, at the end of the run; null if this was not observed',
+      'The number of nodes that were not running, or not part of their ensemble, at the end of the run; null if this was not observed',
     ),
     exits: z
       .array(
