@@ -13,7 +13,7 @@ import { controlRequests, controlToxics } from '../docker/link-control.ts';
 import { type AttachedNode, type ClusterFile, findNode, serversOf, topologyOf } from './cluster-file.ts';
 import { followCommand } from './commands.ts';
 import { type Containers, containersOf, type Engine, followWithTime } from './containers.ts';
-import { noJournal } from './journal.ts';
+import { noJournal } from './damage-file.ts';
 import { createPings } from './pings.ts';
 import { controlNodes } from './process-control.ts';
 import { type AttachedProxies, attachProxies } from './proxies.ts';

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../base/errors.ts';
+import { ended, lastLines } from '../base/run-command.ts';
 import { type Pausing, type Pings, type Processes, RefusedError } from '../cluster/abilities.ts';
 import { waitForExitBy } from '../cluster/process-life.ts';
 import type { Node } from '../cluster/topology.ts';
-import { ended, lastLines } from '../docker/engine/command.ts';
 import type { AttachedNode, CommandName } from './cluster-file.ts';
 
 const pollMs = 200;

@@ -17,8 +17,8 @@ import { accessTo } from './access.ts';
 import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
 import { type ClusterFile, topologyOf } from './cluster-file.ts';
 import type { Engine } from './containers.ts';
+import { openRepairJournal } from './damage-file.ts';
 import { requireExpected, requireHealthy, requireOwnContainers } from './entry-checks.ts';
-import { openRepairJournal } from './journal.ts';
 
 /** Between runs, replicas have to catch up. Before the first, nothing should be wrong. */
 const healthyWithinMs = { first: 5_000, later: 120_000 };

@@ -14,8 +14,8 @@ import { deleteOwnResources } from '../kafka/own-resources.ts';
 import { repairKafka } from '../kafka/repair.ts';
 import { accessTo } from './access.ts';
 import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
+import { findInterrupted, type Interrupted, noJournal } from './damage-file.ts';
 import { findEngine } from './driver.ts';
-import { findInterrupted, type Interrupted, noJournal } from './journal.ts';
 
 const servesWithinMs = 120_000;
 

@@ -1,6 +1,6 @@
 /** The command line: makes commands of their definitions, and sentences of their errors. */
 import { Command, CommanderError, Help, Option } from 'commander';
-import { findInterrupted } from '../attached/journal.ts';
+import { findInterrupted } from '../attached/damage-file.ts';
 import { explainError } from '../base/defect.ts';
 import { causes, exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
@@ -8,7 +8,7 @@ import { version } from '../base/version.ts';
 import { renameOption } from '../compatibility/names.ts';
 import { isOption, nameOnCommandLine, type Option as OptionOfUser } from '../request/option.ts';
 import { wrapText } from '../text/words.ts';
-import { listWatches } from '../watch/journal.ts';
+import { listWatches } from '../watch/running-watches.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from './definitions/definition.ts';
 import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
 import { findHint } from './hints.ts';

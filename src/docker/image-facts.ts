@@ -5,12 +5,12 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
+import { cachedForImage } from '../base/cache.ts';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Login } from '../cluster/access.ts';
 import { compareVersions } from '../cluster/mode.ts';
 import { type DocumentedSettings, parseDocumentedSettings } from '../cluster/settings.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
-import { cachedForImage } from './engine/cache.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import { type Ended, runOnce } from './run-once.ts';
 import { type ContainerFile, readArchive } from './tar.ts';

@@ -1,10 +1,10 @@
 /** Builds the pipelines of compose/pipelines/ once. They run on this machine, so that faults can send them signals. */
 import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { cacheDirectory } from '../base/cache.ts';
 import { EnvironmentError } from '../base/errors.ts';
 import { withLock } from '../base/lock.ts';
 import type { Say } from '../base/say.ts';
-import { cacheDirectory } from '../docker/engine/cache.ts';
 import { ensurePrograms } from '../docker/engine/install.ts';
 import { definitionFolder, hashDefinition } from '../docker/images/definition.ts';
 import { runMaven } from '../docker/images/maven.ts';

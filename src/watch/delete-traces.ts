@@ -4,7 +4,7 @@ import { type Admin, openAdmin } from '../kafka/admin.ts';
 import { deleteGroups, deleteTopics } from '../kafka/own-resources.ts';
 import { fetchMetadata } from '../kafka/request.ts';
 import { explainSilence } from './health.ts';
-import type { Traces } from './journal.ts';
+import type { Traces } from './running-watches.ts';
 
 /**
  * @param connected an admin whose connections are open, and so survive a change of the password

@@ -10,9 +10,9 @@ import { commitOffsets } from '../kafka/seed.ts';
 import { pluralize } from '../text/words.ts';
 import { deleteTraces } from './delete-traces.ts';
 import { rememberHealth } from './health.ts';
-import { openWatchJournal, type Traces } from './journal.ts';
 import { createSpreadTopic } from './placement.ts';
 import { javaNeedsDocker, type WatchPlan } from './plan.ts';
+import { openWatchJournal, type Traces } from './running-watches.ts';
 
 interface DriverOptions {
   /** Of the results. */

@@ -7,8 +7,8 @@ import { writeReports } from '../reports/write-reports.ts';
 import { type Result, serializeSuite, suiteSchema } from '../results/results.ts';
 import { writeResults } from '../results/write-results.ts';
 import { deleteTraces } from './delete-traces.ts';
-import { listWatches } from './journal.ts';
 import { findMarksFile } from './marks.ts';
+import { listWatches } from './running-watches.ts';
 
 export async function finishInterruptedWatches(say: Say): Promise<void> {
   for (const { path, entry } of listWatches().filter(({ isRunning }) => !isRunning)) {

@@ -2,7 +2,7 @@
 import { appendFileSync, closeSync, constants, openSync, readSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { listWatches } from './journal.ts';
+import { listWatches } from './running-watches.ts';
 
 /** The command of a watch gets the path of the file in this variable. */
 export const marksVariable = 'KAFKA_CHAOS_MARKS';

@@ -2,7 +2,7 @@
 import type Docker from 'dockerode';
 import { expect, test, vi } from 'vitest';
 import { createAttachedCluster, findTemporary } from '../../src/attached/attached-cluster.ts';
-import { noJournal } from '../../src/attached/journal.ts';
+import { noJournal } from '../../src/attached/damage-file.ts';
 import { startContainer } from '../../src/docker/container.ts';
 import { combinedFile } from '../commands/combined-file.ts';
 

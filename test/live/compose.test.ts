@@ -2,9 +2,9 @@
 import { Kafka, logLevel } from 'kafkajs';
 import pRetry from 'p-retry';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { runCommand } from '../../src/base/run-command.ts';
 import { defaultSizes, type Mode } from '../../src/cluster/mode.ts';
 import { createTopology } from '../../src/cluster/topology.ts';
-import { runCommand } from '../../src/docker/engine/command.ts';
 import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
 import { composeProject, docker, findProject } from './engine.ts';

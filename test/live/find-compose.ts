@@ -1,8 +1,8 @@
 /** Finds Docker Compose: the plugin, the program, or the plugin of Debian's package, unpacked into the cache of this user. */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheDirectory } from '../../src/docker/engine/cache.ts';
-import { runCommand } from '../../src/docker/engine/command.ts';
+import { cacheDirectory } from '../../src/base/cache.ts';
+import { runCommand } from '../../src/base/run-command.ts';
 
 /** The command and its first arguments, or the reason why there is none. */
 export type Compose = { command: readonly [string, ...string[]] } | { missing: string };

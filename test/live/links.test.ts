@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { pack } from 'tar-stream';
 import { Toxiproxy } from 'toxiproxy-node-client';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { runCommand } from '../../src/base/run-command.ts';
 import type { Cluster } from '../../src/cluster/cluster.ts';
 import { defaultSizes } from '../../src/cluster/mode.ts';
 import {
@@ -18,7 +19,6 @@ import {
   services,
 } from '../../src/cluster/topology.ts';
 import { bootCluster, newClusterId } from '../../src/docker/boot.ts';
-import { runCommand } from '../../src/docker/engine/command.ts';
 import { ensurePrograms } from '../../src/docker/engine/install.ts';
 import { removeCluster } from '../../src/docker/engine/leftovers.ts';
 import { ownerLabels } from '../../src/docker/engine/ownership.ts';

@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findProgram } from '../../src/docker/engine/command.ts';
+import { findProgram } from '../../src/base/run-command.ts';
 import { listResources } from './engine.ts';
 
 const root = join(import.meta.dirname, '../..');

@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
 import pRetry, { AbortError } from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import { readIfExists } from '../../base/read-files.ts';
-import { findProgram, lastLines, runCommand } from './command.ts';
+import { findProgram, lastLines, runCommand } from '../../base/run-command.ts';
 
 const logFile = '/var/log/kafka-chaos-dockerd.log';
 /** The engine restores its containers first, which can take a while. */

@@ -5,9 +5,9 @@ import { inspect } from 'node:util';
 import Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
 import { withLock } from '../../base/lock.ts';
+import { findProgram } from '../../base/run-command.ts';
 import type { Say } from '../../base/say.ts';
 import { type EngineAddress, findEngineAddresses, useAddress } from './address.ts';
-import { findProgram } from './command.ts';
 import { startDaemon } from './daemon.ts';
 import { ensurePrograms, findInstallObstacle, thisMachine } from './install.ts';
 

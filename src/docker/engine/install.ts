@@ -5,7 +5,7 @@
 import { EnvironmentError } from '../../base/errors.ts';
 import { withLock } from '../../base/lock.ts';
 import { readIfExists } from '../../base/read-files.ts';
-import { findProgram, runCommand } from './command.ts';
+import { findProgram, runCommand } from '../../base/run-command.ts';
 
 /** The environment variable that forbids kafka-chaos to install packages, if it is 1. */
 const noInstallVariable = 'KAFKA_CHAOS_NO_INSTALL';

@@ -8,9 +8,9 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
+import { cacheDirectory } from '../../base/cache.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import { tryLock, withLock } from '../../base/lock.ts';
-import { cacheDirectory } from '../engine/cache.ts';
 import { filesIn, findBuiltImage, findImage, type ImageDefinition } from './definition.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
-import { ended, lastLines } from '../engine/command.ts';
+import { ended, lastLines } from '../../base/run-command.ts';
 import { ensurePrograms, isDebianLike, thisMachine } from '../engine/install.ts';
 import { formatSources, readAptSources } from './apt-sources.ts';
 import { followEngine, nameImage, removeIfUnused } from './build.ts';

@@ -6,9 +6,9 @@
 import type { Readable } from 'node:stream';
 import type Docker from 'dockerode';
 import { extract } from 'tar-stream';
+import { cachedForImage } from '../../base/cache.ts';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { cachedForImage } from '../engine/cache.ts';
 import { ownerLabels } from '../engine/ownership.ts';
 import { buildKafkaImage, defineKafkaImage, kafkaVersionLabel } from './build-kafka.ts';
 import { findBuiltImage, findImage } from './definition.ts';

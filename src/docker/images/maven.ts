@@ -1,4 +1,4 @@
-import { lastLines, runCommand } from '../engine/command.ts';
+import { lastLines, runCommand } from '../../base/run-command.ts';
 
 /** @throws EnvironmentError with Maven's own reason */
 export async function runMaven(args: readonly string[], folder: string): Promise<void> {

@@ -2,8 +2,8 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { cached } from '../../base/cache.ts';
 import { EnvironmentError } from '../../base/errors.ts';
-import { cached } from '../engine/cache.ts';
 import { ensurePrograms } from '../engine/install.ts';
 import { runMaven } from './maven.ts';
 

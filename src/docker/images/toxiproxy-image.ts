@@ -6,8 +6,8 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
+import { findProgram, runCommand } from '../../base/run-command.ts';
 import type { Say } from '../../base/say.ts';
-import { findProgram, runCommand } from '../engine/command.ts';
 import { ensurePrograms } from '../engine/install.ts';
 import { buildImage, buildOnce } from './build.ts';
 import {

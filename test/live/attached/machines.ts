@@ -4,7 +4,7 @@ import { createWriteStream, mkdirSync, mkdtempSync, rmSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { runCommand } from '../../../src/docker/engine/command.ts';
+import { runCommand } from '../../../src/base/run-command.ts';
 import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
 import { docker } from '../engine.ts';
 

@@ -1,6 +1,6 @@
 /** Clusters of teams, started by Docker Compose: nothing in them knows kafka-chaos. */
 import { fileURLToPath } from 'node:url';
-import { runCommand } from '../../../src/docker/engine/command.ts';
+import { runCommand } from '../../../src/base/run-command.ts';
 import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
 import { docker } from '../engine.ts';
 import { findCompose } from '../find-compose.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readClusterFile } from '../../../src/attached/cluster-file.ts';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { runCommand } from '../../../src/docker/engine/command.ts';
+import { runCommand } from '../../../src/base/run-command.ts';
 import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { docker } from '../engine.ts';

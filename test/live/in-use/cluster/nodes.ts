@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runCommand } from '../../../../src/docker/engine/command.ts';
+import { runCommand } from '../../../../src/base/run-command.ts';
 import { findKafkaImage } from '../../../../src/docker/images/kafka-image.ts';
 import { compose } from '../../attached/projects.ts';
 import { docker } from '../../engine.ts';

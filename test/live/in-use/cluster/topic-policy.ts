@@ -1,7 +1,7 @@
 /** Gives the controllers the policy of ReplicationPolicy.java. It needs a JDK on this machine. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { runCommand } from '../../../../src/docker/engine/command.ts';
+import { runCommand } from '../../../../src/base/run-command.ts';
 import type { Cluster } from './cluster.ts';
 import { controllers } from './layout.ts';
 

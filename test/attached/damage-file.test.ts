@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ClusterFile } from '../../src/attached/cluster-file.ts';
-import { findInterrupted, openRepairJournal } from '../../src/attached/journal.ts';
+import { findInterrupted, openRepairJournal } from '../../src/attached/damage-file.ts';
 import { repairInterrupted } from '../../src/attached/repair.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-journal-'));
@@ -20,7 +20,7 @@ test('a process that was killed leaves what has to be repaired, a living one not
   expect(findInterrupted()).toEqual([]);
   const own = openRepairJournal('own', cluster);
   own.add({ node: 'broker-1', do: 'start' });
-  const module = join(import.meta.dirname, '../../src/attached/journal.ts');
+  const module = join(import.meta.dirname, '../../src/attached/damage-file.ts');
   const script = `import { openRepairJournal } from '${module}';
     const journal = openRepairJournal('killed', ${JSON.stringify(cluster)});
     journal.add({ node: 'broker-1', do: 'limit cpus', cpus: 2 });

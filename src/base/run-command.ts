@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { accessSync, constants } from 'node:fs';
 import { setPriority, constants as system } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { EnvironmentError } from '../../base/errors.ts';
+import { EnvironmentError } from './errors.ts';
 
 const shownLines = 5;
 
