@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { EnvironmentError } from '../../../src/base/errors.ts';
-import { findProgram, lastLines, runCommand } from '../../../src/base/run-command.ts';
+import { EnvironmentError } from '../src/base/errors.ts';
+import { findProgram, lastLines, runCommand } from '../src/base/run-command.ts';
 
 const node = process.execPath;
 
