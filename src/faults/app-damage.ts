@@ -37,7 +37,9 @@ export function appFault<const Kind extends string>(options: {
     async inject({ pipeline, signal }, _, { instance: number }) {
       const instance = pipeline?.instances[number - 1];
       if (pipeline === undefined || instance === undefined)
-        throw new UsageError(`${kind} needs instance ${number} of a pipeline that kafka-chaos has started`);
+        throw new UsageError(
+          `the fault ${kind} targets instance ${number} of the pipeline, but kafka-chaos has not started that instance`,
+        );
       let pid: number | undefined;
       return await applyDamage(signal, {
         effect: `${kind} was applied to instance ${number}`,

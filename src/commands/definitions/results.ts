@@ -63,7 +63,10 @@ export const resultCommands = {
       measure: text('<name>', 'the metric to show, as named in run.json (default: produce.longestMs)'),
       mode: option('<modes>', 'show only these modes, such as zk,kraft', listOfModes),
       kafka: option('<version>', 'show only this Kafka version', versions),
-      svg: text('<file>', 'also write a chart of the experiment to this SVG file'),
+      svg: text(
+        '<file>',
+        'write a chart of the nights to this SVG file; requires the name of one experiment',
+      ),
     },
     examples: [
       'trend',
