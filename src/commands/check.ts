@@ -32,7 +32,7 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
         ? ['the folder has no run.json to compare the recomputed results with']
         : differences.length > 0
           ? differences
-          : ['the recomputed results match run.json'];
+          : ['run.json has the same numbers as the recomputed results'];
     const lines = [formatRun(run, { verbose: true }), '', ...beside.map((line) => `  ${line}`)];
     process.stdout.write(`${lines.join('\n')}\n\n`);
   }

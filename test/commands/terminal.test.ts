@@ -43,7 +43,7 @@ vi.mock('../../src/session/results-folder.ts', async (original) => {
   return {
     ...actual,
     createResultsFolder: (requested: string | undefined, what: string, now: Date) =>
-      actual.createResultsFolder(requested ?? join(folder, 'results', `20261129T074800Z-${what}`), what, now),
+      actual.createResultsFolder(requested ?? join(folder, 'results', `20261225T185306Z-${what}`), what, now),
   };
 });
 

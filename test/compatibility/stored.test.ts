@@ -73,7 +73,7 @@ test('the first sweeps measured the outage of writes', () => {
 test.each(allVersions)('%s has a history that gives the numbers of its run.json', async (version) => {
   const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   expect(await check({ dir: join(root, version, 'history') }, terminalOf())).toBe(0);
-  expect(print.mock.calls.join('')).toContain('the recomputed results match run.json');
+  expect(print.mock.calls.join('')).toContain('run.json has the same numbers as the recomputed results');
   print.mockRestore();
 });
 

@@ -172,7 +172,7 @@ test.each<[string, Application, RegExp]>([
       world.write(input);
       if (world.isChanged) setTimeout(() => Object.assign(world, { blocked: 'out' }), 15_000);
     },
-    /^not caught up: nothing is missing/,
+    /^not caught up: no output is missing/,
   ],
   [
     'an open transaction of others in the input is no loss in Kafka',

@@ -174,7 +174,7 @@ test('details have the bounds of outages, elections and stalls', () => {
     'create-topics: 1,000 topics (2.5 s)',
     'writes: at least 9.2 s, at most 9.2 s',
     '1 new controller (elected after 1.4 s, active after 2.6 s), 2 partition leader changes, 6 ISR shrinks',
-    'stalled 1 time, 300 ms in total, 300 ms at most',
+    'stalled 1 time, for 300 ms in total (longest stall: 300 ms)',
   ]) {
     expect(text).toContain(line);
   }

@@ -63,7 +63,7 @@ describe('upgrade.md', () => {
       | --- | --- | --- |
       | all controllers on 4.3.1 | Restart each controller with Kafka 3.9.2 on its old disk. | 3 restarts in 30.0 s, writes unavailable: none |
       | all nodes on 4.3.1 | Restart the brokers, then the controllers, one at a time, with Kafka 3.9.2 on the old disks. | not rehearsed |
-      | feature upgrade | Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to "-stray" directories. | – |
+      | feature upgrade | Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray. | – |
 
       ## Checklist
 

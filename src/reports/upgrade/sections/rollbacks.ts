@@ -43,7 +43,7 @@ function describeRollback(
   if (after === 'finalize') {
     return [
       'feature upgrade',
-      'Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to "-stray" directories.',
+      'Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray.',
     ];
   }
   if (after === 'controllers') {
