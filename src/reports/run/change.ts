@@ -148,6 +148,8 @@ interface Line {
   text: string;
   /** It follows from another line, or is common. */
   isMinor: boolean;
+  /** The user has added it. */
+  isMark?: boolean;
 }
 
 /** What Kafka showed, the marks, and the outages of writes, in order. */
@@ -163,6 +165,7 @@ export function listHappenings(
       atMs: each.atMs,
       text,
       isMinor: ['leaders-moved', 'out-of-sync', 'in-sync'].includes(each.what),
+      isMark: each.what === 'mark',
     };
   });
   const outages = measureUnavailability(produce, () => true).spans.map(({ fromMs, toMs }): Line => {
@@ -189,7 +192,11 @@ const mostLines = 12;
 /** For a terminal; empty if nothing happened. */
 export function formatHappenings(run: Run, change: MeasuredChange): string {
   const all = listHappenings(run, change);
-  const shown = (all.length > mostLines ? all.filter(({ isMinor }) => !isMinor) : all).slice(0, mostLines);
+  const major = all.length > mostLines ? all.filter(({ isMinor }) => !isMinor) : all;
+  // Users look for their own marks, so late ones get up to half of the lines.
+  const marks = major.filter(({ isMark }) => isMark).slice(0, mostLines / 2);
+  const kept = new Set([...new Set([...marks, ...major])].slice(0, mostLines));
+  const shown = major.filter((line) => kept.has(line));
   const lines = shown.map(
     ({ atMs, text }) => `${((atMs - change.beganAtMs) / 1000).toFixed(1).padStart(8)} s  ${text}`,
   );

@@ -68,6 +68,8 @@ export function mergeBrokers(
     return [...new Set([...before.keys(), ...now.keys()])].flatMap((broker): BrokerChange[] => {
       const server = now.get(broker);
       if (server === before.get(broker) || server === present.get(broker)) return [];
+      // After a restart, a broker lists itself a moment later than the other brokers do. They also report it if it really leaves.
+      if (server === undefined && present.get(broker) === reporter && present.size > 1) return [];
       const wasPresent = present.delete(broker);
       if (server === undefined) return [{ what: 'left', broker }];
       const hasMoved = (lastAddresses.get(broker) ?? server) !== server;

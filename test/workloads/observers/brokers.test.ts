@@ -12,6 +12,15 @@ test('a broker with an old list does not bring back one that has left', () => {
   expect(report('b1', list(1, 2))).toEqual([]);
 });
 
+test('a restarted broker that does not list itself yet has not left again', () => {
+  const report = mergeBrokers(list(1, 2, 3));
+  expect(report('b1', list(1, 3))).toEqual([{ what: 'left', broker: 2 }]);
+  expect(report('b1', list(1, 2, 3))).toEqual([{ what: 'joined', broker: 2 }]);
+  expect(report('b2', list(1, 3))).toEqual([]);
+  expect(report('b2', list(1, 2, 3))).toEqual([]);
+  expect(report('b3', list(1, 3))).toEqual([{ what: 'left', broker: 2 }]);
+});
+
 test('follows brokers that join, and that come back at another address', () => {
   const report = mergeBrokers(list(1, 2));
   expect(report('b1', list(1, 4))).toEqual([
