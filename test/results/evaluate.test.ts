@@ -218,7 +218,7 @@ describe('"check"', () => {
     const lines = printed();
     writeFileSync(join(folder, 'run.json'), serializeRun(await evaluate(history([...whole, ...ending]))));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(/the recomputed results match run\.json/);
+    expect(lines.join('')).toMatch(/run\.json has the same numbers/);
   });
 
   test('accepts a run.json in which an earlier version has worded a finding differently', async () => {
@@ -228,7 +228,7 @@ describe('"check"', () => {
     expect(reworded).not.toBe(stored);
     writeFileSync(join(folder, 'run.json'), reworded);
     await check({ dir: folder }, terminalOf());
-    expect(lines.join('')).toMatch(/the recomputed results match run\.json/);
+    expect(lines.join('')).toMatch(/run\.json has the same numbers/);
   });
 
   test('fails if run.json differs, and names the differences', async () => {
