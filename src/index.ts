@@ -33,7 +33,7 @@ export {
   type UpgradeOptions as UpgradeAsked,
 } from './runner/rehearsal/upgrade-experiment.ts';
 export { defineStudy, type StudyInput } from './runner/sweep/study.ts';
-export type { NumberedInput, PipelineRecord, RecordFunctions } from './workloads/pipeline/records.ts';
+export type { NumberedInput, PipelineRecord, RecordFunctions } from './workloads/pipeline-harness/records.ts';
 
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(

@@ -17,11 +17,11 @@ import { explainUnfit } from '../runner/experiment/fits.ts';
 import { rejectUnusedDefaults, topicSchema } from '../runner/experiment/topic.ts';
 import type { CheckedUse } from '../runner/fault-use.ts';
 import { plan } from '../runner/suite/plan.ts';
-import { createSeeker } from '../session/explore-runs.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../session/running-cluster.ts';
 import { describeSession, openSession } from '../session/session.ts';
 import { pluralize } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
+import { createSeeker } from './explore-runs.ts';
 
 /** Nothing is timed, so clusters may become old. A new one from time to time shows what depends on their age. */
 const clusterForMs = 30 * 60_000;

@@ -19,11 +19,11 @@ import { plan } from '../runner/suite/plan.ts';
 import { shortenPath } from '../session/results-folder.ts';
 import { tryToWrite } from '../session/run-and-report.ts';
 import { describeSession, openSession } from '../session/session.ts';
-import { checkConfiguration, readBrokerConfigFile } from '../session/upgrade-configuration.ts';
 import { type Rehearsal, refuseUpgrade } from '../upgrade/report/rehearsal.ts';
 import type { Command } from './definitions/index.ts';
 import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
+import { checkConfiguration, readBrokerConfigFile } from './upgrade-configuration.ts';
 import { readUpgrade } from './upgrade-request.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */

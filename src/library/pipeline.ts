@@ -9,9 +9,9 @@ import { describePipeline } from '../results/checks/pipeline.ts';
 import { pipelineFields } from '../runner/experiment/pipeline.ts';
 import { parseData } from '../text/parse-data.ts';
 import { formatDuration } from '../text/words.ts';
-import { startPipeline } from '../workloads/pipeline/pipeline.ts';
-import type { RecordFunctions } from '../workloads/pipeline/records.ts';
-import { usualTemplate, validateTemplate } from '../workloads/pipeline/template.ts';
+import { startPipeline } from '../workloads/pipeline-harness/pipeline.ts';
+import type { RecordFunctions } from '../workloads/pipeline-harness/records.ts';
+import { usualTemplate, validateTemplate } from '../workloads/pipeline-harness/template.ts';
 import type { FaultScene, InjectedFault } from './inject.ts';
 
 const optionsSchema = z.strictObject({

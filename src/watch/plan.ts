@@ -22,7 +22,7 @@ import {
 } from '../runner/experiment/workload.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
-import { requireTopic } from '../workloads/pipeline/topics.ts';
+import { requireTopic } from '../workloads/pipeline-harness/topics.ts';
 import { type FoundCluster, findCluster } from './find-cluster.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';
 

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { rawProducer } from '../../src/kafka/raw-producer.ts';
 import { startWriter } from '../../src/workloads/application.ts';
-import { startPipeline } from '../../src/workloads/pipeline/pipeline.ts';
+import { startPipeline } from '../../src/workloads/pipeline-harness/pipeline.ts';
 import { everybody, fail, stageRun } from './staged-run.ts';
 
 const { applications, app, pipeline } = everybody;

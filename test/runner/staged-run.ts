@@ -34,7 +34,7 @@ import { startReader, startWriter } from '../../src/workloads/application.ts';
 import { type RunningConsumer, startConsumer } from '../../src/workloads/consumer.ts';
 import { startNewClients } from '../../src/workloads/new-clients.ts';
 import { startObservers } from '../../src/workloads/observers/index.ts';
-import { startPipeline } from '../../src/workloads/pipeline/pipeline.ts';
+import { startPipeline } from '../../src/workloads/pipeline-harness/pipeline.ts';
 import { startTransactions } from '../../src/workloads/transactions.ts';
 import { SimulatedCluster, topic } from '../faults/simulated-cluster.ts';
 import { adminOf, clusterOf } from '../faults/simulated-driver.ts';
@@ -60,7 +60,7 @@ vi.mock('../../src/workloads/application.ts');
 vi.mock('../../src/workloads/consumer.ts', { spy: true });
 vi.mock('../../src/workloads/new-clients.ts');
 vi.mock('../../src/workloads/observers/index.ts');
-vi.mock('../../src/workloads/pipeline/pipeline.ts');
+vi.mock('../../src/workloads/pipeline-harness/pipeline.ts');
 vi.mock('../../src/workloads/transactions.ts');
 
 function createGate(): RunningConsumer['gate'] {

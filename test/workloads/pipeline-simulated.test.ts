@@ -5,13 +5,13 @@ import { followTopic } from '../../src/kafka/follow-topic.ts';
 import { openKeyedProducer } from '../../src/kafka/keyed-producer.ts';
 import type { RawRecord } from '../../src/kafka/record-batches.ts';
 import { describePipeline } from '../../src/results/checks/pipeline.ts';
-import { type PipelineOptions, startPipeline } from '../../src/workloads/pipeline/pipeline.ts';
-import type { PipelineRecord } from '../../src/workloads/pipeline/records.ts';
-import { openTopic } from '../../src/workloads/pipeline/topics.ts';
+import { type PipelineOptions, startPipeline } from '../../src/workloads/pipeline-harness/pipeline.ts';
+import type { PipelineRecord } from '../../src/workloads/pipeline-harness/records.ts';
+import { openTopic } from '../../src/workloads/pipeline-harness/topics.ts';
 
 vi.mock('../../src/kafka/follow-topic.ts');
 vi.mock('../../src/kafka/keyed-producer.ts');
-vi.mock('../../src/workloads/pipeline/topics.ts', { spy: true });
+vi.mock('../../src/workloads/pipeline-harness/topics.ts', { spy: true });
 vi.mock('node:timers/promises', () => ({
   setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)),
 }));

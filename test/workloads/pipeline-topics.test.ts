@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../src/base/errors.ts';
 import type { Admin } from '../../src/kafka/admin.ts';
 import { endOffsets, readAll } from '../../src/kafka/final-reader.ts';
-import { openTopic, requireTopic } from '../../src/workloads/pipeline/topics.ts';
+import { openTopic, requireTopic } from '../../src/workloads/pipeline-harness/topics.ts';
 
 vi.mock('../../src/kafka/final-reader.ts');
 

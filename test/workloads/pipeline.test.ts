@@ -2,8 +2,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { waitUntil } from '../../src/base/promises.ts';
 import { killApp } from '../../src/faults/kill-app.ts';
 import { pauseApp } from '../../src/faults/pause-app.ts';
-import { trackProgress } from '../../src/workloads/pipeline/progress.ts';
-import { createRecordFormat } from '../../src/workloads/pipeline/records.ts';
+import { trackProgress } from '../../src/workloads/pipeline-harness/progress.ts';
+import { createRecordFormat } from '../../src/workloads/pipeline-harness/records.ts';
 import { supervise } from '../../src/workloads/supervise.ts';
 
 const output = (value: string, key = '', headers = {}) => ({

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import type { DocumentedSetting } from '../../src/cluster/settings.ts';
+import { checkConfiguration, readBrokerConfigFile } from '../../src/commands/upgrade-configuration.ts';
 import type { DockerDriver } from '../../src/docker/driver.ts';
-import { checkConfiguration, readBrokerConfigFile } from '../../src/session/upgrade-configuration.ts';
 import type { UpgradeRequest } from '../../src/upgrade/report/request.ts';
 
 type Documented = Record<string, DocumentedSetting>;

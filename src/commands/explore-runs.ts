@@ -16,7 +16,7 @@ import { readRunFile } from '../results/read-results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { runExperiment } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
-import type { Session } from './session.ts';
+import type { Session } from '../session/session.ts';
 
 /** Enough to see whether a finding happens always, often or rarely. */
 const repeats = 5;
