@@ -44,7 +44,7 @@ export function controlProcesses(
       // Docker answers 304 if the container is already running.
       await containerOf(node).start().catch(ignoreStatus(304));
     },
-    watch: (report, signal) => watchContainers(docker, { names, state }, report, signal),
+    watch: (report, signal) => observeContainers(docker, { names, state }, report, signal),
   };
 }
 
@@ -68,7 +68,7 @@ export interface EngineEvent {
 }
 
 /** Docker's event stream also shows processes that restart at once, and exit codes. */
-async function watchContainers(
+async function observeContainers(
   docker: Docker,
   { names, state }: { names: ReadonlyMap<string, Node>; state: Processes['state'] },
   report: (change: ProcessChange) => void,

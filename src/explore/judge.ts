@@ -4,7 +4,7 @@ import type { Run } from '../results/run-json.ts';
 import { intact } from '../runner/experiment/expectation.ts';
 import { checkExperiment, type Experiment } from '../runner/experiment/experiment.ts';
 import type { ScheduledFault } from '../runner/steps/schedule.ts';
-import { backWithinMs, type ClientService, findMissingClient, watchMs } from './missing-client.ts';
+import { backWithinMs, type ClientService, findMissingClient, observeMs } from './missing-client.ts';
 import type { Judgement } from './search-file.ts';
 
 const heals = 'the cluster heals by itself';
@@ -35,7 +35,7 @@ export function createExperiment(
   const phases = {
     warmUpAtMostMs: 10_000,
     steadyMs: 500,
-    recoveryMs: client === undefined ? 500 : watchMs,
+    recoveryMs: client === undefined ? 500 : observeMs,
     catchUpAtMostMs: 1,
     allowOtherRoles: true,
   };

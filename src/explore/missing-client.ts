@@ -8,7 +8,7 @@ import { formatDuration } from '../text/words.ts';
 /** As long as the cluster may need. Some libraries pause for a minute before they try again. */
 export const backWithinMs = 120_000;
 /** How long a run watches the healthy cluster to be certain: a little longer, because stalls of the test machine do not count. */
-export const watchMs = 130_000;
+export const observeMs = 130_000;
 /** Most clients are back by then, so that few schedules have to run again. */
 const usuallyBackWithinMs = 10_000;
 /** Long enough to see that each client works before the faults. */

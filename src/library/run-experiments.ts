@@ -12,7 +12,7 @@ import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { type ExperimentInput, parseExperiment } from '../runner/experiment/experiment.ts';
 import { loadExperiment, removeDuplicates } from '../runner/experiment/load.ts';
-import type { RunWatcher } from '../runner/run.ts';
+import type { RunReporter } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { openSession } from '../session/session.ts';
 import { parseData } from '../text/parse-data.ts';
@@ -91,7 +91,7 @@ export async function runExperiments(
   }));
 }
 
-function tellProgress(run: string, onProgress: Say): RunWatcher & { end(): void } {
+function tellProgress(run: string, onProgress: Say): RunReporter & { end(): void } {
   const say = (line: string) => onProgress(`${run}: ${line}`);
   return { say, progress: say, happened: (event) => say(describeEvent(event)), show() {}, end() {} };
 }

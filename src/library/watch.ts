@@ -13,7 +13,7 @@ import { unanswered } from '../kafka/attempt.ts';
 import { waitUntilWritable } from '../runner/conditions.ts';
 import { formatDuration } from '../text/words.ts';
 import { startCalls } from '../workloads/calls.ts';
-import { watchTestMachine } from '../workloads/observers/test-machine.ts';
+import { observeTestMachine } from '../workloads/observers/test-machine.ts';
 
 export interface WatchOptions {
   /** Time between calls. A new call starts even if earlier calls have not completed. Default: 100 ms. */
@@ -77,7 +77,7 @@ export function startWatch(
   const entries: Entry[] = [];
   const acknowledged: string[] = [];
   let lastOkNs: number | null = null;
-  watchTestMachine(clock, (event) => entries.push(event), end.signal);
+  observeTestMachine(clock, (event) => entries.push(event), end.signal);
   const calls = startCalls(clock, {
     name,
     call,

@@ -16,7 +16,7 @@ import type { Run } from '../results/run-json.ts';
 import { writeResults } from '../results/write-results.ts';
 import { activeFaults } from './active-faults.ts';
 import type { Witness } from './change.ts';
-import { watchOtherClusters } from './disturbances/other-clusters.ts';
+import { observeOtherClusters } from './disturbances/other-clusters.ts';
 import { describeUnchecked } from './experiment/fault-duration.ts';
 import { changeFaults } from './experiment/fault-parameters.ts';
 import { refuseUnknownClientSettings } from './experiment/refuse-client-settings.ts';
@@ -28,7 +28,7 @@ import { readEffectiveConfig, runFacts } from './loop/facts.ts';
 import { leaseCluster } from './loop/lease.ts';
 import { moveTargetedLeaders } from './loop/move-leaders.ts';
 import { observeCluster } from './loop/observe.ts';
-import type { RunPlan, RunWatcher } from './loop/plan.ts';
+import type { RunPlan, RunReporter } from './loop/plan.ts';
 import { startRecording } from './loop/recorder.ts';
 import { recover } from './loop/recover.ts';
 import { provideTopic } from './loop/run-topic.ts';
@@ -39,7 +39,7 @@ import { executeSteps, expandMethod } from './method.ts';
 import { prepareParticipants } from './participants/life-cycle.ts';
 import { createClusterView } from './targets/cluster-view.ts';
 
-export type { RunPlan, RunWatcher };
+export type { RunPlan, RunReporter };
 
 const showEveryMs = 200;
 
@@ -52,7 +52,7 @@ const showEveryMs = 200;
 export async function runExperiment(
   driver: Driver,
   plan: RunPlan,
-  watcher: RunWatcher,
+  reporter: RunReporter,
   interruption: AbortSignal,
 ): Promise<Run> {
   const { settings, seed, folder, change } = plan;
@@ -61,10 +61,10 @@ export async function runExperiment(
   const request = requestCluster(experiment, topology, settings);
   await refuseUnknownClientSettings(driver, plan);
   await using cleanUp = new AsyncDisposableStack();
-  const participants = await prepareParticipants(experiment.workload, watcher.say, cleanUp);
+  const participants = await prepareParticipants(experiment.workload, reporter.say, cleanUp);
 
   // 1. Boot the cluster, or attach to an existing one.
-  const lease = cleanUp.use(await leaseCluster(driver, request, plan, watcher, interruption));
+  const lease = cleanUp.use(await leaseCluster(driver, request, plan, reporter, interruption));
   const { cluster, disturbed, signal } = lease;
 
   // 2. Create the topic, and read the configuration that the brokers really use.
@@ -77,7 +77,7 @@ export async function runExperiment(
   // 3. Start the clock, the history and the observers.
   let witness: Witness | undefined;
   const { recorder, journal } = cleanUp.use(
-    startRecording(folder, watcher, (entry) => {
+    startRecording(folder, reporter, (entry) => {
       witness?.notice(entry);
       lease.notice(entry);
     }),
@@ -92,7 +92,7 @@ export async function runExperiment(
     cluster,
     admin,
     logFolder,
-    report: watcher,
+    report: reporter,
     signal,
   };
   cleanUp.use(observeCluster(scene));
@@ -104,7 +104,7 @@ export async function runExperiment(
   const [{ probe, consumer }, movedAtNs] = await participants.start(scene, () =>
     moveTargetedLeaders(scene, view),
   );
-  const display = setInterval(() => watcher.show(probe.status(), clock.now()), showEveryMs);
+  const display = setInterval(() => reporter.show(probe.status(), clock.now()), showEveryMs);
   cleanUp.defer(() => clearInterval(display));
 
   // 5. Warm up, and measure the cluster without a fault.
@@ -113,12 +113,12 @@ export async function runExperiment(
   const { partitions } = experiment.topic;
   const probed = countProbedPartitions(partitions, topology);
   if (probed < partitions) note(`the probe uses ${probed} of ${partitions} partitions`);
-  const lookForOtherClusters = watchOtherClusters(driver, note);
+  const lookForOtherClusters = observeOtherClusters(driver, note);
   await lookForOtherClusters();
   const intervalMs = await warmUpRun(scene, { probe, consumer, movedAtNs });
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
-  watcher.progress(`probing each partition every ${intervalMs} ms`);
+  reporter.progress(`probing each partition every ${intervalMs} ms`);
   enter('steady');
 
   try {
@@ -159,7 +159,7 @@ export async function runExperiment(
     writeResults(history),
     // Errors are only printed, so that the run keeps its results.
     cleanUp.disposeAsync().catch((error) => {
-      for (const { message } of causes(error)) watcher.say(message);
+      for (const { message } of causes(error)) reporter.say(message);
     }),
   ]);
   const compose = plan.mode === 'zk-to-kraft' ? undefined : driver.writeComposeFile?.(request);

@@ -7,10 +7,10 @@ import { createLogUpdate } from 'log-update';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import { describeEvent } from '../reports/terminal.ts';
 import { isRecent } from '../runner/conditions.ts';
-import type { RunWatcher } from '../runner/run.ts';
+import type { RunReporter } from '../runner/run.ts';
 import type { PartitionStatus } from '../workloads/probe.ts';
 
-interface Display extends RunWatcher {
+interface Display extends RunReporter {
   /** Removes the live lines. */
   end(): void;
 }

@@ -6,10 +6,10 @@ import { progress } from '../reports/suite/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../reports/write-reports.ts';
 import { getSuiteOutcome } from '../results/outcomes.ts';
 import type { Results } from '../results/results.ts';
-import { watchOtherClusters } from '../runner/disturbances/other-clusters.ts';
+import { observeOtherClusters } from '../runner/disturbances/other-clusters.ts';
 import { listOtherVersions } from '../runner/experiment/experiment.ts';
 import { loadAbout } from '../runner/experiment/load.ts';
-import { runSuite, type Suite, type SuiteWatcher, storeResults } from '../runner/suite/run-suite.ts';
+import { runSuite, type Suite, type SuiteReporter, storeResults } from '../runner/suite/run-suite.ts';
 import { display } from './display.ts';
 import { writeInto } from './results-folder.ts';
 
@@ -30,7 +30,7 @@ export async function runAndReport(
   request: Suite,
   say: Say,
   signal: AbortSignal,
-  begin: SuiteWatcher['begin'] = (run) => display(run, request.about.parallel === 1),
+  begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
 ): Promise<EndedSuite> {
   const { planned, about, folder, completed = [] } = request;
   const { parallel } = about;
@@ -41,19 +41,19 @@ export async function runAndReport(
   );
   await addVersions(request, say, signal);
   warnIfTooParallel(parallel, say);
-  await watchOtherClusters(request.driver, say)();
+  await observeOtherClusters(request.driver, say)();
 
   writeInto(folder, () => {
     storeResults(request, completed);
     reserveSpace(folder);
   });
-  const watcher: SuiteWatcher = {
+  const reporter: SuiteReporter = {
     begin,
     stored(newest, results) {
       if (planned.length > 1) say(progress(newest, results, { planned: planned.length, parallel }));
     },
   };
-  const results = await runSuite(request, watcher, signal);
+  const results = await runSuite(request, reporter, signal);
 
   const hasReports = tryToWrite(() => {
     releaseSpace(folder);

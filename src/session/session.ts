@@ -16,7 +16,7 @@ import { readDocumentedSettings } from '../docker/image-facts.ts';
 import type { Results } from '../results/results.ts';
 import { dryRun } from '../runner/suite/dry-run.ts';
 import type { Planned } from '../runner/suite/plan.ts';
-import type { Suite, SuiteWatcher } from '../runner/suite/run-suite.ts';
+import type { Suite, SuiteReporter } from '../runner/suite/run-suite.ts';
 import { type Sharing, shareClusters } from '../runner/suite/share-clusters.ts';
 import { createResultsFolder, lockResultsFolder, refuseUsedFolder, shortenPath } from './results-folder.ts';
 import { type EndedSuite, runAndReport } from './run-and-report.ts';
@@ -39,7 +39,7 @@ type SuiteOptions = {
     folder?: string;
     retry?: boolean | undefined;
     /** Shows each run; by default in the terminal. */
-    begin?: SuiteWatcher['begin'];
+    begin?: SuiteReporter['begin'];
   };
 
 export type Session = Awaited<ReturnType<typeof openSession>>;

@@ -2,13 +2,13 @@
 import type { Say } from '../base/say.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import { describeEvent } from '../reports/terminal.ts';
-import type { RunWatcher } from '../runner/run.ts';
+import type { RunReporter } from '../runner/run.ts';
 
 /** The answer has these. */
 const untold = ['change-ended', 'inventory'];
 
 /** Times count from the start of the change. */
-export function narrate(intervalMs: number, say: Say): RunWatcher {
+export function narrate(intervalMs: number, say: Say): RunReporter {
   let beganMs: number | undefined;
   const tell = (line: string) => {
     const time = beganMs === undefined ? '' : ` ${((performance.now() - beganMs) / 1000).toFixed(1)} s`;

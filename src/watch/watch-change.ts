@@ -6,7 +6,7 @@ import type { EventBody } from '../history/entry.ts';
 import { type Admin, openAdmin } from '../kafka/admin.ts';
 import { type Stock, takeStock } from '../kafka/stock.ts';
 import type { Change } from '../runner/change.ts';
-import type { SuiteWatcher } from '../runner/suite/run-suite.ts';
+import type { SuiteReporter } from '../runner/suite/run-suite.ts';
 import { openSession } from '../session/session.ts';
 import { formatDuration } from '../text/words.ts';
 import { compareStock } from './differences.ts';
@@ -32,7 +32,7 @@ interface Surroundings {
   say: Say;
   /** Ends the watch without a report. */
   signal: AbortSignal;
-  begin: SuiteWatcher['begin'];
+  begin: SuiteReporter['begin'];
 }
 
 /** Corrections of the system time are smaller. */

@@ -18,7 +18,7 @@ import type { Window } from '../../src/history/measures/windows.ts';
 import { openAdmin } from '../../src/kafka/admin.ts';
 import { rawProducer } from '../../src/kafka/raw-producer.ts';
 import { waitForFullIsr, waitUntilWritable } from '../../src/runner/conditions.ts';
-import { watchTestMachine } from '../../src/workloads/observers/test-machine.ts';
+import { observeTestMachine } from '../../src/workloads/observers/test-machine.ts';
 import { startProbe } from '../../src/workloads/probe.ts';
 
 const topic = 'calibration';
@@ -99,7 +99,7 @@ async function calibrate(
   const entries: Entry[] = [];
   const end = new AbortController();
   const record = (entry: Entry) => entries.push(entry);
-  watchTestMachine(clock, record, end.signal);
+  observeTestMachine(clock, record, end.signal);
   const producer = await rawProducer({ access, topic, clientId: 'kafka-chaos-probe', giveUpAfterMs: 2_000 });
   const probe = startProbe(clock, { partitions: [0], intervalMs, producer, record, brokerAt: () => 0 });
   await waitUntilWritable(probe, clock, 60_000, end.signal);

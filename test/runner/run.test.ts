@@ -140,7 +140,7 @@ describe('a run', () => {
       'timeline.json',
     ]);
     expect(stage.release).toHaveBeenCalledExactlyOnceWith({ keep: undefined, isHealthy: true });
-    const shown = vi.mocked(stage.watcher.happened).mock.calls.map(([{ kind }]) => kind);
+    const shown = vi.mocked(stage.reporter.happened).mock.calls.map(([{ kind }]) => kind);
     expect(shown).toEqual(['note', 'fault-injected', 'fault-healed', 'healed']);
   });
 

@@ -27,7 +27,7 @@ import { pushExporterMetrics } from '../../src/runner/alerts/exporter-metrics.ts
 import { readAlerts } from '../../src/runner/alerts/read-alerts.ts';
 import { readMetrics } from '../../src/runner/alerts/read-metrics.ts';
 import { type ExperimentInput, parseExperiment } from '../../src/runner/experiment/experiment.ts';
-import { type RunPlan, type RunWatcher, runExperiment } from '../../src/runner/run.ts';
+import { type RunPlan, type RunReporter, runExperiment } from '../../src/runner/run.ts';
 import { startAdminProbe } from '../../src/workloads/admin-probe.ts';
 import { startApp } from '../../src/workloads/app.ts';
 import { startReader, startWriter } from '../../src/workloads/application.ts';
@@ -136,7 +136,7 @@ export function stageRun(input: Partial<ExperimentInput> = {}) {
     readClientSettings: async () => new Map(),
     writeComposeFile: () => 'services: {}',
   };
-  const watcher: RunWatcher = {
+  const reporter: RunReporter = {
     say: (line) => note(`say: ${line}`),
     progress: (line) => note(`progress: ${line}`),
     happened: vi.fn(),
@@ -164,7 +164,7 @@ export function stageRun(input: Partial<ExperimentInput> = {}) {
   const interruption = new AbortController();
   return {
     ...script,
-    ...{ world, state, events, helpers, cluster, driver, release, watcher, plan, interruption },
+    ...{ world, state, events, helpers, cluster, driver, release, reporter, plan, interruption },
     /** Gives the cluster a Prometheus and a zone with clients. */
     addAbilities() {
       cluster.zones = new Map([['a', { bootstrapServers: ['zone-a:1'] }]]);
@@ -173,7 +173,7 @@ export function stageRun(input: Partial<ExperimentInput> = {}) {
       };
     },
     run: (more: Partial<RunPlan> = {}) =>
-      passTime(runExperiment(driver, { ...plan, ...more }, watcher, interruption.signal)),
+      passTime(runExperiment(driver, { ...plan, ...more }, reporter, interruption.signal)),
   };
 }
 

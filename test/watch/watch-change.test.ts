@@ -33,7 +33,7 @@ const firstOffsets = new Map([[0, 7]]);
 
 function stageWatch(input: Parameters<typeof stageRun>[0] = {}) {
   const stage = stageRun({ method: [], warmUpAtMostMs: 3_000, ...input });
-  const { step, open, watcher, interruption, cluster } = stage;
+  const { step, open, reporter, interruption, cluster } = stage;
   const { folder, experiment } = stage.plan;
   const problems: string[] = [];
   const noticed: string[] = [];
@@ -42,7 +42,7 @@ function stageWatch(input: Parameters<typeof stageRun>[0] = {}) {
       (await runExperiment(
         driver,
         { ...planned!, seed: 1, folder, change },
-        watcher,
+        reporter,
         interruption.signal,
       )) as never;
     return { folder, run, [Symbol.asyncDispose]: open('session') } as unknown as Session;
@@ -74,7 +74,7 @@ function stageWatch(input: Parameters<typeof stageRun>[0] = {}) {
       return { by: 'itself', exitStatus: 0 };
     },
   };
-  const surroundings = { say: watcher.say, signal: interruption.signal, begin: vi.fn() };
+  const surroundings = { say: reporter.say, signal: interruption.signal, begin: vi.fn() };
   const watch = () => passTime(watchChange(plan, {} as WatchRequest, changer, surroundings));
   const expectCleanedUp = () => {
     expect(stage.running).toEqual([]);

@@ -12,7 +12,7 @@ const leastFreeBytes = 1024 * 1024;
 const diskPollMs = 1_000;
 
 /** @returns a signal that aborts with an EnvironmentError that says what failed, and when */
-export async function watchHelpers(
+export async function observeHelpers(
   { helpers }: Pick<Cluster, 'helpers'>,
   folder: string,
 ): Promise<Disposable & { failed: AbortSignal }> {
@@ -27,7 +27,7 @@ export async function watchHelpers(
   };
   const watching = await helpers?.watch(fail);
   // Where the free space cannot be read, writing fails soon enough.
-  watchDisk(folder, fail, end.signal).catch(() => {});
+  observeDisk(folder, fail, end.signal).catch(() => {});
 
   return {
     failed: failure.signal,
@@ -41,7 +41,7 @@ export async function watchHelpers(
 /** @param what the beginning of a sentence that goes on with the time */
 type Fail = (what: string, cause?: Error) => void;
 
-async function watchDisk(folder: string, fail: Fail, signal: AbortSignal): Promise<void> {
+async function observeDisk(folder: string, fail: Fail, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     const { bavail, bsize } = await statfs(folder);
     if (bavail * bsize < leastFreeBytes) {

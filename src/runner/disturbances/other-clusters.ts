@@ -6,7 +6,7 @@ import type { Driver } from '../../cluster/driver.ts';
  * than anything that follows
  * @returns a function that looks for them. It ignores errors.
  */
-export function watchOtherClusters(
+export function observeOtherClusters(
   driver: Pick<Driver, 'findOtherClusters'>,
   report: (what: string, hasStarted: boolean) => void,
 ): () => Promise<void> {

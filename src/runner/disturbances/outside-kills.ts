@@ -16,7 +16,7 @@ const deadly = ['processes', 'memory', 'replacement'] as const;
  * @returns the cluster for this run, which remembers the nodes that the run has touched, and `noticed`, which aborts with the first node
  * that another hand has ended
  */
-export function watchKills(
+export function observeKills(
   given: Cluster,
   { areExpected = false } = {},
 ): {

@@ -1,8 +1,8 @@
 /** The cluster for the time of one run, and the signal that ends the run early. */
 import { writeClientFiles } from '../../access/client-files.ts';
 import type { ClusterRequest, Driver, Report } from '../../cluster/driver.ts';
-import { watchHelpers } from '../disturbances/failed-helpers.ts';
-import { watchKills } from '../disturbances/outside-kills.ts';
+import { observeHelpers } from '../disturbances/failed-helpers.ts';
+import { observeKills } from '../disturbances/outside-kills.ts';
 import { letsOthersEndNodes } from '../method.ts';
 import type { RunPlan } from './plan.ts';
 
@@ -17,7 +17,7 @@ export async function leaseCluster(
   const { experiment, folder, change } = plan;
   await using cleanUp = new AsyncDisposableStack();
   const provided = await driver.provide(request, report, interruption);
-  const kills = watchKills(provided, { areExpected: letsOthersEndNodes(experiment.method) });
+  const kills = observeKills(provided, { areExpected: letsOthersEndNodes(experiment.method) });
   const { cluster } = kills;
   let isHealthy = false;
   cleanUp.defer(async () => {
@@ -26,7 +26,7 @@ export async function leaseCluster(
     const login = keep ? writeClientFiles(cluster.clientAccess, cluster.id).properties : null;
     if (login !== null) report.say(`the credentials for the cluster are in ${login}`);
   });
-  const helpers = cleanUp.use(await watchHelpers(cluster, folder));
+  const helpers = cleanUp.use(await observeHelpers(cluster, folder));
   const disturbed = AbortSignal.any([helpers.failed, kills.noticed, ...(change ? [change.cutShort] : [])]);
   // At once: collecting the numbers and removing the cluster can take ten seconds.
   disturbed.addEventListener('abort', () => report.progress(disturbed.reason.message));

@@ -22,7 +22,7 @@ export interface RunPlan {
 }
 
 /** Follows the progress of a run. */
-export interface RunWatcher extends Report {
+export interface RunReporter extends Report {
   /** An event that a reader of the run should see, such as a fault. */
   happened(event: Event): void;
   /** The state of the partitions, five times a second. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createEmit, type Emit, type RunClock, startClock } from '../../history/clock.ts';
 import type { Entry, PhaseName } from '../../history/entry.ts';
 import { openJournal } from '../../history/journal.ts';
-import type { RunWatcher } from './plan.ts';
+import type { RunReporter } from './plan.ts';
 
 export interface Recorder {
   clock: RunClock;
@@ -25,24 +25,24 @@ const phaseMessages: Partial<Record<PhaseName, string>> = {
 };
 
 /** Starts the clock. @param onEntry gets every entry after it was recorded */
-export function startRecording(folder: string, watcher: RunWatcher, onEntry: (entry: Entry) => void) {
+export function startRecording(folder: string, reporter: RunReporter, onEntry: (entry: Entry) => void) {
   const clock = startClock();
   const journal = openJournal(join(folder, 'history.ndjson'));
   const record = (entry: Entry) => {
     journal.append(entry);
     onEntry(entry);
-    if (entry.type === 'event' && entry.kind === 'brokers') watcher.happened(entry);
+    if (entry.type === 'event' && entry.kind === 'brokers') reporter.happened(entry);
   };
   const emitQuietly = createEmit(clock, record);
   const emit = createEmit(clock, (event) => {
     record(event);
-    watcher.happened(event);
+    reporter.happened(event);
   });
   const recorder: Recorder = {
     ...{ clock, record, emit, emitQuietly },
     enter(name) {
       emitQuietly({ kind: 'phase', name });
-      if (phaseMessages[name] !== undefined) watcher.progress(phaseMessages[name]);
+      if (phaseMessages[name] !== undefined) reporter.progress(phaseMessages[name]);
     },
     note: (what, disturbs) => emit({ kind: 'note', what, ...(disturbs && { disturbs }) }),
   };

@@ -7,7 +7,7 @@ import type { Driver } from '../../cluster/driver.ts';
 import { type Result, type Results, serializeSuite } from '../../results/results.ts';
 import { runFolder } from '../../results/run-folder.ts';
 import type { Run } from '../../results/run-json.ts';
-import { type RunPlan, type RunWatcher, runExperiment } from '../run.ts';
+import { type RunPlan, type RunReporter, runExperiment } from '../run.ts';
 import type { Planned } from './plan.ts';
 
 export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
@@ -28,9 +28,9 @@ export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
 }
 
 /** Follows the progress of a suite. */
-export interface SuiteWatcher {
-  /** @returns the watcher of the run that begins */
-  begin(run: string): RunWatcher & { end(): void };
+export interface SuiteReporter {
+  /** @returns the reporter of the run that begins */
+  begin(run: string): RunReporter & { end(): void };
   /** The results were stored, with a new one among them. */
   stored(newest: Result, results: readonly Result[]): void;
 }
@@ -41,7 +41,11 @@ const maxAttempts = 2;
  * @returns a result for every planned run, in the order of the plan
  * @throws UsageError if no run could start because what was requested is invalid
  */
-export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: AbortSignal): Promise<Result[]> {
+export async function runSuite(
+  suite: Suite,
+  reporter: SuiteReporter,
+  signal: AbortSignal,
+): Promise<Result[]> {
   const { planned, about, folder, driver, retry, completed = [] } = suite;
   const { kafkaVersion } = driver;
   const results = completed.filter(({ outcome }) => outcome !== 'not run');
@@ -69,7 +73,7 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
   const attemptOne = async (each: Planned, attempt: number): Promise<Result> => {
     const { experiment, mode, set = [] } = each;
     const at = set.length > 0 ? ` with ${set.join(' ')}` : '';
-    const display = watcher.begin(`${experiment.name} ${mode} ${kafkaVersion}${at}`);
+    const display = reporter.begin(`${experiment.name} ${mode} ${kafkaVersion}${at}`);
     if (attempt > 1) display.say('the run was inconclusive, so it is repeated');
     const description = describe(each, attempt);
     const ownFolder = join(folder, description.folder);
@@ -103,7 +107,7 @@ export async function runSuite(suite: Suite, watcher: SuiteWatcher, signal: Abor
     results.sort(byPlan);
     try {
       storeResults(suite, results);
-      watcher.stored(newest, results);
+      reporter.stored(newest, results);
     } catch (error) {
       stopReason ??= `the results could not be written: ${(error as Error).message}`;
     }
@@ -141,7 +145,7 @@ async function execute(
   planned: Planned,
   { driver, planned: all, about: { seed }, change, ...suite }: Suite,
   folder: string,
-  watcher: RunWatcher,
+  reporter: RunReporter,
   signal: AbortSignal,
 ): Promise<Run> {
   // An interrupted run may have left files.
@@ -149,10 +153,10 @@ async function execute(
   mkdirSync(folder, { recursive: true });
   // An earlier cluster would disturb the next run.
   const keep = suite.keep && planned === all.at(-1);
-  return await runExperiment(driver, { ...planned, seed, keep, folder, change }, watcher, signal);
+  return await runExperiment(driver, { ...planned, seed, keep, folder, change }, reporter, signal);
 }
 
-function reportFailure(error: unknown, folder: string, { say }: RunWatcher, signal: AbortSignal): void {
+function reportFailure(error: unknown, folder: string, { say }: RunReporter, signal: AbortSignal): void {
   const [cause, ...further] = causes(error);
   if (isDiskFull(cause)) {
     // An incomplete history cannot be measured, and the reports of the other runs need the space.

@@ -12,7 +12,7 @@ const requestTimeoutMs = 2_000;
 const silentAfterMs = 3_000;
 
 /** Asks one broker after the other until `signal` aborts. Emits an event whenever a broker or a leader changes. */
-export async function watchBrokers(
+export async function observeBrokers(
   access: Access,
   watched: Watched,
   emit: (event: EventBody) => void,

@@ -35,7 +35,7 @@ export function controllerObserver(cluster: Cluster, { clock, emit, signal }: Ob
   const tracker = trackController((controller, electedNs = -1) => {
     emit({ kind: 'controller', ...controller }, electedNs < 0 ? clock.now() : electedNs);
   });
-  const watchBroker = async (through: Access, pollMs: number) => {
+  const observeBroker = async (through: Access, pollMs: number) => {
     const server = through.bootstrapServers[0]!;
     const connections = brokerConnections(through, {
       clientId: 'kafka-chaos-controller-observer',
@@ -69,9 +69,11 @@ export function controllerObserver(cluster: Cluster, { clock, emit, signal }: Ob
       if (topology.mode === 'zk-to-kraft') return;
       if (cluster.watched === undefined) {
         await Promise.all(
-          access.bootstrapServers.map((server) => watchBroker(accessThrough(access, server), pollIntervalMs)),
+          access.bootstrapServers.map((server) =>
+            observeBroker(accessThrough(access, server), pollIntervalMs),
+          ),
         );
-      } else if (candidates.length > 0) await watchBroker(access, watchedPollMs);
+      } else if (candidates.length > 0) await observeBroker(access, watchedPollMs);
     },
   };
 }

@@ -3,13 +3,13 @@ import { mkdirSync } from 'node:fs';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { createEmit, type RunClock } from '../../history/clock.ts';
 import type { Event } from '../../history/entry.ts';
-import { watchBrokers } from './brokers.ts';
+import { observeBrokers } from './brokers.ts';
 import { controllerObserver } from './controller.ts';
-import { watchNodeLogs, watchProcesses } from './nodes.ts';
-import { watchOtherTopics } from './other-topics.ts';
-import { watchCommittedOffsets, watchLeadership } from './partitions.ts';
+import { observeNodeLogs, observeProcesses } from './nodes.ts';
+import { observeOtherTopics } from './other-topics.ts';
+import { observeCommittedOffsets, observeLeadership } from './partitions.ts';
 import { requestObserver } from './requests.ts';
-import { watchTestMachine } from './test-machine.ts';
+import { observeTestMachine } from './test-machine.ts';
 
 /**
  * Observes the cluster, a topic and a consumer group until it is disposed.
@@ -26,7 +26,7 @@ export function startObservers(
 ): AsyncDisposable {
   const end = new AbortController();
   mkdirSync(logFolder, { recursive: true });
-  watchTestMachine(clock, record, end.signal);
+  observeTestMachine(clock, record, end.signal);
   const emit = createEmit(clock, record);
   const observation = { clock, emit, signal: end.signal };
   const { access } = cluster;
@@ -39,15 +39,15 @@ export function startObservers(
   const { topic, group, seeded = [] } = watched;
   const watching = Object.entries({
     'partition leaders': cluster.watched
-      ? watchBrokers(access, cluster.watched, emit, end.signal)
-      : watchLeadership(access, topic, observation),
-    processes: watchProcesses(cluster, observation),
-    'node logs': watchNodeLogs(cluster, logFolder, readLine, observation),
+      ? observeBrokers(access, cluster.watched, emit, end.signal)
+      : observeLeadership(access, topic, observation),
+    processes: observeProcesses(cluster, observation),
+    'node logs': observeNodeLogs(cluster, logFolder, readLine, observation),
     'the controller': controller.watch(),
-    ...(!cluster.watched && { 'other topics': watchOtherTopics(cluster, { topic, seeded }, observation) }),
+    ...(!cluster.watched && { 'other topics': observeOtherTopics(cluster, { topic, seeded }, observation) }),
     ...(requests && { 'the request log': requests.watch() }),
     ...(group !== undefined && {
-      'committed offsets': watchCommittedOffsets(access, { topic, group }, observation),
+      'committed offsets': observeCommittedOffsets(access, { topic, group }, observation),
     }),
   }).map(([subject, observer]) =>
     // Observers are awaited only at the end. An unhandled rejection would end the process before.

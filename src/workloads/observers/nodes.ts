@@ -11,7 +11,7 @@ import { isRequestLine } from './requests.ts';
 /**
  * Emits an event for every running node, and then whenever a process exits or starts, until `signal` aborts.
  */
-export async function watchProcesses(
+export async function observeProcesses(
   { processes }: Cluster,
   { clock, emit, signal }: Observation,
 ): Promise<void> {
@@ -46,7 +46,7 @@ const restartPollMs = 200;
  * events for lines about recovery, with the time of the line: containers share the host's clock.
  * @param onLine gets every line, including those from before the run
  */
-export async function watchNodeLogs(
+export async function observeNodeLogs(
   cluster: Cluster,
   folder: string,
   onLine: (node: string, line: string) => void,
@@ -57,7 +57,7 @@ export async function watchNodeLogs(
   const isRunning = async (node: Node) =>
     cluster.isMember(node) &&
     ((await cluster.processes?.state(node).catch(() => undefined))?.running ?? true);
-  const watchLog = async (node: Node) => {
+  const observeLog = async (node: Node) => {
     let isOfRun = before === undefined;
     const file = createWriteStream(join(folder, `${node.name}.log`));
     // If the log cannot be written, the run continues without it.
@@ -89,7 +89,7 @@ export async function watchNodeLogs(
       file.end();
     }
   };
-  await Promise.all(cluster.topology.nodes.map(watchLog));
+  await Promise.all(cluster.topology.nodes.map(observeLog));
 }
 
 /** @returns undefined for lines without a known pattern, and for lines from before the run */

@@ -23,7 +23,7 @@ interface Others {
 }
 
 /** Emits an event whenever the number of partitions in trouble changes, in all and by topic, or the lag of a group. */
-export async function watchOtherTopics(
+export async function observeOtherTopics(
   { access, kafkaVersion }: Pick<Cluster, 'access' | 'kafkaVersion'>,
   { topic, seeded }: Others,
   observation: Observation,
@@ -33,8 +33,8 @@ export async function watchOtherTopics(
   // A cluster that kafka-chaos has booted has none.
   if (existing.length + seeded.length === 0) return;
   await Promise.all([
-    watchPartitions(admin, { existing, seeded, kafkaVersion }, observation),
-    watchLags(admin, observation),
+    observePartitions(admin, { existing, seeded, kafkaVersion }, observation),
+    observeLags(admin, observation),
   ]);
 }
 
@@ -50,7 +50,7 @@ interface Watched {
   kafkaVersion: string;
 }
 
-async function watchPartitions(
+async function observePartitions(
   admin: Admin,
   { existing, seeded, kafkaVersion }: Watched,
   { emit, signal }: Observation,
@@ -78,7 +78,7 @@ async function watchPartitions(
   }
 }
 
-async function watchLags(admin: Admin, { emit, signal }: Observation): Promise<void> {
+async function observeLags(admin: Admin, { emit, signal }: Observation): Promise<void> {
   const emitChanged = emitLags(emit);
   while (!signal.aborted) {
     const lags = await readLags(admin).catch(() => undefined);

@@ -19,7 +19,7 @@ const offsetPollMs = 1_000;
  * Emits an event whenever the leader, the ISR or the replicas of a partition change, until `signal` aborts.
  * Every broker is polled separately: an isolated broker may still report the old leader.
  */
-export async function watchLeadership(
+export async function observeLeadership(
   access: Access,
   topic: string,
   { emit, signal }: Observation,
@@ -27,7 +27,7 @@ export async function watchLeadership(
     openAdmin(access, 'kafka-chaos-observer', { requestTimeoutMs }),
 ): Promise<void> {
   const findChanges = mergeLeadership();
-  const watchBroker = async (server: string) => {
+  const observeBroker = async (server: string) => {
     const admin = open(accessThrough(access, server));
     try {
       while (!signal.aborted) {
@@ -42,11 +42,11 @@ export async function watchLeadership(
       await admin.close();
     }
   };
-  await Promise.all(access.bootstrapServers.map(watchBroker));
+  await Promise.all(access.bootstrapServers.map(observeBroker));
 }
 
 /** Emits an event whenever a committed offset changes, until `signal` aborts. */
-export async function watchCommittedOffsets(
+export async function observeCommittedOffsets(
   access: Access,
   { topic, group }: { topic: string; group: string },
   { emit, signal }: Observation,

@@ -13,7 +13,7 @@ const stallMs = 15;
 const samplePeriodMs = 500;
 
 /** Emits an event for every stall, and two samples of the processors a second, until `signal` aborts. */
-export function watchTestMachine(clock: RunClock, emit: (event: Event) => void, signal: AbortSignal): void {
+export function observeTestMachine(clock: RunClock, emit: (event: Event) => void, signal: AbortSignal): void {
   let lastNs = clock.now();
   const ticks = setInterval(() => {
     const nowNs = clock.now();

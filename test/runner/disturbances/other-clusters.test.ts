@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findOtherClusters } from '../../../src/docker/engine/leftovers.ts';
 import { clusterLabel, keptLabel, ownerLabel, ownerLabels } from '../../../src/docker/engine/ownership.ts';
-import { watchOtherClusters } from '../../../src/runner/disturbances/other-clusters.ts';
+import { observeOtherClusters } from '../../../src/runner/disturbances/other-clusters.ts';
 
 const ours = ownerLabels('ours');
 const theirs = (cluster: string) => ({ [ownerLabel]: '{"pid":1}', [clusterLabel]: cluster });
@@ -16,7 +16,7 @@ test('reports each other cluster once', async () => {
     return running.map((Labels) => ({ Labels }));
   };
   const listVolumes = async () => ({ Volumes: [] });
-  const look = watchOtherClusters(driverOf({ listContainers, listVolumes }), (...note) => notes.push(note));
+  const look = observeOtherClusters(driverOf({ listContainers, listVolumes }), (...note) => notes.push(note));
   await look();
   expect(notes).toEqual([]);
   running = [ours, theirs('kept'), theirs('kept')];
@@ -40,7 +40,7 @@ test('reports a cluster that an earlier run of the same process kept', async () 
     },
   };
   const notes: string[] = [];
-  await watchOtherClusters(driverOf(engine), (what) => notes.push(what))();
+  await observeOtherClusters(driverOf(engine), (what) => notes.push(what))();
   expect(notes).toEqual([expect.stringContaining('another cluster (kept)')]);
 });
 
@@ -48,6 +48,6 @@ test('ignores errors of the Docker engine', async () => {
   const notes: string[] = [];
   const listContainers = () => Promise.reject(new Error('connect ECONNREFUSED'));
   const engine = { listContainers, listVolumes: listContainers };
-  await watchOtherClusters(driverOf(engine), (what) => notes.push(what))();
+  await observeOtherClusters(driverOf(engine), (what) => notes.push(what))();
   expect(notes).toEqual([]);
 });

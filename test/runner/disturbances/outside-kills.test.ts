@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import type { Cluster } from '../../../src/cluster/cluster.ts';
-import { watchKills } from '../../../src/runner/disturbances/outside-kills.ts';
+import { observeKills } from '../../../src/runner/disturbances/outside-kills.ts';
 
 const node = (name: string) => ({ name, id: 1, roles: ['broker'] }) as const;
 const exit = (name: string, exitCode: number | null) =>
@@ -10,7 +10,7 @@ function watch() {
   const processes = { signal: vi.fn(async () => {}), state: vi.fn() };
   const memory = { consume: vi.fn(async () => {}) };
   const replacement = { exchange: vi.fn(async () => {}) };
-  const kills = watchKills({ processes, memory, replacement } as unknown as Cluster);
+  const kills = observeKills({ processes, memory, replacement } as unknown as Cluster);
   return { ...kills, signal: processes.signal };
 }
 

@@ -73,11 +73,11 @@ async function suite(
     show() {},
     end() {},
   };
-  const watcher = {
+  const reporter = {
     begin: () => display,
     stored: () => stored.push(JSON.parse(readFileSync(join(folder, 'suite.json'), 'utf8')).runs.length),
   };
-  const results = await runSuite(request as never, watcher, signal);
+  const results = await runSuite(request as never, reporter, signal);
   const inShort = results.map(({ experiment, attempt, outcome }) => `${experiment} ${attempt} ${outcome}`);
   return { results, inShort, stored, made, said };
 }

@@ -3,7 +3,7 @@ import type { ProcessChange } from '../../../src/cluster/abilities.ts';
 import type { Cluster } from '../../../src/cluster/cluster.ts';
 import { createEmit, type RunClock } from '../../../src/history/clock.ts';
 import type { Event } from '../../../src/history/entry.ts';
-import { toLogEvent, watchProcesses } from '../../../src/workloads/observers/nodes.ts';
+import { observeProcesses, toLogEvent } from '../../../src/workloads/observers/nodes.ts';
 
 const startedMs = Date.parse('2026-11-24T10:00:00.000Z');
 const clock: RunClock = { startedAt: new Date(startedMs), now: () => 7, at: (ms) => (ms - startedMs) * 1e6 };
@@ -19,7 +19,7 @@ test('process events have the time of the driver, or the present one; those from
   const events: Event[] = [];
   const emit = createEmit(clock, (event) => events.push(event));
   const { signal } = new AbortController();
-  await watchProcesses({ processes } as unknown as Cluster, { clock, emit, signal });
+  await observeProcesses({ processes } as unknown as Cluster, { clock, emit, signal });
   expect(events).toMatchObject([
     { kind: 'process', timeNs: 7, node: 'broker-1', running: true, exitCode: null },
     { kind: 'process', timeNs: 2e9, node: 'broker-1', running: false, exitCode: 137 },

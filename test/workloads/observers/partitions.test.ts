@@ -5,7 +5,7 @@ import { createEmit, startClock } from '../../../src/history/clock.ts';
 import type { Event } from '../../../src/history/entry.ts';
 import type { PartitionState, TopicState } from '../../../src/kafka/admin.ts';
 import { mergeLeadership } from '../../../src/kafka/merge-leadership.ts';
-import { watchLeadership } from '../../../src/workloads/observers/partitions.ts';
+import { observeLeadership } from '../../../src/workloads/observers/partitions.ts';
 
 const replicas = [2, 3, 1];
 const led = (leader: number | null, leaderEpoch: number, isr = replicas, partition = 0): PartitionState => ({
@@ -119,7 +119,7 @@ describe('mergeLeadership', () => {
   });
 });
 
-describe('watchLeadership', () => {
+describe('observeLeadership', () => {
   const clock = startClock();
 
   /** Watches fake brokers until `check` has passed. */
@@ -129,7 +129,7 @@ describe('watchLeadership', () => {
   ): Promise<{ closed: string[] }> {
     const [events, closed]: [Event[], string[]] = [[], []];
     const end = new AbortController();
-    const watching = watchLeadership(
+    const watching = observeLeadership(
       { bootstrapServers: Object.keys(brokers) },
       't',
       { clock, emit: createEmit(clock, (event) => events.push(event)), signal: end.signal },
