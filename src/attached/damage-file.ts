@@ -3,10 +3,10 @@
  */
 import { existsSync, rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { getOwnLabel, isOwnerDead } from '../base/process-owner.ts';
 import { readJsonIfValid } from '../base/read-files.ts';
 import { listStateFiles, nameStateFile, writeStateFile } from '../base/state-files.ts';
 import type { Journal, Repair } from '../cluster/repairs.ts';
-import { getOwnLabel, isOwnerDead } from '../docker/engine/ownership.ts';
 import type { ClusterFile } from './cluster-file.ts';
 
 interface Entries {

@@ -2,12 +2,12 @@
 
 import { removeClientFiles } from '../access/client-files.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
+import { isOwnerDead, isOwnerVisible } from '../base/process-owner.ts';
 import { programName } from '../base/program-name.ts';
 import type { Say } from '../base/say.ts';
 import type { StandingMode } from '../cluster/mode.ts';
 import { connectEngine, type EngineConnection } from '../docker/engine/engine.ts';
 import { type ClusterResources, findClusterResources } from '../docker/engine/leftovers.ts';
-import { isOwnerDead, isOwnerVisible } from '../docker/engine/ownership.ts';
 import { describeCluster, type Removal, removeClusters, removeLeftovers } from '../docker/environment.ts';
 import { removeUnfinishedBuilds } from '../docker/images/build.ts';
 import { ask, type ClusterStatus, startInBackground } from '../library/background.ts';

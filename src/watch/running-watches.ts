@@ -1,10 +1,10 @@
 /** The watches of this user, a file each: `mark` finds those that run, and the next command cleans up after those that were killed. */
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
+import { getOwnLabel, isOwnerDead } from '../base/process-owner.ts';
 import { readJsonIfValid } from '../base/read-files.ts';
 import type { Say } from '../base/say.ts';
 import { listStateFiles, nameStateFile, writeStateFile } from '../base/state-files.ts';
-import { getOwnLabel, isOwnerDead } from '../docker/engine/ownership.ts';
 
 /** What a watch has created in a cluster. */
 export interface Traces {

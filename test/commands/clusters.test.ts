@@ -28,7 +28,7 @@ vi.mock('../../src/docker/engine/leftovers.ts', () => ({
   findLeftovers: async () => all.filter(({ owner, kept }) => owner === 'dead' && !kept),
   removeClusterResources: vi.fn(),
 }));
-vi.mock('../../src/docker/engine/ownership.ts', () => ({
+vi.mock('../../src/base/process-owner.ts', () => ({
   isOwnerDead: (owner: string) => owner === 'dead',
   isOwnerVisible: (owner: string) => owner !== 'invisible',
 }));

@@ -2,9 +2,10 @@
 import type Docker from 'dockerode';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
+import { getOwnLabel, isOwnerDead } from '../../base/process-owner.ts';
 import { programName } from '../../base/program-name.ts';
 import { type DockerError, ignoreStatus } from './docker-error.ts';
-import { clusterLabel, getOwnLabel, isOwnerDead, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
+import { clusterLabel, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
 
 export interface ClusterResources {
   cluster: string;

@@ -2,16 +2,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import {
-  isOwnerDead,
-  isOwnerVisible,
-  ownerLabel,
-  ownerLabels,
-} from '../../../src/docker/engine/ownership.ts';
+import { getOwnLabel, isOwnerDead, isOwnerVisible } from '../../src/base/process-owner.ts';
 
 /** The label of this process, with changes. */
-const label = (changes: object = {}) =>
-  JSON.stringify({ ...JSON.parse(ownerLabels('c0ffee')[ownerLabel]!), ...changes });
+const label = (changes: object = {}) => JSON.stringify({ ...JSON.parse(getOwnLabel()), ...changes });
 
 test('a cluster belongs to a process that still runs', () => {
   expect(isOwnerDead(label())).toBe(false);
