@@ -1,6 +1,7 @@
 import './staged-run.ts';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { intact } from '../../src/runner/experiment/expectation.ts';
 import { startObservers } from '../../src/workloads/observers/index.ts';
@@ -159,6 +160,13 @@ describe('a run', () => {
     expect(stage.between('start probe', 'phase: steady')).toBeGreaterThanOrEqual(1_000);
     expect(stage.between('phase: steady', 'phase: fault')).toBe(500);
     expect(stage.between('phase: recovery', 'phase: catch-up')).toBe(700);
+  });
+
+  test('goes on warming up for a second after it has moved a leader', async () => {
+    const stage = stageRun();
+    stage.at('move the leader', () => sleep(9_000));
+    await stage.run();
+    expect(stage.between('move the leader', 'phase: steady')).toBeGreaterThanOrEqual(9_000 + 1_000);
   });
 
   test('shows the partitions until the load stops', async () => {
