@@ -1,6 +1,8 @@
 # On top of kraft.yaml: the data of a broker outlives its container, so that it can get another image.
 x-node: &node
   restart: "no"
+  # Otherwise each new image leaves an anonymous volume behind.
+  tmpfs: [/var/lib/kafka/data]
   environment:
     KAFKA_LOG_SEGMENT_BYTES: ${SEGMENT_BYTES:-1073741824}
 services:
