@@ -1,5 +1,6 @@
 /**
- * Runs one of the groups of tests below, step by step, and prints a line for each step. `npm test` runs `quick`.
+ * Runs one of the groups of tests below, step by step, and prints a line for each step. `npm test` runs `quick`. Further arguments
+ * select test files by a part of their name.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -15,6 +16,7 @@ const reports = mkdtempSync(join(tmpdir(), 'kafka-chaos-test-'));
 const vitest = (project: string, reporter = 'verbose') => [
   'vitest',
   'run',
+  ...process.argv.slice(3),
   `--project=${project}`,
   `--reporter=${reporter}`,
   '--reporter=json',
