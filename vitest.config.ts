@@ -54,6 +54,8 @@ export default defineConfig({
       live('attached', ['test/live/attached/*.test.ts']),
       // The verdicts of `watch` on a cluster with traffic, groups and colleagues.
       live('in-use', ['test/live/in-use/*.test.ts']),
+      // Old releases, token logins, routers and large clusters. Their brokers are plain processes, so there are no containers to remove first.
+      { test: { ...live('real-world', ['test/live/real-world/*.test.ts']).test, globalSetup: [] } },
       // A system broken on purpose fails the right experiments.
       live('mutants', ['test/live/mutants/*.test.ts']),
     ],

@@ -43,6 +43,7 @@ const groups: Record<string, Step[]> = {
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],
   'in-use': [setUp, ['live tests of watch on a cluster in use', vitest('in-use')]],
+  'real-world': [['live tests of old releases, logins and routers', vitest('real-world')]],
   mutants: [setUp, ['live tests of mutants', vitest('mutants')]],
 };
 
