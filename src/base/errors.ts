@@ -43,3 +43,12 @@ export function isDefect(error: unknown): boolean {
   if (error instanceof UsageError || error instanceof EnvironmentError || isDiskFull(error)) return false;
   return !(error instanceof Error && (error as NodeJS.ErrnoException).syscall !== undefined);
 }
+
+/** Begins the message of each UsageError with a name, such as that of the file that `work` reads. */
+export function nameInErrors<T>(name: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${name}: ${error.message}`) : error;
+  }
+}

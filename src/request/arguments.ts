@@ -1,6 +1,6 @@
 /** The experiments and files that arguments and options name. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { UsageError } from '../base/errors.ts';
+import { nameInErrors, UsageError } from '../base/errors.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { loadExperiment, removeDuplicates } from '../runner/experiment/load.ts';
 import { readTextFile as readText, type TextFileOptions } from '../text/read-text-file.ts';
@@ -18,13 +18,8 @@ export const readTextFile = (option: string, file: string, options?: Pick<TextFi
   readText(file, { name: `${option} ${file}`, ...options });
 
 /** Begins the errors about a file's content in the same way. */
-export function nameFileInErrors<T>(option: string, file: string, work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    throw error instanceof UsageError ? new UsageError(`${option} ${file}: ${error.message}`) : error;
-  }
-}
+export const nameFileInErrors = <T>(option: string, file: string, work: () => T): T =>
+  nameInErrors(`${option} ${file}`, work);
 
 /**
  * @param folder is created if it does not exist

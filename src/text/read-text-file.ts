@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
+import { gunzipSync } from 'node:zlib';
 import { UsageError } from '../base/errors.ts';
 
 /** What files of other kinds begin with, one character for each byte. */
@@ -22,6 +23,9 @@ export interface TextFileOptions {
   name?: string;
   /** Accept ISO 8859-1, the encoding of Java's properties files, if the file is not UTF-8. */
   allowLatin1?: boolean;
+  allowEmpty?: boolean;
+  /** Accept what logrotate leaves behind: gzip, and the NUL bytes of `copytruncate`. */
+  isLog?: boolean;
   /** By default 32: `kafka-topics.sh --describe` prints 100 bytes for a partition. */
   maxMegabytes?: number;
 }
@@ -42,11 +46,19 @@ export interface EncodedText {
 /** Like `readTextFile`, for formats with another encoding than UTF-8. */
 export function readEncodedText(
   file: string,
-  { name = file, allowLatin1 = false, maxMegabytes = 32 }: TextFileOptions = {},
+  {
+    name = file,
+    allowLatin1 = false,
+    allowEmpty = false,
+    isLog = false,
+    maxMegabytes = 32,
+  }: TextFileOptions = {},
 ): EncodedText {
   const refuse = (reason: string) => new UsageError(`${name}: ${reason}`);
-  const bytes = readStart(file, maxMegabytes * 1e6, refuse);
-  if (bytes.length > maxMegabytes * 1e6) throw refuse(`the file is larger than ${maxMegabytes} MB`);
+  const maxBytes = maxMegabytes * 1e6;
+  const stored = readStart(file, maxBytes, refuse);
+  if (stored.length > maxBytes) throw refuse(`the file is larger than ${maxMegabytes} MB`);
+  const bytes = isLog ? removeHoles(unzip(stored, maxBytes, refuse)) : stored;
   const start = bytes.toString('latin1', 0, 300);
   const other = otherKinds.find(([beginnings]) => beginnings.some((each) => start.startsWith(each)));
   if (other !== undefined) throw refuse(`this is ${other[1]}`);
@@ -59,7 +71,7 @@ export function readEncodedText(
   const content = text && stripVTControlCharacters(text.replaceAll('\ufeff', '').replaceAll(/\r\n?/g, '\n'));
   const binary = allowLatin1 ? controlCharacterInLatin1 : controlCharacter;
   if (content === undefined || binary.test(content)) throw refuse('this is not a text file');
-  if (content.trim() === '') throw refuse('the file is empty');
+  if (content.trim() === '' && !allowEmpty) throw refuse('the file is empty');
   const isMarked = start.startsWith('\xef\xbb\xbf');
   return { text: content, isUnmarkedUtf8: isUtf8(bytes) && !bytes.includes(0) && !isMarked };
 }
@@ -81,6 +93,24 @@ function readStart(file: string, maxBytes: number, refuse: (reason: string) => U
     if (descriptor !== undefined) closeSync(descriptor);
   }
 }
+
+function unzip(bytes: Buffer, maxBytes: number, refuse: (reason: string) => UsageError): Buffer {
+  if (bytes.toString('hex', 0, 2) !== '1f8b') return bytes;
+  try {
+    return gunzipSync(bytes, { maxOutputLength: maxBytes });
+  } catch (error) {
+    const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
+    throw refuse(
+      isTooLarge ? `its content is larger than ${maxBytes / 1e6} MB` : 'the archive is corrupt or incomplete',
+    );
+  }
+}
+
+/** Shorter runs of NUL bytes occur in UTF-16. */
+const removeHoles = (bytes: Buffer): Buffer =>
+  bytes.includes('\0\0\0\0')
+    ? Buffer.from(bytes.toString('latin1').replaceAll(/\0\0\0\0+/g, '\n'), 'latin1')
+    : bytes;
 
 /** @param start the first bytes, one character for each */
 function decodeText(bytes: Buffer, start: string, allowLatin1: boolean): string | undefined {

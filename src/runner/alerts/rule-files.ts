@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as yaml from 'yaml';
 import { UsageError } from '../../base/errors.ts';
 import type { RuleFile } from '../../cluster/driver.ts';
+import { helmTemplate } from '../../text/parse-yaml.ts';
 import { readTextFile } from '../../text/read-text-file.ts';
 
 /**
@@ -46,9 +47,6 @@ export function adaptToRun({ name, content }: RuleFile): RuleFile {
 
 const listMaps = (node: unknown): yaml.YAMLMap[] =>
   yaml.isSeq(node) ? node.items.filter((item) => yaml.isMap(item)) : [];
-
-/** What only Helm replaces. Prometheus has templates too, such as `{{ $labels.instance }}`. */
-const helmTemplate = /\{\{[^}]*(\.(Values|Release|Chart)\b|include ")|\{\{`/;
 
 /** @returns the rules as Prometheus reads them: one text for each resource of Kubernetes */
 export function toPrometheusFormat(path: string, text: string): string[] {
