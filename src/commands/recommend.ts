@@ -18,7 +18,7 @@ import { formatTradeoff, tradeoffMarkdown } from '../reports/tradeoff/text.ts';
 import { writeTextFile } from '../request/arguments.ts';
 import { mergeResults, readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
-import { formatDuration, pluralize, wrapText } from '../text/words.ts';
+import { formatDuration, indent, pluralize, wrapParagraph } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
 import { describeOrigin, describeStoredStudies, findStoredStudy, referenceFolder } from './stored-studies.ts';
@@ -80,9 +80,13 @@ export const recommend: Command<'recommend'> = async (flags) => {
 /** Says what the logs have, because the reader has to know which number decides. */
 function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): number | undefined {
   if (gcLog === undefined) return longestPause;
-  const { ms, file, pauses, files } = readLongestPause(gcLog);
+  const { ms, file, pauses, files, skipped } = readLongestPause(gcLog);
   const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}, and is in ${file}. If your machines or your network can freeze for longer than that, specify the longer time with --longest-pause.`;
-  process.stdout.write(`${wrapText(text, 80).join('\n')}\n\n`);
+  process.stdout.write(`${wrapParagraph(text)}\n\n`);
+  if (skipped.length > 0) {
+    const warning = `Skipped ${pluralize(skipped.length, 'file')}. If a longer pause is in a skipped file, the recommendation is too short.`;
+    process.stdout.write(`${wrapParagraph(warning)}\n${indent(skipped.join('\n'))}\n\n`);
+  }
   return Math.max(ms, longestPause ?? 0);
 }
 

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readLongestPause } from '../../../src/analysis/tradeoff/gc-log.ts';
 
@@ -64,7 +65,7 @@ test.each([
 
 test('reads a log as PowerShell saves it', () => {
   const file = write(Buffer.from(`\ufeff${young}\r\n${full}\r\n`, 'utf16le'));
-  expect(readLongestPause([file])).toEqual({ ms: 4_200, file, pauses: 2, files: 1 });
+  expect(readLongestPause([file])).toEqual({ ms: 4_200, file, pauses: 2, files: 1, skipped: [] });
 });
 
 test("reads the rotated logs in a folder and below, and not the broker's other logs", () => {
@@ -73,7 +74,36 @@ test("reads the rotated logs in a folder and below, and not the broker's other l
   write(full.replace('4200', '9999'), 'server.log');
   mkdirSync(join(folder, 'broker-2'));
   const rotated = write(full, 'broker-2/kafkaServer-gc.log.1');
-  expect(readLongestPause([folder])).toEqual({ ms: 4_200, file: rotated, pauses: 2, files: 2 });
+  expect(readLongestPause([folder])).toEqual({ ms: 4_200, file: rotated, pauses: 2, files: 2, skipped: [] });
+});
+
+test.each([
+  ["Docker's JSON", JSON.stringify({ log: `${full}\n`, stream: 'stdout' }).replace('>', '\\u003e')],
+  ['the JSON of a log shipper', JSON.stringify({ level: 1, event: { message: `${full}\r\n` } })],
+  ['the log of a pod', `2026-03-02T10:00:00.1Z stdout F ${full}`],
+  ['a CSV export', `"10:00","${full}","kafka-0"`],
+  ['gzip', gzipSync(full)],
+  ['the NUL bytes of copytruncate', `${'\0'.repeat(20e6)}${full}`],
+  ['both', gzipSync(`${young}${'\0'.repeat(4096)}${full}`)],
+])('reads a log in a folder with %s', (_, content) => {
+  write(young);
+  const file = write(content, 'kafkaServer-gc.log.1');
+  expect(readLongestPause([folder])).toMatchObject({ ms: 4_200, file, files: 2, skipped: [] });
+});
+
+test('names each file of a folder in which it recognized nothing', () => {
+  write(young);
+  const other = write('<gc-end durationms="4200" />', 'gc.1.xml');
+  const cut = write(gzipSync(full).subarray(0, 40), 'gc.2.gz');
+  const packed = write('BZh91AY', 'gc.3.bz2');
+  expect(readLongestPause([folder])).toMatchObject({
+    files: 1,
+    skipped: [
+      `${other}: no GC pauses found`,
+      `${cut}: the archive is corrupt or incomplete`,
+      `${packed}: this is an archive; unpack it first`,
+    ],
+  });
 });
 
 test('refuses a file without a pause, which would look like a broker that never pauses', () => {
