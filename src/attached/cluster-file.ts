@@ -3,14 +3,32 @@
 import { basename, dirname, relative, resolve } from 'node:path';
 import * as yaml from 'yaml';
 import { z } from 'zod';
-import { UsageError } from '../base/errors.ts';
+import { nameInErrors, UsageError } from '../base/errors.ts';
 import { refuseNewer } from '../base/format-version.ts';
-import { standingModes } from '../cluster/mode.ts';
+import { splitAddress } from '../cluster/access.ts';
+import { compareVersions, standingModes } from '../cluster/mode.ts';
 import { linkNodes, type Node, type Service, services, type Topology } from '../cluster/topology.ts';
 import { parseData } from '../text/parse-data.ts';
+import { isMap, parseYaml } from '../text/parse-yaml.ts';
 import { readTextFile } from '../text/read-text-file.ts';
 
-const address = z.string().regex(/^\S+:\d+$/, 'must be host:port, such as localhost:9092');
+const isPort = (port: number) => port >= 1 && port <= 65_535;
+const address = z
+  .string()
+  .regex(/^[^\s,/]+:\d+$/, 'must be host:port, such as localhost:9092')
+  .refine((text) => isPort(splitAddress(text).port), 'must have a port from 1 to 65535');
+
+/** All values are read as text, so that `kafka: 4.0` and `rack: 01` keep their digits. */
+const number = (schema: z.ZodInt) =>
+  z.preprocess(
+    (value) => (typeof value === 'string' && /^-?[\d.]+$/.test(value) ? Number(value) : value),
+    schema,
+  );
+
+/** Also without brackets, as in Kafka's `process.roles`. */
+const list = <Schema extends z.ZodType>(schema: Schema) =>
+  z.preprocess((value) => (typeof value === 'string' ? (value.match(/[^\s,]+/g) ?? []) : value), schema);
+
 const command = z.string().min(1).optional();
 
 /** Commands of the shell that act on the process of a node. `logs` prints its log, and goes on as the log grows. */
@@ -19,62 +37,88 @@ export type CommandName = (typeof commandNames)[number];
 
 const nodeSchema = z.strictObject({
   name: z.string().regex(/^[\w.-]+$/, 'may contain only letters, digits, ".", "_" and "-"'),
-  id: z.int().nonnegative(),
-  roles: z.array(z.enum(['broker', 'controller', 'zookeeper'])).nonempty(),
+  id: number(z.int().nonnegative()),
+  roles: list(z.array(z.enum(['broker', 'controller', 'zookeeper'])).nonempty()),
   rack: z.string().optional(),
   /** Of the node's main service, from this machine. */
   address: address.optional(),
   container: z.string().min(1).optional(),
   /** In the network of the container. */
-  ports: z.partialRecord(z.enum(services), z.int().positive().max(65_535)).default({}),
+  ports: z.partialRecord(z.enum(services), number(z.int().positive().max(65_535))).default({}),
   ...(Object.fromEntries(commandNames.map((name) => [name, command])) as Record<CommandName, typeof command>),
 });
 export type AttachedNode = z.output<typeof nodeSchema>;
 
 const version = 'kafka-chaos/cluster/1';
 
-const schema = z
-  .strictObject({
-    /** The first files had none. */
-    schema: z.literal(version).default(version),
-    /** Kafka's id of the cluster, so that another cluster at the same address is not taken for it. */
-    id: z.string(),
-    kafka: z.string(),
-    mode: z.enum(standingModes),
-    /** The path of `client.properties`, from the folder of this file. */
-    clientConfig: z.string().min(1).optional(),
-    /** The services that expect TLS. */
-    tls: z.array(z.enum(services)).optional(),
-    nodes: z.array(nodeSchema).nonempty(),
-  })
-  .refine(({ nodes }) => new Set(nodes.map(({ name }) => name)).size === nodes.length, {
-    error: 'has two nodes with the same name',
-  })
-  .refine(({ nodes }) => nodes.every(({ roles, address }) => !roles.includes('broker') || address), {
-    error: 'has a broker without an address',
-  });
+const schema = z.strictObject({
+  /** The first files had none. */
+  schema: z.literal(version).default(version),
+  /** Kafka's id of the cluster, so that another cluster at the same address is not taken for it. */
+  id: z.string(),
+  kafka: z.string().refine((text) => text !== '', 'is missing'),
+  mode: z.enum(standingModes),
+  /** The path of `client.properties`, from the folder of this file. */
+  clientConfig: z.string().min(1).optional(),
+  /** The services that expect TLS. */
+  tls: list(z.array(z.enum(services))).optional(),
+  nodes: z.array(nodeSchema).nonempty(),
+});
 export type ClusterFile = Omit<z.output<typeof schema>, 'schema'>;
 
 /** @throws UsageError if the file cannot be read, or is no cluster */
 export function readClusterFile(path: string): ClusterFile {
   const text = readTextFile(path, { name: path });
-  let data: unknown;
-  try {
-    data = yaml.parse(text);
-  } catch (error) {
-    throw new UsageError(`${path} is not valid YAML: ${(error as Error).message.split('\n')[0]}`);
-  }
-  if (typeof data !== 'object' || data === null || !('nodes' in data)) {
+  const [document, second] = nameInErrors(path, () => parseYaml(text));
+  if (!isMap(document?.data) || !('nodes' in document.data)) {
     throw new UsageError(
       `${path} does not describe a cluster; use the command "attach" to generate a cluster file`,
     );
   }
-  refuseNewer(path, (data as { schema?: unknown }).schema, version);
-  const { schema: _, clientConfig, ...file } = parseData(schema, data, basename(path), 'cluster');
+  if (second !== undefined)
+    throw new UsageError(`${path} has several YAML documents; keep one cluster in each file`);
+  refuseNewer(path, document.data.schema, version);
+  // Other fields may hold what the nodes share through merge keys, like the x- fields of Docker Compose.
+  const fields = Object.entries(document.data).filter(
+    ([name]) => name in schema.shape || !(name.startsWith('x-') || document.hasAnchor([name])),
+  );
+  const {
+    schema: _,
+    clientConfig,
+    ...file
+  } = parseData(schema, Object.fromEntries(fields), basename(path), 'cluster');
+  const contradiction = findContradiction(file);
+  if (contradiction !== undefined) throw new UsageError(`${basename(path)}: the cluster ${contradiction}`);
   return {
     ...file,
     ...(clientConfig !== undefined && { clientConfig: resolve(dirname(path), clientConfig) }),
   };
+}
+
+/** A copied entry that was not edited completely would send a fault to the wrong node. */
+function findContradiction({ kafka, mode, nodes }: ClusterFile): string | undefined {
+  const uniqueFields: Record<string, (node: AttachedNode) => string | undefined> = {
+    name: ({ name }) => name,
+    // ZooKeeper servers have ids of their own.
+    id: ({ id, roles }) => `${id} ${roles.includes('zookeeper')}`,
+    address: ({ address }) => address?.toLowerCase(),
+  };
+  for (const [field, read] of Object.entries(uniqueFields)) {
+    const [, same] = [...Map.groupBy(nodes, read)].find(([value, all]) => value && all.length > 1) ?? [];
+    if (same !== undefined)
+      return `has two nodes with the same ${field}: ${same[0]!.name} and ${same[1]!.name}`;
+  }
+  const brokers = nodes.filter(({ roles }) => roles.includes('broker'));
+  if (brokers.length === 0) return 'has no node with the role broker';
+  const unreachable = brokers.find(({ address }) => address === undefined);
+  if (unreachable !== undefined) return `has a broker without an address: ${unreachable.name}`;
+  const foreignRole = mode === 'zk' ? 'controller' : 'zookeeper';
+  const foreign = nodes.find(({ roles }) => roles.includes(foreignRole));
+  if (foreign !== undefined)
+    return `has the mode ${mode}, but ${foreign.name} has the role ${foreignRole}; correct the mode or the roles`;
+  if (mode === 'zk' && /^\d/.test(kafka) && compareVersions(kafka, '4') >= 0)
+    return `has the mode zk, but Kafka ${kafka} has no ZooKeeper mode; correct the mode or the version`;
+  return undefined;
 }
 
 /**

@@ -66,6 +66,58 @@ test.each([
   expect(() => readClusterFile(write(text))).toThrow(message);
 });
 
+describe('a file that people wrote', () => {
+  const text = formatClusterFile(file);
+  const read = (content: string) => readClusterFile(write(content));
+
+  test.each(['3.9', '4.0', '3.10'])('keeps the digits of kafka: %s, and of other text', (kafka) => {
+    const edited = text
+      .replace('"3.9"', kafka)
+      .replace('id: abc', 'id: 12e3')
+      .replace('id: 1\n', 'id: "1"\n    rack: 01\n');
+    expect(read(edited)).toMatchObject({ kafka, id: '12e3', nodes: [{ id: 1, rack: '01' }, {}, {}] });
+  });
+
+  test('can have lists without brackets', () => {
+    expect(read(text.replaceAll('[broker, controller]', 'broker,controller'))).toEqual(file);
+    const single = read(`tls: client\n${text.replace('[broker, controller]', 'broker')}`);
+    expect(single).toMatchObject({ tls: ['client'], nodes: [{ roles: ['broker'] }, {}, {}] });
+  });
+
+  test.each(['x-node: &node', 'defaults: &node', 'x-shared:\n node: &node'])(
+    'can merge keys from %j',
+    (head) => {
+      const shared = /^ {4}(roles|ports):.*\n/gm;
+      const nodes = text.replaceAll(shared, '').replaceAll(/^ {4}id:/gm, '    <<: *node\n$&');
+      expect(read(`${head}\n    id: 7\n${text.match(shared)!.slice(0, 2).join('')}${nodes}`)).toEqual(file);
+    },
+  );
+
+  test('can give a ZooKeeper server the id of a broker', () => {
+    const zk = text.replace('kraft-combined', 'zk').replaceAll(', controller', '');
+    expect(read(`${zk}  - {name: zk-1, id: 1, roles: zookeeper}`).nodes).toHaveLength(4);
+  });
+
+  test.each([
+    [text.replace('id: 2', 'id: 1'), 'has two nodes with the same id: node-1 and node-2'],
+    [text.replace('localhost:39092', 'LOCALHOST:19092'), 'same address: node-1 and node-3'],
+    [text.replace(':29092', ':99999'), 'nodes.1.address: must have a port from 1 to 65535'],
+    [text.replace(':29092', ':0'), 'nodes.1.address: must have a port from 1 to 65535'],
+    [text.replace('localhost:29092', 'PLAINTEXT://localhost:29092'), 'nodes.1.address: must be host:port'],
+    [text.replace('client: 9092', 'client: 99999'), 'nodes.0.ports.client: must be at most 65535'],
+    [text.replace('kraft-combined', 'zk'), 'has the mode zk, but node-1 has the role controller'],
+    [text.replace('[broker, controller]', 'zookeeper'), 'but node-1 has the role zookeeper'],
+    [text.replaceAll('broker, ', ''), 'has no node with the role broker'],
+    [
+      text.replace('kraft-combined', 'zk').replaceAll(', controller', '').replace('"3.9"', '4.0'),
+      'Kafka 4.0 has no ZooKeeper mode',
+    ],
+    [`${text}---\n${text}`, 'has several YAML documents'],
+  ])('is refused if it contradicts itself: %#', (content, message) => {
+    expect(() => read(content)).toThrow(message);
+  });
+});
+
 test('the links have the ports of the nodes', () => {
   const { links } = topologyOf(file);
   expect(links.find(({ name }) => name === 'clients->node-2')).toMatchObject({ port: 9092 });
