@@ -14,16 +14,15 @@ import {
   findConfigChanges,
   findPreparations,
   findRefusedValues,
-  parseBrokerFile,
-  readBrokerConfig,
+  fitBrokerConfig,
 } from '../upgrade/broker-config.ts';
+import { type BrokerFile, parseBrokerFile } from '../upgrade/broker-file.ts';
 import type { ConfigurationSummary, UpgradeRequest } from '../upgrade/report/request.ts';
 import { findRefusedTopicSettings, selectTopicSettings } from '../upgrade/topic-settings.ts';
 
-/** A user's `server.properties`. */
-interface BrokerConfigFile {
+/** A user's `server.properties`, or Strimzi's resources. */
+export interface BrokerConfigFile extends BrokerFile, Pick<BrokerConfig, 'security'> {
   path: string;
-  text: string;
 }
 
 interface UserConfiguration {
@@ -35,20 +34,22 @@ interface UserConfiguration {
 
 const option = '--broker-config';
 
-/** @throws UsageError if the file is no broker configuration, or a migration cannot begin with it */
-export function readBrokerConfigFile(
-  path: string,
-  { mode }: Pick<UpgradeRequest, 'mode'>,
-): BrokerConfigFile & Pick<BrokerConfig, 'security'> {
-  const file = { path, text: readTextFile(option, path, { allowLatin1: true }) };
-  const { kept, security } = selectSettings(file);
-  const protocol = kept['inter.broker.protocol.version'];
-  if (mode === 'zk-to-kraft' && protocol !== undefined && compareVersions(protocol, '3.4') < 0) {
+/** @throws UsageError if the file is no broker configuration */
+export function readBrokerConfigFile(path: string): BrokerConfigFile {
+  const text = readTextFile(option, path, { allowLatin1: true });
+  const file = { path, ...nameFileInErrors(option, path, () => parseBrokerFile(text, path)) };
+  const { security } = selectSettings(file);
+  return { ...file, ...(security !== undefined && { security }) };
+}
+
+/** @throws UsageError if a migration cannot begin with the configuration */
+export function requireMigratable({ path, settings }: BrokerConfigFile): void {
+  const protocol = settings['inter.broker.protocol.version'];
+  if (protocol !== undefined && /^\d/.test(protocol) && compareVersions(protocol, '3.4') < 0) {
     throw new UsageError(
       `${option} ${path}: a migration needs inter.broker.protocol.version 3.4 or newer, not ${protocol}; raise this setting on your brokers before you migrate`,
     );
   }
-  return { ...file, ...(security !== undefined && { security }) };
 }
 
 function selectSettings(
@@ -57,7 +58,7 @@ function selectSettings(
   brokers?: number,
 ): BrokerConfig {
   if (file === undefined) return { kept: {}, replaced: [], leftOut: [] };
-  return nameFileInErrors(option, file.path, () => readBrokerConfig(file.text, known, brokers));
+  return nameFileInErrors(option, file.path, () => fitBrokerConfig(file.settings, known, brokers));
 }
 
 /**
@@ -85,7 +86,7 @@ export async function checkConfiguration(
   const ofTopics = topics.length === 0 ? { before: new Map(), after: new Map() } : await readBoth('topics');
   const { kept, security, ...others } = selectSettings(brokerConfig, ofNodes.before, brokers);
   const selected = selectTopicSettings(topics, ofTopics.before);
-  const written = brokerConfig === undefined ? {} : parseBrokerFile(brokerConfig.text);
+  const written = brokerConfig?.settings ?? {};
   const { removed, newDefaults } = findConfigChanges(kept, ofNodes.before, ofNodes.after, written);
   // A migration needs these settings before, and ends without ZooKeeper.
   const isOfZooKeeper = (key: string) =>

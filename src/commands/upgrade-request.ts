@@ -29,8 +29,11 @@ interface Rehearsal {
   topics?: TopicSpec[] | undefined;
 }
 
-/** @throws UsageError for a wrong flag, or an upgrade that Kafka does not support */
-export function readUpgrade(flags: Request<'upgrade'>): Rehearsal {
+/**
+ * @param brokerSettings those of `--broker-config`
+ * @throws UsageError for a wrong flag, or an upgrade that Kafka does not support
+ */
+export function readUpgrade(flags: Request<'upgrade'>, brokerSettings?: Record<string, string>): Rehearsal {
   const { from, to, maxOutage: maxOutageMs = defaultMaxOutageMs } = flags;
   if (from === undefined || to === undefined) {
     throw new UsageError(
@@ -44,7 +47,7 @@ export function readUpgrade(flags: Request<'upgrade'>): Rehearsal {
     );
   }
   const isMigration = from === 'zk' || to === 'kraft';
-  const topics = flags.topics === undefined ? undefined : readTopicsFile(flags.topics);
+  const topics = flags.topics === undefined ? undefined : readTopicsFile(flags.topics, brokerSettings);
   const read = isMigration ? readMigration : readRollingUpgrade;
   const { request, experiment } = read(from, to, flags, { maxOutageMs, topics });
   const { maxReadOutage: maxReadOutageMs, maxGroupWait: maxGroupWaitMs } = flags;
@@ -127,9 +130,9 @@ function readMigration(
   return { request, experiment };
 }
 
-function readTopicsFile(file: string): TopicSpec[] {
+function readTopicsFile(file: string, brokerSettings?: Record<string, string>): TopicSpec[] {
   const text = readTextFile('--topics', file);
-  return nameFileInErrors('--topics', file, () => readTopics(text));
+  return nameFileInErrors('--topics', file, () => readTopics(text, brokerSettings));
 }
 
 /** The steps that inject and heal each fault, by the phase in which they run. */

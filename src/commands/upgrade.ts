@@ -23,24 +23,28 @@ import { type Rehearsal, refuseUpgrade } from '../upgrade/report/rehearsal.ts';
 import type { Command } from './definitions/index.ts';
 import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
-import { checkConfiguration, readBrokerConfigFile } from './upgrade-configuration.ts';
+import { checkConfiguration, readBrokerConfigFile, requireMigratable } from './upgrade-configuration.ts';
+import { describeUserFiles, listDifferences } from './upgrade-files.ts';
 import { readUpgrade } from './upgrade-request.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
 export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed }) => {
   const signal = handleSignals();
-  const { request, experiment, topics } = readUpgrade(flags);
-  const { mode, from } = request;
   const brokerConfig =
-    flags.brokerConfig === undefined ? undefined : readBrokerConfigFile(flags.brokerConfig, request);
+    flags.brokerConfig === undefined ? undefined : readBrokerConfigFile(flags.brokerConfig);
+  const { request, experiment, topics } = readUpgrade(flags, brokerConfig?.settings);
+  const { mode, from } = request;
+  if (brokerConfig !== undefined && mode === 'zk-to-kraft') requireMigratable(brokerConfig);
   const cluster = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
   const security = brokerConfig?.security;
   if (security !== undefined) cluster.settings = mergeSettings({ cluster: { security } }, cluster.settings);
   const changeWorkload = await readWorkloadFlags(flags);
   const planned = plan([changeWorkload(experiment)], cluster);
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
+  for (const difference of listDifferences(brokerConfig, request, cluster)) say(difference);
   if (flags.dryRun) {
-    process.stdout.write(describeSession(wanted, planned, cluster));
+    const steps = describeSession(wanted, planned, cluster);
+    process.stdout.write(describeUserFiles(brokerConfig, topics, cluster.sizes.brokers) + steps);
     return exitStatus.passed;
   }
   await using session = await openSession(wanted, say, signal);

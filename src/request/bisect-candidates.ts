@@ -11,7 +11,8 @@ import {
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { findUnusedDefaults } from '../runner/experiment/topic.ts';
-import { parseBrokerFile, readBrokerConfig } from '../upgrade/broker-config.ts';
+import { fitBrokerConfig } from '../upgrade/broker-config.ts';
+import { parseBrokerFile } from '../upgrade/broker-file.ts';
 import { nameFileInErrors, readTextFile } from './arguments.ts';
 
 /** A version, or the good configuration with some settings of the bad one. */
@@ -64,10 +65,10 @@ export function listConfigurations(
   const [good, bad] = files.map((file, index) => {
     const option = index === 0 ? '--good' : '--bad';
     const text = readTextFile(option, file, { allowLatin1: true });
-    return nameFileInErrors(option, file, () => ({
-      written: parseBrokerFile(text),
-      kept: readBrokerConfig(text, known, sizes.brokers).kept,
-    }));
+    return nameFileInErrors(option, file, () => {
+      const written = parseBrokerFile(text, file).settings;
+      return { written, kept: fitBrokerConfig(written, known, sizes.brokers).kept };
+    });
   }) as [BrokerFile, BrokerFile];
   const broker = { ...good.kept, ...bad.kept };
   const unused = new Set(findUnusedDefaults(topic, { broker }).map(({ name }) => name));

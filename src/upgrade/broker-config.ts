@@ -1,5 +1,4 @@
-/** Reads the user's broker configuration for the test cluster, and compares it with the defaults of another Kafka version. */
-import { parse } from 'dot-properties';
+/** Fits the user's broker configuration to the test cluster, and compares it with the defaults of another Kafka version. */
 import { UsageError } from '../base/errors.ts';
 import { compareVersions, defaultSizes, type Mode } from '../cluster/mode.ts';
 import {
@@ -43,12 +42,6 @@ function isUsable(key: string, value: string, brokers: number): boolean {
   return !countsReplicas || !isAbove(value, brokers);
 }
 
-/** All settings of a server.properties file. */
-export function parseBrokerFile(text: string): Record<string, string> {
-  // The parser reads a key that continues after a Windows line end as two keys.
-  return parse(text.replaceAll(/\r\n?/g, '\n')) as Record<string, string>;
-}
-
 /**
  * Fits the replicas of new topics to a smaller test cluster. The number of brokers that can be away before writes stop remains.
  * @returns the settings that change
@@ -65,20 +58,19 @@ function fitReplicas(settings: Readonly<Record<string, string>>, brokers: number
 }
 
 /**
- * @param text a server.properties file
+ * @param written all settings of the user's file
  * @param known the settings of the brokers' Kafka version; without them, all keys that look like a setting count as known
  * @param brokers how many the test cluster has
  * @throws UsageError if the file has no setting of Kafka
  */
-export function readBrokerConfig(
-  text: string,
+export function fitBrokerConfig(
+  written: Readonly<Record<string, string>>,
   known?: DocumentedSettings,
   brokers = defaultSizes.brokers,
 ): BrokerConfig {
   const config: BrokerConfig = { kept: {}, replaced: [], leftOut: [] };
   const isKnown = (key: string) =>
     authorizerKeys.has(key) || (known?.has(key) ?? /^[a-z]+(\.[\w-]+)+$/.test(key));
-  const written = parseBrokerFile(text);
   const fitted = fitReplicas(written, brokers);
   config.replaced.push(...Object.keys(fitted));
   const settings = Object.entries({ ...written, ...fitted });

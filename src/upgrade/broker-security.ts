@@ -27,7 +27,7 @@ const protocols = ['SASL_SSL', 'SSL', 'SASL_PLAINTEXT', 'PLAINTEXT'];
  * The safest protocol of all listeners but those of controllers: the test cluster has one for all. So permissions and logins are tested even if
  * there is also an open listener.
  */
-function findProtocol(settings: Readonly<Record<string, string>>): string {
+export function findProtocol(settings: Readonly<Record<string, string>>): string {
   // Kafka ignores the case of listeners' names, and spaces.
   const list = (key: string) => (settings[key] ?? '').split(',').map((each) => each.trim().toUpperCase());
   const ofControllers = list('controller.listener.names');

@@ -1,8 +1,10 @@
-/** Reads the user's topics from the output of `kafka-topics.sh --describe`, or from a YAML or JSON list. */
-import { LineCounter, parseDocument } from 'yaml';
+/** Reads the user's topics from the output of `kafka-topics.sh --describe`, from Strimzi's resources, or from a YAML or JSON list. */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
+import { lineError, parseYaml, type YamlDocument } from '../text/parse-yaml.ts';
+import { readStrimziTopics } from './strimzi/topics.ts';
+import { type LocatedTopic, topicFields } from './topic-fields.ts';
 
 /** Kafka creates these itself. */
 const internalTopics = new Set([
@@ -23,25 +25,11 @@ const codeFence = /^(```|~~~)\w*$/;
 const configSeparator = /,(?=[a-z][a-z0-9]*(?:[._-][a-z0-9]+)*=)/;
 
 const formats =
-  'the output of kafka-topics.sh --describe or a list of {name, partitions, replicationFactor, config}';
-const nameRule = 'must be a topic name: up to 249 characters from a-z, A-Z, 0-9, ".", "_" and "-"';
-
-/** All values are read as text, as Kafka expects them: a number would lose digits of 9223372036854775807. */
-function wholeNumber(max: number) {
-  const message = `must be a whole number from 1 to ${max}`;
-  return z
-    .string(message)
-    .regex(/^[0-9]{1,9}$/, message)
-    .transform(Number)
-    .refine((value) => value >= 1 && value <= max, message);
-}
+  "the output of kafka-topics.sh --describe, Strimzi's KafkaTopic resources, or a list of {name, partitions, replicationFactor, config}";
 
 const topicSchema = z.strictObject(
   {
-    // The same rule as in org.apache.kafka.common.internals.Topic.
-    name: z.string(nameRule).regex(/^(?!\.{1,2}$)[a-zA-Z0-9._-]{1,249}$/, nameRule),
-    partitions: wholeNumber(100_000),
-    replicationFactor: wholeNumber(99),
+    ...topicFields,
     // YAML reads `config:` without a value as an empty string.
     config: z
       .preprocess(
@@ -53,18 +41,15 @@ const topicSchema = z.strictObject(
   'expected a topic in the form {name, partitions, replicationFactor, config}',
 );
 
-interface LocatedTopic extends TopicSpec {
-  line: number;
-}
-
 /**
  * Reads all topics but Kafka's internal ones. `kafka-topics.sh` also prints broker settings as configuration of a topic: here they become
  * settings of the topic itself.
- * @throws UsageError with the line number if the text has neither format
+ * @param brokerSettings the user's broker configuration, for KafkaTopic resources that rely on its defaults
+ * @throws UsageError with the line number if the text has none of the formats
  */
-export function readTopics(text: string): TopicSpec[] {
+export function readTopics(text: string, brokerSettings?: Readonly<Record<string, string>>): TopicSpec[] {
   const isDescription = /^[^\S\n]*Topic:[^\S\n]*\S/m.test(text);
-  const topics = (isDescription ? readDescription(text) : readList(text)).filter(
+  const topics = (isDescription ? readDescription(text) : readYaml(text, brokerSettings)).filter(
     ({ name }) => !internalTopics.has(name),
   );
   const lines = new Map<string, number>();
@@ -75,10 +60,6 @@ export function readTopics(text: string): TopicSpec[] {
   }
   if (topics.length === 0) throw new UsageError(`the file contains no topics: it must be ${formats}`);
   return topics.map(({ line, ...topic }) => topic);
-}
-
-function lineError(line: number, message: string): UsageError {
-  return new UsageError(`line ${line}: ${message}`);
 }
 
 function readDescription(text: string): LocatedTopic[] {
@@ -113,28 +94,14 @@ function readConfigs(text: string, line: number): Record<string, string> {
   );
 }
 
-/** Reads YAML, which includes JSON. */
-function readList(text: string): LocatedTopic[] {
-  const lineCounter = new LineCounter();
-  const document = parseDocument(text, { schema: 'failsafe', lineCounter, prettyErrors: false });
-  const lineOf = (offset: number) => Math.max(lineCounter.linePos(offset).line, 1);
-  const [syntaxError] = document.errors;
-  if (syntaxError !== undefined) throw lineError(lineOf(syntaxError.pos[0]), syntaxError.message);
-  /** The line of the innermost node on the path that exists. */
-  const findLine = (path: readonly PropertyKey[]): number => {
-    const node = document.getIn(path, true) as { range?: [number, number, number] } | undefined;
-    return node?.range !== undefined || path.length === 0
-      ? lineOf(node?.range?.[0] ?? 0)
-      : findLine(path.slice(0, -1));
-  };
-  let data: unknown;
-  try {
-    data = document.toJS();
-  } catch (error) {
-    // Unresolved aliases are no syntax errors.
-    throw new UsageError((error as Error).message);
-  }
-  if (!Array.isArray(data)) throw lineError(1, `expected ${formats}`);
+function readYaml(text: string, brokerSettings?: Readonly<Record<string, string>>): LocatedTopic[] {
+  if (text.includes('kafka.strimzi.io/'))
+    return readStrimziTopics(parseYaml(text, { isYaml11: true }), brokerSettings);
+  return parseYaml(text).flatMap(readList);
+}
+
+function readList({ data, findLine }: YamlDocument): LocatedTopic[] {
+  if (!Array.isArray(data)) throw lineError(findLine([]), `expected ${formats}`);
   return data.map((item, index) => {
     const topic = topicSchema.safeParse(item, { reportInput: true });
     if (topic.success) return { ...topic.data, line: findLine([index]) };

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import type { DocumentedSetting } from '../../src/cluster/settings.ts';
-import { checkConfiguration, readBrokerConfigFile } from '../../src/commands/upgrade-configuration.ts';
+import {
+  checkConfiguration,
+  readBrokerConfigFile,
+  requireMigratable,
+} from '../../src/commands/upgrade-configuration.ts';
 import type { DockerDriver } from '../../src/docker/driver.ts';
 import type { UpgradeRequest } from '../../src/upgrade/report/request.ts';
 
@@ -42,12 +46,7 @@ function check(text: string, topicConfig: Record<string, string> = {}) {
   // As Java reads it.
   writeFileSync(path, `# Schlüssel\n${text}`, 'latin1');
   const topics = [{ name: 'orders', partitions: 1, replicationFactor: 1, config: topicConfig }];
-  return checkConfiguration(
-    request,
-    { brokerConfig: readBrokerConfigFile(path, request), topics },
-    environment,
-    say,
-  );
+  return checkConfiguration(request, { brokerConfig: readBrokerConfigFile(path), topics }, environment, say);
 }
 
 test('finds the settings with which the new version does not start', async () => {
@@ -78,6 +77,5 @@ test('refuses values that no version accepts', async () => {
 
 test('refuses a migration with an old protocol', () => {
   writeFileSync(path, 'inter.broker.protocol.version=3.3-IV3');
-  expect(() => readBrokerConfigFile(path, { mode: 'zk-to-kraft' })).toThrow(/3\.4 or newer, not 3\.3-IV3/);
-  readBrokerConfigFile(path, { mode: 'kraft' });
+  expect(() => requireMigratable(readBrokerConfigFile(path))).toThrow(/3\.4 or newer, not 3\.3-IV3/);
 });

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { parseDocumentedSettings } from '../../src/cluster/settings.ts';
-import { findConfigChanges, findPreparations, readBrokerConfig } from '../../src/upgrade/broker-config.ts';
+import { type DocumentedSettings, parseDocumentedSettings } from '../../src/cluster/settings.ts';
+import { findConfigChanges, findPreparations, fitBrokerConfig } from '../../src/upgrade/broker-config.ts';
+import { parseBrokerFile } from '../../src/upgrade/broker-file.ts';
+
+const readBrokerConfig = (text: string, known?: DocumentedSettings, brokers?: number) =>
+  fitBrokerConfig(parseBrokerFile(text).settings, known, brokers);
 
 /** Renders settings as Kafka's documentation does. */
 const html = (settings: Record<string, string>) =>
@@ -156,14 +160,11 @@ describe('a broker configuration file', () => {
     expect(readBrokerConfig('num.io.\\\r\n  threads=16\r\n', known).kept).toEqual({ 'num.io.threads': '16' });
   });
 
-  test.each(['KAFKA_NUM_IO_THREADS=16', '# only a comment', '{"a": 1}'])(
-    'is refused without settings: %s',
-    (text) => {
-      const why = 'the file contains no Kafka settings, such as num.io.threads=16';
-      expect(() => readBrokerConfig(text, known)).toThrow(new UsageError(why));
-      expect(() => readBrokerConfig(text)).toThrow(new UsageError(why));
-    },
-  );
+  test.each(['KAFKA_NUM_IO_THREADS=16', '# only a comment'])('is refused without settings: %s', (text) => {
+    const why = 'the file contains no Kafka settings, such as num.io.threads=16';
+    expect(() => readBrokerConfig(text, known)).toThrow(new UsageError(why));
+    expect(() => readBrokerConfig(text)).toThrow(new UsageError(why));
+  });
 });
 
 test.each(['"3"', '3 # all of them'])(

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { readBrokerConfig } from '../../src/upgrade/broker-config.ts';
+import { fitBrokerConfig } from '../../src/upgrade/broker-config.ts';
+import { parseBrokerFile } from '../../src/upgrade/broker-file.ts';
 import { findSecurity } from '../../src/upgrade/broker-security.ts';
 
 test.each<[string, Record<string, string>, string | undefined]>([
@@ -53,7 +54,7 @@ test('the test cluster has its own certificates and users, and the rules of the 
     'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'allow.everyone.if.no.acl.found=true',
   ].join('\n');
-  expect(readBrokerConfig(text)).toEqual({
+  expect(fitBrokerConfig(parseBrokerFile(text).settings)).toEqual({
     kept: { 'allow.everyone.if.no.acl.found': 'true' },
     replaced: [
       'listeners',

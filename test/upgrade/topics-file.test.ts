@@ -174,9 +174,9 @@ describe('a list of topics', () => {
   });
 
   const formats =
-    'the output of kafka-topics.sh --describe or a list of {name, partitions, replicationFactor, config}';
+    "the output of kafka-topics.sh --describe, Strimzi's KafkaTopic resources, or a list of {name, partitions, replicationFactor, config}";
   test.each([
-    ['', `line 1: expected ${formats}`],
+    ['', `the file contains no topics: it must be ${formats}`],
     ['hello', `line 1: expected ${formats}`],
     ['{"topics": []}', `line 1: expected ${formats}`],
     ['[]', `the file contains no topics: it must be ${formats}`],
@@ -209,9 +209,12 @@ describe('a list of topics', () => {
     ],
     [
       '- name: a\n- [',
-      'line 2: Flow sequence in block collection must be sufficiently indented and end with a ]',
+      'line 2: this is not valid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]',
     ],
-    ['- *nobody', 'Unresolved alias (the anchor must be set before the alias): nobody'],
+    [
+      '- *nobody',
+      'line 1: this is not valid YAML: put a value that begins with a special character, such as * or !, in quotes',
+    ],
   ])('is rejected with %j', (text, why) => {
     expect(() => readTopics(text)).toThrow(new UsageError(why));
   });
