@@ -13,7 +13,7 @@ import { readTls } from './tls.ts';
  * @throws UsageError with one sentence that names the setting
  */
 export async function readClientConfig(path: string, say: Say): Promise<Pick<Access, 'tls' | 'login'>> {
-  const settings = readPropertiesFile(path);
+  const settings = readPropertiesFile(path, say);
   try {
     const protocol = (settings.get('security.protocol') ?? 'PLAINTEXT').toUpperCase();
     const parts = /^(SASL_)?(?:(SSL)|PLAINTEXT)$/.exec(protocol);

@@ -1,62 +1,54 @@
-/** The settings of a properties file, and the files that they name. */
+/** The settings of a client's configuration file, and the files that they name. */
 import { existsSync } from 'node:fs';
-import { dirname, join, win32 } from 'node:path';
-import { parse } from 'dot-properties';
-import { UsageError } from '../base/errors.ts';
-import { readEncodedText } from '../text/read-text-file.ts';
+import { basename, dirname, join, win32 } from 'node:path';
+import { nameInErrors, UsageError } from '../base/errors.ts';
+import type { Say } from '../base/say.ts';
+import { isYaml } from '../text/parse-yaml.ts';
+import { type EncodedText, readEncodedText } from '../text/read-text-file.ts';
+import { parseClientProperties, type SettingValues } from './client-properties.ts';
+import { parseSpringFile } from './spring/config-files.ts';
+import { isOfSecurity, readKafkaSettings } from './spring/kafka-settings.ts';
+import { mergeProfiles } from './spring/profiles.ts';
 
 export interface PropertiesFile {
   names: readonly string[];
-  /** @throws UsageError if the value is a reference, which only Java's clients or a shell can resolve */
+  /** @throws UsageError if the value is a reference that kafka-chaos cannot resolve */
   get(name: string): string | undefined;
-  /** The same as Java reads it: ISO 8859-1, also if the file is UTF-8. */
+  /** The same as Java reads it: a properties file is ISO 8859-1, also if it was saved as UTF-8. */
   getAsJava(name: string): string | undefined;
   /** The path of the file that a setting names. @throws UsageError if there is no such file */
   findFile(name: string): string;
 }
 
-/** `${file:/etc/kafka/secret:password}`, or a variable that nothing has replaced. */
-const reference = /\$\{([\w-]+:[^}]*|[A-Z_][A-Z\d_]*)\}/;
-
-/** Spring Boot and Kafka Connect put a prefix before the names of Kafka, and Spring also writes `batch-size` for `batch.size`. */
-function withoutPrefix(name: string): string {
-  const [, ofSpring, inSpring] =
-    /^spring\.kafka\.((?:producer|consumer)\.)?(?:properties\.)?(.+)$/.exec(name) ?? [];
-  if (inSpring !== undefined) return `${ofSpring ?? ''}${inSpring.replaceAll('-', '.')}`;
-  return name.replace(/^(producer|consumer)\.override\./, '$1.');
-}
-
-const parseSettings = (text: string): Record<string, string> =>
-  Object.fromEntries(
-    Object.entries(parse(text) as Record<string, string>).map(([name, value]) => [
-      withoutPrefix(name),
-      value,
-    ]),
-  );
+const springProperty = /^[ \t]*spring\.(kafka|cloud|profiles|application)\./im;
 
 /**
- * Reads the names as Kafka has them. Those that only producers or only consumers get begin with `producer.` or `consumer.`.
+ * Reads the properties of a Java client or of librdkafka, or Spring Boot's application.yml or application.properties.
+ * The names are those of Kafka. Those that only producers or only consumers get begin with `producer.` or `consumer.`.
+ * @param say gets what the user may not expect, such as the Spring profile that is used
  * @throws UsageError if the file cannot be read, or has no settings
  */
-export function readPropertiesFile(path: string): PropertiesFile {
-  const { text, isUnmarkedUtf8 } = readEncodedText(path, { allowLatin1: true });
-  const values = parseSettings(text);
-  const valuesOfJava = isUnmarkedUtf8 ? parseSettings(Buffer.from(text).toString('latin1')) : values;
-  if (!Object.keys(values).some((key) => /^[a-z]+(\.[a-z\d]+)+$/.test(key))) {
+export function readPropertiesFile(path: string, say: Say = () => {}): PropertiesFile {
+  const file = readEncodedText(path, { allowLatin1: true });
+  const isOfSpring = isYaml(file.text, path) || springProperty.test(file.text);
+  const read = (decode: Decode, say: Say): SettingValues =>
+    isOfSpring ? readSpringFiles(path, file, decode, say) : parseClientProperties(decode(file, path));
+  const values = read(
+    ({ text }) => text,
+    (line) => say(`${path}: ${line}`),
+  );
+  const valuesOfJava = read(decodeAsJava, () => {});
+  if (!Object.keys(values).some((key) => /^[a-z]+(\.[a-z\d]+)+$/.test(key) || isOfSpring)) {
     throw new UsageError(
-      `${path}: the file contains no Kafka client settings, such as security.protocol=SSL`,
+      isOfSpring
+        ? `${path}: the file has no Kafka client settings under spring.kafka; pass a client.properties file, or the application.yml of a Spring Boot application`
+        : `${path}: the file contains no Kafka client settings, such as security.protocol=SSL`,
     );
   }
-  const find = (name: string, among: Record<string, string>) => {
+  const find = (name: string, among: SettingValues) => {
     // A client that only writes or only reads has its login under its own prefix.
-    const found = among[name] ?? among[`consumer.${name}`] ?? among[`producer.${name}`];
-    // Kafka trims values, too.
-    const value = found?.trim();
-    if (value !== undefined && reference.test(value)) {
-      throw new UsageError(
-        `${name} uses a placeholder such as \${file:…}, which kafka-chaos cannot resolve; replace it with the actual value`,
-      );
-    }
+    const value = among[name] ?? among[`consumer.${name}`] ?? among[`producer.${name}`];
+    if (value instanceof UsageError) throw value;
     return value;
   };
   const get = (name: string) => find(name, values);
@@ -75,5 +67,26 @@ export function readPropertiesFile(path: string): PropertiesFile {
       const isOnePath = /^[^\s=;,]+$/.test(location);
       throw new UsageError(`${name}: there is no such file${isOnePath ? `: ${location}` : ''}`);
     },
+  };
+}
+
+type Decode = (file: EncodedText, path: string) => string;
+
+const decodeAsJava: Decode = ({ text, isUnmarkedUtf8 }, path) =>
+  isUnmarkedUtf8 && !isYaml(text, path) ? Buffer.from(text).toString('latin1') : text;
+
+/** @param file the content of `path`, which may be a pipe that can be read only once */
+function readSpringFiles(path: string, file: EncodedText, decode: Decode, say: Say): SettingValues {
+  const readFile = (each: string) => {
+    if (each === path) return parseSpringFile(decode(file, path), path);
+    const name = basename(each);
+    const other = readEncodedText(each, { name, allowLatin1: true, allowEmpty: true });
+    return nameInErrors(name, () => parseSpringFile(decode(other, each), each));
+  };
+  // One properties file can serve both the application and Kafka's command-line tools.
+  const ofTools = isYaml(file.text, path) ? [] : Object.entries(parseClientProperties(decode(file, path)));
+  return {
+    ...Object.fromEntries(ofTools.filter(([name]) => isOfSecurity(name))),
+    ...nameInErrors(path, () => readKafkaSettings(mergeProfiles(path, readFile, say), say)),
   };
 }

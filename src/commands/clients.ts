@@ -23,7 +23,7 @@ export const clients: Command<'clients'> = async ({ clientConfig, ...flags }, te
     clusters: 'fresh',
     ...(flags.experiment.length === 0 && { suite: 'clients' as const }),
   } as const;
-  const settings = clientConfig === undefined ? undefined : readClientSettings(clientConfig);
+  const settings = clientConfig === undefined ? undefined : readClientSettings(clientConfig, terminal.say);
   const unused = new Set<string>();
   const change = (experiment: Experiment) => {
     const changed = configureClients(compareOnly(experiment), settings);

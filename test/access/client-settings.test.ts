@@ -29,6 +29,12 @@ test('reads the files of librdkafka', () => {
   expect(read('schema.registry.url=http://a', 'linger.ms=5')).toEqual({ 'linger.ms': '5' });
 });
 
+test('refuses a timeout that most libraries would ignore', () => {
+  expect(() => read('request.timeout.ms=5s')).toThrow(
+    /request\.timeout\.ms must be a number of milliseconds/,
+  );
+});
+
 test('reads the files of Spring Boot and Kafka Connect', () => {
   const spring = [
     'spring.kafka.bootstrap-servers=localhost:9092',

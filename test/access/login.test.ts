@@ -95,6 +95,21 @@ test('reads the settings of librdkafka', async () => {
   ).toEqual({ login: { mechanism: 'SCRAM-SHA-512', username: 'alice', password: 's3cret' } });
 });
 
+describe('a backslash', () => {
+  test.each(['ma\\de#up', 'ends\\', 'two\\\\', '\\u00e4\\n'])(
+    'is part of the password %s for librdkafka',
+    async (password) => {
+      const { login } = await read(`sasl.password=${password}\r\nsasl.username=SHOP\\alice\r\n${plain}`);
+      expect(login).toEqual({ mechanism: 'PLAIN', username: 'SHOP\\alice', password });
+    },
+  );
+
+  test('is an escape in a file that also has a setting of Java', async () => {
+    const jaas = `sasl.jaas.config=${module} required \\\n username="a" password="\\u00e4";`;
+    expect((await read(`${plain}sasl.username=b\n${jaas}`)).login).toMatchObject({ password: 'ä' });
+  });
+});
+
 test('reads the settings of Spring Boot', async () => {
   const text = `${plain}sasl.jaas.config=${module} required username="k" password="s";`;
   const inSpring = text.replaceAll(/^(?=s)/gm, 'spring.kafka.properties.');

@@ -18,7 +18,10 @@ export const clusterCommands = {
     details: 'This command does not change anything in the cluster.',
     arguments: { '<address>': 'address of any broker, such as localhost:9092' },
     options: {
-      clientConfig: text('<file>', 'client.properties file, if the cluster requires TLS or SASL'),
+      clientConfig: text(
+        '<file>',
+        'client.properties or Spring application.yml, if the cluster requires TLS or SASL',
+      ),
       out: text('<file>', 'file to write (default: cluster.yaml)'),
     },
     examples: ['attach localhost:9092', 'attach kafka1:9093 --client-config client.properties'],

@@ -202,7 +202,7 @@ export const experimentCommands = {
       client: text('<libraries>', 'test only these libraries, such as java,librdkafka (see "list clients")'),
       clientConfig: text(
         '<file>',
-        'client.properties file with the producer and consumer settings that you use',
+        'client.properties or Spring application.yml with the producer and consumer settings that you use',
       ),
       repeat: runOptions.repeat,
       ...bothModes,
@@ -269,11 +269,11 @@ export const experimentCommands = {
         ),
         brokerConfig: text(
           '<file>',
-          "your brokers' server.properties; the test cluster uses these settings, and kafka-chaos checks them against the new Kafka version",
+          "your brokers' server.properties, or Strimzi's Kafka resource; the test cluster uses these settings, and kafka-chaos checks them against the new Kafka version",
         ),
         topics: text(
           '<file>',
-          'file with the output of kafka-topics.sh --describe; the topics in the file are created in the test cluster',
+          "file with the output of kafka-topics.sh --describe, or with Strimzi's KafkaTopic resources; the topics are created in the test cluster",
         ),
         before: text(
           '<dir>',

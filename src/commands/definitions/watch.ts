@@ -39,7 +39,10 @@ export const watchCommands = {
         ),
       },
       'Cluster:': {
-        clientConfig: text('<file>', 'client.properties file, if the cluster requires TLS or SASL'),
+        clientConfig: text(
+          '<file>',
+          'client.properties or Spring application.yml, if the cluster requires TLS or SASL',
+        ),
         topic: text(
           '<name>',
           'write the test records to this existing, empty topic instead of creating one; the topic is not deleted afterwards',

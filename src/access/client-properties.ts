@@ -1,0 +1,37 @@
+/** Parses the properties files of Java clients, Kafka Connect and librdkafka. */
+import { parse } from 'dot-properties';
+import { UsageError } from '../base/errors.ts';
+
+/** A value that cannot be resolved is an error only for a command that needs it: `clients` needs no password. */
+export type SettingValues = Record<string, string | UsageError>;
+
+/** `${file:/etc/kafka/secret:password}`, or a variable that nothing has replaced. */
+const reference = /\$\{([\w-]+:[^}]*|[A-Z_][A-Z\d_]*)\}/;
+
+const onlyOfLibrdkafka =
+  /^[ \t]*(producer\.|consumer\.)?(sasl\.(username|password|mechanisms|oauthbearer\.(method|config|client\.(id|secret)))|ssl\.(ca|certificate|key)\.(location|pem)|metadata\.broker\.list|enable\.ssl\.certificate\.verification)[\s=:]/m;
+const onlyOfJava = /^[ \t]*[\w.]*(sasl\.jaas\.config|ssl\.truststore\.)/m;
+
+/** The lines with passwords and paths. A certificate needs Java's escapes for its line ends, and has no backslash of its own. */
+const securityLine = /^[ \t]*(producer\.|consumer\.)?(sasl|ssl)\.(?!\w+\.pem\b).*/gm;
+
+export function parseClientProperties(text: string): SettingValues {
+  // The programs that read files for librdkafka know no escapes.
+  const isOfLibrdkafka = onlyOfLibrdkafka.test(text) && !onlyOfJava.test(text);
+  const escaped = isOfLibrdkafka
+    ? text.replaceAll(securityLine, (line) => line.replaceAll('\\', '\\\\'))
+    : text;
+  return Object.fromEntries(
+    Object.entries(parse(escaped) as Record<string, string>).map(([written, value]) => {
+      // The configuration of a connector has this prefix.
+      const name = written.replace(/^(producer|consumer)\.override\./, '$1.');
+      // Kafka trims values, too.
+      return [name, reference.test(value) ? refuseReference(name) : value.trim()];
+    }),
+  );
+}
+
+const refuseReference = (name: string) =>
+  new UsageError(
+    `${name} uses a placeholder such as \${file:…}, which kafka-chaos cannot resolve; replace it with the actual value`,
+  );
