@@ -20,6 +20,10 @@ export interface PropertiesFile {
   findFile(name: string): string;
 }
 
+/** Names that only an application's own code or another framework translates: `kafka.security.protocol`, `max-poll-records`. */
+const misnamedSetting =
+  /^(?!(producer|consumer|admin)\.)[\w.%-]+\.(security\.protocol|bootstrap\.servers)$|^((producer|consumer)\.)?(?!bootstrap-servers)[a-z]+(-[a-z]+)+$/;
+
 const springProperty = /^[ \t]*spring\.(kafka|cloud|profiles|application)\./im;
 
 /**
@@ -45,6 +49,11 @@ export function readPropertiesFile(path: string, say: Say = () => {}): Propertie
         : `${path}: the file contains no Kafka client settings, such as security.protocol=SSL`,
     );
   }
+  const misnamed = Object.keys(values).find((name) => misnamedSetting.test(name));
+  if (misnamed !== undefined)
+    say(
+      `${path}: Kafka's clients do not know names such as ${misnamed}; use Kafka's own names, with dots and without a prefix`,
+    );
   const find = (name: string, among: SettingValues) => {
     // A client that only writes or only reads has its login under its own prefix.
     const value = among[name] ?? among[`consumer.${name}`] ?? among[`producer.${name}`];

@@ -72,7 +72,15 @@ const yaml11Values = [
  * @param isYaml11 read values as Kubernetes and Spring do: `off` is false, and `30_000` is 30000
  * @throws UsageError with the line if the text is a template, or is not valid YAML
  */
-export function parseYaml(text: string, { isYaml11 = false } = {}): YamlDocument[] {
+export function parseYaml(written: string, { isYaml11 = false } = {}): YamlDocument[] {
+  // Text that is copied from a chat or a web page can have a fence around it, and no-break spaces.
+  const text = written.replaceAll(/^```\w*$/gm, '');
+  const findLineWith = (test: (line: string) => boolean) =>
+    withoutComments(text).split('\n').findIndex(test) + 1;
+  const spaceLine = findLineWith(
+    (line) => /^[ -]*([\w.-]+:? *)?\u00a0/.test(line) && /^\s*(- )?[\w.-]+\s*:/.test(line),
+  );
+  if (spaceLine > 0) throw lineError(spaceLine, 'replace the no-break spaces with ordinary spaces');
   const lineCounter = new LineCounter();
   const lineAt = (offset = 0) => Math.max(lineCounter.linePos(offset).line, 1);
   const documents = parseAllDocuments(text, {
@@ -86,7 +94,7 @@ export function parseYaml(text: string, { isYaml11 = false } = {}): YamlDocument
   const problem = documents.flatMap((document) => findProblem(document, text) ?? [])[0];
   const isTemplate = (line: string) =>
     helmTemplate.test(line) || (problem !== undefined && unquotedTemplate.test(line));
-  const templateLine = withoutComments(text).split('\n').findIndex(isTemplate) + 1;
+  const templateLine = findLineWith(isTemplate);
   if (templateLine > 0) throw lineError(templateLine, templateAdvice);
   if (problem !== undefined)
     throw lineError(lineAt(problem.offset), `this is not valid YAML: ${problem.reason}`);

@@ -48,10 +48,7 @@ const topicSchema = z.strictObject(
  * @throws UsageError with the line number if the text has none of the formats
  */
 export function readTopics(text: string, brokerSettings?: Readonly<Record<string, string>>): TopicSpec[] {
-  const isDescription = /^[^\S\n]*Topic:[^\S\n]*\S/m.test(text);
-  const topics = (isDescription ? readDescription(text) : readYaml(text, brokerSettings)).filter(
-    ({ name }) => !internalTopics.has(name),
-  );
+  const topics = readAllTopics(text, brokerSettings).filter(({ name }) => !internalTopics.has(name));
   const lines = new Map<string, number>();
   for (const { name, line } of topics) {
     const first = lines.get(name);
@@ -60,6 +57,13 @@ export function readTopics(text: string, brokerSettings?: Readonly<Record<string
   }
   if (topics.length === 0) throw new UsageError(`the file contains no topics: it must be ${formats}`);
   return topics.map(({ line, ...topic }) => topic);
+}
+
+function readAllTopics(text: string, brokerSettings?: Readonly<Record<string, string>>): LocatedTopic[] {
+  if (text.includes('kafka.strimzi.io/'))
+    return readStrimziTopics(parseYaml(text, { isYaml11: true }), brokerSettings);
+  const isDescription = /^[^\S\n]*Topic:[^\S\n]*\S/m.test(text);
+  return isDescription ? readDescription(text) : parseYaml(text).flatMap(readList);
 }
 
 function readDescription(text: string): LocatedTopic[] {
@@ -92,12 +96,6 @@ function readConfigs(text: string, line: number): Record<string, string> {
       return [setting.slice(0, at), setting.slice(at + 1)];
     }),
   );
-}
-
-function readYaml(text: string, brokerSettings?: Readonly<Record<string, string>>): LocatedTopic[] {
-  if (text.includes('kafka.strimzi.io/'))
-    return readStrimziTopics(parseYaml(text, { isYaml11: true }), brokerSettings);
-  return parseYaml(text).flatMap(readList);
 }
 
 function readList({ data, findLine }: YamlDocument): LocatedTopic[] {

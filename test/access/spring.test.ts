@@ -73,6 +73,14 @@ test('names the properties that Spring ignores, and lets the map override the ot
 });
 
 test.each([
+  ['spring.kafka.consumer.properties.max-poll-records=1', 'consumer.max-poll-records'],
+  ['kafka.consumer.security.protocol=SSL', 'kafka.consumer.security.protocol'],
+])('warns that %s has no effect', (text, name) => {
+  readSettings(text, 'service.properties');
+  expect(say).toHaveBeenCalledWith(expect.stringContaining(`do not know names such as ${name};`));
+});
+
+test.each([
   ['services:\n  kafka:\n    security.protocol: SSL', /no Kafka client settings under spring.kafka/],
   ['security.protocol: SSL\nacks: all', /no Kafka client settings under spring.kafka/],
   ['spring.kafka.consumer.fetch-max-wait: soon', /fetch-max-wait must be a duration/],
@@ -89,6 +97,7 @@ test.each([
   ['${test.retries}', '7'],
   ['${TEST_UNSET:${app.max-retries:1}}0', '50'],
   ['${TEST_UNSET:}', undefined],
+  ['\\${TEST_RETRIES}', '${TEST_RETRIES}'],
 ])('resolves %s, and needs no other placeholder', (value, retries) => {
   vi.stubEnv('TEST_RETRIES', '7');
   const text = `app.maxRetries: 5\nspring.kafka:\n  bootstrap-servers: \${TEST_UNSET}\n  producer.retries: ${value}`;
@@ -126,7 +135,8 @@ describe('profiles', () => {
     const prod = write('resources/application-prod.yml', `${retries}: 3`);
     expect(readClientSettings(base, say)).toEqual({ 'producer.acks': '1', 'producer.retries': '2' });
     expect(say).toHaveBeenCalledWith(expect.stringContaining('also reading application-dev.properties'));
-    expect(readClientSettings(prod)).toEqual({ 'producer.acks': '1', 'producer.retries': '3' });
+    write('resources/application.properties', 'spring.kafka.producer.acks=all');
+    expect(readClientSettings(prod)).toEqual({ 'producer.acks': 'all', 'producer.retries': '3' });
   });
 });
 

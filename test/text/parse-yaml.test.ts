@@ -63,6 +63,12 @@ test.each([
   expect(() => parseYaml(`a: 1\n${line}`)).toThrow(/^line 2: this is a template; render it first/);
 });
 
+test('reads text from a chat, but no indentation that only looks like spaces', () => {
+  expect(parseYaml('```yaml\na: 1\n```')[0]!.data).toEqual({ a: '1' });
+  for (const text of ['a:\n\u00a0\u00a0b: 1', 'a:\n  b:\u00a01'])
+    expect(() => parseYaml(text)).toThrow(/^line 2: replace the no-break spaces/);
+});
+
 test('accepts the templates of Prometheus, and those in comments', () => {
   expect(parseYaml('# {{ .Values.a }}\na: |\n  {{ $labels.pod }} is down')).toHaveLength(1);
 });

@@ -37,7 +37,7 @@ const forms = [
 
 const scram = { type: 'scram-sha-512' };
 const shop = [
-  { apiVersion: 'v1', kind: 'ConfigMap', data: { 'other.properties': 'num.io.threads=99\n' } },
+  { apiVersion: 'v1', kind: 'ConfigMap', data: { 'other.properties': 'Topic: a\nnum.io.threads=99\n' } },
   resource('KafkaNodePool', 'small', { replicas: 3, roles: ['controller'] }),
   resource('KafkaNodePool', 'a', { replicas: 2, roles: ['broker'] }),
   resource('KafkaNodePool', 'b', { replicas: 3, roles: ['broker'] }),
@@ -53,7 +53,7 @@ const shop = [
       'controller.quorum.request.timeout.ms': 1,
     },
   }),
-  resource('KafkaTopic', 'orders', { partitions: 6, replicas: 3 }),
+  resource('KafkaTopic', 'orders', { partitions: 6, replicas: 3, config: { 'segment.bytes': null } }),
   resource('KafkaTopic', 'clicks-v2', {
     topicName: 'Clicks_V2',
     partitions: 3,
@@ -111,7 +111,7 @@ describe('a Kafka resource', () => {
     [
       'the resource of another operator',
       manifests({ ...kafka({}), apiVersion: 'platform.confluent.io/v1beta1' }),
-      /without a Kafka resource/,
+      /reads only the Kafka resources of Strimzi/,
     ],
     ['two clusters', manifests(kafka({}), kafka({}, 'test')), /several Kafka resources \(shop, test\)/],
     ['a patch', manifests(kafka({ listeners: undefined })), /^line \d+: spec.kafka.listeners: is missing$/],
@@ -155,6 +155,8 @@ describe('KafkaTopic resources', () => {
     [manifests(topic('a', { configs: {} })), /spec: has an unknown field "configs"/],
     [manifests(topic('a'), topic('b', { topicName: 'a' })), /topic a is already defined on line 2/],
     [manifests(topic('a'), topic('b', {}, 'test')), /topics of several clusters \(shop, test\)/],
+    [manifests({ ...topic('a'), config: {} }), /config: belongs under spec;/],
+    [manifests(topic('a'), { ...topic('b'), kind: 'Kafkatopic' }), /^line 13: kind: must be/],
     [manifests(kafka({})), /the file contains no topics/],
   ])('are refused: %#', (text, message) => {
     expect(() => readTopics(text)).toThrow(message);

@@ -25,6 +25,8 @@ export function resolvePlaceholders(
   if (end === -1) return text;
   const resolve = (inner: string, ...names: string[]) =>
     resolvePlaceholders(inner, subject, properties, [...resolving, ...names]);
+  if (text[start - 1] === '\\')
+    return text.slice(0, start - 1) + text.slice(start, end + 1) + resolve(text.slice(end + 1));
   const [, name = '', fallback] = /^([^:]*)(?::(.*))?$/s.exec(text.slice(start + 2, end))!;
   // `password: ${password}` does not refer to itself, but to the environment.
   const inFile = resolving.includes(name) ? undefined : properties.get(relaxName(name))?.value;

@@ -23,7 +23,7 @@ const readConditions = (document: SpringDocument): string[] =>
   ['spring.config.activate.on-profile', 'spring.profiles'].flatMap((name) => readList(document, name));
 
 /**
- * Like Spring, reads application.yml together with the application-PROFILE.yml files beside it.
+ * Like Spring, reads application.yml together with application.properties and the application-PROFILE files beside it.
  * @param readFile parses a file of the application
  * @param say gets the profiles and the other files, if they matter
  */
@@ -36,17 +36,16 @@ export function mergeProfiles(
     /^application(?:-(.+))?\.(?:ya?ml|properties)$/.exec(basename(path)) ?? [];
   const findFiles = (name: string) =>
     ['yaml', 'yml', 'properties']
-      .map((extension) => join(dirname(path), `${name}.${extension}`))
+      .map((extension) => `${name}.${extension}`)
+      .map((file) => (file === basename(path) ? path : join(dirname(path), file)))
       .filter((file) => isStandardName && existsSync(file));
-  const baseFiles = ownProfile === undefined ? [path] : findFiles('application');
+  const baseFiles = isStandardName ? findFiles('application') : [path];
   const base = baseFiles.flatMap(readFile);
   const profiles = findActiveProfiles(
     merge(base.filter((each) => readConditions(each).length === 0)),
     ownProfile,
   );
-  const profileFiles = profiles.flatMap((each) =>
-    each === ownProfile ? path : findFiles(`application-${each}`),
-  );
+  const profileFiles = profiles.flatMap((profile) => findFiles(`application-${profile}`));
   const documents = [...base, ...profileFiles.flatMap(readFile)];
 
   const others = [...baseFiles, ...profileFiles]

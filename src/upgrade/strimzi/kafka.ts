@@ -8,6 +8,7 @@ import {
   configSchema,
   findResources,
   metadataSchema,
+  misplaced,
   optionalMap,
   parseResource,
 } from './resources.ts';
@@ -51,7 +52,8 @@ const kafkaSchema = z.object({
       config: configSchema,
     }),
     zookeeper: z.unknown().optional(),
-    config: z.never('belongs under spec.kafka; indent it').optional(),
+    config: misplaced('spec.kafka'),
+    authorization: misplaced('spec.kafka'),
   }),
   status: optionalMap(z.object({ kafkaVersion: z.string().optional() })),
 });

@@ -24,11 +24,20 @@ const configValue = z
     z.string('must be a single value; write each setting on one line, such as retention.ms: 1000'),
   )
   .refine((value) => !value.includes('{{'), templateAdvice);
+/** Kubernetes removes a key without a value. */
 export const configSchema = optionalMap(
-  z.record(z.string(), configValue, 'must be a map of keys and values'),
+  z
+    .record(z.string(), configValue, 'must be a map of keys and values')
+    .transform((config) => Object.fromEntries(Object.entries(config).filter(([, value]) => value !== ''))),
 );
 
-/** Other operators have a `Kafka` and a `KafkaTopic`, too, with other fields. */
+/** For a field with the wrong indentation, whose settings would be lost silently. */
+export const misplaced = (parent: string) =>
+  z.never(`belongs under ${parent}; correct its indentation`).optional();
+
+const kinds = /^Kafka(Topic|NodePool|User|Bridge|Rebalance|Connect\w*|MirrorMaker2?)?$/;
+
+/** @throws UsageError for a resource of another operator with the same kind, because its fields differ */
 export function findResources(
   documents: readonly Pick<YamlDocument, 'data' | 'findLine'>[],
   kind: string,
@@ -43,9 +52,17 @@ export function findResources(
       }));
       return findResources(listed, kind);
     }
-    if (!isMap(data) || data.kind !== kind) return [];
-    if (!data.apiVersion) throw lineError(findLine([]), `${kind}: apiVersion is missing`);
-    return String(data.apiVersion).startsWith('kafka.strimzi.io/') ? [{ data, findLine }] : [];
+    if (!isMap(data)) return [];
+    const isOfStrimzi = String(data.apiVersion).startsWith('kafka.strimzi.io/');
+    // Skipping a misspelled resource would leave its topic out of the verdict.
+    if (isOfStrimzi && !kinds.test(String(data.kind)))
+      throw lineError(findLine(['kind']), 'kind: must be a kind of Strimzi, such as Kafka or KafkaTopic');
+    if (data.kind !== kind) return [];
+    if (isOfStrimzi) return [{ data, findLine }];
+    throw lineError(
+      findLine(['apiVersion']),
+      `apiVersion: must begin with kafka.strimzi.io/; kafka-chaos reads only the ${kind} resources of Strimzi`,
+    );
   });
 }
 

@@ -8,6 +8,7 @@ import {
   configSchema,
   findResources,
   metadataSchema,
+  misplaced,
   optionalMap,
   parseResource,
 } from './resources.ts';
@@ -22,6 +23,9 @@ const topicSchema = z.object({
       config: configSchema,
     }),
   ),
+  partitions: misplaced('spec'),
+  replicas: misplaced('spec'),
+  config: misplaced('spec'),
 });
 
 /**
