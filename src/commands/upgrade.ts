@@ -19,11 +19,15 @@ import { plan } from '../runner/suite/plan.ts';
 import { shortenPath } from '../session/results-folder.ts';
 import { tryToWrite } from '../session/run-and-report.ts';
 import { describeSession, openSession } from '../session/session.ts';
+import {
+  checkConfiguration,
+  readBrokerConfigFile,
+  requireMigratable,
+} from '../session/upgrade-configuration.ts';
 import { type Rehearsal, refuseUpgrade } from '../upgrade/report/rehearsal.ts';
 import type { Command } from './definitions/index.ts';
 import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
-import { checkConfiguration, readBrokerConfigFile, requireMigratable } from './upgrade-configuration.ts';
 import { describeUserFiles, listDifferences } from './upgrade-files.ts';
 import { readUpgrade } from './upgrade-request.ts';
 

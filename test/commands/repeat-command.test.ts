@@ -11,7 +11,7 @@ import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../src/session/run-and-report.ts', () => ({ runAndReport: vi.fn(), tryToWrite: () => true }));
 vi.mock('../../src/docker/environment.ts', () => ({ prepareEnvironment: async () => ({}) }));
-vi.mock('../../src/commands/upgrade-configuration.ts', () => ({
+vi.mock('../../src/session/upgrade-configuration.ts', () => ({
   checkConfiguration: async () => ({ refused: [], settings: {} }),
 }));
 

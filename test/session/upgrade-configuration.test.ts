@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import type { DocumentedSetting } from '../../src/cluster/settings.ts';
+import type { DockerDriver } from '../../src/docker/driver.ts';
 import {
   checkConfiguration,
   readBrokerConfigFile,
   requireMigratable,
-} from '../../src/commands/upgrade-configuration.ts';
-import type { DockerDriver } from '../../src/docker/driver.ts';
+} from '../../src/session/upgrade-configuration.ts';
 import type { UpgradeRequest } from '../../src/upgrade/report/request.ts';
 
 type Documented = Record<string, DocumentedSetting>;
