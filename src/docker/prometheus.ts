@@ -109,8 +109,8 @@ interface MonitoredCluster {
 }
 
 /**
- * Starts Prometheus with rule files, and waits until it has tried to read every node: the first answer of an agent takes a node up to
- * a second of processor time, which would disturb a measurement.
+ * Starts Prometheus with rule files, and waits until it has scraped every node. The first scrape takes a node up to a second of CPU time,
+ * which would disturb a measurement. On a busy machine it can time out, and an alert on `up` would then look like a false alarm.
  */
 export async function startPrometheus(
   docker: Docker,
@@ -152,9 +152,11 @@ export async function startPrometheus(
   const query = (expression: string, sinceMs: number) =>
     queryRange(request, expression, { fromS: sinceMs / 1_000, toS: Date.now() / 1_000 });
   await pRetry(async () => {
-    const { result } = await request<{ result: unknown[] }>('query', { query: 'up' });
+    // The offset gives the rules time to see the scrape.
+    const query = `up == 1 and up offset ${2 * evaluateEveryS}s == 1`;
+    const { result } = await request<{ result: unknown[] }>('query', { query });
     if (result.length < cluster.topology.nodes.length)
-      throw new EnvironmentError('Prometheus is not scraping all nodes');
+      throw new EnvironmentError('Prometheus could not scrape all nodes; the machine may be overloaded');
   }, startRetries);
   return { address, request, query };
 }
