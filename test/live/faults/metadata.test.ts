@@ -21,6 +21,13 @@ describe.each(['3.9.2', '4.3.1'])('metadata of Kafka %s', (kafka) => {
 
   it('is gone from two of three controllers, and so is the quorum, until the third one lends its own', async () => {
     await makeTopic('before-the-loss');
+    // A commit needs only two controllers, and the brokers learn of it a moment later.
+    await eventually('the topic has reached the brokers and the third controller', async () => {
+      const log = await readMetadataLog(scene.cluster, controllers()[2]!);
+      return (
+        log.some(({ content }) => content.includes('before-the-loss')) && (await isThere('before-the-loss'))
+      );
+    });
     const lost = controllers().slice(0, 2);
     const fault = await loseMetadata.inject(scene, lost, loseMetadata.parameters.parse({}));
     for (const node of lost) {
@@ -30,8 +37,8 @@ describe.each(['3.9.2', '4.3.1'])('metadata of Kafka %s', (kafka) => {
     }
     const evidence = await heal(scene, fault);
     expect(evidence).toMatchObject({ [`${lost[0]!.name} log from`]: 'controller-3' });
-    expect(await isThere('before-the-loss')).toBe(true);
     await makeTopic('after-the-copy');
+    expect(await isThere('before-the-loss')).toBe(true);
     await eventually('the restored ones get what is new', async () => {
       const ends = await Promise.all(
         controllers().map(async (node) => getMetadataEndOffset(await readMetadataLog(scene.cluster, node))),
