@@ -2,10 +2,12 @@
 
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import type { Access } from '../cluster/access.ts';
+import { compareVersions } from '../cluster/mode.ts';
 import type { Role, Service } from '../cluster/topology.ts';
 import { type Admin, openAdmin } from '../kafka/admin.ts';
+import { fetchOffer } from '../kafka/apis.ts';
 import { type Config, describeConfig } from '../kafka/configuration.ts';
-import { fetchKnownRequests, findRelease, hasQuorum } from '../kafka/kafka-version.ts';
+import { findRelease, hasQuorum, unknownRelease } from '../kafka/kafka-version.ts';
 import { fetchQuorum, type Quorum } from '../kafka/quorum.ts';
 import { errorNamesOf, fetchMetadata } from '../kafka/request.ts';
 import { ask } from './ask.ts';
@@ -72,13 +74,13 @@ async function readCluster(admin: Admin, access: Access): Promise<FoundCluster> 
   if (dead.length > 0) throw downError('broker', dead);
   if (metadata.brokers.length === 0)
     throw new NotReadyError('no broker is registered', { missing: 'the brokers' });
-  const requests = await connections.sendToAny(fetchKnownRequests);
-  const kafka = findRelease(requests);
-  if (kafka === undefined)
+  const offer = await connections.sendToAny(fetchOffer);
+  const kafka = findRelease(offer);
+  if (kafka === unknownRelease || compareVersions(kafka, '3.3') < 0)
     throw new UsageError(
-      `${address} runs a Kafka version older than 3.3, which kafka-chaos does not support`,
+      `${address} does not run Kafka 3.3 or newer, which kafka-chaos needs to inject faults; "watch" also works with older versions`,
     );
-  const quorum = hasQuorum(requests) ? await fetchQuorum(connections) : undefined;
+  const quorum = hasQuorum(offer) ? await fetchQuorum(connections) : undefined;
   const unknown = (quorum?.voters ?? []).filter(({ isKnown }) => !isKnown);
   if (unknown.length > 0)
     throw downError(

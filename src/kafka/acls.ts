@@ -3,14 +3,12 @@ import {
   type Acl,
   AclOperations,
   AclPermissionTypes,
-  createAclsV3,
-  deleteAclsV3,
-  describeAclsV3,
   ResourcePatternTypes,
   ResourceTypes,
 } from '@platformatic/kafka';
 import type { Access } from '../cluster/access.ts';
 import { type Admin, openAdmin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import { errorNamesOf, fetchMetadata, type Request, sendWithRetries } from './request.ts';
 
 const { LITERAL, PREFIXED } = ResourcePatternTypes;
@@ -68,7 +66,7 @@ export async function isAclKnown({ connections, topicState }: Admin, rule: Acl):
   try {
     const { brokers } = await topicState('');
     const answers = brokers.map(({ server }) =>
-      connections.send(server, (connection) => describeAclsV3.api.async(connection, rule)),
+      connections.send(server, (connection) => sendRequest(connection, 'DescribeAcls', rule)),
     );
     return (await Promise.all(answers)).every(({ resources }) => resources.length > 0);
   } catch {
@@ -79,11 +77,11 @@ export async function isAclKnown({ connections, topicState }: Admin, rule: Acl):
 
 /** @returns false if the cluster has no authorizer */
 export const createAcls = (admin: Admin, acls: Acl[]): Promise<boolean> =>
-  changeAcls(admin, 'created', (connection) => createAclsV3.api.async(connection, acls));
+  changeAcls(admin, 'created', (connection) => sendRequest(connection, 'CreateAcls', acls));
 
 /** @returns false if the cluster has no authorizer */
 export const deleteAcls = (admin: Admin, acls: Acl[]): Promise<boolean> =>
-  changeAcls(admin, 'deleted', (connection) => deleteAclsV3.api.async(connection, acls));
+  changeAcls(admin, 'deleted', (connection) => sendRequest(connection, 'DeleteAcls', acls));
 
 async function changeAcls(admin: Admin, change: string, request: Request<unknown>): Promise<boolean> {
   try {

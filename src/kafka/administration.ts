@@ -1,17 +1,9 @@
 /** Admin requests with retries: coordinators and controllers, reassignments, elections, the registry of brokers. */
-import {
-  alterPartitionReassignmentsV0,
-  type Connection,
-  describeClusterV0,
-  describeQuorumV0,
-  listPartitionReassignmentsV0,
-  ResponseError,
-  unregisterBrokerV0,
-} from '@platformatic/kafka';
+import { type Connection, ResponseError } from '@platformatic/kafka';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Mode } from '../cluster/mode.ts';
 import type { Admin, PartitionState } from './admin.ts';
-import { electLeadersV2 } from './elect-leaders.ts';
+import { sendRequest } from './apis.ts';
 import { findCoordinator } from './group-offsets.ts';
 import { metadataLog } from './quorum.ts';
 import {
@@ -46,11 +38,11 @@ export async function describeController(
   mode: Mode,
 ): Promise<{ id: number; epoch: number | null } | null> {
   if (mode === 'zk') {
-    const { controllerId } = await describeClusterV0.api.async(connection, false, 1);
+    const { controllerId } = await fetchMetadata(connection, []);
     return controllerId < 0 ? null : { id: controllerId, epoch: null };
   }
   try {
-    const { topics } = await describeQuorumV0.api.async(connection, [metadataLog]);
+    const { topics } = await sendRequest(connection, 'DescribeQuorum', [metadataLog]);
     const { leaderId, leaderEpoch } = topics[0]!.partitions[0]!;
     return leaderId < 0 ? null : { id: leaderId, epoch: leaderEpoch };
   } catch (error) {
@@ -106,7 +98,7 @@ export async function reassign(
   const moves = [{ name: topic, partitions: [{ partitionIndex: partition, replicas: [...replicas] }] }];
   const failure = `partition ${partition} cannot be reassigned to ${replicas.join(',')}`;
   await sendWithRetries(admin.connections, 'controller', failure, (connection) =>
-    alterPartitionReassignmentsV0.api.async(connection, requestTimeoutMs, true, moves),
+    sendRequest(connection, 'AlterPartitionReassignments', requestTimeoutMs, true, moves),
   );
 }
 
@@ -114,7 +106,7 @@ export async function isReassigning(admin: Admin, topic: string, partition: numb
   const wanted = [{ name: topic, partitionIndexes: [partition] }];
   const failure = `reassignments of partition ${partition} cannot be listed`;
   const { topics } = await sendWithRetries(admin.connections, 'controller', failure, (connection) =>
-    listPartitionReassignmentsV0.api.async(connection, requestTimeoutMs, wanted),
+    sendRequest(connection, 'ListPartitionReassignments', requestTimeoutMs, wanted),
   );
   return topics.length > 0;
 }
@@ -123,7 +115,7 @@ export async function isReassigning(admin: Admin, topic: string, partition: numb
 export async function electPreferred(admin: Admin, topic: string, partition: number): Promise<void> {
   const failure = `the preferred replica of partition ${partition} cannot be elected`;
   const elect = acceptOnRetry('ELECTION_NOT_NEEDED', (connection) =>
-    electLeadersV2.async(connection, topic, partition, requestTimeoutMs),
+    sendRequest(connection, 'ElectLeaders', topic, partition, requestTimeoutMs),
   );
   await sendWithRetries(admin.connections, 'controller', failure, elect);
 }
@@ -143,7 +135,7 @@ export async function registeredBrokers(admin: Admin): Promise<number[]> {
     admin.connections,
     'any',
     'the cluster cannot be described',
-    (connection) => describeClusterV0.api.async(connection, false, 1),
+    (connection) => sendRequest(connection, 'DescribeCluster', false, 1),
   );
   return brokers.map(({ brokerId }) => brokerId).sort((a, b) => a - b);
 }
@@ -151,7 +143,7 @@ export async function registeredBrokers(admin: Admin): Promise<number[]> {
 /** Removes a broker from the cluster's registry, dead or alive. KRaft only. */
 export async function unregisterBroker(admin: Admin, id: number): Promise<void> {
   const unregister = acceptOnRetry('BROKER_ID_NOT_REGISTERED', (connection) =>
-    unregisterBrokerV0.api.async(connection, id),
+    sendRequest(connection, 'UnregisterBroker', id),
   );
   await sendWithRetries(admin.connections, 'any', `broker ${id} cannot be unregistered`, unregister);
 }

@@ -1,6 +1,7 @@
 /** The configuration of topics and brokers, as they report it and change it at run time. */
-import { type Connection, describeConfigsV4, incrementalAlterConfigsV1 } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
+import { type ResponseOf, sendRequest } from './apis.ts';
 import { getResponse, sendWithRetries } from './request.ts';
 
 /** A topic, one broker, the levels of its loggers, or the dynamic default of all brokers. */
@@ -43,8 +44,9 @@ export async function fetchConfigs(
   resources: readonly ConfigResource[],
 ): Promise<Config[]> {
   const wanted = resources.map(toWire);
-  const { results } = await describeConfigsV4.api.async(
+  const { results } = await sendRequest(
     connection,
+    'DescribeConfigs',
     wanted.map(({ resourceType, resourceName }) => ({ resourceType, resourceName })),
     false,
     false,
@@ -54,7 +56,7 @@ export async function fetchConfigs(
   );
 }
 
-type Described = describeConfigsV4.DescribeConfigsResponse;
+type Described = ResponseOf<'DescribeConfigs'>;
 const staticSource = 4;
 
 const toConfig = ({ configs }: Described['results'][number], dynamicSource: number): Config =>
@@ -81,9 +83,9 @@ export async function fetchTopicConfigs(
     resourceName,
     ...(configurationKeys && { configurationKeys }),
   }));
-  const { results } = await describeConfigsV4.api
-    .async(connection, wanted, false, false)
-    .catch(getResponse<Described>);
+  const { results } = await sendRequest(connection, 'DescribeConfigs', wanted, false, false).catch(
+    getResponse<Described>,
+  );
   const readable = results.filter(({ errorCode }) => errorCode === 0);
   return new Map(readable.map((each) => [each.resourceName, toConfig(each, dynamicSource)]));
 }
@@ -101,7 +103,7 @@ export async function alterConfig(
       : { name: key, configOperation: operations.set, value },
   );
   await sendWithRetries(admin.connections, receiver, `${name} cannot be changed`, (connection) =>
-    incrementalAlterConfigsV1.api.async(connection, [{ resourceType, resourceName, configs }], false),
+    sendRequest(connection, 'IncrementalAlterConfigs', [{ resourceType, resourceName, configs }], false),
   );
 }
 

@@ -35,4 +35,4 @@ function parseResponse(_: number, key: number, version: number, reader: Reader):
   if (Object.keys(errors).length > 0) throw new ResponseError(key, version, errors, {});
 }
 
-export const electLeadersV2 = createAPI<Request, void>(43, 2, createRequest, parseResponse);
+export const electLeadersV2 = { api: createAPI<Request, void>(43, 2, createRequest, parseResponse) };

@@ -34,6 +34,7 @@ const explanations: Readonly<Record<string, Explain>> = {
   UNSUPPORTED_SASL_MECHANISM: ({ login }) =>
     `does not have the SASL mechanism ${login?.mechanism} enabled (sasl.mechanism)`,
   SASL_AUTHENTICATION_FAILED: ({ login }) => `rejected the password for ${login?.username}`,
+  UNSUPPORTED_VERSION: (_, { message }) => message.replace(/^the broker /, ''),
   ILLEGAL_SASL_STATE: (access) =>
     `does not use SASL, but the client is configured for ${getProtocol(access)}`,
 };

@@ -1,7 +1,7 @@
 /** The features of a KRaft cluster, such as `metadata.version`, and their upgrade. */
-import { apiVersionsV3, apiVersionsV4, updateFeaturesV1 } from '@platformatic/kafka';
 import { EnvironmentError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
+import { sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { requestTimeoutMs, retryRequest, sendTo } from './request.ts';
 
@@ -16,14 +16,8 @@ const upgrade = 1;
  */
 const excluded = new Set(['kraft.version']);
 
-const clientSoftware = ['kafka-chaos', '1'] as const;
-
-/** Only version 4 lists features whose level is 0. Kafka before 3.9 does not support it. */
-async function fetchVersions(connections: BrokerConnections): Promise<apiVersionsV4.ApiVersionsResponse> {
-  const send = (version: typeof apiVersionsV3 | typeof apiVersionsV4) =>
-    connections.sendToAny((connection) => version.api.async(connection, ...clientSoftware));
-  return await send(apiVersionsV4).catch(() => send(apiVersionsV3));
-}
+const fetchVersions = (connections: BrokerConnections) =>
+  connections.sendToAny((connection) => sendRequest(connection, 'ApiVersions', 'kafka-chaos', '1'));
 
 /** The finalized feature levels, as one broker knows them. */
 export async function fetchFeatures(connections: BrokerConnections): Promise<Features> {
@@ -62,7 +56,7 @@ export async function upgradeFeatures(
     const outdated = await findOutdated(connections, defaults);
     if (outdated.length > 0) {
       await sendTo(connections, 'controller', (connection) =>
-        updateFeaturesV1.api.async(connection, requestTimeoutMs, outdated, false),
+        sendRequest(connection, 'UpdateFeatures', requestTimeoutMs, outdated, false),
       );
     }
     return outdated;

@@ -1,6 +1,7 @@
 /** The consumer groups and transactional ids of other programs. Brokers that do not answer are left out. */
-import { type Connection, describeGroupsV5, listTransactionsV0 } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import { listGroups } from './group-offsets.ts';
 import { isOwn } from './own-resources.ts';
 
@@ -13,7 +14,9 @@ interface ForeignGroup {
 export function listForeignGroups(admin: Admin): Promise<ForeignGroup[]> {
   return askEachBroker(admin, async (connection) => {
     const ids = (await listGroups(connection)).filter((id) => !isOwn(id));
-    const { groups } = await describeGroupsV5.api.async(connection, ids, false).catch(() => ({ groups: [] }));
+    const { groups } = await sendRequest(connection, 'DescribeGroups', ids, false).catch(() => ({
+      groups: [],
+    }));
     // This request does not describe groups of KIP-848.
     const stable = groups.filter(({ groupState }) => groupState === 'Stable');
     return ids.map((id) => ({
@@ -28,7 +31,7 @@ export async function listForeignTransactionalIds(admin: Admin): Promise<string[
   const states = await askEachBroker(
     admin,
     async (connection) =>
-      (await listTransactionsV0.api.async(connection, [], [], -1n, null)).transactionStates,
+      (await sendRequest(connection, 'ListTransactions', [], [], -1n, null)).transactionStates,
   );
   const rank = (state: string) => (state === 'Ongoing' ? 0 : state === 'Empty' ? 2 : 1);
   return states

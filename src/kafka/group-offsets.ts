@@ -1,13 +1,7 @@
 /** Coordinators and committed offsets of consumer groups. There are no retries: callers poll. */
 
-import {
-  type Connection,
-  describeGroupsV5,
-  findCoordinatorV4,
-  leaveGroupV5,
-  listGroupsV4,
-  offsetFetchV8,
-} from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
+import { type ArgumentsOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { ifAllowed, type Request } from './request.ts';
 
@@ -21,7 +15,7 @@ export async function findCoordinator(
   key: string,
 ) {
   const { coordinators } = await connections.sendToAny((connection) =>
-    findCoordinatorV4.api.async(connection, kind === 'group' ? 0 : 1, [key]),
+    sendRequest(connection, 'FindCoordinator', kind === 'group' ? 0 : 1, [key]),
   );
   const { nodeId, host, port } = coordinators[0]!;
   return { broker: nodeId, server: `${host}:${port}` };
@@ -40,9 +34,9 @@ export async function sendToCoordinator<T>(
 /** The groups that this broker coordinates. @param states such as `Empty`; by default all */
 export async function listGroups(
   connection: Connection,
-  states: Parameters<typeof listGroupsV4.createRequest>[0] = [],
+  states: ArgumentsOf<'ListGroups'>[0] = [],
 ): Promise<string[]> {
-  const { groups } = await listGroupsV4.api.async(connection, states, []);
+  const { groups } = await sendRequest(connection, 'ListGroups', states, []);
   return groups.map(({ groupId }) => groupId);
 }
 
@@ -55,7 +49,7 @@ export async function listGroups(
 export async function fetchOffsets(connection: Connection, group: string, topic?: string) {
   // No topics means all topics. This version of the request has no member epoch.
   const wanted = { groupId: group, memberEpoch: -1, topics: null };
-  const { groups } = await offsetFetchV8.api.async(connection, [wanted], false);
+  const { groups } = await sendRequest(connection, 'OffsetFetch', [wanted], false);
   return groups[0]!.topics
     .flatMap(({ name, partitions }) =>
       partitions.map(({ partitionIndex, committedOffset }) => ({
@@ -69,7 +63,7 @@ export async function fetchOffsets(connection: Connection, group: string, topic?
 
 /** @param connection to the group's coordinator */
 export async function countMembers(connection: Connection, group: string): Promise<number> {
-  const { groups } = await describeGroupsV5.api.async(connection, [group], false);
+  const { groups } = await sendRequest(connection, 'DescribeGroups', [group], false);
   return groups[0]!.members.length;
 }
 
@@ -78,9 +72,10 @@ export async function countMembers(connection: Connection, group: string): Promi
  * @param connection to the group's coordinator
  */
 export async function removeMembers(connection: Connection, group: string): Promise<void> {
-  const { groups } = await describeGroupsV5.api.async(connection, [group], false);
-  const members = groups[0]!.members.map(({ memberId }) => ({ memberId }));
-  if (members.length > 0) await leaveGroupV5.api.async(connection, group, members);
+  const { groups } = await sendRequest(connection, 'DescribeGroups', [group], false);
+  await Promise.all(
+    groups[0]!.members.map(({ memberId }) => sendRequest(connection, 'LeaveGroup', group, [{ memberId }])),
+  );
 }
 
 /**
@@ -103,7 +98,7 @@ export async function isCoordinated(
 /** Whether the login may read as a member of this group. It leaves a group that it has never joined, which changes nothing. */
 export async function mayUseGroup(connections: BrokerConnections, group: string): Promise<boolean> {
   const leave = connections.sendToAny((connection) =>
-    leaveGroupV5.api.async(connection, group, [{ memberId: 'nobody' }]),
+    sendRequest(connection, 'LeaveGroup', group, [{ memberId: 'nobody' }]),
   );
   return (await ifAllowed(leave).catch(() => true)) !== undefined;
 }

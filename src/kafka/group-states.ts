@@ -1,5 +1,6 @@
 /** The consumer groups of others, with two requests to each broker. */
-import { type Connection, listGroupsV4, offsetFetchV8 } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
+import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { isOwn } from './own-resources.ts';
 import { namePartition } from './partitions.ts';
@@ -27,7 +28,7 @@ export async function fetchGroupStates(
 }
 
 async function fetchCoordinated(connection: Connection): Promise<[string, GroupState][]> {
-  const { groups } = await listGroupsV4.api.async(connection, [], []);
+  const { groups } = await sendRequest(connection, 'ListGroups', [], []);
   const listed = new Map(groups.map((group) => [group.groupId, group]));
   // No topics means all topics. This version of the request has no member epoch.
   const wanted = [...listed.keys()]
@@ -35,9 +36,12 @@ async function fetchCoordinated(connection: Connection): Promise<[string, GroupS
     .map((groupId) => ({ groupId, memberEpoch: -1, topics: null }));
   const found: [string, GroupState][] = [];
   for (let at = 0; at < wanted.length; at += groupsPerRequest) {
-    const response = await offsetFetchV8.api
-      .async(connection, wanted.slice(at, at + groupsPerRequest), false)
-      .catch(getResponse<offsetFetchV8.OffsetFetchResponse>);
+    const response = await sendRequest(
+      connection,
+      'OffsetFetch',
+      wanted.slice(at, at + groupsPerRequest),
+      false,
+    ).catch(getResponse<ResponseOf<'OffsetFetch'>>);
     for (const { groupId, topics } of response.groups.filter(({ errorCode }) => errorCode === 0)) {
       const offsets = topics.flatMap(({ name, partitions }) =>
         partitions

@@ -11,14 +11,12 @@ import {
   AclOperations,
   AclPermissionTypes,
   type Connection,
-  describeAclsV3,
-  describeClientQuotasV1,
-  describeUserScramCredentialsV0,
   ResourcePatternTypes,
   ResourceTypes,
   ScramMechanisms,
 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import { type Config, type ConfigResource, fetchConfigs } from './configuration.ts';
 import { fetchOffsets, listGroups, sendToCoordinator } from './group-offsets.ts';
 import { errorNamesOf, fetchMetadata, ifAllowed, type Request, retryRequest } from './request.ts';
@@ -194,7 +192,7 @@ const anyAcl = {
 
 export async function fetchAcls(connection: Connection): Promise<Inventory['acls']> {
   try {
-    const { resources } = await describeAclsV3.api.async(connection, anyAcl);
+    const { resources } = await sendRequest(connection, 'DescribeAcls', anyAcl);
     return resources
       .flatMap(({ acls, ...resource }) => acls.map((each) => describeAcl({ ...resource, ...each })))
       .sort();
@@ -219,7 +217,7 @@ function nameIn(names: ByName<number>, value: number): string {
 
 export async function fetchQuotas(connection: Connection): Promise<Inventory['quotas']> {
   // No filter, and not strict: all entities.
-  const { entries } = await describeClientQuotasV1.api.async(connection, [], false);
+  const { entries } = await sendRequest(connection, 'DescribeClientQuotas', [], false);
   return Object.fromEntries(
     (entries ?? []).map(({ entity, values }) => [
       describeEntity(entity),
@@ -239,7 +237,7 @@ export function describeEntity(
 }
 
 export async function fetchScramUsers(connection: Connection): Promise<Inventory['scramUsers']> {
-  const { results } = await describeUserScramCredentialsV0.api.async(connection, []);
+  const { results } = await sendRequest(connection, 'DescribeUserScramCredentials', []);
   return Object.fromEntries(
     results.map(({ user, credentialInfos }) => {
       const iterations = credentialInfos.map((each) => [

@@ -1,5 +1,5 @@
 /** Tells the version of a broker from the requests that it knows: no response has the version itself. */
-import { apiVersionsV3, type Connection } from '@platformatic/kafka';
+import { isOffered, type Offer } from './apis.ts';
 
 /** For each release, a request whose newest version is new in it. Read from the client libraries of all these releases. */
 const signs: readonly [release: string, apiKey: number, version: number][] = [
@@ -15,22 +15,24 @@ const signs: readonly [release: string, apiKey: number, version: number][] = [
   ['3.5', 1, 15],
   // In KRaft mode, 3.4 looks the same.
   ['3.3', 29, 3],
+  ['3.2', 11, 9],
+  ['3.1', 1, 13],
+  ['3.0', 2, 7],
+  ['2.8', 0, 9],
+  ['2.7', 1, 12],
+  ['2.6', 16, 4],
+  ['2.5', 11, 7],
+  ['2.4', 0, 8],
 ];
 
-interface KnownRequest {
-  apiKey: number;
-  maxVersion: number;
-}
+/** Of a Kafka before 2.4, and of other services that speak its protocol. */
+export const unknownRelease = 'unknown';
 
-/** @returns the release, such as 3.9; undefined if it is older than 3.3 */
-export function findRelease(requests: readonly KnownRequest[]): string | undefined {
-  const newest = new Map(requests.map(({ apiKey, maxVersion }) => [apiKey, maxVersion]));
-  return signs.find(([, apiKey, version]) => (newest.get(apiKey) ?? -1) >= version)?.[0];
+/** @returns the release, such as 3.9, or `unknownRelease` */
+export function findRelease(offer: Offer): string {
+  const newest = new Map(offer.map(({ apiKey, maxVersion }) => [apiKey, maxVersion]));
+  return signs.find(([, apiKey, version]) => (newest.get(apiKey) ?? -1) >= version)?.[0] ?? unknownRelease;
 }
 
 /** Whether a broker belongs to a KRaft cluster: only there it knows DescribeQuorum. */
-export const hasQuorum = (requests: readonly KnownRequest[]) => requests.some(({ apiKey }) => apiKey === 55);
-
-export async function fetchKnownRequests(connection: Connection): Promise<readonly KnownRequest[]> {
-  return (await apiVersionsV3.api.async(connection, 'kafka-chaos', '1')).apiKeys;
-}
+export const hasQuorum = (offer: Offer): boolean => isOffered(offer, 'DescribeQuorum');

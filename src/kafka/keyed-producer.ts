@@ -1,6 +1,7 @@
 /** Sends records with keys and headers to several topics. Like the probe, it sends each record once. */
-import { murmur2, produceV9 } from '@platformatic/kafka';
+import { murmur2 } from '@platformatic/kafka';
 import type { Access } from '../cluster/access.ts';
+import { sendRequest } from './apis.ts';
 import type { Attempt } from './attempt.ts';
 import { connectToLeaders } from './leaders.ts';
 import { retryRequest } from './request.ts';
@@ -42,7 +43,7 @@ export async function openKeyedProducer(
         const headers = new Map(
           Object.entries(record.headers).map(([name, value]) => [Buffer.from(name), value]),
         );
-        const answer = await produceV9.api.async(connection, -1, giveUpAfterMs, [{ ...record, headers }]);
+        const answer = await sendRequest(connection, 'Produce', -1, giveUpAfterMs, [{ ...record, headers }]);
         if (typeof answer === 'boolean') return { outcome: 'unknown' };
         return { outcome: 'ok', offset: Number(answer.responses[0]!.partitionResponses[0]!.baseOffset) };
       }),

@@ -8,11 +8,13 @@ import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { type Access, splitAddress } from '../cluster/access.ts';
 import { openAdminsInTurn } from './admins-in-turn.ts';
+import { assumeOffer, fetchOffer, type Offer } from './apis.ts';
 import { type Attempt, failed, type SentRequest } from './attempt.ts';
 import { createConnection } from './broker-connections.ts';
 import { platformaticError } from './client-errors.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
+import { hasTopicId } from './topic-ids.ts';
 
 export interface LeaderOptions {
   access: Access;
@@ -111,6 +113,20 @@ function connectionPool(access: Access, clientId: string, requestTimeoutMs: numb
   const idle = new Map<string, Connection[]>();
   /** The network's error is an event. The request only fails because the connection is closed. */
   const errors = new WeakMap<Connection, Error>();
+  /** By broker, what it has offered on each connection that is still open. */
+  const offers = new Map<string, Map<Connection, Offer>>();
+  /**
+   * A slow or frozen broker makes the probe open many connections. If each began with ApiVersions, attempts would take twice as long as
+   * those of a client that keeps its connection. While one connection is open, the broker cannot have restarted.
+   */
+  const learnOffer = async (server: string, connection: Connection) => {
+    const known = offers.get(server) ?? new Map<Connection, Offer>();
+    offers.set(server, known);
+    for (const other of known.keys()) if (!other.isConnected()) known.delete(other);
+    const [offer] = known.values();
+    if (offer !== undefined) assumeOffer(connection, offer);
+    known.set(connection, await fetchOffer(connection));
+  };
   const connect = async (server: string) => {
     const connection = createConnection(access, clientId, requestTimeoutMs);
     connection.on('error', (error) => errors.set(connection, error));
@@ -118,6 +134,9 @@ function connectionPool(access: Access, clientId: string, requestTimeoutMs: numb
     open.add(connection);
     const { host, port } = splitAddress(server);
     await connection.connect(host, port);
+    await learnOffer(server, connection).catch((error: Error) => {
+      throw errors.get(connection) ?? error;
+    });
     return connection;
   };
   return {
@@ -164,6 +183,9 @@ async function leaderTable({ access, topic, clientId, isGentle }: LeaderOptions)
     for (const { id, server } of state.brokers) servers.set(id, server);
     for (const { partition, leader } of findChanges(answer.server, state))
       leaders.set(partition, { leader, topicId: state.topicId });
+    // During an upgrade, the topic can lose its id again. Every broker accepts its name.
+    if (state.partitions.length > 0 && !hasTopicId(state.topicId))
+      for (const each of leaders.values()) each.topicId = '';
   };
 
   await pRetry(() => Promise.any(access.bootstrapServers.map(update)), firstAnswerRetries);

@@ -1,26 +1,16 @@
 /**
- * Requests for the log of one partition to one of its replicas: where it ends (ListOffsets), and its record
- * batches (Fetch, API key 1, version 13).
- *
- * The library's Fetch decodes all batches at once and checks no checksum, so one damaged batch would hide all
- * others. Here a response keeps the bytes that the broker sent. Schema:
- * clients/src/main/resources/common/message/Fetch*.json.
+ * Requests for the log of one partition to one of its replicas: where it ends (ListOffsets), and its record batches (Fetch).
  *
  * Any replica answers a consumer's fetch (replica id -1) of version 11 or newer, up to the high watermark
  * that it knows: KafkaApis.handleFetchRequest passes client metadata from version 11 on, so
  * FetchParams.fetchOnlyLeader is false (KIP-392; checked in 3.9 to 4.3). Only a leader with a
  * replica.selector.class may redirect to another replica.
  */
-import {
-  type Connection,
-  createAPI,
-  fetchV13,
-  listOffsetsV7,
-  type Reader,
-  ResponseError,
-} from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import type { Admin, TopicState } from './admin.ts';
-import type { AbortedTransaction } from './record-batches.ts';
+import { chooseVersion, sendRequest } from './apis.ts';
+import { type FetchedPage, firstVersionWithIds } from './raw-fetch.ts';
+import { hasTopicId } from './topic-ids.ts';
 
 /** Which records a reader sees: all that are replicated, or only those of committed transactions. */
 export type Isolation = 'read_uncommitted' | 'read_committed';
@@ -60,9 +50,13 @@ export async function fetchEnd(
   isolation: Isolation,
 ): Promise<number> {
   const wanted = { partitionIndex: partition, currentLeaderEpoch: -1, timestamp: latestOffset };
-  const { topics } = await listOffsetsV7.api.async(connection, consumerReplica, isolationLevels[isolation], [
-    { name: topic, partitions: [wanted] },
-  ]);
+  const { topics } = await sendRequest(
+    connection,
+    'ListOffsets',
+    consumerReplica,
+    isolationLevels[isolation],
+    [{ name: topic, partitions: [wanted] }],
+  );
   return Number(topics[0]!.partitions[0]!.offset);
 }
 
@@ -81,17 +75,10 @@ const fetchBytes = 1_048_576;
 /** Short, because other requests on the connection wait as long. */
 const maxWaitMs = 100;
 
-/** A response holds up to 1 MiB of whole batches, and at least one batch if there is any. */
-interface FetchedPage {
-  highWatermark: number;
-  abortedTransactions: AbortedTransaction[];
-  bytes: Buffer;
-}
-
-/** Fetches batches from an offset on; the first batch may begin before it. */
+/** Fetches up to 1 MiB of batches from an offset on; the first batch may begin before it. */
 export async function fetchPage(
   connection: Connection,
-  { topicId, partition }: Source,
+  { topic, topicId, partition }: Source,
   offset: number,
   isolation: Isolation,
 ): Promise<FetchedPage> {
@@ -102,44 +89,14 @@ export async function fetchPage(
     lastFetchedEpoch: -1,
     partitionMaxBytes: fetchBytes,
   };
-  const topics = [{ topicId, partitions: [wanted] }];
+  const api = await chooseVersion(
+    connection,
+    'Fetch',
+    hasTopicId(topicId) ? Infinity : firstVersionWithIds - 1,
+  );
+  // The library takes the name of a topic in the same field as its id.
+  const topics = [{ topicId: api.version >= firstVersionWithIds ? topicId : topic, partitions: [wanted] }];
   const level = isolationLevels[isolation];
-  const [page] = await rawFetchV13.async(connection, maxWaitMs, 1, fetchBytes, level, 0, -1, topics, [], '');
+  const [page] = await api.async(connection, maxWaitMs, 1, fetchBytes, level, 0, -1, topics, [], '');
   return page!;
 }
-
-function parseResponse(_: number, key: number, version: number, reader: Reader): FetchedPage[] {
-  const errors: Record<string, [number, null]> = {};
-  const note = (path: string, code: number) => {
-    if (code !== 0) errors[path] = [code, null];
-  };
-  reader.readInt32(); // throttle_time_ms
-  note('/', reader.readInt16());
-  reader.readInt32(); // session_id
-  const pages = reader.readArray((_, i) => {
-    reader.readUUID(); // topic_id
-    return reader.readArray((_, j): FetchedPage => {
-      reader.readInt32(); // partition_index
-      note(`/responses/${i}/partitions/${j}`, reader.readInt16());
-      const highWatermark = Number(reader.readInt64());
-      reader.readInt64(); // last_stable_offset
-      reader.readInt64(); // log_start_offset
-      const abortedTransactions = reader.readArray(() => ({
-        producerId: reader.readInt64(),
-        firstOffset: Number(reader.readInt64()),
-      }));
-      reader.readInt32(); // preferred_read_replica
-      return { highWatermark, abortedTransactions, bytes: reader.readBytes() };
-    });
-  });
-  reader.readTaggedFields();
-  if (Object.keys(errors).length > 0) throw new ResponseError(key, version, errors, pages);
-  return pages.flat();
-}
-
-const rawFetchV13 = createAPI<Parameters<typeof fetchV13.createRequest>, FetchedPage[]>(
-  1,
-  13,
-  fetchV13.createRequest,
-  parseResponse,
-);

@@ -6,6 +6,7 @@
  * a state is new only if no broker has reported it since this broker's own last report.
  */
 import type { PartitionState, TopicState } from './admin.ts';
+import { hasTopicId, isSameTopic } from './topic-ids.ts';
 
 /**
  * Returns a function that takes a broker's report and returns the partitions whose state is new. A topic that was
@@ -28,11 +29,11 @@ export function mergeLeadership(): (broker: string, state: TopicState) => Partit
     return known < 0;
   };
   return (broker, state) => {
-    if (state.partitions.length > 0 && !topicIds.has(state.topicId)) {
+    if (state.partitions.length > 0 && hasTopicId(state.topicId) && !topicIds.has(state.topicId)) {
+      if (topicIds.size > 0) partitions.clear();
       topicIds.add(state.topicId);
-      partitions.clear();
     }
-    const isCurrent = state.topicId === [...topicIds].at(-1);
+    const isCurrent = isSameTopic(state.topicId, [...topicIds].at(-1) ?? '');
     return isCurrent ? state.partitions.filter((each) => isNew(broker, each)) : [];
   };
 }

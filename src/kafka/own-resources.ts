@@ -1,9 +1,10 @@
 /** The topics and groups that kafka-chaos creates in a cluster that others use, too. Their names begin alike. */
 import { randomInt } from 'node:crypto';
-import { type Connection, deleteGroupsV2, deleteTopicsV6 } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import { waitUntil } from '../base/promises.ts';
 import { groupOfRun } from '../history/measures/workload.ts';
 import type { Admin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import { listGroups, removeMembers, sendToCoordinator } from './group-offsets.ts';
 import { errorNamesOf, fetchMetadata, requestTimeoutMs, sendWithRetries } from './request.ts';
 
@@ -73,7 +74,7 @@ export async function deleteTopics({ connections }: Admin, names: readonly strin
     'controller',
     `topic ${names.join(', ')} cannot be deleted`,
     (connection) =>
-      deleteTopicsV6.api.async(connection, topics, requestTimeoutMs).catch((error: unknown) => {
+      sendRequest(connection, 'DeleteTopics', topics, requestTimeoutMs).catch((error: unknown) => {
         if (new Set(errorNamesOf(error)).values().toArray().join() !== 'UNKNOWN_TOPIC_OR_PARTITION')
           throw error;
       }),
@@ -92,5 +93,5 @@ export async function deleteGroups({ connections }: Admin, groups: readonly stri
 async function deleteGroup(coordinator: Connection, group: string): Promise<void> {
   // The new group protocol of Kafka 4 refuses this request.
   await removeMembers(coordinator, group).catch(() => {});
-  await deleteGroupsV2.api.async(coordinator, [group]);
+  await sendRequest(coordinator, 'DeleteGroups', [group]);
 }

@@ -1,5 +1,6 @@
 /** Offsets of many partitions, with one request to each leader. Both requests need only the permission Describe, and read no record. */
-import { type Connection, listOffsetsV7, offsetForLeaderEpochV4 } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
+import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { type ClusterState, namePartition, type Partition } from './partitions.ts';
 import { getResponse } from './request.ts';
@@ -31,9 +32,13 @@ export function listOffsets(
 ): Promise<Map<string, EpochOffset>> {
   return askLeaders(leaders, partitions, async (connection, led) => {
     const wanted = toRequest(led, (each) => ({ timestamp: BigInt(Math.floor(getTimestampMs(each))) }));
-    const { topics } = await listOffsetsV7.api
-      .async(connection, consumerReplica, readUncommitted, wanted)
-      .catch(getResponse<listOffsetsV7.ListOffsetsResponse>);
+    const { topics } = await sendRequest(
+      connection,
+      'ListOffsets',
+      consumerReplica,
+      readUncommitted,
+      wanted,
+    ).catch(getResponse<ResponseOf<'ListOffsets'>>);
     return topics.flatMap(({ name, partitions }) =>
       partitions.map((each) => ({ ...each, name: namePartition(name, each.partitionIndex) })),
     );
@@ -52,9 +57,9 @@ export function findEpochEnds(
 ): Promise<Map<string, EpochOffset>> {
   return askLeaders(leaders, partitions, async (connection, led) => {
     const wanted = toRequest(led, (each) => ({ leaderEpoch: getEpoch(each) }));
-    const { topics } = await offsetForLeaderEpochV4.api
-      .async(connection, consumerReplica, wanted)
-      .catch(getResponse<offsetForLeaderEpochV4.OffsetForLeaderEpochResponse>);
+    const { topics } = await sendRequest(connection, 'OffsetForLeaderEpoch', consumerReplica, wanted).catch(
+      getResponse<ResponseOf<'OffsetForLeaderEpoch'>>,
+    );
     return topics.flatMap(({ topic, partitions }) =>
       partitions.map((each) => ({
         ...each,
@@ -67,7 +72,7 @@ export function findEpochEnds(
 
 /** Asks for no offsets. That is the smallest request that a broker answers, and it needs no permission. */
 export async function sendHeartbeat(connection: Connection): Promise<void> {
-  await listOffsetsV7.api.async(connection, consumerReplica, readUncommitted, []);
+  await sendRequest(connection, 'ListOffsets', consumerReplica, readUncommitted, []);
 }
 
 /** With the current leader epoch in the request, a broker that has lost the leadership without knowing it does not answer. */

@@ -2,17 +2,11 @@
  * What each user may really do: every operation is tried with the login of the user. The list of ACLs is not enough, because a lost
  * authorizer, or a forgotten super user, changes nothing in it.
  */
-import {
-  type Acl,
-  type Connection,
-  createAclsV3,
-  describeConfigsV4,
-  incrementalAlterConfigsV1,
-  produceV9,
-} from '@platformatic/kafka';
+import type { Acl, Connection } from '@platformatic/kafka';
 import { type Access, accessThrough } from '../cluster/access.ts';
 import { acl } from './acls.ts';
 import { type Admin, openAdmin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import type { ByName, Properties } from './inventory.ts';
 import { fetchPage, findLeaders, type Source } from './log-requests.ts';
 import { encodePayload } from './payload.ts';
@@ -41,15 +35,15 @@ const anyBroker = { resourceType: 4, resourceName: '' } as const;
 /** Nothing is changed: the configuration is only validated. */
 const operations: ByName<(connection: Connection, leader: Source) => Promise<unknown>> = {
   write: (connection, { topic, partition }) =>
-    produceV9.api.async(connection, -1, requestTimeoutMs, [
+    sendRequest(connection, 'Produce', -1, requestTimeoutMs, [
       { topic, partition, value: encodePayload('permission') },
     ]),
   read: (connection, leader) => fetchPage(connection, leader, 0, 'read_uncommitted'),
   'see the configuration of brokers': (connection) =>
-    describeConfigsV4.api.async(connection, [{ ...anyBroker, configurationKeys: null }], false, false),
+    sendRequest(connection, 'DescribeConfigs', [{ ...anyBroker, configurationKeys: null }], false, false),
   'change the configuration of brokers': (connection) =>
-    incrementalAlterConfigsV1.api.async(connection, [{ ...anyBroker, configs: [] }], true),
-  'grant permissions': (connection) => createAclsV3.api.async(connection, [emptyRule]),
+    sendRequest(connection, 'IncrementalAlterConfigs', [{ ...anyBroker, configs: [] }], true),
+  'grant permissions': (connection) => sendRequest(connection, 'CreateAcls', [emptyRule]),
 };
 
 /**

@@ -1,5 +1,6 @@
 /** The voters of a KRaft quorum. */
-import { describeQuorumV0, describeQuorumV2 } from '@platformatic/kafka';
+
+import { sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 
 export interface Quorum {
@@ -17,18 +18,12 @@ export interface Quorum {
 
 export const metadataLog = { topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] };
 
-/** Only version 2 has the addresses of the voters. Kafka before 3.9 does not support it. */
+/** Before Kafka 3.9, the voters have no addresses. */
 export async function fetchQuorum(connections: BrokerConnections): Promise<Quorum> {
-  const send = (version: typeof describeQuorumV0 | typeof describeQuorumV2) =>
-    connections.sendToAny(async (connection) => toQuorum(await version.api.async(connection, [metadataLog])));
-  return await send(describeQuorumV2).catch(() => send(describeQuorumV0));
-}
-
-function toQuorum(
-  response: describeQuorumV0.DescribeQuorumResponse | describeQuorumV2.DescribeQuorumResponse,
-): Quorum {
-  const { highWatermark, currentVoters, observers } = response.topics[0]!.partitions[0]!;
-  const nodes = 'nodes' in response ? response.nodes : [];
+  const { topics, nodes = [] } = await connections.sendToAny((connection) =>
+    sendRequest(connection, 'DescribeQuorum', [metadataLog]),
+  );
+  const { highWatermark, currentVoters, observers } = topics[0]!.partitions[0]!;
   return {
     highWatermark: Number(highWatermark),
     voters: currentVoters.map(({ replicaId: id, logEndOffset }) => ({

@@ -1,5 +1,6 @@
 /** The probe's producer: each record is one request to the leader of its partition, sent once. */
-import { produceV9 } from '@platformatic/kafka';
+
+import { sendRequest } from './apis.ts';
 import type { Acks, Producer } from './attempt.ts';
 import { connectToLeaders, type LeaderOptions } from './leaders.ts';
 import { encodePayload } from './payload.ts';
@@ -15,7 +16,7 @@ export async function rawProducer({
     send: (partition, value) =>
       leaders.attempt(partition, async (connection, { server }) => {
         const message = { topic, partition, value: encodePayload(value) };
-        const answer = await produceV9.api.async(connection, acks, giveUpAfterMs, [message]);
+        const answer = await sendRequest(connection, 'Produce', acks, giveUpAfterMs, [message]);
         // Without acknowledgements (acks=0) there is no answer to read the offset from.
         const offset =
           typeof answer === 'boolean' ? undefined : answer.responses[0]?.partitionResponses[0]?.baseOffset;

@@ -1,4 +1,4 @@
-import { listPartitionReassignmentsV0 } from '@platformatic/kafka';
+import { sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { namePartition } from './partitions.ts';
 import { requestTimeoutMs, sendTo } from './request.ts';
@@ -10,7 +10,7 @@ import { requestTimeoutMs, sendTo } from './request.ts';
  */
 export async function fetchReassignments(connections: BrokerConnections): Promise<Map<string, number>> {
   const response = await sendTo(connections, 'controller', (connection) =>
-    listPartitionReassignmentsV0.api.async(connection, requestTimeoutMs, null),
+    sendRequest(connection, 'ListPartitionReassignments', requestTimeoutMs, null),
   ).catch(() => undefined);
   return new Map(
     (response?.topics ?? []).flatMap(({ name, partitions }) =>

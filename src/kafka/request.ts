@@ -1,7 +1,8 @@
 /** Sends single requests to the broker that serves them, and retries while there is no controller. */
-import { type Connection, metadataV12, ResponseError } from '@platformatic/kafka';
+import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../base/errors.ts';
+import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 
 export type Request<T> = (connection: Connection) => Promise<T>;
@@ -106,12 +107,22 @@ export async function ifPossible<T>(attempt: Promise<T>): Promise<T | undefined>
 }
 
 /** The result, or undefined if the login has no permission for the request. */
-export async function ifAllowed<T>(attempt: Promise<T>): Promise<T | undefined> {
+export const ifAllowed = <T>(attempt: Promise<T>): Promise<T | undefined> =>
+  unlessRefused(attempt, /AUTHORIZATION_FAILED$/);
+
+/** The result, or undefined if the broker does not support the request. */
+export const ifOffered = <T>(attempt: Promise<T>): Promise<T | undefined> =>
+  unlessRefused(attempt, /^UNSUPPORTED_VERSION$/);
+
+/** The result, or undefined if the login has no permission for the request, or the broker does not support it. */
+export const ifAvailable = <T>(attempt: Promise<T>): Promise<T | undefined> => ifAllowed(ifOffered(attempt));
+
+async function unlessRefused<T>(attempt: Promise<T>, refusal: RegExp): Promise<T | undefined> {
   try {
     return await attempt;
   } catch (error) {
     const names = [...errorNamesOf(error), ...errorNamesOf((error as Error).cause)];
-    if (names.some((name) => name.endsWith('AUTHORIZATION_FAILED'))) return undefined;
+    if (names.some((name) => refusal.test(name))) return undefined;
     throw error;
   }
 }
@@ -147,8 +158,8 @@ export async function fetchMetadata(
   connection: Connection,
   topics: string[] | null,
   { listAllowed = false } = {},
-): Promise<metadataV12.MetadataResponse> {
-  return await metadataV12.api
-    .async(connection, topics, false, listAllowed)
-    .catch(getResponse<metadataV12.MetadataResponse>);
+): Promise<ResponseOf<'Metadata'>> {
+  return await sendRequest(connection, 'Metadata', topics, false, listAllowed).catch(
+    getResponse<ResponseOf<'Metadata'>>,
+  );
 }

@@ -1,8 +1,9 @@
 /** SCRAM users: who can log in. */
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
-import { alterUserScramCredentialsV0, ScramMechanisms } from '@platformatic/kafka';
+import { ScramMechanisms } from '@platformatic/kafka';
 import type { Access, Login } from '../cluster/access.ts';
 import { type Admin, openAdmin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import { platformaticError } from './client-errors.ts';
 import { sendWithRetries } from './request.ts';
 
@@ -25,7 +26,7 @@ export async function setScramPassword(admin: Admin, login: Login): Promise<void
     admin.connections,
     'controller',
     `the SCRAM credentials of ${user.name} cannot be changed`,
-    (connection) => alterUserScramCredentialsV0.api.async(connection, [], [user]),
+    (connection) => sendRequest(connection, 'AlterUserScramCredentials', [], [user]),
   );
 }
 

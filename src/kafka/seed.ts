@@ -2,12 +2,13 @@
  * Seeds a fresh cluster with examples of everything that a migration has to keep. They affect no client: the
  * users do not exist, and the quotas are never reached.
  */
-import { type Acl, alterClientQuotasV1, offsetCommitV8 } from '@platformatic/kafka';
+import type { Acl } from '@platformatic/kafka';
 import { UsageError } from '../base/errors.ts';
 import { pluralize } from '../text/words.ts';
 import { acl, createAcls } from './acls.ts';
 import type { Admin } from './admin.ts';
 import { registeredBrokers } from './administration.ts';
+import { type ArgumentsOf, sendRequest } from './apis.ts';
 import { countPartitions } from './compare-inventory.ts';
 import { alterConfig } from './configuration.ts';
 import { describeAcl, describeEntity, requestCoordinator, takeInventory } from './inventory.ts';
@@ -49,7 +50,7 @@ const unusedAddress = '192.0.2.1';
 const allBrokersConfig = { 'max.connections.per.ip': '2147483646' };
 const oneBrokerConfig = { 'max.connections': '2147483646' };
 
-type Quota = Parameters<typeof alterClientQuotasV1.api.async>[1][number];
+type Quota = ArgumentsOf<'AlterClientQuotas'>[0][number];
 
 const limit = (key: Quota['ops'][number]['key'], value: number) => ({ key, value, remove: false }) as const;
 
@@ -112,7 +113,7 @@ export async function seedCluster(
   await alterConfig(admin, 'all-brokers', allBrokersConfig);
   await alterConfig(admin, { broker: configuredBroker }, oneBrokerConfig);
   await sendWithRetries(admin.connections, 'controller', 'quotas cannot be set', (connection) =>
-    alterClientQuotasV1.api.async(connection, quotas, false),
+    sendRequest(connection, 'AlterClientQuotas', quotas, false),
   );
   const [first] = wanted;
   if (first !== undefined) {
@@ -160,7 +161,7 @@ export async function commitOffsets(
   }));
   const noGeneration = -1;
   await requestCoordinator(admin, 'offsets cannot be committed', group, (connection) =>
-    offsetCommitV8.api.async(connection, group, noGeneration, '', null, [{ name, partitions: offsets }]),
+    sendRequest(connection, 'OffsetCommit', group, noGeneration, '', null, [{ name, partitions: offsets }]),
   );
 }
 

@@ -1,6 +1,7 @@
 /** What a cluster in use has, as far as a login may read it. Unlike an inventory, it asks only one broker for what all of them know. */
 import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
+import { fetchOffer } from './apis.ts';
 import { type Config, fetchConfigs, fetchTopicConfigs } from './configuration.ts';
 import { type Features, fetchFeatures } from './features.ts';
 import { listGroups } from './group-offsets.ts';
@@ -16,7 +17,7 @@ import {
   type Inventory,
   type Properties,
 } from './inventory.ts';
-import { fetchKnownRequests, findRelease } from './kafka-version.ts';
+import { findRelease } from './kafka-version.ts';
 import { isOwn } from './own-resources.ts';
 import { fetchReassignments } from './reassignments.ts';
 import { ifAllowed, type Request, retryRequest, sendWithRetries } from './request.ts';
@@ -71,7 +72,7 @@ export async function takeStock(admin: Admin): Promise<Stock> {
     'the brokers cannot be described',
     () =>
       fetchFromEveryBroker(admin, async (connection, broker) => ({
-        release: findRelease(await fetchKnownRequests(connection)) ?? 'older than 3.3',
+        release: findRelease(await fetchOffer(connection)),
         idleGroups: await listGroups(connection, ['Empty']),
         settings: hasSettings ? await fetchStaticSettings(connection, broker) : {},
       })),

@@ -1,9 +1,10 @@
 /** Creates and deletes topics: one, hundreds at once, or as single attempts whose outcome is measured. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createPartitionsV3, createTopicsV7, deleteTopicsV6, TimeoutError } from '@platformatic/kafka';
+import { TimeoutError } from '@platformatic/kafka';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { Access } from '../cluster/access.ts';
+import { fetchOffer, sendRequest } from './apis.ts';
 import type { Attempt } from './attempt.ts';
 import { type BrokerConnections, brokerConnections } from './broker-connections.ts';
 import { platformaticError } from './client-errors.ts';
@@ -57,7 +58,7 @@ export async function explainRefusedTopic(
 ): Promise<string | undefined> {
   try {
     await sendWithRetries(connections, 'controller', `topic ${topic.name} cannot be created`, (connection) =>
-      createTopicsV7.api.async(connection, [toWire(topic)], requestTimeoutMs, true),
+      sendRequest(connection, 'CreateTopics', [toWire(topic)], requestTimeoutMs, true),
     );
     return undefined;
   } catch (error) {
@@ -81,7 +82,7 @@ export async function addPartitions(
   const assignments = replicas.map((brokerIds) => ({ brokerIds }));
   const topic = { name, count: existing + replicas.length, assignments };
   const request = acceptOnRetry('INVALID_PARTITIONS', (connection) =>
-    createPartitionsV3.api.async(connection, [topic], requestTimeoutMs, false),
+    sendRequest(connection, 'CreatePartitions', [topic], requestTimeoutMs, false),
   );
   await sendWithRetries(connections, 'controller', `partitions cannot be added to topic ${name}`, request);
 }
@@ -94,7 +95,7 @@ async function create(
   transient: readonly string[] = [],
 ): Promise<void> {
   const request = acceptOnRetry('TOPIC_ALREADY_EXISTS', (connection) =>
-    createTopicsV7.api.async(connection, topics.map(toWire), timeoutMs, false),
+    sendRequest(connection, 'CreateTopics', topics.map(toWire), timeoutMs, false),
   );
   await sendWithRetries(connections, 'controller', failure, request, transient);
 }
@@ -174,7 +175,7 @@ export async function churnTopics(
     await createTopics(connections, topic, signal);
     const name = `${topic.prefix}-0`;
     const request = acceptOnRetry('UNKNOWN_TOPIC_OR_PARTITION', (connection) =>
-      deleteTopicsV6.api.async(connection, [{ name }], bulkTimeoutMs),
+      sendRequest(connection, 'DeleteTopics', [{ name }], bulkTimeoutMs),
     );
     await sendWithRetries(connections, 'controller', `topic ${name} cannot be deleted`, request);
   }
@@ -217,9 +218,10 @@ export function topicRequests(access: Access, clientId: string): TopicRequests {
   const attempt = async (request: Request<unknown>): Promise<Attempt> => {
     let isSent = false;
     try {
-      await sendTo(connections, 'controller', (connection) => {
+      await sendTo(connections, 'controller', async (connection) => {
+        await fetchOffer(connection);
         isSent = true;
-        return request(connection);
+        return await request(connection);
       });
       return { outcome: 'ok' };
     } catch (error) {
@@ -229,7 +231,9 @@ export function topicRequests(access: Access, clientId: string): TopicRequests {
   return {
     create(name) {
       const topic = toWire({ name, partitions: 1, replicationFactor: 1, config: {} });
-      return attempt((connection) => createTopicsV7.api.async(connection, [topic], requestTimeoutMs, false));
+      return attempt((connection) =>
+        sendRequest(connection, 'CreateTopics', [topic], requestTimeoutMs, false),
+      );
     },
     async describe(topic) {
       const deadline = performance.now() + requestTimeoutMs;
@@ -247,7 +251,7 @@ export function topicRequests(access: Access, clientId: string): TopicRequests {
       }
     },
     delete: (name) =>
-      attempt((connection) => deleteTopicsV6.api.async(connection, [{ name }], requestTimeoutMs)),
+      attempt((connection) => sendRequest(connection, 'DeleteTopics', [{ name }], requestTimeoutMs)),
     close: () => connections.close(),
   };
 }

@@ -1,12 +1,13 @@
 /** Finds the brokers behind an address, with requests that need no permission. */
 import { readSecurity } from '../attached/access.ts';
-import { EnvironmentError, UsageError } from '../base/errors.ts';
+import { EnvironmentError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import type { Access } from '../cluster/access.ts';
 import type { Node, Topology } from '../cluster/topology.ts';
 import { type BrokerAddress, nameBroker } from '../cluster/watched.ts';
 import { openAdmin } from '../kafka/admin.ts';
-import { fetchKnownRequests, findRelease, hasQuorum } from '../kafka/kafka-version.ts';
+import { fetchOffer } from '../kafka/apis.ts';
+import { findRelease, hasQuorum } from '../kafka/kafka-version.ts';
 import { fetchQuorum } from '../kafka/quorum.ts';
 import { fetchMetadata, formatServer, ifAllowed } from '../kafka/request.ts';
 import { findListeningAddress, waitUntilStarted } from './wait-for-start.ts';
@@ -39,10 +40,9 @@ export async function findCluster(
   const first = await findListeningAddress(given, security, say);
   await using admin = openAdmin({ ...security, bootstrapServers: [first] }, 'kafka-chaos');
   const { connections } = admin;
-  const requests = await connections.sendToAny(fetchKnownRequests);
-  const release = findRelease(requests);
-  if (release === undefined) throw new UsageError(`${first} runs a Kafka version older than 3.3`);
-  await waitUntilStarted(admin, hasQuorum(requests), say);
+  const offer = await connections.sendToAny(fetchOffer);
+  const release = findRelease(offer);
+  await waitUntilStarted(admin, hasQuorum(offer), say);
   const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
   const brokers = metadata.brokers
     .map((each) => ({ id: each.nodeId, server: formatServer(each), rack: each.rack ?? null }))
@@ -51,17 +51,17 @@ export async function findCluster(
     throw new EnvironmentError(`${first} does not list any brokers yet; try again shortly`);
   await Promise.all(
     brokers.map(({ id, server }) =>
-      connections.send(server, fetchKnownRequests).catch((cause) => {
+      connections.send(server, fetchOffer).catch((cause) => {
         const message = `broker ${id} does not respond at ${server}, the address that the bootstrap server ${first} returned for this broker (advertised.listeners)`;
         throw new EnvironmentError(message, { cause });
       }),
     ),
   );
-  const quorum = hasQuorum(requests) ? await ifAllowed(fetchQuorum(connections)) : undefined;
+  const quorum = hasQuorum(offer) ? await ifAllowed(fetchQuorum(connections)) : undefined;
   const voters = (quorum?.voters ?? []).map(({ id }) => id);
   const nodes = listNodes(brokers, voters);
   const areCombined = nodes.every(({ roles }) => roles.length === 2);
-  const mode = !hasQuorum(requests) ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
+  const mode = !hasQuorum(offer) ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
   const bootstrapServers = [...new Set([...brokers.map(({ server }) => server), ...given])];
   const access = { ...security, bootstrapServers };
   return {

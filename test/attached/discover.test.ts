@@ -38,7 +38,7 @@ test.each<[string, (socket: Socket) => void, RegExp]>([
     (socket) => {
       // ApiVersions is answered before a login; anything else closes the connection.
       socket.once('data', () => {
-        socket.write(Buffer.from('0000000a00000001000000000000', 'hex'));
+        socket.write(Buffer.from('000000100000000100000000000100030000000c', 'hex'));
         socket.once('data', () => socket.destroy());
       });
     },
@@ -80,9 +80,14 @@ test('reads the listeners of a broker', () => {
 
 test('tells the release by the newest requests that a broker knows', () => {
   const known = (versions: Record<number, number>) =>
-    Object.entries(versions).map(([apiKey, maxVersion]) => ({ apiKey: Number(apiKey), maxVersion }));
+    Object.entries(versions).map(([apiKey, maxVersion]) => ({
+      apiKey: Number(apiKey),
+      minVersion: 0,
+      maxVersion,
+    }));
   expect(findRelease(known({ 0: 11, 1: 17, 29: 3 }))).toBe('3.9');
   expect(findRelease(known({ 0: 13, 1: 18, 29: 3, 42: 3 }))).toBe('4.4');
   expect(findRelease(known({ 0: 9, 1: 13, 29: 3 }))).toBe('3.3');
-  expect(findRelease(known({ 0: 9, 1: 12, 29: 2 }))).toBeUndefined();
+  expect(findRelease(known({ 0: 9, 1: 12, 29: 2 }))).toBe('2.8');
+  expect(findRelease(known({ 0: 7, 1: 11, 29: 1 }))).toBe('unknown');
 });

@@ -10,6 +10,7 @@ import {
 } from '@platformatic/kafka';
 import type { BrokerConnections } from '../../src/kafka/broker-connections.ts';
 import { encodePayload } from '../../src/kafka/payload.ts';
+import { fakeConnection } from './fake-connection.ts';
 
 export interface BatchFields {
   leaderEpoch?: number;
@@ -69,7 +70,7 @@ function connection(answer: (offset: number) => Answer): Connection {
       done(error);
     }
   };
-  return { send } as unknown as Connection;
+  return fakeConnection({ send });
 }
 
 /** The body of a FetchResponse, version 13. */

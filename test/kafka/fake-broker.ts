@@ -4,7 +4,9 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { Reader, Writer } from '@platformatic/kafka';
+import type { Offer } from '../../src/kafka/apis.ts';
 import { type Answer, response } from './fake-batches.ts';
+import { fullOffer } from './fake-connection.ts';
 
 /** Kafka's error code, or no response; `late` is a success after 1.2 s. */
 export type Reply = number | 'silence' | 'cut' | 'late';
@@ -23,6 +25,9 @@ export interface FakeBroker {
   initReplies: Reply[];
   /** Received requests: `produce`, `fetch`, `commit`, `abort`, `init` (InitProducerId). */
   requests: string[];
+  /** What it offers to kafka-chaos itself, and how often it was asked for it. */
+  offer: Offer;
+  versionRequests: number;
   /** How many connections are open. */
   connections(): number;
   close(): void;
@@ -75,6 +80,8 @@ export async function fakeBroker(
     endReplies: [],
     initReplies: [],
     requests: [],
+    offer: fullOffer,
+    versionRequests: 0,
     connections: () => sockets.size,
     close() {
       server.close();
@@ -96,6 +103,14 @@ export async function fakeBroker(
     const codeOf = (reply: Reply = 0) => (typeof reply === 'number' ? reply : 0);
     switch (request.readInt16BE(0)) {
       case apiKeys.versions: {
+        // Only kafka-chaos itself asks with version 0.
+        if (apiVersion === 0) {
+          broker.versionRequests++;
+          const write = (w: Writer, { apiKey, maxVersion }: Offer[number]) =>
+            w.appendInt16(apiKey).appendInt16(0).appendInt16(maxVersion);
+          writer.appendInt16(0).appendArray([...broker.offer], write, false, false);
+          return send();
+        }
         const isFlexible = apiVersion >= 3;
         const versions = Object.entries({ produce: produceVersion, metadata: 5, coordinator: 1 });
         const all = [...versions, ['versions', apiVersion], ['init', 0], ['addPartitions', 0], ['end', 0]];

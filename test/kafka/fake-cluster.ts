@@ -2,9 +2,10 @@
  * A fake cluster with topics, configurations, offsets, ACLs, quotas and SCRAM users. It parses real requests, and rejects those
  * for another broker. Broker 1 is the controller, broker 2 coordinates every group.
  */
-import { type Acl, type Connection, Reader, ResponseError, type Writer } from '@platformatic/kafka';
+import { type Acl, Reader, ResponseError, type Writer } from '@platformatic/kafka';
 import type { Admin } from '../../src/kafka/admin.ts';
 import type { BrokerConnections } from '../../src/kafka/broker-connections.ts';
+import { fakeConnection } from './fake-connection.ts';
 
 export const apiKeys = {
   metadata: 3,
@@ -188,7 +189,7 @@ export function clusterOf(
   };
 
   const connectionTo = (broker: number) =>
-    ({
+    fakeConnection({
       send(apiKey: number, _version: number, create: () => Writer, ...rest: unknown[]) {
         const done = rest.at(-1) as (error: unknown, answer?: unknown) => void;
         requests.push({ apiKey, broker });
@@ -196,7 +197,7 @@ export function clusterOf(
         if (response instanceof Error) done(response);
         else done(null, structuredClone(response));
       },
-    }) as unknown as Connection;
+    });
   const connections: BrokerConnections = {
     send: (server, request) => request(connectionTo(Number(server.split(':')[1]))),
     sendToAny: (request) => request(connectionTo(brokers.at(-1)!)),

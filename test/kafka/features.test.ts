@@ -1,7 +1,8 @@
-import { type Connection, NetworkError, ResponseError } from '@platformatic/kafka';
+import { NetworkError, ResponseError } from '@platformatic/kafka';
 import { describe, expect, test } from 'vitest';
 import type { BrokerConnections } from '../../src/kafka/broker-connections.ts';
 import { fetchFeatures, upgradeFeatures } from '../../src/kafka/features.ts';
+import { fakeConnection, fullOffer } from './fake-connection.ts';
 
 const apiKeys = { metadata: 3, apiVersions: 18, updateFeatures: 57 };
 
@@ -42,14 +43,19 @@ function clusterOf(
     }
     return lostResponses-- > 0 ? new NetworkError('the connection was closed') : { results: [] };
   };
-  const connection = {
-    send(apiKey: number, version: number, create: () => { buffer: Buffer }, ...rest: unknown[]) {
-      const done = rest.at(-1) as (error: unknown, answer?: unknown) => void;
-      const response = answer(apiKey, version, apiKey === apiKeys.updateFeatures ? create().buffer : '');
-      if (response instanceof Error) done(response);
-      else done(null, response);
+  const connection = fakeConnection(
+    {
+      send(apiKey: number, version: number, create: () => { buffer: Buffer }, ...rest: unknown[]) {
+        const done = rest.at(-1) as (error: unknown, answer?: unknown) => void;
+        const response = answer(apiKey, version, apiKey === apiKeys.updateFeatures ? create().buffer : '');
+        if (response instanceof Error) done(response);
+        else done(null, response);
+      },
     },
-  } as unknown as Connection;
+    fullOffer.map((each) =>
+      hasVersion4 || each.apiKey !== apiKeys.apiVersions ? each : { ...each, maxVersion: 3 },
+    ),
+  );
   const connections: BrokerConnections = {
     send: (_, request) => request(connection),
     sendToAny: (request) => request(connection),

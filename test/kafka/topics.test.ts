@@ -1,9 +1,10 @@
-import { type Connection, NetworkError, ResponseError, TimeoutError } from '@platformatic/kafka';
+import { NetworkError, ResponseError, TimeoutError } from '@platformatic/kafka';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError, UsageError } from '../../src/base/errors.ts';
 import type { BrokerConnections } from '../../src/kafka/broker-connections.ts';
 import { churnTopics, createTopic, createTopics, failedRequest } from '../../src/kafka/topics.ts';
 import { useSimulatedTime } from '../faults/simulated-cluster.ts';
+import { fakeConnection } from './fake-connection.ts';
 
 beforeEach(useSimulatedTime);
 afterEach(() => {
@@ -44,14 +45,14 @@ function clusterOf(answers: {
       ? new ResponseError(apiKeys.metadata, 12, { '/topics/0': [3, null] }, metadata)
       : metadata;
   };
-  const connection = {
+  const connection = fakeConnection({
     send(apiKey: number, ...rest: unknown[]) {
       const done = rest.at(-1) as (error: unknown, answer?: unknown) => void;
       const response = answer(apiKey);
       if (response instanceof Error) done(response);
       else done(null, response);
     },
-  } as unknown as Connection;
+  });
   const connections: BrokerConnections = {
     send: (_, request) => request(connection),
     sendToAny: (request) => request(connection),

@@ -1,7 +1,8 @@
 /** Leaders that answer ListOffsets and OffsetForLeaderEpoch from logs that a test describes. */
-import { type Connection, Reader, type Writer } from '@platformatic/kafka';
+import { Reader, type Writer } from '@platformatic/kafka';
 import type { BrokerConnections } from '../../../src/kafka/broker-connections.ts';
 import { getTopic } from '../../../src/kafka/partitions.ts';
+import { fakeConnection } from '../../kafka/fake-connection.ts';
 
 export interface Log {
   start?: number;
@@ -47,14 +48,14 @@ export function leadersOf(logs: Record<string, Log>, config: Record<string, stri
     });
     return { topics };
   };
-  const connection = {
+  const connection = fakeConnection({
     send(apiKey: number, _version: number, create: () => Writer, ...rest: unknown[]) {
       (rest.at(-1) as (error: null, answer: unknown) => void)(
         null,
         answer(apiKey, Reader.from(create().buffer)),
       );
     },
-  } as unknown as Connection;
+  });
   return {
     send: (_, request) => request(connection),
     sendToAny: (request) => request(connection),

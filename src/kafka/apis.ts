@@ -1,0 +1,146 @@
+/** The requests that kafka-chaos sends. Each is sent in a version that the broker at the other end of the connection offers. */
+import type { Connection } from '@platformatic/kafka';
+import * as kafka from '@platformatic/kafka';
+import { electLeadersV2 } from './elect-leaders.ts';
+import { listGroupsV1, offsetFetchV3 } from './old-group-requests.ts';
+import { rawFetchV4, rawFetchV11, rawFetchV13 } from './raw-fetch.ts';
+
+/**
+ * The versions that kafka-chaos speaks, the newest first. An older version takes the same arguments, and its response has a placeholder
+ * for each field that it lacks. A broker offers a range of versions, so only those are listed that add something that kafka-chaos uses.
+ */
+const apis = {
+  // 7 allows topics with zstd.
+  Produce: [kafka.produceV9, kafka.produceV7, kafka.produceV3],
+  Fetch: [rawFetchV13, rawFetchV11, rawFetchV4],
+  // 4 has leader epochs. From 5 on, a new leader says so while its high watermark is behind.
+  ListOffsets: [kafka.listOffsetsV7, kafka.listOffsetsV5, kafka.listOffsetsV4, kafka.listOffsetsV2],
+  // 10 has topic ids, 8 permissions, and 7 leader epochs. Before 4, asking for a topic can create it.
+  Metadata: [kafka.metadataV12, kafka.metadataV10, kafka.metadataV8, kafka.metadataV7, kafka.metadataV4],
+  OffsetForLeaderEpoch: [kafka.offsetForLeaderEpochV4, kafka.offsetForLeaderEpochV3],
+  // 4 also lists the features whose level is 0.
+  ApiVersions: [kafka.apiVersionsV4, kafka.apiVersionsV3],
+
+  FindCoordinator: [kafka.findCoordinatorV4, kafka.findCoordinatorV1],
+  ListGroups: [kafka.listGroupsV4, listGroupsV1],
+  DescribeGroups: [kafka.describeGroupsV5, kafka.describeGroupsV1],
+  DeleteGroups: [kafka.deleteGroupsV2, kafka.deleteGroupsV0],
+  // 1 takes only one member.
+  LeaveGroup: [kafka.leaveGroupV5, kafka.leaveGroupV1],
+  OffsetCommit: [kafka.offsetCommitV8, kafka.offsetCommitV3],
+  OffsetFetch: [kafka.offsetFetchV8, offsetFetchV3],
+  ListTransactions: [kafka.listTransactionsV0],
+
+  CreateTopics: [kafka.createTopicsV7, kafka.createTopicsV2],
+  DeleteTopics: [kafka.deleteTopicsV6, kafka.deleteTopicsV1],
+  CreatePartitions: [kafka.createPartitionsV3, kafka.createPartitionsV0],
+  DescribeConfigs: [kafka.describeConfigsV4, kafka.describeConfigsV1],
+  IncrementalAlterConfigs: [kafka.incrementalAlterConfigsV1],
+  ListPartitionReassignments: [kafka.listPartitionReassignmentsV0],
+  AlterPartitionReassignments: [kafka.alterPartitionReassignmentsV0],
+  ElectLeaders: [electLeadersV2],
+
+  DescribeAcls: [kafka.describeAclsV3, kafka.describeAclsV1],
+  CreateAcls: [kafka.createAclsV3, kafka.createAclsV1],
+  DeleteAcls: [kafka.deleteAclsV3, kafka.deleteAclsV1],
+  DescribeClientQuotas: [kafka.describeClientQuotasV1, kafka.describeClientQuotasV0],
+  AlterClientQuotas: [kafka.alterClientQuotasV1],
+  DescribeUserScramCredentials: [kafka.describeUserScramCredentialsV0],
+  AlterUserScramCredentials: [kafka.alterUserScramCredentialsV0],
+
+  DescribeCluster: [kafka.describeClusterV0],
+  // 2 has the addresses of the voters.
+  DescribeQuorum: [kafka.describeQuorumV2, kafka.describeQuorumV0],
+  UnregisterBroker: [kafka.unregisterBrokerV0],
+  UpdateFeatures: [kafka.updateFeaturesV1],
+} as const;
+
+export type ApiName = keyof typeof apis;
+type Send<Name extends ApiName> = (typeof apis)[Name][0]['api']['async'];
+export type ArgumentsOf<Name extends ApiName> =
+  Parameters<Send<Name>> extends [Connection, ...infer Arguments] ? Arguments : never;
+export type ResponseOf<Name extends ApiName> = Awaited<ReturnType<Send<Name>>>;
+
+interface Api<Name extends ApiName> {
+  key: number;
+  version: number;
+  async(connection: Connection, ...args: ArgumentsOf<Name>): Promise<ResponseOf<Name>>;
+}
+
+/** The versions of each request that a broker accepts. */
+export type Offer = readonly { apiKey: number; minVersion: number; maxVersion: number }[];
+
+/** A restart can change the version of a broker. It also ends all connections, so an offer is valid as long as its connection. */
+const offers = new WeakMap<Connection, Promise<Offer>>();
+
+/** Asks the broker once for each connection, with the version of ApiVersions that every broker answers. */
+export function fetchOffer(connection: Connection): Promise<Offer> {
+  const offer =
+    offers.get(connection) ??
+    kafka.apiVersionsV0.api.async(connection, '', '').then(({ apiKeys }) => apiKeys);
+  offers.set(connection, offer);
+  return offer;
+}
+
+/** Saves a connection the question, if its broker has answered it on another connection that is still open. */
+export function assumeOffer(connection: Connection, offer: Offer): void {
+  if (!offers.has(connection)) offers.set(connection, Promise.resolve(offer));
+}
+
+const listVersions = <Name extends ApiName>(name: Name) =>
+  apis[name].map(({ api }) => api as unknown as Api<Name>);
+
+/** @returns the newest version that both sides speak; undefined if there is none */
+export function findVersion<Name extends ApiName>(
+  offer: Offer,
+  name: Name,
+  atMost = Infinity,
+): Api<Name> | undefined {
+  return listVersions(name).find(
+    ({ key, version }) =>
+      version <= atMost &&
+      offer.some(
+        ({ apiKey, minVersion, maxVersion }) =>
+          apiKey === key && minVersion <= version && version <= maxVersion,
+      ),
+  );
+}
+
+export const isOffered = (offer: Offer, name: ApiName): boolean => findVersion(offer, name) !== undefined;
+
+/** "Metadata requests", or "Metadata requests in version 4, 7 or 8" if the broker has only other versions. */
+export function describeMissing(offer: Offer, name: ApiName): string {
+  const spoken = listVersions(name);
+  if (!offer.some(({ apiKey }) => apiKey === spoken[0]!.key)) return `${name} requests`;
+  const versions = spoken.map(({ version }) => String(version)).toReversed();
+  return `${name} requests in version ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(versions)}`;
+}
+
+const unsupportedVersion = 35;
+
+/** @throws ResponseError with UNSUPPORTED_VERSION if there is no common version. A broker would log an error and close the connection. */
+export async function chooseVersion<Name extends ApiName>(
+  connection: Connection,
+  name: Name,
+  atMost?: number,
+): Promise<Api<Name>> {
+  const offer = await fetchOffer(connection);
+  const api = findVersion(offer, name, atMost);
+  if (api !== undefined) return api;
+  const { key, version } = listVersions(name)[0]!;
+  const message = `the broker does not support ${describeMissing(offer, name)}`;
+  throw Object.assign(
+    new kafka.ResponseError(key, version, { '/': [unsupportedVersion, message] }, undefined),
+    { message },
+  );
+}
+
+/** @throws ResponseError if the response has an error, or the broker does not offer the request */
+export async function sendRequest<Name extends ApiName>(
+  connection: Connection,
+  name: Name,
+  ...args: ArgumentsOf<Name>
+): Promise<ResponseOf<Name>> {
+  const api = await chooseVersion(connection, name);
+  return await api.async(connection, ...args);
+}

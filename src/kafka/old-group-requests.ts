@@ -1,0 +1,50 @@
+/** Old versions of two requests about groups, which need further requests to give the response of the newer versions. */
+import * as kafka from '@platformatic/kafka';
+
+/** The library throws the whole response if one part of it has an error. */
+function getPartial<Response>(error: unknown): Response {
+  if (error instanceof kafka.ResponseError) return error.response as Response;
+  throw error;
+}
+
+/** Before Kafka 2.6, only DescribeGroups has the state of a group. It is empty for a group that the login may not describe. */
+const listGroups: typeof kafka.listGroupsV4.api.async = async (connection, wantedStates) => {
+  const listed = await kafka.listGroupsV1.api.async(connection, [], []);
+  const ids = listed.groups.map(({ groupId }) => groupId);
+  const described = await kafka.describeGroupsV1.api
+    .async(connection, ids, false)
+    .catch(getPartial<kafka.describeGroupsV1.DescribeGroupsResponse>);
+  const states = new Map(described.groups.map(({ groupId, groupState }) => [groupId, groupState]));
+  const groups = listed.groups
+    .map((group) => ({ ...group, groupState: states.get(group.groupId) ?? '' }))
+    .filter(
+      ({ groupState }) => wantedStates.length === 0 || wantedStates.some((each) => each === groupState),
+    );
+  return { ...listed, groups };
+};
+
+/** Before Kafka 3.0, a request is for one group. */
+const fetchOffsets: typeof kafka.offsetFetchV8.api.async = async (connection, wanted) => {
+  const { key, version, async: send } = kafka.offsetFetchV3.api;
+  const groups = await Promise.all(
+    wanted.map(async (group) => {
+      const { topics, errorCode } = await send(connection, [group], false).catch(
+        getPartial<kafka.offsetFetchV3.OffsetFetchResponse>,
+      );
+      return { groupId: group.groupId, topics, errorCode };
+    }),
+  );
+  const response = { throttleTimeMs: 0, groups };
+  const errors = groups.flatMap(({ groupId, topics, errorCode }) => {
+    const codes = [
+      errorCode,
+      ...topics.flatMap(({ partitions }) => partitions.map((each) => each.errorCode)),
+    ];
+    return codes.filter((code) => code !== 0).map((code) => [groupId, [code, null]]);
+  });
+  if (errors.length > 0) throw new kafka.ResponseError(key, version, Object.fromEntries(errors), response);
+  return response;
+};
+
+export const listGroupsV1 = { api: { ...kafka.listGroupsV1.api, async: listGroups } };
+export const offsetFetchV3 = { api: { ...kafka.offsetFetchV3.api, async: fetchOffsets } };
