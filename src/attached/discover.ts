@@ -2,12 +2,12 @@
 
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import type { Access } from '../cluster/access.ts';
-import { compareVersions } from '../cluster/mode.ts';
+import { compareVersions, unknownRelease } from '../cluster/mode.ts';
 import type { Role, Service } from '../cluster/topology.ts';
 import { type Admin, openAdmin } from '../kafka/admin.ts';
 import { fetchOffer } from '../kafka/apis.ts';
 import { type Config, describeConfig } from '../kafka/configuration.ts';
-import { findRelease, hasQuorum, unknownRelease } from '../kafka/kafka-version.ts';
+import { findRelease, hasQuorum } from '../kafka/kafka-version.ts';
 import { fetchQuorum, type Quorum } from '../kafka/quorum.ts';
 import { errorNamesOf, fetchMetadata } from '../kafka/request.ts';
 import { ask } from './ask.ts';

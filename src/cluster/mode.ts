@@ -44,6 +44,9 @@ export const defaultKafkaVersion = '3.9.2';
 /** The newest release. It has only KRaft. */
 export const newestKafkaVersion = '4.4.0';
 
+/** The release of a Kafka before 2.4, and of other services that speak its protocol. Their mode is not known either. */
+export const unknownRelease = 'unknown';
+
 /** The last patch of each minor release. `npm run test:versions` tests them. */
 export const kafkaReleases = [
   ...['3.3.2', '3.4.1', '3.5.2', '3.6.2', '3.7.2', '3.8.1', defaultKafkaVersion],

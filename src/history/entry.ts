@@ -97,6 +97,8 @@ export type EventBody =
       /** After a change: differences that are not judged, and what could not be read. */
       changed?: string[];
       notCompared?: string[];
+      /** What the brokers cannot report. */
+      unsupported?: { subject: string; reason: string }[];
       /** Those of `changed` that others cause all the time, such as new topics. They do not show that the change did anything. */
       incidental?: string[];
     }

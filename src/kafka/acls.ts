@@ -45,7 +45,10 @@ export const aclsOfApplications = (principal: string): Acl[] =>
 
 const topicAuthorizationFailed = 29;
 
-/** What the client may do with a topic, by Kafka's names of the operations. */
+/** Brokers report this if their version of Metadata has no permissions. */
+const notReported = -(2 ** 31);
+
+/** What the client may do with a topic, by Kafka's names of the operations. If the broker does not say, that is everything. */
 export async function listAllowed(access: Access, topic: string): Promise<Operation[]> {
   await using admin = openAdmin(access, 'kafka-chaos-access');
   const bits = await admin.connections.sendToAny(async (connection) => {
@@ -57,7 +60,7 @@ export async function listAllowed(access: Access, topic: string): Promise<Operat
       : found.topicAuthorizedOperations;
   });
   return (Object.keys(AclOperations) as Operation[]).filter(
-    (operation) => bits & (1 << AclOperations[operation]),
+    (operation) => bits === notReported || bits & (1 << AclOperations[operation]),
   );
 }
 

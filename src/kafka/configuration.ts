@@ -2,7 +2,7 @@
 import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
-import { getResponse, sendWithRetries } from './request.ts';
+import { getResponse, ifOffered, sendWithRetries } from './request.ts';
 
 /** A topic, one broker, the levels of its loggers, or the dynamic default of all brokers. */
 export type ConfigResource = { topic: string } | { broker: number } | { loggersOf: number } | 'all-brokers';
@@ -71,7 +71,7 @@ const toConfig = ({ configs }: Described['results'][number], dynamicSource: numb
     ]),
   );
 
-/** Leaves out topics that are gone, and those whose configuration the login may not read. */
+/** Leaves out topics that are gone, and those whose configuration the login may not read or the broker cannot report. */
 export async function fetchTopicConfigs(
   connection: Connection,
   topics: readonly string[],
@@ -83,10 +83,10 @@ export async function fetchTopicConfigs(
     resourceName,
     ...(configurationKeys && { configurationKeys }),
   }));
-  const { results } = await sendRequest(connection, 'DescribeConfigs', wanted, false, false).catch(
-    getResponse<Described>,
+  const response = await ifOffered(
+    sendRequest(connection, 'DescribeConfigs', wanted, false, false).catch(getResponse<Described>),
   );
-  const readable = results.filter(({ errorCode }) => errorCode === 0);
+  const readable = (response?.results ?? []).filter(({ errorCode }) => errorCode === 0);
   return new Map(readable.map((each) => [each.resourceName, toConfig(each, dynamicSource)]));
 }
 

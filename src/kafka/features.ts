@@ -3,7 +3,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
 import { sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import { requestTimeoutMs, retryRequest, sendTo } from './request.ts';
+import { ifOffered, requestTimeoutMs, retryRequest, sendTo } from './request.ts';
 
 export type Features = ReadonlyMap<string, number>;
 
@@ -19,10 +19,9 @@ const excluded = new Set(['kraft.version']);
 const fetchVersions = (connections: BrokerConnections) =>
   connections.sendToAny((connection) => sendRequest(connection, 'ApiVersions', 'kafka-chaos', '1'));
 
-/** The finalized feature levels, as one broker knows them. */
+/** The finalized feature levels, as one broker knows them. Old releases have none. */
 export async function fetchFeatures(connections: BrokerConnections): Promise<Features> {
-  const { finalizedFeatures = [] } = await fetchVersions(connections);
-  return toLevels(finalizedFeatures);
+  return toLevels((await ifOffered(fetchVersions(connections)))?.finalizedFeatures ?? []);
 }
 
 const toLevels = (finalized: readonly { name: string; maxVersionLevel: number }[]): Features =>

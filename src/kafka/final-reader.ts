@@ -1,7 +1,15 @@
 /** Reads a whole topic after a run: from the leaders, as a consumer does, or from every single replica. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Admin } from './admin.ts';
-import { fetchEndOffset, findLeaders, findServer, type Isolation, type Source } from './log-requests.ts';
+import { fetchOffer } from './apis.ts';
+import {
+  canFetchFromFollowers,
+  fetchEndOffset,
+  findLeaders,
+  findServer,
+  type Isolation,
+  type Source,
+} from './log-requests.ts';
 import { type Decode, type LogRecord, readLog } from './partition-reader.ts';
 import { retryRequest } from './request.ts';
 
@@ -110,14 +118,21 @@ export async function readReplicas(
 ) {
   const ends = await endOffsets(admin, topic);
   const state = await admin.topicState(topic);
-  const replicas = state.partitions.flatMap(({ partition, replicas }) =>
-    replicas.map((broker) => ({ partition, broker })),
+  const replicas = state.partitions.flatMap(({ partition, leader, replicas }) =>
+    replicas.map((broker) => ({ partition, broker, isLeader: broker === leader })),
   );
   return await Promise.all(
-    replicas.map(async ({ partition, broker }) => {
+    replicas.map(async ({ partition, broker, isLeader }) => {
       const server = findServer(state, broker);
       if (server === undefined) {
         const stopped = `because that broker is not in the cluster's metadata`;
+        return { broker, partition, nextOffset: 0, stopped, isSilent: true };
+      }
+      if (
+        !isLeader &&
+        !(await admin.connections.send(server, fetchOffer).then(canFetchFromFollowers, () => true))
+      ) {
+        const stopped = 'because that broker serves only the partitions that it leads';
         return { broker, partition, nextOffset: 0, stopped, isSilent: true };
       }
       const until = {

@@ -1,4 +1,6 @@
 /** Tells the version of a broker from the requests that it knows: no response has the version itself. */
+
+import { unknownRelease } from '../cluster/mode.ts';
 import { isOffered, type Offer } from './apis.ts';
 
 /** For each release, a request whose newest version is new in it. Read from the client libraries of all these releases. */
@@ -24,9 +26,6 @@ const signs: readonly [release: string, apiKey: number, version: number][] = [
   ['2.5', 11, 7],
   ['2.4', 0, 8],
 ];
-
-/** Of a Kafka before 2.4, and of other services that speak its protocol. */
-export const unknownRelease = 'unknown';
 
 /** @returns the release, such as 3.9, or `unknownRelease` */
 export function findRelease(offer: Offer): string {

@@ -8,7 +8,7 @@
  */
 import type { Connection } from '@platformatic/kafka';
 import type { Admin, TopicState } from './admin.ts';
-import { chooseVersion, sendRequest } from './apis.ts';
+import { chooseVersion, findVersion, type Offer, sendRequest } from './apis.ts';
 import { type FetchedPage, firstVersionWithIds } from './raw-fetch.ts';
 import { hasTopicId } from './topic-ids.ts';
 
@@ -74,6 +74,9 @@ const consumerReplica = -1;
 const fetchBytes = 1_048_576;
 /** Short, because other requests on the connection wait as long. */
 const maxWaitMs = 100;
+
+export const canFetchFromFollowers = (offer: Offer): boolean =>
+  (findVersion(offer, 'Fetch')?.version ?? 0) >= 11;
 
 /** Fetches up to 1 MiB of batches from an offset on; the first batch may begin before it. */
 export async function fetchPage(

@@ -20,13 +20,15 @@ import {
 import { findRelease } from './kafka-version.ts';
 import { isOwn } from './own-resources.ts';
 import { fetchReassignments } from './reassignments.ts';
-import { ifAllowed, type Request, retryRequest, sendWithRetries } from './request.ts';
+import { errorNamesOf, ifAllowed, type Request, retryRequest, sendWithRetries } from './request.ts';
 
 export interface Stock {
   /** A part that may not be read is empty. */
   inventory: Inventory;
   /** These parts, such as "ACLs". */
   denied: string[];
+  /** The parts that the brokers cannot report, each with the reason. They are empty, too. */
+  unsupported: ReadonlyMap<string, string>;
   /** The groups without a member. */
   idleGroups: readonly string[];
   /** The replication factor of each partition that is being reassigned, by its name. */
@@ -39,11 +41,18 @@ export interface Stock {
 /** @throws EnvironmentError if brokers do not respond for a minute */
 export async function takeStock(admin: Admin): Promise<Stock> {
   const denied: string[] = [];
+  const unsupported = new Map<string, string>();
   const read = async <T>(part: string, empty: T, request: Promise<T>): Promise<T> => {
-    const found = await ifAllowed(request);
-    if (found === undefined) denied.push(part);
-    return found === undefined ? empty : found;
+    try {
+      const found = await ifAllowed(request);
+      if (found !== undefined) return found;
+      denied.push(part);
+    } catch (error) {
+      unsupported.set(part, explainUnsupported(error as Error));
+    }
+    return empty;
   };
+  const isRead = (part: string) => !denied.includes(part) && !unsupported.has(part);
   const ask = <T>(subject: string, request: Request<T>) =>
     sendWithRetries(admin.connections, 'any', `${subject} cannot be listed`, request);
   // The first consumer of a cluster makes Kafka create this topic.
@@ -51,7 +60,7 @@ export async function takeStock(admin: Admin): Promise<Stock> {
   const readConfigs = async (connection: Connection, topics: readonly string[]) => {
     const configs = await fetchTopicConfigs(connection, topics);
     for (const topic of topics.filter((each) => !configs.has(each))) {
-      if (denied.includes('settings of topics')) break;
+      if (!isRead('settings of topics')) break;
       // Any other error means that somebody has just deleted the topic.
       await read('settings of topics', [], fetchConfigs(connection, [{ topic }])).catch(() => {});
     }
@@ -62,18 +71,18 @@ export async function takeStock(admin: Admin): Promise<Stock> {
   const inventory = {
     topics: await ask('topics', (connection) => fetchTopics(connection, isOfOthers, readConfigs)),
     brokerConfigs: await read('settings of brokers', {}, fetchBrokerConfigs(admin)),
-    groups: await fetchGroups(admin, ['kafka-chaos-'], isOfOthers),
+    groups: await read('committed offsets', {}, fetchGroups(admin, ['kafka-chaos-'], isOfOthers)),
     acls: await read('ACLs', null, ask('ACLs', fetchAcls)),
     quotas: await read('quotas', {}, ask('quotas', fetchQuotas)),
     scramUsers: await read('SCRAM users', {}, ask('SCRAM users', fetchScramUsers)),
   };
-  const hasSettings = !denied.includes('settings of brokers');
+  const hasSettings = isRead('settings of brokers');
   const brokers = await retryRequest(
     'the brokers cannot be described',
     () =>
       fetchFromEveryBroker(admin, async (connection, broker) => ({
         release: findRelease(await fetchOffer(connection)),
-        idleGroups: await listGroups(connection, ['Empty']),
+        idleGroups: isRead('committed offsets') ? await listGroups(connection, ['Empty']) : [],
         settings: hasSettings ? await fetchStaticSettings(connection, broker) : {},
       })),
     ['COORDINATOR_LOAD_IN_PROGRESS'],
@@ -81,11 +90,19 @@ export async function takeStock(admin: Admin): Promise<Stock> {
   return {
     inventory,
     denied,
+    unsupported,
     idleGroups: brokers.flatMap(({ response }) => response.idleGroups),
     reassigned: new Map([...reassignedFirst, ...(await fetchReassignments(admin.connections))]),
     features: await retryRequest('the features cannot be listed', () => fetchFeatures(admin.connections)),
     brokers: new Map(brokers.map(({ broker, response }) => [broker, response])),
   };
+}
+
+/** @throws the error itself if it has another cause than a request that the broker lacks */
+function explainUnsupported(error: Error): string {
+  const refusal = [error, error.cause].find((each) => errorNamesOf(each).includes('UNSUPPORTED_VERSION'));
+  if (refusal === undefined) throw error;
+  return (refusal as Error).message.replace('the broker does', 'the brokers do');
 }
 
 async function fetchStaticSettings(connection: Connection, broker: number): Promise<ByName<string | null>> {

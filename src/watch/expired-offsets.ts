@@ -6,7 +6,7 @@ import type { Admin } from '../kafka/admin.ts';
 import { describeConfig } from '../kafka/configuration.ts';
 import { listOffsets } from '../kafka/partition-offsets.ts';
 import { fetchClusterState } from '../kafka/partitions.ts';
-import { ifAllowed } from '../kafka/request.ts';
+import { ifAvailable } from '../kafka/request.ts';
 import type { Stock } from '../kafka/stock.ts';
 
 const defaultRetentionMinutes = 10_080;
@@ -24,7 +24,7 @@ export async function findExpiredGroups(admin: Admin, before: Stock, after: Stoc
   if (missing.length === 0) return [];
   const { connections } = admin;
   const { brokers, partitions } = await connections.sendToAny(fetchClusterState);
-  const settings = await ifAllowed(describeConfig(admin, { broker: [...brokers.keys()][0]! }));
+  const settings = await ifAvailable(describeConfig(admin, { broker: [...brokers.keys()][0]! }));
   const minutes = Number(settings?.get('offsets.retention.minutes')?.value ?? defaultRetentionMinutes);
   const wanted = new Set(missing.flatMap(({ partition }) => partitions.get(partition) ?? []));
   const firstRecent = await listOffsets({ connections, brokers }, wanted, () =>

@@ -6,16 +6,19 @@ import type { Access } from '../cluster/access.ts';
 import type { Node, Topology } from '../cluster/topology.ts';
 import { type BrokerAddress, nameBroker } from '../cluster/watched.ts';
 import { openAdmin } from '../kafka/admin.ts';
-import { fetchOffer } from '../kafka/apis.ts';
+import { fetchOffer, type Offer } from '../kafka/apis.ts';
 import { findRelease, hasQuorum } from '../kafka/kafka-version.ts';
 import { fetchQuorum } from '../kafka/quorum.ts';
 import { fetchMetadata, formatServer, ifAllowed } from '../kafka/request.ts';
+import { requireSupported } from './needed-requests.ts';
 import { findListeningAddress, waitUntilStarted } from './wait-for-start.ts';
 
 export interface FoundCluster {
   id: string;
-  /** Such as 3.9. */
+  /** Such as 3.9, or `unknownRelease`. */
   release: string;
+  /** The requests of the first broker that answered. */
+  offer: Offer;
   /** It has controllers only if the login may describe them. */
   topology: Topology;
   brokers: (BrokerAddress & { rack: string | null })[];
@@ -41,6 +44,7 @@ export async function findCluster(
   await using admin = openAdmin({ ...security, bootstrapServers: [first] }, 'kafka-chaos');
   const { connections } = admin;
   const offer = await connections.sendToAny(fetchOffer);
+  requireSupported(offer, 'probe', 'which kafka-chaos needs to measure outages');
   const release = findRelease(offer);
   await waitUntilStarted(admin, hasQuorum(offer), say);
   const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
@@ -67,6 +71,7 @@ export async function findCluster(
   return {
     id: metadata.clusterId ?? '',
     release,
+    offer,
     topology: { mode, nodes, links: [] },
     brokers,
     access,

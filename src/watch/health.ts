@@ -7,6 +7,7 @@ import { isOwn } from '../kafka/own-resources.ts';
 import { type ClusterState, fetchClusterState, type Partition } from '../kafka/partitions.ts';
 import { fetchQuorum, trackVoters } from '../kafka/quorum.ts';
 import { fetchMetadata } from '../kafka/request.ts';
+import { isSameTopic } from '../kafka/topic-ids.ts';
 import { matchPatterns } from '../text/patterns.ts';
 import { pluralize, shortenList } from '../text/words.ts';
 import type { WatchPlan } from './plan.ts';
@@ -70,7 +71,7 @@ export function compareHealth(
   );
   const isWorse = ({ name, topicId, leader, replicas, isr }: Partition) => {
     const known = before.partitions.get(name);
-    const was = known?.topicId === topicId ? known : undefined;
+    const was = isSameTopic(known?.topicId, topicId) ? known : undefined;
     if (was?.leader === null) return false;
     // A reassignment adds replicas that are not in sync yet, and a dead broker can get replicas of new topics.
     const available = replicas.filter(

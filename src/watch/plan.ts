@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
+import { unknownRelease } from '../cluster/mode.ts';
 import { nameBroker } from '../cluster/watched.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import { openAdmin } from '../kafka/admin.ts';
@@ -24,6 +25,7 @@ import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
 import { requireTopic } from '../workloads/pipeline-harness/topics.ts';
 import { type FoundCluster, findCluster } from './find-cluster.ts';
+import { explainUnsupported } from './needed-requests.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';
 
 export interface WatchRequest {
@@ -79,7 +81,9 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
     await loadRecord(pipeline.record);
     for (const each of [pipeline.input!, pipeline.output!].flat()) await requireTopic(admin, each);
   }
-  const consumer = await mayUseGroup(admin.connections, group);
+  const consumer =
+    explainUnsupported(cluster.offer, 'ownGroup') === undefined &&
+    (await mayUseGroup(admin.connections, group));
   const intervalMs = chooseInterval(countProbedPartitions(topic.partitions, cluster.topology), request);
   const experiment = parseExperiment(
     {
@@ -150,15 +154,18 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
   );
   const uncovered = shortenList(topic.uncovered.map(nameBroker).join(', '));
   const ofGroups = 'Read permission on groups with the prefix kafka-chaos-';
+  const whyNoGroup = explainUnsupported(cluster.offer, 'ownGroup') ?? `that would need ${ofGroups}`;
+  const software =
+    cluster.release === unknownRelease ? 'an unknown version of Kafka' : `Kafka ${cluster.release}`;
   return [
-    `Watching ${pluralize(cluster.brokers.length, 'broker')} with Kafka ${cluster.release}. kafka-chaos injects no faults.`,
+    `Watching ${pluralize(cluster.brokers.length, 'broker')} with ${software}. kafka-chaos injects no faults.`,
     `kafka-chaos writes ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
     ...(pipeline === undefined
       ? []
       : [
           `To test your pipeline, kafka-chaos will also ${describePipelineLoad(pipeline)}. These records are not deleted, and every consumer of these topics will receive them.`,
         ]),
-    `kafka-chaos needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on the test topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because that would need ${ofGroups}.`}`,
+    `kafka-chaos needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on the test topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because ${whyNoGroup}.`}`,
     ...(invisible === ''
       ? []
       : [

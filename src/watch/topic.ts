@@ -3,13 +3,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../base/errors.ts';
 import { listAllowed } from '../kafka/acls.ts';
 import type { Admin } from '../kafka/admin.ts';
+import { isOffered } from '../kafka/apis.ts';
 import { describeConfig } from '../kafka/configuration.ts';
 import { endOffsets } from '../kafka/final-reader.ts';
 import { findLeaders } from '../kafka/log-requests.ts';
 import { isLastRecordForeign } from '../kafka/partition-reader.ts';
-import { ifAllowed } from '../kafka/request.ts';
+import { ifAvailable } from '../kafka/request.ts';
 import { explainRefusedTopic } from '../kafka/topics.ts';
 import type { FoundCluster } from './find-cluster.ts';
+import { requireSupported } from './needed-requests.ts';
 import { countPlacedByKafka, type SpreadTopic } from './placement.ts';
 
 export interface WatchedTopic extends SpreadTopic {
@@ -30,8 +32,13 @@ const config = { 'cleanup.policy': 'delete', 'retention.ms': String(7 * 24 * 3_6
  * @throws UsageError if Kafka would refuse the topic, or the login could not use it and delete it
  */
 export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: string): Promise<WatchedTopic> {
-  const { brokers } = cluster;
-  const settings = await ifAllowed(describeConfig(admin, { broker: brokers[0]!.id }));
+  const { brokers, offer } = cluster;
+  requireSupported(
+    offer,
+    'newTopic',
+    'which kafka-chaos needs for a temporary test topic; specify an empty topic with --topic',
+  );
+  const settings = await ifAvailable(describeConfig(admin, { broker: brokers[0]!.id }));
   const advice = 'or specify an empty topic with --topic';
   if (settings?.get('delete.topic.enable')?.value === 'false')
     throw new UsageError(
@@ -39,7 +46,8 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
     );
   const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
   const replicationFactor = Math.min(brokers.length, Math.max(3, usual));
-  const mayAddPartitions = (await findMissing(cluster, name, ['ALTER'])).length === 0;
+  const mayAddPartitions =
+    isOffered(offer, 'CreatePartitions') && (await findMissing(cluster, name, ['ALTER'])).length === 0;
   const placedByKafka = countPlacedByKafka(brokers, mayAddPartitions);
   const topic = { name, partitions: brokers.length, placedByKafka, replicationFactor, config };
   const refusal = await explainRefusedTopic(admin.connections, { ...topic, partitions: placedByKafka });
@@ -74,7 +82,7 @@ export async function inspectNamedTopic(
   }
   const refuse = (reason: string) =>
     new UsageError(`topic ${name} ${reason}; specify a topic that nobody else uses`);
-  const settings = await ifAllowed(describeConfig(admin, { topic: name }));
+  const settings = await ifAvailable(describeConfig(admin, { topic: name }));
   if (settings?.get('cleanup.policy')?.value?.includes('compact')) throw refuse('is compacted');
   const firstOffsets = await endOffsets(admin, name);
   for (const source of await findLeaders(admin, name)) {

@@ -8,7 +8,7 @@ import type { Admin } from '../kafka/admin.ts';
 import { describeConfig } from '../kafka/configuration.ts';
 import { fetchClusterState } from '../kafka/partitions.ts';
 import { fetchQuorum, findFetchingObservers } from '../kafka/quorum.ts';
-import { ifAllowed } from '../kafka/request.ts';
+import { ifAvailable } from '../kafka/request.ts';
 import { pluralize, shortenList } from '../text/words.ts';
 
 /** A broker that is down for good looks the same as one whose process has not started yet, so the watch begins after this time. */
@@ -73,7 +73,7 @@ async function findMissing(admin: Admin, hasQuorum: boolean): Promise<string | u
   if (absent.length > 0) return shortenList(absent.map(nameBroker).join(', '));
   if (!isSmall || partitions.values().some(({ isInternal }) => isInternal)) return undefined;
   // A new cluster has no partitions yet, but cannot create its topic for offsets with fewer brokers than this.
-  const settings = await ifAllowed(describeConfig(admin, { broker: [...brokers.keys()][0]! }));
+  const settings = await ifAvailable(describeConfig(admin, { broker: [...brokers.keys()][0]! }));
   const wanted = Number(settings?.get('offsets.topic.replication.factor')?.value ?? 0);
   return wanted > brokers.size ? pluralize(wanted - brokers.size, 'more broker') : undefined;
 }

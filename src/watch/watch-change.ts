@@ -9,6 +9,7 @@ import type { Change } from '../runner/change.ts';
 import type { SuiteReporter } from '../runner/suite/run-suite.ts';
 import { openSession } from '../session/session.ts';
 import { formatDuration } from '../text/words.ts';
+import { findCommonGround } from './common-ground.ts';
 import { compareStock } from './differences.ts';
 import { watchedDriver } from './driver.ts';
 import { collectEvidence } from './evidence/index.ts';
@@ -75,10 +76,11 @@ export async function watchChange(
         });
     },
     async compare() {
-      const { admin, stock: before } = start!;
+      const { admin, stock } = start!;
       try {
-        const after = await takeStock(admin);
-        return compareStock(before, after, allowed, await findExpiredGroups(admin, before, after));
+        const { before, after, unsupported } = findCommonGround(stock, await takeStock(admin));
+        const expired = await findExpiredGroups(admin, before, after);
+        return { ...compareStock(before, after, allowed, expired), unsupported };
       } catch (error) {
         return {
           kind: 'trouble',

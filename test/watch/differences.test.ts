@@ -17,6 +17,7 @@ const brokers = (...releases: string[]) =>
 const before: Stock = {
   inventory,
   denied: [],
+  unsupported: new Map(),
   idleGroups: ['billing'],
   reassigned: new Map(),
   features: new Map([['metadata.version', 21]]),

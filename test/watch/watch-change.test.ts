@@ -21,6 +21,9 @@ import { everybody, fail, passTime, stageRun } from '../runner/staged-run.ts';
 
 vi.mock('../../src/kafka/stock.ts');
 vi.mock('../../src/session/session.ts', () => ({ openSession: vi.fn() }));
+vi.mock('../../src/watch/common-ground.ts', () => ({
+  findCommonGround: (before: Stock, after: Stock) => ({ before, after, unsupported: [] }),
+}));
 vi.mock('../../src/watch/delete-traces.ts');
 vi.mock('../../src/watch/differences.ts');
 vi.mock('../../src/watch/evidence/index.ts');

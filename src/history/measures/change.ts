@@ -78,6 +78,10 @@ export const change = z
       .describe(
         'What was not compared before and after the change, because kafka-chaos had no permission to read it',
       ),
+    unsupported: z
+      .array(z.object({ subject: z.string(), reason: z.string() }))
+      .optional()
+      .describe('What was not compared before and after the change, because the brokers cannot report it'),
     findings: z
       .array(finding)
       .default([])
@@ -156,8 +160,14 @@ export function measureChange(): Fold<MeasuredChange | null> {
       if (entry.kind === 'change-ended')
         found = { ...found, endedAtMs: atMs, endedBy: entry.by, exitStatus: entry.exitStatus };
       if (entry.kind === 'inventory') {
-        const { changed = [], incidental = [], notCompared = [] } = entry;
-        found = { ...found, changed, incidental, notCompared };
+        const { changed = [], incidental = [], notCompared = [], unsupported = [] } = entry;
+        found = {
+          ...found,
+          changed,
+          incidental,
+          notCompared,
+          ...(unsupported.length > 0 && { unsupported }),
+        };
       }
       if (entry.kind === 'finding') {
         const { statement, state, text, reason } = entry;

@@ -1,12 +1,12 @@
 /** How reports name the parts of a run. */
-import { modeNames } from '../../cluster/mode.ts';
+import { modeNames, unknownRelease } from '../../cluster/mode.ts';
 import type { Run } from '../../results/run-json.ts';
 import type { Service } from '../../results/services.ts';
 import type { FaultRange } from '../../results/several-faults.ts';
 
 /** "KRaft 4.3.1". */
 export function nameCluster({ mode, kafkaVersion }: Pick<Run, 'mode' | 'kafkaVersion'>): string {
-  return `${modeNames[mode]} ${kafkaVersion}`;
+  return kafkaVersion === unknownRelease ? 'unknown version' : `${modeNames[mode]} ${kafkaVersion}`;
 }
 
 export const outageLabels: Record<Service, string> = {

@@ -116,11 +116,14 @@ function withoutLibraries(run: MeasuredRun): MeasuredRun {
   return { ...run, verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)) };
 }
 
-function checkContent(run: MeasuredRun, { notCompared }: MeasuredChange): Check {
+function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: MeasuredChange): Check {
   const gaps =
     run.inventory === null
       ? [{ subject: 'topics, settings and ACLs', reason: 'they could not be read after the change' }]
-      : notCompared.map((subject) => ({ subject, reason: 'the Kafka user has no Describe permission' }));
+      : [
+          ...notCompared.map((subject) => ({ subject, reason: 'the Kafka user has no Describe permission' })),
+          ...unsupported,
+        ];
   const check = checkInventory(run, 'No topic, setting, permission or offset lost');
   return {
     ...check,

@@ -5,11 +5,13 @@
 import { readSecurity } from '../../attached/access.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../cluster/access.ts';
-import type { Finding } from '../../history/entry.ts';
+import type { Finding, StatementName } from '../../history/entry.ts';
 import { brokerConnections } from '../../kafka/broker-connections.ts';
+import { canFetchFromFollowers } from '../../kafka/log-requests.ts';
 import type { Witness } from '../../runner/change.ts';
 import type { Observation } from '../../workloads/observers/observation.ts';
 import { matchAllowed, type Waiver } from '../allowed.ts';
+import { explainUnsupported } from '../needed-requests.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackLatency } from './latency.ts';
 import { tryNewClient } from './new-client.ts';
@@ -51,12 +53,12 @@ export async function collectEvidence(
   const forOffsets = connect('kafka-chaos-offsets-observer', offsetsTimeoutMs);
 
   const snapshots = await takeSnapshots(forMetadata);
-  const truncation = trackTruncation(forOffsets);
+  const truncation = trackTruncation(forOffsets, explainUnsupported(plan.cluster.offer, 'leaderEpochs'));
   const latency = trackLatency(scene);
   const offsets = await observeOffsets(forOffsets, snapshots, truncation);
   const parts = { plan, access, snapshots, truncation, latency };
   const partitions = await observePartitions(forOffsets, parts);
-  const permissions = await observePermissions(forOffsets);
+  const permissions = await observePermissions(forOffsets, explainUnsupported(plan.cluster.offer, 'acls'));
   const following = [partitions.follow(), offsets.follow(), permissions.follow()].map((observer) =>
     observer.catch(({ message }: Error) => {
       if (!signal.aborted) emit({ kind: 'trouble', what: `monitoring your topics failed: ${message}` });
@@ -101,32 +103,34 @@ export async function collectEvidence(
       latency.conclude();
       partitions.conclude();
       permissions.conclude(limitMs);
-      for (const finding of listInvisible(plan)) report(finding);
+      for (const finding of listUnchecked(plan)) report(finding);
       await resources.disposeAsync();
     },
     [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
 }
 
-/** Kafka leaves out what a login may not describe, without an error. */
-function listInvisible({ visible }: WatchPlan): Finding[] {
-  const state = 'not-checked';
-  const topics = {
-    state,
-    text: 'your topics',
-    reason: 'the Kafka user does not have Describe permission on all topics',
-  } as const;
-  const groups = {
-    state,
-    text: 'your consumer groups',
-    reason: 'the Kafka user does not have Describe permission on all groups',
-  } as const;
-  return [
-    ...(visible.allTopics
-      ? []
-      : (['topic-records', 'unread-records'] as const).map((statement) => ({ statement, ...topics }))),
-    ...(visible.allGroups
-      ? []
-      : (['groups-resume', 'unread-records'] as const).map((statement) => ({ statement, ...groups }))),
+/** What the login or the brokers hide. Kafka leaves out what a login may not describe, without an error. */
+function listUnchecked({ visible, cluster: { offer } }: WatchPlan): Finding[] {
+  const explainInvisible = (isVisible: boolean, what: string) =>
+    isVisible ? undefined : `the Kafka user does not have Describe permission on all ${what}`;
+  const gaps: [text: string, reason: string | undefined, ...statements: StatementName[]][] = [
+    ['your topics', explainInvisible(visible.allTopics, 'topics'), 'topic-records', 'unread-records'],
+    [
+      'your consumer groups',
+      explainUnsupported(offer, 'groups') ?? explainInvisible(visible.allGroups, 'groups'),
+      'groups-resume',
+      'unread-records',
+    ],
+    [
+      'the test records on followers',
+      canFetchFromFollowers(offer) ? undefined : 'the brokers serve only the partitions that they lead',
+      'topic-records',
+    ],
   ];
+  return gaps.flatMap(([text, reason, ...statements]) =>
+    reason === undefined
+      ? []
+      : statements.map((statement): Finding => ({ statement, state: 'not-checked', text, reason })),
+  );
 }

@@ -3,7 +3,7 @@
  * The probe has another login than the user's applications, so it does not notice their outage.
  */
 import { fetchAcls } from '../../kafka/inventory.ts';
-import { ifAllowed } from '../../kafka/request.ts';
+import { ifAvailable } from '../../kafka/request.ts';
 import { formatDuration } from '../../text/words.ts';
 import { pause } from '../../workloads/observers/observation.ts';
 import { listSubjects } from '../differences.ts';
@@ -19,11 +19,15 @@ export interface PermissionObserver {
   conclude(limitMs: number): void;
 }
 
-export async function observePermissions(scene: ConnectedScene): Promise<PermissionObserver> {
+/** @param whyUnsupported if the brokers cannot list ACLs */
+export async function observePermissions(
+  scene: ConnectedScene,
+  whyUnsupported?: string,
+): Promise<PermissionObserver> {
   const { connections, clock, report, signal, isAllowed } = scene;
   const statement = 'permissions-kept';
   const read = () => connections.sendToAny(fetchAcls);
-  const first = await ifAllowed(read());
+  const first = await ifAvailable(read());
   const withdrawals = trackWithdrawals(first ?? []);
   const calmPauseMs = Math.max(pausesMs.shortest, pausesMs.perAcl * (first?.length ?? 0));
   return {
@@ -44,7 +48,7 @@ export async function observePermissions(scene: ConnectedScene): Promise<Permiss
           statement,
           state: 'not-checked',
           text: 'ACLs',
-          reason: 'the Kafka user has no Describe permission',
+          reason: whyUnsupported ?? 'the Kafka user has no Describe permission',
         });
       for (const [acl, ms] of withdrawals.longestMs) {
         const text = `ACL ${acl} was ${isDeny(acl) ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;

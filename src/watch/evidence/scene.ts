@@ -22,6 +22,8 @@ export interface ConnectedScene extends Scene {
 export interface SeenPartition extends Partition {
   /** When its leader last changed, in ns since the run began. */
   movedNs: number;
+  /** Since when brokers report an older leader epoch than this one. */
+  olderSinceNs?: number;
 }
 
 export interface Snapshot extends ClusterState {

@@ -2,6 +2,7 @@
 import { waitUntil } from '../../base/promises.ts';
 import type { Entry } from '../../history/entry.ts';
 import { type ClusterState, fetchClusterState } from '../../kafka/partitions.ts';
+import { hasTopicId, isSameTopic } from '../../kafka/topic-ids.ts';
 import { pause } from '../../workloads/observers/observation.ts';
 import type { ConnectedScene, SeenPartition, Snapshot } from './scene.ts';
 
@@ -83,16 +84,21 @@ export async function takeSnapshots({ connections, clock, signal }: ConnectedSce
   };
 }
 
+/** Without topic ids, only a leader epoch that stays lower shows that a topic was deleted and created again between two snapshots. */
+const recreatedAfterNs = 5e9;
+
 /** Keeps what is known of a partition if the broker reports an older leader epoch. */
 export function merge(previous: Snapshot | undefined, askedNs: number, state: ClusterState): Snapshot {
   const partitions = new Map<string, SeenPartition>();
   for (const now of state.partitions.values()) {
     const known = previous?.partitions.get(now.name);
-    const before = known?.topicId === now.topicId ? known : undefined;
+    const before = isSameTopic(known?.topicId, now.topicId) ? known : undefined;
     const movedNs =
       before === undefined ? -Infinity : before.leader === now.leader ? before.movedNs : askedNs;
     const isOlder = before !== undefined && now.leaderEpoch < before.leaderEpoch;
-    partitions.set(now.name, isOlder ? before : { ...now, movedNs });
+    const olderSinceNs = before?.olderSinceNs ?? askedNs;
+    const isRecreated = !hasTopicId(now.topicId) && askedNs - olderSinceNs > recreatedAfterNs;
+    partitions.set(now.name, isOlder && !isRecreated ? { ...before, olderSinceNs } : { ...now, movedNs });
   }
   return { askedNs, brokers: state.brokers, partitions };
 }

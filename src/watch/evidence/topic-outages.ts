@@ -1,6 +1,7 @@
 /** Records when the partitions of the user's topics cannot be written. What was broken before the watch counts only if it gets worse. */
 import { isOwn } from '../../kafka/own-resources.ts';
 import type { Partition } from '../../kafka/partitions.ts';
+import { isSameTopic } from '../../kafka/topic-ids.ts';
 import {
   conditions,
   emitTopicStates,
@@ -24,7 +25,7 @@ export function trackTopicOutages(
 ): TopicOutages {
   const ofUser = [...first.partitions.values()].filter(({ topic }) => !isOwn(topic));
   // Topics that others create meanwhile have no leaders at first, and are not part of the change.
-  const topicIds = new Set(ofUser.map(({ topicId }) => topicId));
+  const topicIds = new Map(ofUser.map(({ topic, topicId }) => [topic, topicId]));
   const rank = ({ condition }: PartitionState) => conditions.indexOf(condition);
   /** The best state that each partition has had, as long as that is not healthy. */
   const best = new Map(
@@ -46,7 +47,9 @@ export function trackTopicOutages(
   return {
     add({ partitions }, stalls) {
       if (topicIds.size === 0) return false;
-      const known = [...partitions.values()].filter(({ topicId }) => topicIds.has(topicId));
+      const known = [...partitions.values()].filter(({ topic, topicId }) =>
+        isSameTopic(topicIds.get(topic), topicId),
+      );
       const states = known.map((each) => compare(each, stalls));
       emitStates(states);
       return states.some((each) => !isWritable(each) || each.waitingSinceNs !== undefined);

@@ -7,6 +7,7 @@ import { nameBroker } from '../../cluster/watched.ts';
 import { isOwn } from '../../kafka/own-resources.ts';
 import { type EpochOffset, findEpochEnds, listOffsets, logPositions } from '../../kafka/partition-offsets.ts';
 import { getTopic, type Partition } from '../../kafka/partitions.ts';
+import { isSameTopic } from '../../kafka/topic-ids.ts';
 import { pluralize } from '../../text/words.ts';
 import type { Silence } from './heartbeats.ts';
 import { type ConnectedScene, listNames, type Snapshot } from './scene.ts';
@@ -37,13 +38,13 @@ export interface Truncation {
 
 const busySamples = 6;
 
-export function trackTruncation({
-  connections,
-  clock,
-  report,
-  isAllowed,
-  isWaived,
-}: ConnectedScene): Truncation {
+const unknownEpochEnd: EpochOffset = { offset: -1, leaderEpoch: -1 };
+
+/** @param whyNoEpochs if the brokers cannot say where an epoch ends. Then only a log that is shorter than before shows a loss. */
+export function trackTruncation(
+  { connections, clock, report, isAllowed, isWaived }: ConnectedScene,
+  whyNoEpochs?: string,
+): Truncation {
   const marks = new Map<string, Mark>();
   const truncated = new Set<string>();
   let lastSampleNs = -Infinity;
@@ -55,7 +56,7 @@ export function trackTruncation({
   const mayLose = (topic: string) => isAllowed(topic) && isWaived('lost-records');
   const getMark = ({ name, topicId }: Partition) => {
     const mark = marks.get(name);
-    return mark?.topicId === topicId ? mark : undefined;
+    return isSameTopic(mark?.topicId, topicId) ? mark : undefined;
   };
 
   const reportLosses = (losses: readonly { partition: Partition; count: number }[]) => {
@@ -77,7 +78,7 @@ export function trackTruncation({
     add({ partitions }, silent) {
       for (const before of stranded.values()) {
         const { topicId, leader = null } = partitions.get(before.name) ?? {};
-        if (topicId === before.topicId && leader !== null && !before.isr.includes(leader))
+        if (isSameTopic(topicId, before.topicId) && leader !== null && !before.isr.includes(leader))
           uncleanLeaders.set(before.name, leader);
       }
       // With eligible leader replicas, the ISR can be empty, and an election from outside of it is safe.
@@ -96,7 +97,10 @@ export function trackTruncation({
           return mark !== undefined && (end.leaderEpoch !== mark.leaderEpoch || end.offset < mark.offset);
         }),
       );
-      const epochEnds = await findEpochEnds(leaders, suspects, (each) => getMark(each)!.leaderEpoch);
+      const epochEnds =
+        whyNoEpochs === undefined
+          ? await findEpochEnds(leaders, suspects, (each) => getMark(each)!.leaderEpoch)
+          : new Map(suspects.values().map(({ name }) => [name, unknownEpochEnd]));
       const checked = new Set(answered.filter((each) => !suspects.has(each) || epochEnds.has(each.name)));
       const losses = [...suspects.intersection(checked)].map((partition) => ({
         partition,
@@ -121,6 +125,13 @@ export function trackTruncation({
         const text = `${name} may have lost its newest records: ${nameBroker(leader)} became the leader without being in the ISR`;
         report({ statement, state: 'unknown', text });
       }
+      if (whyNoEpochs !== undefined)
+        return report({
+          statement,
+          state: 'not-checked',
+          text: 'the records of your topics',
+          reason: whyNoEpochs,
+        });
       const unchecked = unanswered.filter(({ topic }) => !isAllowed(topic)).map(({ name }) => name);
       for (const [wasSeen, names] of Map.groupBy(unchecked, (name) => marks.has(name))) {
         const reason = wasSeen ? 'no leader responded at the end' : 'offline since before the change';

@@ -10,11 +10,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   Connection,
   fetchV11,
-  listOffsetsV7,
+  listOffsetsV5,
+  type metadataV9,
   metadataV12,
   produceV7,
   ResponseError,
 } from '@platformatic/kafka';
+import type { Login } from '../../../src/cluster/access.ts';
 import { brokers, getPort, host, logins, spareBroker, topics } from './cluster/layout.ts';
 
 const everyMs = 100;
@@ -45,7 +47,27 @@ interface Partition {
   acknowledged: { atMs: number; offset: number; key: string }[];
 }
 
-export function startIndependentClient() {
+interface Target {
+  /** Of all brokers. */
+  ports: number[];
+  topics: Record<string, { replicas: number[][] }>;
+  /** Kafka before 3.1 needs an older version, which has no topic ids. */
+  metadataApi: typeof metadataV12.api | typeof metadataV9.api;
+  writer?: Login;
+  /** Reads the records back. A change may have locked the writer out. */
+  reader?: Login;
+}
+
+const inUse: Target = {
+  ports: [...brokers, spareBroker].map(getPort),
+  topics,
+  metadataApi: metadataV12.api,
+  writer: logins.shop,
+  reader: logins.operator,
+};
+
+export function startIndependentClient(target: Target = inUse) {
+  const { ports, topics, writer, reader } = target;
   const partitions: Partition[] = Object.entries(topics).flatMap(([topic, { replicas }]) =>
     replicas.map((_, partition) => ({ topic, partition, leaderEpoch: -1, acknowledged: [] })),
   );
@@ -53,10 +75,10 @@ export function startIndependentClient() {
   const isInTrouble = () =>
     writing.signal.aborted ||
     partitions.some(({ waitsSinceMs = Infinity }) => performance.now() - waitsSinceMs > everyMs / 2);
-  const followers = [...brokers, spareBroker].map((broker) =>
-    followLeaders(broker, partitions, isInTrouble, following.signal),
+  const followers = ports.map((port) =>
+    followLeaders(port, target, partitions, isInTrouble, following.signal),
   );
-  const writers = partitions.map((partition) => keepWriting(partition, writing.signal));
+  const writers = partitions.map((partition) => keepWriting(partition, writer, writing.signal));
   return {
     /** Stops writing, and reads the records back. @param sinceMs gaps count from this `performance.now()` on */
     async finish(sinceMs: number): Promise<TopicTruth[]> {
@@ -67,7 +89,7 @@ export function startIndependentClient() {
         partitions.map(async (each) => ({
           topic: each.topic,
           ...measureGap(each, sinceMs, endMs),
-          ...(await countMissing(each)),
+          ...(await countMissing(each, reader)),
         })),
       );
       return Array.from(
@@ -90,7 +112,7 @@ export function startIndependentClient() {
 }
 
 /** One connection, which is opened again after an error, and for another address. */
-function openLine(login = logins.shop) {
+function openLine(login: Login | undefined) {
   let open: { address: string; connection: Connection } | undefined;
   const close = () => {
     open?.connection.socket?.destroy();
@@ -100,7 +122,7 @@ function openLine(login = logins.shop) {
     const address = `${to.host}:${to.port}`;
     if (open?.address === address && open.connection.isConnected()) return await request(open.connection);
     close();
-    const connection = new Connection('independent', { sasl: login });
+    const connection = new Connection('independent', login && { sasl: login });
     connection.on('error', () => {});
     open = { address, connection };
     await connection.connect(to.host, to.port);
@@ -130,21 +152,22 @@ function openLine(login = logins.shop) {
 
 /** Asks one broker for the leaders while a write is late. A broker can be behind, so the highest leader epoch wins. */
 async function followLeaders(
-  broker: number,
+  port: number,
+  { topics, metadataApi, writer }: Target,
   partitions: Partition[],
   isInTrouble: () => boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  using line = openLine();
+  using line = openLine(writer);
   const fetchMetadata = (connection: Connection) =>
-    metadataV12.api.async(connection, Object.keys(topics), false, false).catch((error) => {
+    metadataApi.async(connection, Object.keys(topics), false, false).catch((error) => {
       // The library throws the whole response if one partition has no leader.
       if (error instanceof ResponseError) return error.response as metadataV12.MetadataResponse;
       throw error;
     });
   for (; !signal.aborted; await sleep(everyMs)) {
     if (!isInTrouble()) continue;
-    const metadata = await line.attempt({ host, port: getPort(broker) }, fetchMetadata).catch(() => {});
+    const metadata = await line.attempt({ host, port }, fetchMetadata).catch(() => {});
     for (const each of partitions) {
       const topic = metadata?.topics.find(({ name }) => name === each.topic);
       const state = topic?.partitions.find(({ partitionIndex }) => partitionIndex === each.partition);
@@ -158,8 +181,8 @@ async function followLeaders(
   }
 }
 
-async function keepWriting(target: Partition, signal: AbortSignal): Promise<void> {
-  using line = openLine();
+async function keepWriting(target: Partition, login: Login | undefined, signal: AbortSignal): Promise<void> {
+  using line = openLine(login);
   const { topic, partition } = target;
   while (!signal.aborted) {
     // All partitions write at the same moments, so that a follower copies their records with few fetches.
@@ -200,9 +223,11 @@ function measureGap({ acknowledged }: Partition, sinceMs: number, endMs: number)
 }
 
 /** The counts are NaN if the partition cannot be read. */
-async function countMissing(source: Partition): Promise<{ lost: number; deleted: number }> {
-  // A change may have locked the application out.
-  using line = openLine(logins.operator);
+async function countMissing(
+  source: Partition,
+  login: Login | undefined,
+): Promise<{ lost: number; deleted: number }> {
+  using line = openLine(login);
   const { topic, partition, acknowledged } = source;
   const read = async <T>(request: (on: Connection) => Promise<T>) =>
     await line.attempt(source.leader!, request);
@@ -210,7 +235,7 @@ async function countMissing(source: Partition): Promise<{ lost: number; deleted:
     const wanted = [
       { name: topic, partitions: [{ partitionIndex: partition, currentLeaderEpoch: -1, timestamp }] },
     ];
-    const { topics } = await read((connection) => listOffsetsV7.api.async(connection, -1, 0, wanted));
+    const { topics } = await read((connection) => listOffsetsV5.api.async(connection, -1, 0, wanted));
     return Number(topics[0]!.partitions[0]!.offset);
   };
   const count = async () => {
