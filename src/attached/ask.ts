@@ -1,7 +1,9 @@
 /** Pings a service from this machine, like the program of hosts does it in the network of a node (compose/fault-tools/node-host/ping.go). */
-import { connect } from 'node:net';
-import { splitAddress } from '../cluster/access.ts';
+import { connect, isIP } from 'node:net';
+import { connect as connectTls } from 'node:tls';
+import { splitAddress, type Tls } from '../cluster/access.ts';
 import type { PingOptions, PingResult } from '../cluster/ping.ts';
+import { tlsOptions } from '../kafka/security.ts';
 
 const textLimit = 2_048;
 
@@ -18,17 +20,26 @@ export const unreachable: Readonly<PingResult> = {
   text: '',
 };
 
-/** Returns when the connection is closed, the answer pauses for `idleMs`, or `timeoutMs` are over. */
+/**
+ * Returns when the connection is closed, the answer pauses for `idleMs`, or `timeoutMs` are over.
+ * @param tls sends the request inside TLS, because a load balancer that terminates TLS completes handshakes while its broker is down
+ */
 export function ask(
   address: string,
   request: Buffer,
   { timeoutMs, idleMs }: Omit<PingOptions, 'request'>,
+  tls?: Tls,
 ): Promise<PingResult> {
   const beganMs = performance.now();
   const sinceMs = () => Math.round((performance.now() - beganMs) * 1_000) / 1_000;
   const result: PingResult = { ...unreachable };
   const { promise, resolve } = Promise.withResolvers<PingResult>();
-  const socket = connect(splitAddress(address));
+  const { host, port } = splitAddress(address);
+  const serverName = isIP(host) === 0 && { servername: host };
+  // A ping carries no secret, and a broker with an invalid certificate is alive.
+  const socket = tls
+    ? connectTls({ host, port, ...serverName, ...tlsOptions(tls), rejectUnauthorized: false })
+    : connect({ host, port });
   const end = () => {
     clearTimeout(limit);
     clearTimeout(idle);
@@ -60,7 +71,9 @@ export function ask(
   };
   socket.once('end', () => closed(false));
   socket.once('error', (error: NodeJS.ErrnoException) => {
-    if (result.connectMs !== null) return closed(true);
+    // An alert of TLS is an answer.
+    if (error.code?.startsWith('ERR_SSL_')) result.answer = 'bytes';
+    else if (result.connectMs !== null) return closed(true);
     if (error.code === 'ECONNREFUSED') result.answer = 'refused';
     end();
   });

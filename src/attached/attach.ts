@@ -10,7 +10,7 @@ import { ask } from './ask.ts';
 import type { AttachedNode, ClusterFile } from './cluster-file.ts';
 import { discoverCluster, downError, type FoundNode } from './discover.ts';
 import { findContainers, findDoors, isAnyAddress } from './find-containers.ts';
-import { NotReadyError, pingOf } from './reach.ts';
+import { NotReadyError, pingBroker } from './reach.ts';
 import { listRunning, type RunningContainer } from './running-containers.ts';
 import { findUnregisteredBrokers } from './unregistered-brokers.ts';
 import { type Look, startsWithinMs, waitUntilComplete } from './wait-until-complete.ts';
@@ -111,7 +111,7 @@ async function isStarting(
   const areTaken = await Promise.all(
     published.map(async ({ hostIp, hostPort }) => {
       const own = `${isAnyAddress(hostIp) ? host : hostIp}:${hostPort}`;
-      const { answer } = await ask(own, pingOf(access), limits);
+      const { answer } = await pingBroker(own, access, limits.timeoutMs);
       if (answer === 'bytes' || answer === 'silent') return answer === 'bytes';
       // Another service closes the connection because of the request, and Docker because nobody listens.
       return (await ask(own, Buffer.alloc(0), limits)).answer === 'silent';

@@ -61,7 +61,7 @@ export function createAttachedCluster(
     missing(hasContainer),
   ];
   const containers = engine && containersOf(id, engine, find);
-  const pings = createPings(find, containers, file.tls ?? []);
+  const pings = createPings(find, containers, file.tls ?? [], access.tls);
 
   const control = controlNodes(journal, file, engine, find, pings);
   const proxies = engine && containers && attachProxies(id, engine, containers, topology);

@@ -17,6 +17,8 @@ const pollMs = 200;
 const listensWithinMs = 180_000;
 /** A command that starts a service may wait for it. */
 const endsWithinMs = 240_000;
+/** A router accepts the connection, and closes it when it gives up on the broker: HAProxy after 3 s. Until then, the broker seems frozen. */
+const routerClosesWithinMs = 5_000;
 
 type FindNode = (node: Node) => AttachedNode;
 
@@ -48,15 +50,23 @@ async function run(node: AttachedNode, name: CommandName): Promise<void> {
   }
 }
 
-/** What the commands did is seen at the port of the node: a dead process refuses connections, a frozen one does not answer. */
+/**
+ * What the commands did is seen at the port of the node: a dead process refuses connections, or its router closes them. A frozen process
+ * does not answer.
+ */
 export function commandProcesses(find: FindNode, ping: Pings['node']): Processes {
   const starts = new Map<string, number>();
   /** Until when a process may refuse connections because it has just been started, by node. */
   const starting = new Map<string, number>();
+  /** The nodes that have not been seen running since they were signalled or started. Only their pings wait for a router. */
+  const possiblyDead = new Set<string>();
   const state: Processes['state'] = async (node) => {
-    const { answer } = await ping(node);
-    const listens = answer !== 'refused' && answer !== 'unreachable';
-    if (listens) starting.delete(node.name);
+    const { answer } = await ping(
+      node,
+      possiblyDead.has(node.name) ? { timeoutMs: routerClosesWithinMs } : {},
+    );
+    const listens = answer === 'bytes' || answer === 'silent';
+    if (listens && starting.delete(node.name)) possiblyDead.delete(node.name);
     return {
       running: listens || performance.now() < (starting.get(node.name) ?? 0),
       paused: answer === 'silent',
@@ -71,11 +81,16 @@ export function commandProcesses(find: FindNode, ping: Pings['node']): Processes
       if (name === undefined)
         throw new RefusedError(`cluster.yaml has no command that sends ${signal} to ${node.name}`);
       starting.delete(node.name);
+      possiblyDead.add(node.name);
       await run(find(node), name);
     },
     waitForExit: waitForExitBy(state),
     async start(node) {
-      if ((await state(node)).running) return;
+      possiblyDead.add(node.name);
+      if ((await state(node)).running) {
+        if (!starting.has(node.name)) possiblyDead.delete(node.name);
+        return;
+      }
       starts.set(node.name, (starts.get(node.name) ?? 0) + 1);
       await run(find(node), 'start');
       starting.set(node.name, performance.now() + listensWithinMs);

@@ -8,10 +8,9 @@ import { type Config, describeConfig } from '../kafka/configuration.ts';
 import { fetchKnownRequests, findRelease, hasQuorum } from '../kafka/kafka-version.ts';
 import { fetchQuorum, type Quorum } from '../kafka/quorum.ts';
 import { errorNamesOf, fetchMetadata } from '../kafka/request.ts';
-import { ask } from './ask.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { readListeners } from './listeners.ts';
-import { NotReadyError, pingOf, requireReachable } from './reach.ts';
+import { NotReadyError, pingBroker, requireReachable } from './reach.ts';
 
 /** A node, and where it can be reached. */
 export interface FoundNode {
@@ -90,7 +89,7 @@ async function readCluster(admin: Admin, access: Access): Promise<FoundCluster> 
       async ({ nodeId: id, host, port, rack }): Promise<[FoundNode, Config, Service[]]> => {
         const own = `${host.includes(':') ? `[${host}]` : host}:${port}`;
         const silence = `broker ${id} is not responding at ${own}; the broker advertises this address to clients that connect through ${address}`;
-        const { answer } = await ask(own, pingOf(access), { timeoutMs: 3_000, idleMs: 20 });
+        const { answer } = await pingBroker(own, access);
         if (answer === 'unreachable') throw new EnvironmentError(silence);
         if (answer !== 'bytes') throw new NotReadyError(silence, { missing: `broker ${id} at ${own}` });
         const config = await describeConfig(admin, { broker: id }).catch((cause) => {

@@ -2,6 +2,7 @@
 
 import { EnvironmentError } from '../base/errors.ts';
 import type { Pings } from '../cluster/abilities.ts';
+import { splitAddress, type Tls } from '../cluster/access.ts';
 import { getMainService, type PingResult, pingRequest, withTls } from '../cluster/ping.ts';
 import { clients, type Link, type Service } from '../cluster/topology.ts';
 import { pingFrom } from '../docker/host-program.ts';
@@ -9,13 +10,15 @@ import { ask, unreachable } from './ask.ts';
 import type { AttachedNode } from './cluster-file.ts';
 import type { Containers } from './containers.ts';
 
+/** @param clientTls how clients connect; it differs from the brokers' listener if a load balancer terminates TLS */
 export function createPings(
   find: (node: { name: string }) => AttachedNode,
   containers: Containers | undefined,
   servicesWithTls: readonly Service[],
+  clientTls?: Tls,
 ): Pings {
-  const encode = (request: Buffer, service: Service) =>
-    servicesWithTls.includes(service) ? withTls(request) : request;
+  const encode = (request: Buffer, service: Service, host?: string) =>
+    servicesWithTls.includes(service) ? withTls(request, host) : request;
   const needContainers = ({ name }: { name: string }) => {
     if (containers !== undefined && find({ name }).container !== undefined) return containers;
     throw new EnvironmentError(
@@ -26,8 +29,11 @@ export function createPings(
     async node(node, { timeoutMs = 1_000, idleMs = 20, request = pingRequest } = {}) {
       const { address, ports } = find(node);
       const service = getMainService(node);
-      if (address !== undefined)
-        return await ask(address, encode(request(service), service), { timeoutMs, idleMs });
+      if (address !== undefined) {
+        const tls = service === 'client' ? clientTls : undefined;
+        const bytes = tls ? request(service) : encode(request(service), service, splitAddress(address).host);
+        return await ask(address, bytes, { timeoutMs, idleMs }, tls);
+      }
       // Only other nodes know the addresses of controllers.
       const own = needContainers(node);
       const port = ports[service];
@@ -47,7 +53,8 @@ export function createPings(
       for (const link of links) {
         const { source, destination: name, service } = link;
         if (source !== clients) continue;
-        results.set(link, ask(find({ name }).address!, encode(request(service), service), times));
+        const address = find({ name }).address!;
+        results.set(link, ask(address, encode(request(service), service, splitAddress(address).host), times));
       }
       for (const [source, own] of Map.groupBy(links, (link) => link.source)) {
         if (source === clients) continue;

@@ -1,10 +1,13 @@
-/** Finds out why a client cannot talk to an address, because Kafka itself often only closes the connection. */
-import { connect } from 'node:net';
+/** Connects to an address as a client does. If that fails, pings find out why, because Kafka itself often only closes the connection. */
+import { isIP } from 'node:net';
+import pRetry from 'p-retry';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
-import { pingRequest, withTls } from '../cluster/ping.ts';
+import { type PingResult, pingRequest, withTls } from '../cluster/ping.ts';
 import { openAdmin } from '../kafka/admin.ts';
+import { platformaticError } from '../kafka/client-errors.ts';
 import { explainRefusal } from '../kafka/explain-refusal.ts';
+import { ask } from './ask.ts';
 
 /** A cluster is like this for a while when it starts. */
 export class NotReadyError extends EnvironmentError {
@@ -19,11 +22,15 @@ export class NotReadyError extends EnvironmentError {
 /** The port accepted a connection and closed it. Docker does that until the broker behind a published port listens. */
 export class ClosedPortError extends NotReadyError {}
 
-/** Any broker answers it, before any login. */
-export const pingOf = ({ tls }: Pick<Access, 'tls'>) =>
-  tls === undefined ? pingRequest('client') : withTls(pingRequest('client'));
+/** Longer than a router tries to reach a broker that is down. */
+const answersWithinMs = 5_000;
+/** A load balancer may send a connection to a broker that is down, and the next connection to another broker. */
+const retries = { retries: 2, minTimeout: 100 };
 
-const connectWithinMs = 3_000;
+/** Any broker answers this ping, before any login. */
+export const pingBroker = (address: string, { tls }: Pick<Access, 'tls'>, timeoutMs = answersWithinMs) =>
+  ask(address, pingRequest('client'), { timeoutMs, idleMs: 20 }, tls);
+
 const chooseConfig = (access: Access) =>
   access.tls === undefined && access.login === undefined
     ? 'use --client-config to specify the client.properties file of one of your clients'
@@ -37,65 +44,66 @@ export async function requireReachable(access: Access): Promise<void> {
   const [address = ''] = access.bootstrapServers;
   if (!/^\S+:\d+$/.test(address))
     throw new UsageError(`"${address}" is not a valid address; use host:port, such as localhost:9092`);
-  const answer = await ask(splitAddress(address), pingOf(access), (reason) => {
-    if (access.tls === undefined || reason !== closed)
-      return `cannot reach a broker at ${address}: ${reason}`;
-    return `${address} does not use TLS, but the client configuration has security.protocol=${getProtocol(access)}`;
-  });
-  // A record of TLS begins with its type (0x15 is an alert), and the major version 3.
-  const isTls = (answer[0] === 0x15 || answer[0] === 0x16) && answer[1] === 0x03;
-  if (isTls && access.tls === undefined)
-    throw new UsageError(`${address} requires TLS; ${chooseConfig(access)}`);
-  const isKafka = isTls || (answer.length >= 8 && answer.readInt32BE(4) === 1);
-  if (!isKafka)
-    throw new UsageError(`${address} is not a Kafka broker: it responds with a different protocol`);
   await using admin = openAdmin(access, 'kafka-chaos-attach');
   try {
-    await admin.clusterId();
-  } catch (cause) {
-    const reason = explainRefusal(cause as Error, access);
-    if (reason !== undefined) throw new UsageError(`${address} ${reason}`, { cause });
-    // A broker closes the connection of a client that requests anything before it has logged in.
-    if (access.login === undefined) {
-      const orCertificate = access.tls !== undefined && access.tls.certificate === undefined;
-      const wanted = `a login (SASL)${orCertificate ? ' or a client certificate' : ''}`;
-      throw new UsageError(`${address} requires ${wanted}; ${chooseConfig(access)}`, { cause });
-    }
-    throw cause;
+    await pRetry(admin.clusterId, { ...retries, shouldRetry: ({ error }) => wasClosed(error) });
+  } catch (error) {
+    throw await explainFailure(error as Error, address, access);
   }
 }
 
-const closed =
-  'the connection was closed immediately: either the broker has not started yet, or the port requires TLS';
+const wasClosed = (error: Error) =>
+  ['CONNECTION_CLOSED', 'ECONNRESET', 'EPIPE'].includes(platformaticError(error).name);
 
-/** @param describe makes the message of an error out of its reason */
-async function ask(
-  address: { host: string; port: number },
-  request: Buffer,
-  describe: (reason: string) => string,
-): Promise<Buffer> {
-  return await new Promise<Buffer>((resolve, reject) => {
-    const socket = connect({ ...address, timeout: connectWithinMs }, () => socket.write(request));
-    const fail = (reason: string, isPassing = false) => {
-      socket.destroy();
-      const Failure = reason === closed ? ClosedPortError : isPassing ? NotReadyError : EnvironmentError;
-      reject(new Failure(describe(reason)));
-    };
-    socket.once('data', (data) => {
-      socket.destroy();
-      resolve(data);
-    });
-    socket.once('timeout', () => fail(`no response within ${connectWithinMs / 1_000} s`));
-    socket.once('error', (error: NodeJS.ErrnoException) =>
-      fail(describeNetworkError(error), ['ECONNREFUSED', 'ECONNRESET'].includes(error.code ?? '')),
+async function explainFailure(cause: Error, address: string, access: Access): Promise<Error> {
+  if (cause instanceof UsageError || cause instanceof EnvironmentError) return cause;
+  const misuse = (reason: string) => new UsageError(`${address} ${reason}`, { cause });
+  const unreachable = (reason: string, Failure: typeof EnvironmentError = EnvironmentError) =>
+    new Failure(`cannot reach a broker at ${address}: ${reason}`, { cause });
+
+  const refusal = explainRefusal(cause, access);
+  if (refusal !== undefined) return misuse(refusal);
+  const { name } = platformaticError(cause);
+  if (name === 'ECONNREFUSED') return unreachable('the connection was refused', NotReadyError);
+  if (name === 'ENOTFOUND' || name === 'EAI_AGAIN') return unreachable('the host name could not be resolved');
+
+  const { host } = splitAddress(address);
+  const [plain, hello, asClient] = await Promise.all([
+    pingBroker(address, {}),
+    ask(address, withTls(pingRequest('client'), host), { timeoutMs: answersWithinMs, idleMs: 20 }),
+    access.tls && pingBroker(address, access),
+  ]);
+  const ping = asClient ?? plain;
+  if (isKafka(ping)) {
+    // A broker closes the connection of a client that requests anything before it has logged in.
+    if (access.login !== undefined || !wasClosed(cause)) return cause;
+    return misuse(`requires a login (SASL); ${chooseConfig(access)}`);
+  }
+  if (access.tls === undefined && (isTls(hello) || isTls(plain)))
+    return misuse(`requires TLS; ${chooseConfig(access)}`);
+  if (access.tls !== undefined && isKafka(plain))
+    return misuse(
+      `does not use TLS, but the client configuration has security.protocol=${getProtocol(access)}`,
     );
-    socket.once('close', () => fail(closed, true));
-  });
+  if (ping.bytes > 0 || (hello.bytes > 0 && !isTls(hello)))
+    return misuse('is not a Kafka broker: it responds with a different protocol');
+  if (ping.answer === 'unreachable' && name !== 'CLIENT_TIMEOUT') return unreachable(name);
+  if (ping.answer === 'silent' || ping.answer === 'unreachable')
+    return unreachable(`no response within ${answersWithinMs / 1_000} s`);
+  return unreachable(explainClosing(host, access, isTls(hello)), ClosedPortError);
 }
 
-function describeNetworkError({ code, message }: NodeJS.ErrnoException): string {
-  if (code === 'ECONNREFUSED') return 'the connection was refused';
-  if (code === 'ECONNRESET') return closed;
-  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return 'the host name could not be resolved';
-  return message || String(code);
+/** A response begins with its small size, and the correlation id of the ping. */
+const isKafka = ({ text }: PingResult) => text.startsWith('\0\0') && text.slice(0, 8).includes('\0\0\0\x01');
+/** A record of TLS begins with its type, which is alert or handshake, and the major version 3. */
+const isTls = ({ text }: PingResult) => text.startsWith('\x15\x03') || text.startsWith('\x16\x03');
+
+function explainClosing(host: string, { tls }: Access, answersHello: boolean): string {
+  const notStarted = 'the connection was closed immediately: either the broker has not started yet';
+  if (tls === undefined) return `${notStarted}, or the port requires TLS`;
+  if (answersHello)
+    return 'the port uses TLS, but closed the connection: either it requires a valid client certificate (ssl.keystore.location), or it is a load balancer whose brokers are down';
+  return isIP(host) === 0
+    ? `${notStarted}, or a router has no route for the server name ${host}`
+    : `${notStarted}, or a router needs a server name (SNI); for a router, use a host name instead of the IP address`;
 }

@@ -1,6 +1,7 @@
 /**
  * Pings: a small request to a service of a node, and the measured answer. Faults prove their effect and their healing with it.
  */
+import { isIP } from 'node:net';
 import type { Node, Service } from './topology.ts';
 
 /** Times are in ms since the start of the connection attempt, and null if the event did not happen. */
@@ -73,17 +74,37 @@ export function bulkRequest(service: Service, bytes: number): Buffer {
   return Buffer.concat(Array(Math.ceil(bytes / apiVersionsBytes)).fill(apiVersions));
 }
 
-/** The first message of a TLS 1.2 connection. The broker answers with its certificate, before any login. */
-const tlsHello = Buffer.from(
-  '1603010088010000840303f3d1a15d92d9d947505e0386dd49c1704ebb72d81640fa85a3c9c1a3b6ea255d000004c02bc02f01000057ff01000100000b0004030001' +
-    '02000a000c000a001d0017001e00180019002300000016000000170000000d002a0028040305030603080708080809080a080b08040805080604010501060103030301' +
-    '0302040205020602',
+/** A ClientHello of TLS 1.2 up to its extensions: the version, a random number, no session, two cipher suites and no compression. */
+const helloStart = Buffer.from(
+  '0303f3d1a15d92d9d947505e0386dd49c1704ebb72d81640fa85a3c9c1a3b6ea255d000004c02bc02f0100',
+  'hex',
+);
+/** Mainly the curves and signature algorithms. */
+const helloExtensions = Buffer.from(
+  'ff01000100000b000403000102000a000c000a001d0017001e00180019002300000016000000170000000d002a0028040305030603080708080809080a080b' +
+    '080408050806040105010601030303010302040205020602',
   'hex',
 );
 
-/** The request for a service that expects TLS: it answers with bytes, or closes the connection, like without TLS. */
-export function withTls(request: Buffer): Buffer {
-  return request === invalidKafkaRequest ? request : tlsHello;
+/** A field of TLS: its type in hexadecimal, the length of its content in two bytes, and the content. */
+function encodeField(type: string, ...content: Buffer[]): Buffer {
+  const length = Buffer.concat(content).length.toString(16).padStart(4, '0');
+  return Buffer.concat([Buffer.from(type + length, 'hex'), ...content]);
+}
+
+/**
+ * The request for a service that expects TLS: it answers with bytes, or closes the connection, like without TLS. A broker answers a
+ * ClientHello with its certificate, before any login.
+ * @param host is sent as the server name (SNI) for routers, unless it is an IP address
+ */
+export function withTls(request: Buffer, host?: string): Buffer {
+  if (request === invalidKafkaRequest) return request;
+  const serverName =
+    host === undefined || isIP(host) !== 0
+      ? []
+      : [encodeField('0000', encodeField('', encodeField('00', Buffer.from(host))))];
+  const hello = encodeField('0100', helloStart, encodeField('', ...serverName, helloExtensions));
+  return encodeField('160301', hello);
 }
 
 /** The service that shows whether a node is ready. */

@@ -13,7 +13,7 @@ import type { Access, Tls } from '../cluster/access.ts';
 /** Hundreds of authorities take 50 ms to read, for which connections must not wait. */
 const contexts = new WeakMap<Tls, SecureContext>();
 
-function tlsOptions(tls: Tls): TlsOptions {
+export function tlsOptions(tls: Tls): TlsOptions {
   const { ca, certificate, key, checksHostName, trustsAnybody } = tls;
   const secureContext =
     contexts.get(tls) ??
@@ -32,15 +32,10 @@ function tlsOptions(tls: Tls): TlsOptions {
   };
 }
 
-export function platformaticSecurity({
-  bootstrapServers,
-  tls,
-  login,
-}: Access): Pick<ConnectionOptions, 'tls' | 'tlsServerName' | 'sasl'> {
-  // TLS has no name for an address of numbers.
-  const areNames = bootstrapServers.every((server) => isIP(server.replace(/:\d+$/, '')) === 0);
+/** The library sends the host name of each connection as the server name (SNI), unless it is an IP address. */
+export function platformaticSecurity({ tls, login }: Access): Pick<ConnectionOptions, 'tls' | 'sasl'> {
   return {
-    ...(tls !== undefined && { tls: tlsOptions(tls), tlsServerName: areNames }),
+    ...(tls !== undefined && { tls: tlsOptions(tls) }),
     ...(login !== undefined && { sasl: login }),
   };
 }

@@ -31,7 +31,7 @@ export async function findListeningAddress(
   let failure: Error | undefined;
   const attempt = () =>
     Promise.any(addresses.map(reach)).catch(({ errors: [error] }: AggregateError) => {
-      // A broker without TLS also closes the connection of a client with TLS, and that mistake is reported at once.
+      // A router also closes a TLS connection for a server name that it does not know, and that mistake is reported at once.
       if (!(error instanceof ClosedPortError) || security.tls !== undefined) throw error;
       if (failure === undefined)
         say(`the cluster seems to be starting: waiting up to ${atMostMs / 1_000} s for ${addresses[0]}`);

@@ -10,7 +10,7 @@ import type { AttachedNode } from '../../src/attached/cluster-file.ts';
 import { commandPausing, commandProcesses, followCommand } from '../../src/attached/commands.ts';
 import { waitUntil } from '../../src/base/promises.ts';
 import { RefusedError } from '../../src/cluster/abilities.ts';
-import { pingRequest } from '../../src/cluster/ping.ts';
+import { type PingResult, pingRequest } from '../../src/cluster/ping.ts';
 import type { Node } from '../../src/cluster/topology.ts';
 
 const node: Node = { name: 'broker-1', id: 1, roles: ['broker'] };
@@ -92,6 +92,19 @@ test('commands start, pause, resume, stop and kill a process, as its port shows'
     expect(await serves()).toBe(true);
   }
   expect((await processes.state(node)).startedAt).not.toBe(first.startedAt);
+});
+
+test('a dead broker is started although its router holds connections for 3 s before it closes them', async () => {
+  const attached: AttachedNode = { ...node, roles: ['broker'], ports: {}, kill: 'true', start: 'true' };
+  const processes = commandProcesses(
+    () => attached,
+    async (_, { timeoutMs = 1_000 } = {}) =>
+      ({ answer: timeoutMs > 3_000 ? 'closed' : 'silent' }) as PingResult,
+  );
+  await processes.signal(node, 'SIGKILL');
+  expect(await processes.state(node)).toMatchObject({ running: false, paused: false });
+  await processes.start(node);
+  expect(await processes.state(node)).toMatchObject({ running: true, startedAt: 'start 1' });
 });
 
 test('names the command that is missing or fails', async () => {

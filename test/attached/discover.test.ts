@@ -4,6 +4,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { discoverCluster } from '../../src/attached/discover.ts';
 import { parseListeners, readListeners } from '../../src/attached/listeners.ts';
+import { pingRequest } from '../../src/cluster/ping.ts';
 import { findRelease } from '../../src/kafka/kafka-version.ts';
 
 /** @returns the address of a server that handles each connection like this */
@@ -37,9 +38,10 @@ test.each<[string, (socket: Socket) => void, RegExp]>([
     'a login',
     (socket) => {
       // ApiVersions is answered before a login; anything else closes the connection.
-      socket.once('data', () => {
-        socket.write(Buffer.from('0000000a00000001000000000000', 'hex'));
-        socket.once('data', () => socket.destroy());
+      socket.on('data', (request: Buffer) => {
+        const isPing = request.equals(pingRequest('client'));
+        if (isPing) socket.write(Buffer.from('0000000a00000001000000000000', 'hex'));
+        else socket.destroy();
       });
     },
     /requires a login \(SASL\); use --client-config to specify the client.properties file of one of your clients$/,

@@ -86,8 +86,7 @@ export async function fakeBroker(
     const apiVersion = request.readInt16BE(2);
     const body = Reader.from(request.subarray(8));
     const writer = Writer.create().appendInt32(request.readInt32BE(4));
-    const clientId = body.readNullableString(false);
-    if (clientId === null) throw new Error('the client id is missing');
+    body.readNullableString(false); // client_id
     const send = (reply: Reply = 0) => {
       if (reply === 'cut') socket.destroy();
       else if (reply === 'late') setTimeout(() => socket.write(writer.prependLength().buffer), 1_200);

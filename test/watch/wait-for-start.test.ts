@@ -3,18 +3,19 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { findListeningAddress } from '../../src/watch/wait-for-start.ts';
 
-async function listen(serve: (socket: Socket, n: number) => void) {
-  let connections = 0;
-  const server = createServer((socket) => serve(socket, ++connections)).listen(0, '127.0.0.1');
+async function listen(serve: (socket: Socket) => void) {
+  const server = createServer((socket) => serve(socket.on('error', () => {}))).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   return { server, address: `127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
 test('tries again while a port closes its connections, as that of a starting container does', async () => {
-  const { address } = await listen((socket, n) => (n === 1 ? socket.destroy() : socket.end('HTTP/1.1 400')));
   const said: string[] = [];
-  // Only the second connection can show which protocol the port speaks.
+  const { address } = await listen((socket) =>
+    said.length === 0 ? socket.destroy() : socket.end('HTTP/1.1 400'),
+  );
+  // Only a later connection can show which protocol the port speaks.
   await expect(findListeningAddress([address], {}, (line) => said.push(line))).rejects.toThrow(
     'is not a Kafka broker',
   );

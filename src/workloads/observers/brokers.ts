@@ -64,6 +64,8 @@ export function mergeBrokers(
   const reports = new Map(first.map(({ server }) => [server, byId(first)]));
   return (reporter, brokers) => {
     const [before, now] = [reports.get(reporter) ?? new Map(present), byId(brokers)];
+    // A load balancer passes on the lists of different brokers, so a difference between two of them is no change.
+    if (![...lastAddresses.values(), ...now.values()].includes(reporter)) return [];
     reports.set(reporter, now);
     return [...new Set([...before.keys(), ...now.keys()])].flatMap((broker): BrokerChange[] => {
       const server = now.get(broker);

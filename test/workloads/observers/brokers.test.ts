@@ -32,3 +32,10 @@ test('follows brokers that join, and that come back at another address', () => {
     { what: 'moved', broker: 2 },
   ]);
 });
+
+test('a load balancer that reaches a broker with an old list does not bring back one that has left', () => {
+  const report = mergeBrokers(list(1, 2, 3));
+  expect(report('b1', list(1, 2))).toEqual([{ what: 'left', broker: 3 }]);
+  expect(report('bootstrap', list(1, 2))).toEqual([]);
+  expect(report('bootstrap', list(1, 2, 3))).toEqual([]);
+});
