@@ -54,6 +54,17 @@ test('an outage is a go up to the limit, and without a limit', () => {
   expect(judge({ app: outage(11_000) })).toMatch(/^no-go: your application unavailable/);
 });
 
+test('what the brokers cannot report is not checked, and leaves a go', () => {
+  const unsupported = [
+    { subject: 'quotas', reason: 'the brokers do not support DescribeClientQuotas requests' },
+  ];
+  const inventory = { comparisons: 1, compared: '1 topic', differences: 0, found: [] };
+  expect(judgeChange({ ...base, ...healthy, inventory }, { ...change, unsupported })).toMatchObject({
+    verdict: 'go',
+    notChecked: unsupported,
+  });
+});
+
 test('a script that has done nothing is no go', () => {
   expect(judge({}, { happenings: [{ atMs: 1, what: 'mark', text: 'done' }] })).toBe('no change');
 });

@@ -102,7 +102,7 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
 const joinLines = (text: string) => text.replaceAll(/\s+/g, ' ').trim();
 
 /** The longest outage of a topic according to the watch. Earlier versions have a number for each cause. */
-export function getOutageMs(run: Run | undefined, topic: string): number {
+export function getOutageMs(run: Pick<Run, 'otherTopics'> | undefined, topic: string): number {
   const found = run?.otherTopics?.affected.find((each) => each.topic === topic);
   return found === undefined ? 0 : (found.outageMs ?? Math.max(found.offlineMs, found.refusedMs));
 }

@@ -1,0 +1,143 @@
+/**
+ * `watch` on services that only speak Kafka's protocol. No such service runs here: a filter hides requests and versions of a real Kafka,
+ * so these tests show what kafka-chaos does with a small offer, and nothing about the behaviour of any real service.
+ */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { listBrokerErrors } from './broker-errors.ts';
+import { findFreePort, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
+import { type Limits, type Service, startRequestFilter } from './request-filter.ts';
+import { runCli, runWatch } from './run-cli.ts';
+import { openShop, type Shop } from './shop.ts';
+
+const records = { ApiVersions: 2, Metadata: 5, Produce: 7, Fetch: 6, ListOffsets: 2 };
+const groups = {
+  FindCoordinator: 1,
+  JoinGroup: 2,
+  SyncGroup: 1,
+  Heartbeat: 1,
+  LeaveGroup: 1,
+  OffsetCommit: 3,
+  OffsetFetch: 3,
+};
+/** Metadata and Produce as Azure Event Hubs has them, and other requests of the same age. */
+const small: Limits = {
+  ...records,
+  ...groups,
+  ListGroups: 1,
+  DescribeGroups: 1,
+  CreateTopics: 2,
+  DeleteTopics: 1,
+  DescribeConfigs: 1,
+};
+/** Metadata, Fetch and Produce as Redpanda had them in 2024. */
+const large: Limits = {
+  ...small,
+  Metadata: 8,
+  Fetch: 11,
+  ListOffsets: 4,
+  OffsetForLeaderEpoch: 4,
+  DeleteGroups: 1,
+  DescribeAcls: 1,
+  DescribeClientQuotas: 0,
+};
+
+const stack = new AsyncDisposableStack();
+const service: Service = { limits: {}, refused: [] };
+let kafka: KafkaProcesses;
+let shop: Shop;
+let address: string;
+
+beforeAll(async () => {
+  const ports = [await findFreePort(), await findFreePort(), await findFreePort()];
+  const advertise = (listener: string, id: number) =>
+    listener === 'FILTERED' ? `${host}:${ports[id - 1]}` : undefined;
+  kafka = stack.use(
+    await startKafka({ version: '3.9.2', brokers: 3, listeners: { FILTERED: 'PLAINTEXT' }, advertise }),
+  );
+  for (const broker of kafka.brokers)
+    stack.use(await startRequestFilter(ports[broker.id - 1]!, broker.ports.FILTERED!, service));
+  shop = stack.use(await openShop(kafka));
+  address = advertise('FILTERED', 1)!;
+});
+afterEach(() => {
+  expect(service.refused.splice(0)).toEqual([]);
+  expect(listBrokerErrors(kafka)).toEqual([]);
+});
+afterAll(() => stack.disposeAsync());
+
+async function watch(limits: Limits, change: () => Promise<void>, options: string[] = []) {
+  service.limits = limits;
+  const { readRun, text } = await runWatch(kafka.folder, [address, ...options], change);
+  const { decision, safety } = readRun();
+  expect(safety.acknowledged).toBeGreaterThan(0);
+  return { ...decision!, gaps: decision!.notChecked.map(({ subject }) => subject), text };
+}
+
+const restart = async () => {
+  await kafka.brokers[1]!.stop();
+  await kafka.brokers[1]!.start();
+  await shop.waitUntilInSync();
+};
+const withoutIds = 'whether a topic was deleted and created again';
+
+test('with leader epochs, a restart is a Go that covers the records', async () => {
+  const { verdict, gaps, proved, text } = await watch(large, restart);
+  expect([verdict, gaps]).toEqual(['go', ['SCRAM users', withoutIds]]);
+  expect(proved).toContain('no records lost in 2 topics');
+  expect(text).not.toContain('ZooKeeper');
+});
+
+test('without leader epochs, a restart is a Go that claims nothing about the records', async () => {
+  const { verdict, gaps, proved } = await watch(small, restart);
+  expect(verdict).toBe('go');
+  expect(gaps).toEqual([
+    'the records of your topics',
+    'the test records on followers',
+    'ACLs',
+    'quotas',
+    'SCRAM users',
+    withoutIds,
+  ]);
+  expect(proved.join()).not.toMatch(/no records lost in/);
+});
+
+test('with only the requests for records, an existing topic is enough, and a loss is still a No-go', async () => {
+  await shop.createTopic('probe');
+  const recreate = async () => {
+    await shop.administer((admin) => admin.deleteTopics({ topics: ['archive'] }));
+    await shop.createTopic('archive');
+  };
+  const { verdict, reasons, gaps } = await watch({ ...records, Metadata: 7, Produce: 3 }, recreate, [
+    '--topic',
+    'probe',
+  ]);
+  expect([verdict, reasons]).toEqual([
+    'no-go',
+    [expect.stringMatching(/^topic archive lost at least \d+ records/)],
+  ]);
+  expect(gaps).toEqual(
+    expect.arrayContaining([
+      'your consumer groups',
+      'settings of topics',
+      'settings of brokers',
+      'committed offsets',
+    ]),
+  );
+});
+
+test.each<[Limits, string]>([
+  [{ ...small, Metadata: 3 }, 'does not support Metadata requests in version 4, 7, 8, 10 or 12'],
+  [
+    { ...small, ListOffsets: undefined },
+    'do not support ListOffsets requests, which kafka-chaos needs to measure outages',
+  ],
+  [
+    { ...small, DeleteTopics: undefined },
+    'do not support DeleteTopics requests, which kafka-chaos needs for a temporary test topic; specify an empty topic with --topic',
+  ],
+])('names the request without which it cannot start: %$', async (limits, sentence) => {
+  service.limits = limits;
+  const { status, text } = await runCli(kafka.folder, ['watch', address, '--dry-run']);
+  expect(text).toContain(sentence);
+  expect(status).toBe(64);
+});

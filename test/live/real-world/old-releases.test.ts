@@ -1,0 +1,105 @@
+/** `watch` on releases whose brokers lack some of the requests of today's, with three brokers that are in use. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import kafkajs from 'kafkajs';
+import { expect, test } from 'vitest';
+import { getOutageMs } from '../in-use/run-watch.ts';
+import { listBrokerErrors } from './broker-errors.ts';
+import { fetchKafka, type KafkaProcesses, startKafka } from './kafka-process.ts';
+import { runWatch } from './run-cli.ts';
+import { openShop, type Shop } from './shop.ts';
+
+/** Also checks what is true for any change: the outage is the one that the independent client saw, and no broker logged an error. */
+async function watch(
+  kafka: KafkaProcesses,
+  shop: Shop,
+  change: () => Promise<unknown>,
+  options: string[] = [],
+) {
+  let beganMs = 0;
+  const { status, text, readRun } = await runWatch(
+    kafka.folder,
+    [kafka.bootstrapServers[0]!, '--recover-within', '60s', ...options],
+    async () => {
+      beganMs = performance.now();
+      await change();
+    },
+  );
+  const [orders] = await shop.independent.finish(beganMs);
+  const run = readRun();
+  const outageMs = getOutageMs(run, 'orders');
+  console.log(
+    `orders: ${outageMs} ms by watch, ${orders!.gapMs} ms by the independent client; test topic: ${run.produce.longestMs} ms`,
+  );
+  expect.soft(listBrokerErrors(kafka)).toEqual([]);
+  expect.soft(orders!.lost).toBe(0);
+  expect.soft(Math.abs(outageMs - orders!.gapMs)).toBeLessThanOrEqual(Math.max(500, 0.1 * orders!.gapMs));
+  const topics = await shop.administer((admin) => admin.listTopics());
+  expect.soft(topics.filter((name) => name.startsWith('kafka-chaos'))).toEqual([]);
+  const { verdict, reasons, notChecked } = run.decision!;
+  const gaps = Object.fromEntries(notChecked.map(({ subject, reason }) => [subject, reason]));
+  return { status, text, verdict, reasons, gaps, changed: run.change!.changed };
+}
+
+const lacking = (request: string) => `the brokers do not support ${request} requests`;
+const gapsOf24 = {
+  quotas: lacking('DescribeClientQuotas'),
+  'SCRAM users': lacking('DescribeUserScramCredentials'),
+  'whether a topic was deleted and created again': 'the brokers do not report topic ids',
+};
+const protocol = (version: string) => ({ 'inter.broker.protocol.version': version });
+
+test.each([
+  ['2.8.2', '2.8', {}],
+  ['2.4.1', '2.4', gapsOf24],
+])('a rolling upgrade from %s with ZooKeeper to 3.9.2 is a Go', async (version, release, gaps) => {
+  await fetchKafka('3.9.2');
+  await using kafka = await startKafka({ version, mode: 'zk', brokers: 3, settings: protocol(release) });
+  await using shop = await openShop(kafka);
+  const result = await watch(kafka, shop, async () => {
+    await shop.roll({ version: '3.9.2' });
+    await shop.roll({ settings: protocol('3.9') });
+  });
+  expect(result).toMatchObject({ verdict: 'go', status: 0 });
+  expect(result.gaps).toEqual(gaps);
+  expect(result.changed).toContain(`the Kafka version changed from ${release} to 3.9`);
+  expect(result.text).toContain('no records lost in 2 topics');
+});
+
+test.each([
+  ['2.4.1', 'zk', gapsOf24],
+  ['3.3.2', 'kraft', { 'SCRAM users': gapsOf24['SCRAM users'] }],
+] as const)('a rolling restart of %s in mode %s is a Go', async (version, mode, gaps) => {
+  await using kafka = await startKafka({ version, mode, brokers: 3 });
+  await using shop = await openShop(kafka);
+  const result = await watch(kafka, shop, () => shop.roll());
+  expect(result).toMatchObject({ verdict: 'go', status: 0 });
+  expect(result.gaps).toEqual(gaps);
+  expect(result.text).toContain(`Watching 3 brokers with Kafka ${version.slice(0, 3)}.`);
+});
+
+test('harmful changes on 2.4.1 are a No-go, each with its reason', async () => {
+  await using kafka = await startKafka({ version: '2.4.1', mode: 'zk', brokers: 3 });
+  await using shop = await openShop(kafka);
+  const change = async () => {
+    const retention = {
+      type: kafkajs.ConfigResourceTypes.TOPIC,
+      name: 'orders',
+      configEntries: [{ name: 'retention.ms', value: '3600000' }],
+    };
+    await shop.administer((admin) => admin.alterConfigs({ validateOnly: false, resources: [retention] }));
+    await shop.administer((admin) => admin.deleteTopics({ topics: ['archive'] }));
+    await shop.createTopic('archive');
+    // Until its ZooKeeper session expires, the dead broker stays the leader.
+    await kafka.brokers[1]!.kill();
+    await sleep(8_000);
+    await kafka.brokers[1]!.start();
+  };
+  const { verdict, status, reasons } = await watch(kafka, shop, change, ['--max-outage', '3s']);
+  expect([verdict, status]).toEqual(['no-go', 1]);
+  for (const reason of [
+    /topic archive lost at least 30 records/,
+    /retention.ms is 3600000, was 86400000/,
+    /unavailable/,
+  ])
+    expect(reasons).toContainEqual(expect.stringMatching(reason));
+});
