@@ -17,6 +17,8 @@ export interface BrokerConnections {
 /** On a busy machine, the first TLS handshake or login of a broker takes over a second. */
 const securedConnectTimeoutMs = 5_000;
 const connectTimeoutMs = 1_000;
+/** Before Kafka 3.0, each group needs its own request. With the library's default of 5, thousands of groups take half a minute. */
+const maxInflights = 50;
 
 /** It is not connected yet. */
 export function createConnection(access: Access, clientId: string, requestTimeoutMs: number): Connection {
@@ -24,6 +26,7 @@ export function createConnection(access: Access, clientId: string, requestTimeou
   return new Connection(clientId, {
     connectTimeout: isSecured ? securedConnectTimeoutMs : connectTimeoutMs,
     requestTimeout: requestTimeoutMs,
+    maxInflights,
     ...platformaticSecurity(access),
   });
 }

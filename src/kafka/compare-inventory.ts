@@ -95,6 +95,8 @@ function formatValue(value: string | number | null | undefined): string {
   return value === '' ? 'empty' : String(value);
 }
 
+const { compare: compareNames } = new Intl.Collator('en', { numeric: true });
+
 /** It uses Maps, because a topic may be called `constructor`. */
 function findDifferences<T>(
   before: ByName<T>,
@@ -102,7 +104,7 @@ function findDifferences<T>(
 ): [name: string, was: T | undefined, is: T | undefined][] {
   const [was, is] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
   return [...new Set([...was.keys(), ...is.keys()])]
-    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .filter((name) => !isDeepStrictEqual(was.get(name), is.get(name)))
+    .sort(compareNames)
     .map((name) => [name, was.get(name), is.get(name)]);
 }

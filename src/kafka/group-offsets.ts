@@ -1,9 +1,9 @@
 /** Coordinators and committed offsets of consumer groups. There are no retries: callers poll. */
 
 import type { Connection } from '@platformatic/kafka';
-import { type ArgumentsOf, sendRequest } from './apis.ts';
+import { type ArgumentsOf, type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import { ifAllowed, type Request } from './request.ts';
+import { errorNamesOf, getResponse, ifAllowed, type Request } from './request.ts';
 
 /**
  * Returns the id and the address of the broker that coordinates a group or a transactional id.
@@ -40,25 +40,64 @@ export async function listGroups(
   return groups.map(({ groupId }) => groupId);
 }
 
+export interface CommittedOffset {
+  topic: string;
+  partition: number;
+  offset: number;
+}
+
+/** No topics means all topics. Offsets of open transactions are not waited for. */
+function requestOffsets(connection: Connection, groups: readonly string[]) {
+  const wanted = groups.map((groupId) => ({ groupId, memberEpoch: -1, topics: null }));
+  return sendRequest(connection, 'OffsetFetch', wanted, false);
+}
+
+const listCommitted = ({ topics }: ResponseOf<'OffsetFetch'>['groups'][number]): CommittedOffset[] =>
+  topics.flatMap(({ name, partitions }) =>
+    partitions
+      .filter(({ committedOffset }) => committedOffset >= 0)
+      .map((each) => ({ topic: name, partition: each.partitionIndex, offset: Number(each.committedOffset) })),
+  );
+
 /**
- * Fetches the committed offsets of a group, without waiting for offsets of open transactions.
+ * Fetches the committed offsets of a group.
  * @param connection to the group's coordinator
  * @param topic missing: all topics
  * @throws ResponseError if the broker is not the coordinator, or still loads its log
  */
-export async function fetchOffsets(connection: Connection, group: string, topic?: string) {
-  // No topics means all topics. This version of the request has no member epoch.
-  const wanted = { groupId: group, memberEpoch: -1, topics: null };
-  const { groups } = await sendRequest(connection, 'OffsetFetch', [wanted], false);
-  return groups[0]!.topics
-    .flatMap(({ name, partitions }) =>
-      partitions.map(({ partitionIndex, committedOffset }) => ({
-        topic: name,
-        partition: partitionIndex,
-        offset: Number(committedOffset),
-      })),
-    )
-    .filter((each) => each.offset >= 0 && (topic === undefined || each.topic === topic));
+export async function fetchOffsets(
+  connection: Connection,
+  group: string,
+  topic?: string,
+): Promise<CommittedOffset[]> {
+  const { groups } = await requestOffsets(connection, [group]);
+  return listCommitted(groups[0]!).filter((each) => topic === undefined || each.topic === topic);
+}
+
+/** A response is parsed in one go, and the probe cannot run meanwhile. */
+const groupsPerRequest = 100;
+
+/**
+ * Fetches the committed offsets of many groups, in batches.
+ * @param connection to the coordinator of these groups
+ * @param isTolerated whether to leave out a group with this error, such as NOT_COORDINATOR
+ * @throws ResponseError if a group has another error
+ */
+export async function* fetchOffsetsOfGroups(
+  connection: Connection,
+  groups: readonly string[],
+  isTolerated: (errorName: string) => boolean,
+): AsyncGenerator<[group: string, offsets: CommittedOffset[]]> {
+  for (let at = 0; at < groups.length; at += groupsPerRequest) {
+    const response = await requestOffsets(connection, groups.slice(at, at + groupsPerRequest)).catch(
+      (error) => {
+        if (!errorNamesOf(error).every(isTolerated)) throw error;
+        return getResponse<ResponseOf<'OffsetFetch'>>(error);
+      },
+    );
+    for (const group of response.groups)
+      if (group.errorCode === 0) yield [group.groupId, listCommitted(group)];
+  }
 }
 
 /** @param connection to the group's coordinator */

@@ -18,8 +18,8 @@ import {
 import type { Admin } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import { type Config, type ConfigResource, fetchConfigs } from './configuration.ts';
-import { fetchOffsets, listGroups, sendToCoordinator } from './group-offsets.ts';
-import { errorNamesOf, fetchMetadata, ifAllowed, type Request, retryRequest } from './request.ts';
+import { fetchOffsetsOfGroups, listGroups, sendToCoordinator } from './group-offsets.ts';
+import { errorNamesOf, fetchMetadata, type Request, retryRequest } from './request.ts';
 
 export type ByName<T> = Readonly<Record<string, T>>;
 
@@ -145,23 +145,25 @@ export async function fetchGroups(
   without: readonly string[],
   isIncluded: (topic: string) => boolean,
 ): Promise<Inventory['groups']> {
-  // Each broker only lists the groups that it coordinates.
-  const listed = await retry('groups cannot be listed', () =>
-    fetchFromEveryBroker(admin, (connection) => listGroups(connection)),
-  );
-  const ids = new Set(listed.flatMap(({ response }) => response));
-  const groups: [string, Properties][] = [];
-  for (const group of [...ids].filter((id) => !without.some((prefix) => id.startsWith(prefix))).sort()) {
-    const failure = `the offsets of group ${group} cannot be read`;
-    const committed = await ifAllowed(
-      requestCoordinator(admin, failure, group, (connection) => fetchOffsets(connection, group)),
+  const isDenied = (error: string) => error.endsWith('AUTHORIZATION_FAILED');
+  // Each broker lists only the groups that it coordinates, so no coordinator has to be looked up.
+  const fetchCoordinated = async (connection: Connection) => {
+    const wanted = (await listGroups(connection)).filter(
+      (id) => !without.some((prefix) => id.startsWith(prefix)),
     );
-    const offsets = (committed ?? [])
-      .filter(({ topic }) => isIncluded(topic))
-      .map(({ topic, partition, offset }) => [`offset of ${topic}-${partition}`, offset]);
-    if (offsets.length > 0) groups.push([group, Object.fromEntries(offsets)]);
-  }
-  return Object.fromEntries(groups);
+    const groups: [string, Properties][] = [];
+    for await (const [group, committed] of fetchOffsetsOfGroups(connection, wanted, isDenied)) {
+      const offsets = committed
+        .filter(({ topic }) => isIncluded(topic))
+        .map(({ topic, partition, offset }) => [`offset of ${topic}-${partition}`, offset]);
+      if (offsets.length > 0) groups.push([group, Object.fromEntries(offsets)]);
+    }
+    return groups;
+  };
+  const answers = await retry('the offsets of groups cannot be listed', () =>
+    fetchFromEveryBroker(admin, fetchCoordinated),
+  );
+  return Object.fromEntries(answers.flatMap(({ response }) => response));
 }
 
 /** Sends a request to the coordinator of a group, and retries while there is none or it loads its log. */
@@ -212,7 +214,7 @@ export function describeAcl(acl: Acl): string {
 
 /** The name of a value in one of the library's enumerations; an unknown value stays a number. */
 function nameIn(names: ByName<number>, value: number): string {
-  return Object.entries(names).find(([, each]) => each === value)?.[0] ?? String(value);
+  return Object.keys(names).find((name) => names[name] === value) ?? String(value);
 }
 
 export async function fetchQuotas(connection: Connection): Promise<Inventory['quotas']> {

@@ -49,7 +49,7 @@ export function compareStock(
   const isAllowed = (text: string) =>
     text.split(/[\s:,]+/).some((word) => allowed.includes(word)) || listSubjects(text).some(matches);
   const differences = losses.filter((text) => !isAllowed(text));
-  const listed = [...new Set([...all, ...losses])].filter((text) => !differences.includes(text));
+  const listed = [...new Set([...all, ...losses]).difference(new Set(differences))];
   // What the user has named exactly is what the change is about.
   const isIncidental = (text: string) =>
     /^(topic|group) \S+ (was added|is missing)$|^group .+: offset of|^a reassignment/.test(text) &&

@@ -4,6 +4,7 @@
 import { benchBoot } from './boot.ts';
 import { benchCalibrate } from './calibrate.ts';
 import { benchCheck } from './check.ts';
+import { benchLargeCluster } from './large-cluster.ts';
 import { benchProbe } from './probe.ts';
 import { benchWatch } from './watch.ts';
 
@@ -11,6 +12,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   boot: benchBoot,
   calibrate: benchCalibrate,
   check: benchCheck,
+  'large-cluster': benchLargeCluster,
   probe: benchProbe,
   watch: benchWatch,
 };

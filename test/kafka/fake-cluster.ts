@@ -92,19 +92,19 @@ export function clusterOf(
     }
     if (apiKey === apiKeys.offsetFetch) {
       if (broker !== coordinator) return error(notCoordinator);
-      const [group] = r.readArray(() => {
-        const id = r.readString();
+      const groups = r.readArray(() => {
+        const groupId = r.readString();
         r.readNullableArray(() => undefined);
-        return id;
+        const topics = Object.entries(contents.offsets[groupId] ?? {}).map(([name, offsets]) => ({
+          name,
+          partitions: Object.entries(offsets).map(([partition, offset]) => ({
+            partitionIndex: Number(partition),
+            committedOffset: BigInt(offset),
+          })),
+        }));
+        return { groupId, errorCode: 0, topics };
       });
-      const topics = Object.entries(contents.offsets[group!] ?? {}).map(([name, offsets]) => ({
-        name,
-        partitions: Object.entries(offsets).map(([partition, offset]) => ({
-          partitionIndex: Number(partition),
-          committedOffset: BigInt(offset),
-        })),
-      }));
-      return { groups: [{ topics }] };
+      return { groups };
     }
     if (apiKey === apiKeys.describeAcls) {
       const resources = contents.acls?.map((acl) => ({ ...acl, acls: [acl] }));

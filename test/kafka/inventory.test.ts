@@ -135,6 +135,27 @@ describe('takeInventory', () => {
     expect(requests.filter(({ apiKey }) => apiKey === apiKeys.describeConfigs)).toHaveLength(5);
   });
 
+  test('requests the offsets of 100 groups at once, from the broker that lists them', async () => {
+    const groups = Array.from({ length: 250 }, (_, n) => [`g-${n}`, { orders: { 0: n } }]);
+    const { admin, requests } = clusterOf({ ...emptyCluster(), offsets: Object.fromEntries(groups) });
+    const inventory = await takeInventory(admin);
+    expect(Object.keys(inventory.groups)).toHaveLength(250);
+    expect(inventory.groups['g-249']).toEqual({ 'offset of orders-0': 249 });
+    const count = (key: number) => requests.filter(({ apiKey }) => apiKey === key).length;
+    expect([count(apiKeys.offsetFetch), count(apiKeys.findCoordinator)]).toEqual([3, 0]);
+  });
+
+  test('leaves out a group that may not be read, but not the rest of its batch', async () => {
+    const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, committedOffset: 4n }] }];
+    const groups = [
+      { groupId: 'busy', errorCode: 30, topics: [] },
+      { groupId: 'idle', errorCode: 0, topics },
+    ];
+    const denied = new ResponseError(apiKeys.offsetFetch, 8, { '/groups/0': [30, null] }, { groups });
+    const { admin } = clusterOf(fullCluster(), { intercept: atFirst(apiKeys.offsetFetch, 1, () => denied) });
+    expect((await takeInventory(admin)).groups).toEqual({ idle: { 'offset of orders-0': 4 } });
+  });
+
   test('waits until the brokers agree', async () => {
     const stale = atFirst(apiKeys.describeAcls, 5, (nth) => (nth === 2 ? { resources: [] } : undefined));
     const { admin, requests } = clusterOf(fullCluster(), { intercept: stale });
@@ -156,7 +177,7 @@ describe('takeInventory', () => {
     ['a coordinator that loads its log', apiKeys.listGroups, 14],
     ['a coordinator that loads its log during OffsetFetch', apiKeys.offsetFetch, 14],
     ['a coordinator that moved', apiKeys.offsetFetch, 16],
-    ['a missing coordinator', apiKeys.findCoordinator, 15],
+    ['a missing coordinator', apiKeys.offsetFetch, 15],
     ['a topic that was deleted meanwhile', apiKeys.describeConfigs, 3],
   ])('retries after %s', async (_, key, code) => {
     const { admin } = clusterOf(fullCluster(), { intercept: atFirst(key, 2, () => errorOf(key, code)) });

@@ -66,7 +66,8 @@ const mostDifferences = 4;
 
 export function describeDifferences({ inventory }: Run, { changed: all, incidental }: MeasuredChange): Row[] {
   if (inventory === null) return [];
-  const changed = all.filter((text) => !incidental.includes(text));
+  const routine = new Set(incidental);
+  const changed = all.filter((text) => !routine.has(text));
   const others =
     incidental.length > 1
       ? [`${incidental.length} routine differences, such as "${incidental[0]}"`]

@@ -100,13 +100,13 @@ export function trackUnreadRecords(
     },
     async conclude(snapshot) {
       const lowered = await expiry.findLoweredBoundaries(snapshot, consumed);
+      const deleted = new Set(
+        losses.flatMap(({ kind, group, topic }) => (kind === 'deleted' ? `${topic} ${group}` : [])),
+      );
       for (const [group, known] of positions) {
         for (const [name, position] of known) {
           const count = countUnread(position, position.offset, lowered.get(name) ?? 0);
-          const isReported = losses.some(
-            (loss) =>
-              count > 0 && loss.group === group && loss.topic === getTopic(name) && loss.kind === 'deleted',
-          );
+          const isReported = deleted.has(`${getTopic(name)} ${group}`);
           if (count > 0 && !isReported) losses.push({ kind: 'doomed', group, topic: getTopic(name), count });
         }
       }
