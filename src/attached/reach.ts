@@ -58,8 +58,10 @@ const wasClosed = (error: Error) =>
 async function explainFailure(cause: Error, address: string, access: Access): Promise<Error> {
   if (cause instanceof UsageError || cause instanceof EnvironmentError) return cause;
   const misuse = (reason: string) => new UsageError(`${address} ${reason}`, { cause });
-  const unreachable = (reason: string, Failure: typeof EnvironmentError = EnvironmentError) =>
-    new Failure(`cannot reach a broker at ${address}: ${reason}`, { cause });
+  const unreachable = (
+    reason: string,
+    Failure: typeof NotReadyError | typeof EnvironmentError = EnvironmentError,
+  ) => new Failure(`cannot reach a broker at ${address}: ${reason}`, { cause });
 
   const refusal = explainRefusal(cause, access);
   if (refusal !== undefined) return misuse(refusal);

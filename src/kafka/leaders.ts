@@ -7,6 +7,7 @@
 import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { type Access, splitAddress } from '../cluster/access.ts';
+import { isThrottled } from '../history/measures/outcomes.ts';
 import { openAdminsInTurn } from './admins-in-turn.ts';
 import { assumeOffer, fetchOffer, type Offer } from './apis.ts';
 import { type Attempt, failed, type SentRequest } from './attempt.ts';
@@ -14,6 +15,7 @@ import { createConnection } from './broker-connections.ts';
 import { platformaticError } from './client-errors.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
+import { getThrottleMs, ThrottledError, throttled, trackThrottling } from './throttling.ts';
 import { hasTopicId } from './topic-ids.ts';
 
 export interface LeaderOptions {
@@ -26,15 +28,15 @@ export interface LeaderOptions {
   isGentle?: boolean;
 }
 
+/** `throttleMs` is the throttle time in the broker's response. */
+type LeaderRequest = (connection: Connection, leader: Source) => Promise<Attempt & { throttleMs?: number }>;
+
 export interface Leaders {
   /**
    * Connects to the leader of a partition for one attempt. An error becomes the result of the attempt. Like the Java client, it
    * looks up the leaders again then.
    */
-  attempt(
-    partition: number,
-    request: (connection: Connection, leader: Source) => Promise<Attempt>,
-  ): Promise<Attempt>;
+  attempt(partition: number, request: LeaderRequest): Promise<Attempt>;
   close(): Promise<void>;
 }
 
@@ -51,12 +53,10 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
   const { access, clientId, giveUpAfterMs, isGentle } = options;
   const leaders = await leaderTable(options);
   const keepOpenMs = isGentle ? 1.5 * giveUpAfterMs : Math.max(connectionTimeoutMs, giveUpAfterMs);
-  const connections = connectionPool(access, clientId, keepOpenMs);
+  const throttling = trackThrottling();
+  const connections = connectionPool(access, clientId, keepOpenMs, throttling.isMuted);
 
-  const attemptAt = async (
-    leader: Source,
-    request: (connection: Connection, leader: Source) => Promise<Attempt>,
-  ): Promise<Attempt> => {
+  const attemptAt = async (leader: Source, request: LeaderRequest): Promise<Attempt> => {
     const { server } = leader;
     const sent: SentRequest[] = [];
     let isGivenUp = false;
@@ -76,8 +76,12 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
         // It counts as not sent.
         if (isGivenUp) return await givenUp;
         sent.push({ server });
-        return await request(connection, leader);
+        const { throttleMs = 0, ...attempt } = await request(connection, leader);
+        throttling.mute(leader, connection, throttleMs);
+        return attempt;
       } catch (thrown) {
+        throttling.mute(leader, connection, getThrottleMs(thrown));
+        if (thrown instanceof ThrottledError) return throttled;
         const error = platformaticError(connections.errorOf(connection) ?? (thrown as Error));
         return failed(error, [{ server, ...(thrown instanceof ResponseError && { answer: error.name }) }]);
       } finally {
@@ -97,8 +101,9 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
       const attempt =
         leader === undefined
           ? failed({ name: 'LEADER_NOT_AVAILABLE' }, [])
-          : await attemptAt(leader, request);
-      if (attempt.outcome !== 'ok') leaders.refresh();
+          : (throttling.holdBack(leader) ?? (await attemptAt(leader, request)));
+      throttling.add(partition, attempt);
+      if (attempt.outcome !== 'ok' && !isThrottled(attempt)) leaders.refresh();
       return attempt;
     },
     async close() {
@@ -108,7 +113,12 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
 }
 
 /** Connections by broker; each is used by one attempt at a time. */
-function connectionPool(access: Access, clientId: string, requestTimeoutMs: number) {
+function connectionPool(
+  access: Access,
+  clientId: string,
+  requestTimeoutMs: number,
+  isMuted: (connection: Connection) => boolean,
+) {
   const open = new Set<Connection>();
   const idle = new Map<string, Connection[]>();
   /** The network's error is an event. The request only fails because the connection is closed. */
@@ -141,18 +151,26 @@ function connectionPool(access: Access, clientId: string, requestTimeoutMs: numb
   };
   return {
     async take(server: string): Promise<Connection> {
-      const known = idle.get(server) ?? [];
-      for (let last = known.pop(); last !== undefined; last = known.pop()) {
-        if (last.isConnected()) return last;
-      }
-      return await connect(server);
+      const known = (idle.get(server) ?? []).filter((each) => each.isConnected());
+      const usable = known.findLast((each) => !isMuted(each));
+      idle.set(
+        server,
+        known.filter((each) => each !== usable),
+      );
+      return usable ?? (await connect(server));
     },
     errorOf: (connection: Connection) => errors.get(connection),
     giveBack(server: string, connection: Connection) {
       const known = idle.get(server) ?? [];
       idle.set(server, known);
-      if (connection.isConnected() && known.length < keptConnections) known.push(connection);
+      if (connection.isConnected()) known.push(connection);
       else connection.close().catch(() => {});
+      // The oldest one goes, because the probe stops waiting for a quota when the muted connection closes.
+      if (known.length > keptConnections)
+        known
+          .shift()!
+          .close()
+          .catch(() => {});
     },
     async close() {
       await Promise.all([...open].map((connection) => connection.close().catch(() => {})));

@@ -70,9 +70,12 @@ export function findEpochEnds(
   });
 }
 
-/** Asks for no offsets. That is the smallest request that a broker answers, and it needs no permission. */
-export async function sendHeartbeat(connection: Connection): Promise<void> {
-  await sendRequest(connection, 'ListOffsets', consumerReplica, readUncommitted, []);
+/**
+ * Asks for no offsets. That is the smallest request that a broker answers, and it needs no permission.
+ * @returns for how many ms a quota throttles the connection
+ */
+export async function sendHeartbeat(connection: Connection): Promise<number> {
+  return (await sendRequest(connection, 'ListOffsets', consumerReplica, readUncommitted, [])).throttleTimeMs;
 }
 
 /** With the current leader epoch in the request, a broker that has lost the leadership without knowing it does not answer. */

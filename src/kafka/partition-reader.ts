@@ -5,6 +5,7 @@ import { fetchPage, type Isolation, type Source } from './log-requests.ts';
 import { type Delivery, decodePayload, type Payload, payloadBytes } from './payload.ts';
 import { type RawRecord, type RecordBatch, readBatches, visibleBatches } from './record-batches.ts';
 import { errorNamesOf } from './request.ts';
+import { ThrottledError } from './throttling.ts';
 
 export interface LogRecord extends Delivery {
   /** The leader epoch in which the record was appended. */
@@ -83,6 +84,7 @@ export async function readLog(
     } catch (error) {
       obstacle = errorNamesOf(error).join(', ') || (error as Error).message;
       isSilent = errorNamesOf(error).length === 0;
+      if (error instanceof ThrottledError) await sleep(Math.min(error.throttleMs, silenceMs));
     }
     if (next > from) progressAtMs = performance.now();
     else if (performance.now() - progressAtMs >= (isSilent ? silenceMs : noProgressMs)) break;

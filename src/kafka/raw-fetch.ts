@@ -4,6 +4,7 @@
  */
 import { createAPI, fetchV4, fetchV11, fetchV13, type Reader, ResponseError } from '@platformatic/kafka';
 import type { AbortedTransaction } from './record-batches.ts';
+import { ThrottledError } from './throttling.ts';
 
 /** A response holds whole batches, and at least one batch if there is any. */
 export interface FetchedPage {
@@ -24,7 +25,7 @@ function parseResponse(_: number, key: number, version: number, reader: Reader):
   const note = (path: string, code: number) => {
     if (code !== 0) errors[path] = [code, null];
   };
-  reader.readInt32(); // throttle_time_ms
+  const throttleMs = reader.readInt32();
   if (version >= 7) {
     note('/', reader.readInt16());
     reader.readInt32(); // session_id
@@ -47,6 +48,7 @@ function parseResponse(_: number, key: number, version: number, reader: Reader):
     });
   });
   if (Object.keys(errors).length > 0) throw new ResponseError(key, version, errors, pages);
+  if (pages.length === 0 && throttleMs > 0) throw new ThrottledError(throttleMs);
   return pages.flat();
 }
 

@@ -17,10 +17,11 @@ export async function rawProducer({
       leaders.attempt(partition, async (connection, { server }) => {
         const message = { topic, partition, value: encodePayload(value) };
         const answer = await sendRequest(connection, 'Produce', acks, giveUpAfterMs, [message]);
-        // Without acknowledgements (acks=0) there is no answer to read the offset from.
-        const offset =
-          typeof answer === 'boolean' ? undefined : answer.responses[0]?.partitionResponses[0]?.baseOffset;
-        return { outcome: 'ok', server, ...(offset !== undefined && { offset: Number(offset) }) };
+        // Without acknowledgements (acks=0) there is no answer.
+        if (typeof answer === 'boolean') return { outcome: 'ok', server };
+        const offset = answer.responses[0]?.partitionResponses[0]?.baseOffset;
+        const throttleMs = answer.throttleTimeMs;
+        return { outcome: 'ok', server, throttleMs, ...(offset !== undefined && { offset: Number(offset) }) };
       }),
     close: leaders.close,
   };

@@ -164,14 +164,16 @@ export function isOutageOngoing(run: MeasuredRun, measure: Measure): boolean {
 
 /**
  * Returns the largest possible value of a measure. An outage may have continued after the end of the run, or remained unnoticed
- * during a stall of the test machine.
+ * during a stall of the test machine, or while a quota throttled the probe.
  */
 export function getUpperBound(run: MeasuredRun, measure: Measure, measured: number): number {
   const availability = findAvailability(run, measure);
   if (!availability) return measured;
   if (isOngoing(availability)) return Infinity;
-  const { longestMaskedMs, totalMaskedMs } = availability;
-  return measure.endsWith('unavailableMs') ? measured + totalMaskedMs : Math.max(measured, longestMaskedMs);
+  const { longestMaskedMs, totalMaskedMs, longestThrottledMs = 0, totalThrottledMs = 0 } = availability;
+  return measure.endsWith('unavailableMs')
+    ? measured + totalMaskedMs + totalThrottledMs
+    : Math.max(measured, longestMaskedMs, longestThrottledMs);
 }
 
 /** Returns the smallest possible value of a measure: a stall of the test machine may have prolonged an outage. */

@@ -75,13 +75,13 @@ export function formatOutageOfPartitions(
     .join(', ');
 }
 
-/** "none over 250 ms": shorter outages cannot be seen. A busy machine or a long interval raises the number. */
+/** "none over 250 ms": shorter outages cannot be seen. A busy machine, a quota or a long interval raises the number. */
 export function formatNoOutage(
-  served: readonly Pick<Run['produce'], 'thresholdMs' | 'longestMaskedMs'>[],
+  served: readonly Pick<Run['produce'], 'thresholdMs' | 'longestMaskedMs' | 'longestThrottledMs'>[],
 ): string {
   const resolutionMs = Math.max(
     0,
-    ...served.flatMap(({ thresholdMs, longestMaskedMs }) => [thresholdMs, longestMaskedMs]),
+    ...served.flatMap((each) => [each.thresholdMs, each.longestMaskedMs, each.longestThrottledMs ?? 0]),
   );
   return served.length === 0 ? 'not measured' : `none over ${formatDuration(resolutionMs)}`;
 }

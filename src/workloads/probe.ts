@@ -8,6 +8,7 @@
 
 import type { RunClock } from '../history/clock.ts';
 import type { Operation, OperationOutcome } from '../history/entry.ts';
+import { isThrottled } from '../history/measures/outcomes.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import { type Attempt, type Producer, unanswered } from '../kafka/attempt.ts';
 import { waitAtMost } from './open-loop.ts';
@@ -34,7 +35,7 @@ export interface PartitionStatus {
   partition: number;
   counts: Record<OperationOutcome, number>;
   inFlight: number;
-  /** When the last attempt was acknowledged, in ns since the run began; null if none was. */
+  /** When the last attempt was acknowledged, or only waited for a quota, in ns since the run began; null if none was. */
   lastOkNs: number | null;
   lastError: string | null;
   /** Since when attempts are acknowledged without a noticeable pause, in ns since the run began; null while they are not. */
@@ -133,8 +134,8 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     if (sent === undefined) return;
     inFlight.delete(value);
     status.inFlight = inFlight.size;
-    status.counts[attempt.outcome]++;
-    if (attempt.outcome === 'ok') acknowledged();
+    if (!isThrottled(attempt)) status.counts[attempt.outcome]++;
+    if (attempt.outcome === 'ok' || isThrottled(attempt)) acknowledged();
     else status.lastError = attempt.error?.name ?? null;
     write(value, sent, attempt);
   };

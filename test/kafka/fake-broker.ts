@@ -15,6 +15,8 @@ export interface FakeBroker {
   server: string;
   /** Replies to the next produce requests; then 0. */
   produceReplies: Reply[];
+  /** The throttle time of responses to produce and fetch requests. A throttled fetch returns no partition. */
+  throttleMs: number;
   /** How many partitions the metadata has. */
   partitions: number;
   /** Answers a fetch from an offset on. */
@@ -75,6 +77,7 @@ export async function fakeBroker(
   const broker: FakeBroker = {
     server: `${host}:${port}`,
     produceReplies: [],
+    throttleMs: 0,
     partitions,
     fetchReply: () => ({ highWatermark: 0, bytes: Buffer.of() }),
     endReplies: [],
@@ -166,7 +169,15 @@ export async function fakeBroker(
       case apiKeys.fetch: {
         broker.requests.push('fetch');
         const offset = Number(request.readBigInt64BE(request.length - fetchOffsetFromEnd));
-        writer.appendTaggedFields().append(response(broker.fetchReply(offset)));
+        writer.appendTaggedFields();
+        if (broker.throttleMs === 0) writer.append(response(broker.fetchReply(offset)));
+        else
+          writer
+            .appendInt32(broker.throttleMs)
+            .appendInt16(0)
+            .appendInt32(0)
+            .appendArray([], () => {})
+            .appendTaggedFields();
         return send();
       }
       case apiKeys.coordinator:
@@ -265,7 +276,7 @@ export async function fakeBroker(
             isFlexible,
             isFlexible,
           )
-          .appendInt32(0);
+          .appendInt32(broker.throttleMs);
         if (isFlexible) writer.appendTaggedFields();
         return acks === 0 ? undefined : send(reply);
       }

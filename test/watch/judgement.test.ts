@@ -178,3 +178,17 @@ test('a broker was declared dead only if writes had waited for that', () => {
   expect(explain(5_200)).toBe('while broker-2 was out of the cluster');
   expect(explain(30_000)).toMatch(/^the metadata shows no cause/);
 });
+
+test('a quota is named, is no outage, and proves nothing if it stops the probe for longer than the limit', () => {
+  const throttled = (longestThrottledMs: number, outageMs = 0) => ({
+    produce: { ...outage(outageMs), longestThrottledMs },
+  });
+  expect(judge(throttled(9_000))).toBe('go');
+  expect(Object.fromEntries(summarizeRun({ ...base, ...throttled(9_000) })).Throttled).toMatch(
+    /^a quota \(producer_byte_rate or request_percentage\) throttled the writes .* 9\.0 s/,
+  );
+  expect(judge(throttled(11_000))).toMatch(/^inconclusive: a quota .* may hide an outage/);
+  const { proved } = judgeChange({ ...base, ...healthy, ...throttled(11_000) }, change);
+  expect(proved.join()).not.toContain('no outage');
+  expect(judge(throttled(15_000, 11_000))).toMatch(/^no-go: writes unavailable/);
+});

@@ -17,6 +17,9 @@
  * waited all the time, and was answered in the end, proves its whole waiting time. An operation that was not sent
  * proves nothing and ends no window.
  *
+ * Waiting for a quota (THROTTLED) is no outage, so a window begins only after it. The whole gap between the two successes is reported
+ * separately, because an outage may have begun unnoticed.
+ *
  * Measuring begins with the first scheduled operation, so a partition that does not answer at the start has a window there.
  * It ends with the last operation that was sent since the last success, or scheduled on any partition. The workload
  * records operations without an answer as `unknown` (UNANSWERED). So the end of the probe is no outage, and an outage
@@ -24,14 +27,20 @@
  * not ended then is ongoing.
  *
  * A partition without operations is unknown, not available. Entries must be in order of time (history/in-order.ts). Memory
- * grows only with the number of windows and stalls.
+ * grows only with the number of windows, throttled gaps and stalls.
  */
 import type { Entry, Operation } from '../entry.ts';
 import type { Fold } from './fold.ts';
-import { countOperations, isSent } from './outcomes.ts';
+import { countOperations, isSent, isThrottled } from './outcomes.ts';
 import { type Stalls, stalls } from './stalls.ts';
-import { getCompletedNs, nsPerMs } from './time.ts';
-import { type Availability, getThresholdNs, type Outage, summarizeOutages } from './windows.ts';
+import { getCompletedNs, nsPerMs, type Span } from './time.ts';
+import {
+  type Availability,
+  getThresholdNs,
+  type Outage,
+  summarizeOutages,
+  summarizeThrottling,
+} from './windows.ts';
 
 export interface AvailabilityOptions {
   kind: Operation['kind'];
@@ -91,7 +100,11 @@ export function measureAvailability({
         partition,
         outages: track?.listOutages(getEndNs(track)) ?? null,
       }));
-      return summarizeOutages(found, { threshold, stalls: machine, outcomes: counts.result() });
+      const throttled = [...tracks.values()].flatMap((track) => track?.listThrottled(getEndNs(track)) ?? []);
+      return {
+        ...summarizeOutages(found, { threshold, stalls: machine, outcomes: counts.result() }),
+        ...summarizeThrottling(throttled),
+      };
     },
   };
 }
@@ -124,6 +137,8 @@ interface Track {
   isSilent(nowNs: number): boolean;
   /** Returns all gaps longer than the threshold, including those that a stall explains. */
   listOutages(endNs: number): Outage[];
+  /** Returns the gaps between two successes in which the probe waited for a quota. */
+  listThrottled(endNs: number): Span[];
 }
 
 function createTrack(threshold: number, intervalNs: number, machine: Stalls): Track {
@@ -131,6 +146,7 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
   let open = createGap(undefined);
   let firstScheduledNs = Infinity;
   let lastUnsentNs = -Infinity;
+  const throttled: Span[] = [];
 
   const getStartNs = (gap: Gap) => gap.lastSuccess?.completedNs ?? firstScheduledNs;
 
@@ -177,6 +193,13 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
     lastUnsentNs = atNs;
   }
 
+  function addThrottling(operation: Operation): void {
+    const last = throttled.at(-1);
+    if (last?.toNs !== Infinity) {
+      if (isThrottled(operation)) throttled.push({ fromNs: getStartNs(open), toNs: Infinity });
+    } else if (operation.outcome === 'ok') last.toNs = operation.completedNs;
+  }
+
   function toOutage(gap: Gap, endNs: number): Outage {
     const { begunByNs, lastedUntilNs, blindNs, waitedNs, refused } = gap;
     const unseenNs = machine.overlapNs(begunByNs, lastedUntilNs) + blindNs;
@@ -192,7 +215,8 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
   return {
     add(operation) {
       firstScheduledNs = Math.min(firstScheduledNs, operation.scheduledNs);
-      const endedGap = operation.outcome === 'ok' && closeGap(operation);
+      addThrottling(operation);
+      const endedGap = (operation.outcome === 'ok' || isThrottled(operation)) && closeGap(operation);
       if (operation.invokedNs >= getStartNs(open)) {
         open.lastCompletedNs = Math.max(open.lastCompletedNs, operation.completedNs);
       }
@@ -203,6 +227,7 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
     getLastCompletedNs: () => Math.max(getStartNs(open), open.lastCompletedNs),
     isSilent,
     listOutages: (endNs) => [...closed, open].map((gap) => toOutage(gap, endNs)),
+    listThrottled: (endNs) => throttled.map(({ fromNs, toNs }) => ({ fromNs, toNs: Math.min(toNs, endNs) })),
   };
 }
 

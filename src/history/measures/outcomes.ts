@@ -10,7 +10,9 @@ export const operationCounts = z.object({
   unknown: count(
     'Operations that may or may not have had an effect, because the client received no definite response',
   ),
-  notSent: count('Operations that were not sent, because too many others were still waiting for a response'),
+  notSent: count(
+    'Operations that were not sent, because too many others were still waiting for a response, or because of a quota',
+  ),
 });
 export type OperationCounts = z.output<typeof operationCounts>;
 
@@ -26,12 +28,16 @@ export function countOperations(kind: Operation['kind']): Fold<OperationCounts> 
 }
 
 /**
- * Whether the client sent an operation. Otherwise it has one of two errors. `HELD_BACK`: during an outage, the client sends only
- * enough operations to notice its end. `UNSENT`: the client sends nothing until other operations are answered.
+ * Whether the client sent an operation. Otherwise it has one of three errors. `HELD_BACK`: during an outage, the client sends only
+ * enough operations to notice its end. `UNSENT`: the client sends nothing until other operations are answered. `THROTTLED`: see below.
  */
-export function isSent({ error }: Operation): boolean {
-  return error?.name !== 'UNSENT' && error?.name !== 'HELD_BACK';
+export function isSent(operation: Operation): boolean {
+  const { error } = operation;
+  return error?.name !== 'UNSENT' && error?.name !== 'HELD_BACK' && !isThrottled(operation);
 }
+
+/** Whether a quota kept the probe from writing or reading. */
+export const isThrottled = ({ error }: Pick<Operation, 'error'>): boolean => error?.name === 'THROTTLED';
 
 export const errorCounts = z.record(z.string(), z.int().nonnegative());
 /** By Kafka's name of the error. */

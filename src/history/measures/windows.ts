@@ -50,6 +50,12 @@ export const availability = z.object({
   totalMaskedMs: ms(
     'Total time in which at least one partition had a gap between successful operations that was not counted as an outage because the test machine stalled',
   ),
+  longestThrottledMs: ms(
+    'The longest gap between successful operations in which a quota throttled the probe (waiting for a quota is not an outage, but may hide one); missing if the probe was never throttled',
+  ).optional(),
+  totalThrottledMs: ms(
+    'Total time in which at least one partition had such a gap; missing if the probe was never throttled',
+  ).optional(),
   ...operationCounts.shape,
 });
 export type Availability = z.output<typeof availability>;
@@ -96,14 +102,21 @@ export function summarizeOutages(
     partitions,
     longestMs: unknown ? null : Math.max(...partitions.map((each) => each.longestMs!)),
     unavailableMs: unknown ? null : sumOutages(partitions),
-    longestMaskedMs: masked.reduce(
-      (longest, { fromNs, toNs }) => Math.max(longest, ceilMs(toNs - fromNs)),
-      0,
-    ),
+    longestMaskedMs: findLongestMs(masked),
     totalMaskedMs: sumMs(masked),
     ...outcomes,
   };
 }
+
+/** @param gaps those between two successes in which a quota throttled the probe */
+export function summarizeThrottling(
+  gaps: readonly Span[],
+): Pick<Availability, 'longestThrottledMs' | 'totalThrottledMs'> {
+  return gaps.length === 0 ? {} : { longestThrottledMs: findLongestMs(gaps), totalThrottledMs: sumMs(gaps) };
+}
+
+const findLongestMs = (spans: readonly Span[]): number =>
+  spans.reduce((longest, { fromNs, toNs }) => Math.max(longest, ceilMs(toNs - fromNs)), 0);
 
 function summarizePartition(partition: number, outages: readonly Outage[] | null): PartitionAvailability {
   if (outages === null) return { partition, windows: [], longestMs: null, unavailableMs: null };

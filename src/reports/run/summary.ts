@@ -1,5 +1,6 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
+import { describeThrottling } from '../../results/checks/throttling.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../results/outages.ts';
 import { listReasons } from '../../results/outcomes.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -42,6 +43,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...listServices([run], ['the application'])
       .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
       .flatMap((service) => labelRows(outageLabels[service], describeOutages(run, service))),
+    ...labelRows('Throttled', describeThrottling(run)),
     ...summarizeProbeTimeout(run),
     ...labelRows('Groups waited', describeGroups(run)),
     ...labelRows('Clients in zones', describeZones(run)),

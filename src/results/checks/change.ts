@@ -12,6 +12,7 @@ import type { Check } from './check.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
 import { listPipelineChecks } from './pipeline.ts';
 import { checkStatement } from './statements.ts';
+import { checkThrottling } from './throttling.ts';
 import { claiming, decide } from './verdict.ts';
 
 type Decision = NonNullable<Run['decision']>;
@@ -82,7 +83,7 @@ function checkAllOutages(
   const { maxOutageMs: limitMs } = change;
   const probed = checkProbedOutages(run, change).map(ifWaited);
   if (limitMs === null) return probed;
-  const all = [...probed, ...checkTopicOutages(run, change, limitMs)];
+  const all = [...probed, ...checkTopicOutages(run, change, limitMs), ...checkThrottling(run, limitMs)];
   const isWithinLimit = all.every(({ failures = [], doubts = [] }) => failures.length + doubts.length === 0);
   const stalls = checkStalls(run, limitMs);
   // Within the limit, these can only be topics that the user has allowed to stop.

@@ -30,6 +30,8 @@ const requestsPerTick = 2;
 
 interface Pulse {
   answeredNs: number;
+  /** The broker reads no request until then, because of a quota. */
+  mutedUntilNs?: number;
   isAsking: boolean;
   /** Since the first request that has not been answered; null if there is none. */
   waitedTicks: number | null;
@@ -46,7 +48,8 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock)
     pulse.isAsking = true;
     pulse.waitedTicks ??= 0;
     try {
-      await connections.send(server, sendHeartbeat);
+      const throttleMs = await connections.send(server, sendHeartbeat);
+      pulse.mutedUntilNs = clock.now() + throttleMs * 1e6;
       Object.assign(pulse, { answeredNs: clock.now(), waitedTicks: null, isClosed: false });
       silent.delete(broker);
     } catch (error) {
@@ -66,13 +69,14 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock)
       const everyTicks = Math.ceil(brokers.size / requestsPerTick);
       [...brokers].forEach(([broker, server], turn) => {
         const first = { answeredNs: clock.now(), isAsking: false, waitedTicks: null, isClosed: false };
-        const pulse = pulses.get(broker) ?? first;
+        const pulse: Pulse = pulses.get(broker) ?? first;
         pulses.set(broker, pulse);
         if (pulse.waitedTicks !== null && ++pulse.waitedTicks >= silentAfterTicks) {
           const noticedNs = silent.get(broker)?.noticedNs ?? clock.now();
           silent.set(broker, { sinceNs: pulse.answeredNs, noticedNs, isClosed: pulse.isClosed });
         }
-        if (!pulse.isAsking && (ticks + turn) % everyTicks === 0) void ask(broker, server, pulse);
+        const isDue = (ticks + turn) % everyTicks === 0 && clock.now() >= (pulse.mutedUntilNs ?? 0);
+        if (!pulse.isAsking && isDue) void ask(broker, server, pulse);
       });
     },
   };

@@ -1,6 +1,7 @@
 /** Follows the brokers and partitions of a watched cluster, and feeds the checks that depend on them. */
 import type { Access } from '../../cluster/access.ts';
 import type { Entry, Operation } from '../../history/entry.ts';
+import { isThrottled } from '../../history/measures/outcomes.ts';
 import { getThresholdNs } from '../../history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../history/measures/workload.ts';
 import { brokerConnections } from '../../kafka/broker-connections.ts';
@@ -52,8 +53,11 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
   const counts = (each: Partition) => isOfUser(each) || (needsStandIn && each.topic === plan.topic.name);
 
   /** By probed partition, its last acknowledged write. Stalls are counted in ticks, as the silence of a broker is. */
-  const writes = new Map<string, { acknowledgedNs: number; ticks: number }>();
+  const writes = new Map<string, { acknowledgedNs: number; throttledNs?: number; ticks: number }>();
   const onWrite = (partition: string, write: Operation) => {
+    const last = writes.get(partition);
+    if (last !== undefined && isThrottled(write))
+      writes.set(partition, { ...last, throttledNs: write.completedNs, ticks: 0 });
     if (write.outcome !== 'ok') return;
     writes.set(partition, { acknowledgedNs: write.completedNs, ticks: 0 });
     latency.add(write);
@@ -61,11 +65,11 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
   // A little longer than a silence takes to notice, which explains most stalls.
   const stalledAfterTicks = getThresholdNs(plan.experiment.workload.intervalMs!) / 1e6 / tickMs + 3;
   const listProbed = ({ partitions }: Snapshot): Probed[] =>
-    [...writes].flatMap(([name, { acknowledgedNs, ticks }]) => {
+    [...writes].flatMap(([name, { ticks, ...times }]) => {
       const partition = partitions.get(name);
       if (partition === undefined) return [];
       const looksWritable = isWritable(inspect(partition));
-      return { partition, acknowledgedNs, isStalled: ticks >= stalledAfterTicks, looksWritable };
+      return { partition, ...times, isStalled: ticks >= stalledAfterTicks, looksWritable };
     });
 
   const forHeartbeats = brokerConnections(access, {

@@ -10,6 +10,8 @@ export interface Probed {
   partition: SeenPartition;
   /** When the last write was acknowledged, in ns since the run began. */
   acknowledgedNs: number;
+  /** When the probe last waited for a quota since then. That does not delay the user's writes. */
+  throttledNs?: number;
   /** Whether that is long enough ago for an outage. */
   isStalled: boolean;
   /** Whether it has a leader and enough in-sync replicas. */
@@ -44,10 +46,10 @@ export function trackStalls(
     }
     const unexplained = probed
       .filter(({ partition, isStalled }) => isStalled && explainedNs.get(partition.name) !== nowNs)
-      .map(({ partition, acknowledgedNs }) => ({
+      .map(({ partition, acknowledgedNs, throttledNs = 0 }) => ({
         ...partition,
         acknowledgedNs,
-        sinceNs: Math.max(acknowledgedNs, explainedNs.get(partition.name) ?? 0),
+        sinceNs: Math.max(acknowledgedNs, throttledNs, explainedNs.get(partition.name) ?? 0),
       }));
     // While new leaders take over, the partitions that have moved wait as long as the probed ones.
     const moved = unexplained.filter(({ movedNs, acknowledgedNs }) => movedNs >= acknowledgedNs);

@@ -190,3 +190,24 @@ describe('availability', () => {
     });
   });
 });
+
+describe('a quota', () => {
+  const throttled = (fromMs: number, toMs: number) =>
+    steady(fromMs, toMs, 20, { outcome: 'fail', error: { name: 'THROTTLED' } });
+
+  test('causes no outage, and its gap is reported by itself', () => {
+    const result = measure(inTime(steady(0, 1000), throttled(1000, 5000), steady(5000, 6000)));
+    expect(result).toMatchObject({ longestMs: 0, longestThrottledMs: 4020, totalThrottledMs: 4020, fail: 0 });
+  });
+
+  test('does not hide the outage that follows, and its gap lasts until the next success', () => {
+    const refused = [failure(3000, 3010, 'ECONNREFUSED'), failure(4980, 4990, 'ECONNREFUSED')];
+    const result = measure(inTime(steady(0, 1000), throttled(1000, 3000), refused, steady(5000, 6000)));
+    expect(result).toMatchObject({ longestMs: 2020, longestThrottledMs: 4020 });
+  });
+
+  test('that lasts until the end leaves no ongoing outage', () => {
+    const result = measure(inTime(steady(0, 1000), throttled(1000, 3000), phase(3100, 'final-read')));
+    expect(result).toMatchObject({ longestMs: 0, longestThrottledMs: 2000 });
+  });
+});

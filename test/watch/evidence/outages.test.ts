@@ -1,6 +1,9 @@
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import type { Event } from '../../../src/history/entry.ts';
 import { measureOtherTopics } from '../../../src/history/measures/other-topics.ts';
+import type { BrokerConnections } from '../../../src/kafka/broker-connections.ts';
+import { trackHeartbeats } from '../../../src/watch/evidence/heartbeats.ts';
 import type { SeenPartition } from '../../../src/watch/evidence/scene.ts';
 import { type Probed, trackStalls } from '../../../src/watch/evidence/stalls.ts';
 import { trackTopicOutages } from '../../../src/watch/evidence/topic-outages.ts';
@@ -121,4 +124,21 @@ describe('the probe shows', () => {
     const stalls = trackStalls()(silence(4, 3), [probed({ leader: 1 }, 9, false)], 9e9);
     expect([1, 3].map((leader) => stalls.findStart(ledBy(leader)))).toEqual([undefined, 4e9]);
   });
+});
+
+test('a broker that has muted the heartbeats because of a quota is not silent', async () => {
+  const { scene, time } = createScene();
+  // Only the first request is answered, with a throttle time of one second.
+  const answers = [Promise.resolve(1_000)];
+  const send = () => answers.shift() ?? new Promise(() => {});
+  const heartbeats = trackHeartbeats({ send } as unknown as BrokerConnections, scene.clock);
+  const tickUntil = async (second: number) => {
+    for (; time.second < second; time.second += 0.1) {
+      heartbeats.tick(new Map([[1, 'b:1']]));
+      await setImmediate();
+    }
+    return [...heartbeats.silent.keys()];
+  };
+  expect(await tickUntil(1.2)).toEqual([]);
+  expect(await tickUntil(2)).toEqual([1]);
 });

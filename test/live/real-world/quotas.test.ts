@@ -1,0 +1,95 @@
+/** A real broker whose quotas are too small for the probe. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { type Admin, openAdmin } from '../../../src/kafka/admin.ts';
+import { sendRequest } from '../../../src/kafka/apis.ts';
+import { sendWithRetries } from '../../../src/kafka/request.ts';
+import { type KafkaProcesses, startKafka } from './kafka-process.ts';
+import { runWatch } from './run-cli.ts';
+
+/** A broker averages the rate of a client over 11 s. */
+const quotaWindowMs = 12_000;
+let kafka: KafkaProcesses;
+let admin: Admin;
+
+beforeAll(async () => {
+  kafka = await startKafka({ version: '3.9.2' });
+  admin = openAdmin({ bootstrapServers: kafka.bootstrapServers }, 'test');
+  await admin.createTopic({ name: 'orders', partitions: 1, replicationFactor: 1, config: {} });
+});
+afterAll(async () => {
+  await admin?.close();
+  await kafka?.[Symbol.asyncDispose]();
+});
+
+/** Sets a quota for every client id, until the test ends. */
+async function setQuota(key: string, value: number): Promise<void> {
+  const alter = (remove: boolean) => {
+    const entry = {
+      entities: [{ entityType: 'client-id' as const, entityName: null }],
+      ops: [{ key, value, remove }],
+    };
+    return sendWithRetries(admin.connections, 'any', 'the quota cannot be changed', (connection) =>
+      sendRequest(connection, 'AlterClientQuotas', [entry], false),
+    );
+  };
+  onTestFinished(async () => void (await alter(true)));
+  await alter(false);
+}
+
+const watch = (maxOutage: string, change: () => Promise<void>) =>
+  runWatch(
+    kafka.folder,
+    [...kafka.bootstrapServers, '--max-outage', maxOutage, '--allow', 'latency'],
+    change,
+  );
+
+/** Shorter pauses are those of a busy machine. */
+const noiseMs = 1_000;
+
+test.each([
+  ['producer_byte_rate', 100, 'produce'],
+  ['consumer_byte_rate', 500, 'consume'],
+  ['request_percentage', 0.02, 'produce'],
+] as const)('%s is named, and causes no outage', async (key, value, part) => {
+  await setQuota(key, value);
+  const { status, text, readRun } = await watch('1m', () => sleep(quotaWindowMs));
+  expect(text).toMatch(new RegExp(`Throttled .*a quota \\([^)]*${key}`));
+  const run = readRun();
+  expect(run[part]!.longestThrottledMs).toBeGreaterThan(noiseMs);
+  expect(run[part]!.longestMs).toBeLessThan(noiseMs);
+  expect(run.errors).toEqual({});
+  expect(run.otherTopics!.affected.filter(({ outageMs }) => outageMs! > noiseMs)).toEqual([]);
+  expect(status).toBe(0);
+});
+
+test('a throttle that is longer than the limit makes the verdict inconclusive', async () => {
+  await setQuota('producer_byte_rate', 30);
+  const { status, readRun } = await watch('3s', () => sleep(quotaWindowMs));
+  expect(readRun().decision).toMatchObject({
+    verdict: 'inconclusive',
+    reasons: [expect.stringMatching(/^a quota .* may hide an outage/)],
+  });
+  expect(status).toBe(2);
+});
+
+test('a broker that dies while it throttles the probe is an outage', async () => {
+  await setQuota('producer_byte_rate', 30);
+  const broker = kafka.brokers[0]!;
+  let downMs = 0;
+  const { status, readRun } = await watch('3s', async () => {
+    await broker.kill();
+    const killedMs = performance.now();
+    await sleep(3_000);
+    await broker.start();
+    downMs = performance.now() - killedMs;
+  });
+  const { produce, decision } = readRun();
+  console.log(
+    `the broker was down for ${Math.round(downMs)} ms, and the outage lasted ${produce.longestMs} ms`,
+  );
+  expect(produce.longestThrottledMs).toBeDefined();
+  expect(produce.longestMs).toBeGreaterThan(downMs - noiseMs);
+  expect(decision!.reasons[0]).toMatch(/^writes unavailable/);
+  expect(status).toBe(1);
+});
