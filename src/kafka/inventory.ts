@@ -19,7 +19,7 @@ import type { Admin } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import { type Config, type ConfigResource, fetchConfigs } from './configuration.ts';
 import { fetchOffsetsOfGroups, listGroups, sendToCoordinator } from './group-offsets.ts';
-import { errorNamesOf, fetchMetadata, type Request, retryRequest } from './request.ts';
+import { errorNamesOf, fetchMetadata, ifOffered, type Request, retryRequest } from './request.ts';
 
 export type ByName<T> = Readonly<Record<string, T>>;
 
@@ -62,7 +62,8 @@ export async function takeInventory(
     groups: await fetchGroups(admin, withoutGroups, isIncluded),
     acls: await fetchAgreed(admin, 'ACLs', fetchAcls),
     quotas: await fetchAgreed(admin, 'quotas', fetchQuotas),
-    scramUsers: await fetchAgreed(admin, 'SCRAM users', fetchScramUsers),
+    // KRaft has no SCRAM users before Kafka 3.5.
+    scramUsers: (await ifOffered(fetchAgreed(admin, 'SCRAM users', fetchScramUsers))) ?? {},
   };
 }
 

@@ -184,6 +184,12 @@ describe('takeInventory', () => {
     expect(await takeInventory(admin)).toEqual(await takeInventory(clusterOf(fullCluster()).admin));
   });
 
+  test('has no SCRAM users if the brokers do not support them', async () => {
+    const unsupported = atFirst(apiKeys.describeScram, 99, () => errorOf(apiKeys.describeScram, 35));
+    const { admin } = clusterOf(fullCluster(), { intercept: unsupported });
+    expect((await takeInventory(admin)).scramUsers).toEqual({});
+  });
+
   test('retries after lost connections', async () => {
     const lost = atFirst(apiKeys.describeScram, 2, () => new NetworkError('Connection closed'));
     const { admin } = clusterOf(fullCluster(), { intercept: lost });

@@ -18,7 +18,7 @@ export interface Run {
   decision?: { verdict: Verdict; reasons: string[] } | null;
   produce: { longestMs: number };
   otherTopics: {
-    affected: { topic: string; outageMs?: number; offlineMs: number; refusedMs: number }[];
+    affected: { topic: string; outageMs?: number | undefined; offlineMs: number; refusedMs: number }[];
   } | null;
 }
 
