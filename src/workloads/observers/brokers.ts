@@ -31,6 +31,8 @@ export async function observeBrokers(
         const { server, state } = answer;
         if (isSilent) emit({ kind: 'brokers', what: 'answering' });
         [unanswered, isSilent] = [0, false];
+        // With ZooKeeper, a broker that has just started knows no brokers and no topics. That says nothing about the other brokers.
+        if (state.brokers.length + state.partitions.length === 0 && watched.brokers.length > 1) return;
         watched.learn(state.brokers);
         for (const each of findBrokerChanges(server, state.brokers)) emit({ kind: 'brokers', ...each });
         for (const each of findLeaderChanges(server, state)) emit({ kind: 'leadership', ...each });

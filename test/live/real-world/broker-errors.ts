@@ -1,7 +1,10 @@
 import type { KafkaProcesses } from './kafka-process.ts';
 
-/** Brokers log errors of these parts by themselves when another broker stops or starts. No request of a client passes through them. */
-const betweenBrokers = /NOTHINGYET/;
+/** Errors in the requests that brokers send to each other, whenever any topic is created or deleted, or a controller resigns. */
+const betweenBrokers = [
+  /ERROR \[ReplicaFetcher /,
+  /ERROR \[Controller \d\] (processBrokerHeartbeat|registerBroker|alterPartition): .* NotControllerException/,
+];
 
 /** The errors that the brokers have logged, and the warnings about requests that they could not parse, each with its stack trace. */
 export function listBrokerErrors({ brokers }: KafkaProcesses): string[] {
@@ -11,7 +14,7 @@ export function listBrokerErrors({ brokers }: KafkaProcesses): string[] {
       .filter((entry) =>
         /^\[.*?\] (ERROR|FATAL) |InvalidRequestException|UnsupportedVersionException/.test(entry),
       )
-      .filter((entry) => !betweenBrokers.test(entry))
+      .filter((entry) => !betweenBrokers.some((pattern) => pattern.test(entry)))
       .map((entry) => `broker ${id}: ${entry.slice(0, 500)}`),
   );
 }

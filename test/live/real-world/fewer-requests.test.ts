@@ -3,6 +3,8 @@
  * so these tests show what kafka-chaos does with a small offer, and nothing about the behaviour of any real service.
  */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { openAdmin } from '../../../src/kafka/admin.ts';
+import { sendRequest } from '../../../src/kafka/apis.ts';
 import { listBrokerErrors } from './broker-errors.ts';
 import { findFreePort, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { type Limits, type Service, startRequestFilter } from './request-filter.ts';
@@ -81,10 +83,19 @@ const restart = async () => {
 const withoutIds = 'whether a topic was deleted and created again';
 
 test('with leader epochs, a restart is a Go that covers the records', async () => {
+  await using admin = openAdmin({ bootstrapServers: kafka.bootstrapServers }, 'operator');
+  const entities = [{ entityType: 'client-id', entityName: 'backfill' } as const];
+  const ops = [{ key: 'producer_byte_rate', value: 1_000, remove: false } as const];
+  await admin.connections.sendToAny((connection) =>
+    sendRequest(connection, 'AlterClientQuotas', [{ entities, ops }], false),
+  );
+
   const { verdict, gaps, proved, text } = await watch(large, restart);
   expect([verdict, gaps]).toEqual(['go', ['SCRAM users', withoutIds]]);
   expect(proved).toContain('no records lost in 2 topics');
+  expect(text).toContain('2 topics, 1 group, 1 quota');
   expect(text).not.toContain('ZooKeeper');
+  expect((await shop.administer((each) => each.listGroups())).groups).toMatchObject([{ groupId: 'billing' }]);
 });
 
 test('without leader epochs, a restart is a Go that claims nothing about the records', async () => {

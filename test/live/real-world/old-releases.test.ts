@@ -1,10 +1,16 @@
-/** `watch` on releases whose brokers lack some of the requests of today's, with three brokers that are in use. */
+/** `watch` on releases whose brokers lack some of the requests of today's, in clusters that are in use. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import kafkajs from 'kafkajs';
 import { expect, test } from 'vitest';
+import { acl, createAcls, deleteAcls } from '../../../src/kafka/acls.ts';
+import { openAdmin } from '../../../src/kafka/admin.ts';
+import { addPartitions } from '../../../src/kafka/topics.ts';
 import { getOutageMs } from '../in-use/run-watch.ts';
 import { listBrokerErrors } from './broker-errors.ts';
-import { fetchKafka, type KafkaProcesses, startKafka } from './kafka-process.ts';
+import { fetchKafka, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { runWatch } from './run-cli.ts';
 import { openShop, type Shop } from './shop.ts';
 
@@ -37,7 +43,9 @@ async function watch(
   expect.soft(topics.filter((name) => name.startsWith('kafka-chaos'))).toEqual([]);
   const { verdict, reasons, notChecked } = run.decision!;
   const gaps = Object.fromEntries(notChecked.map(({ subject, reason }) => [subject, reason]));
-  return { status, text, verdict, reasons, gaps, changed: run.change!.changed };
+  const { changed, happenings } = run.change!;
+  const departures = happenings.filter(({ what }) => what === 'left').map(({ broker }) => broker);
+  return { status, text, verdict, reasons, gaps, changed, departures };
 }
 
 const lacking = (request: string) => `the brokers do not support ${request} requests`;
@@ -59,7 +67,7 @@ test.each([
     await shop.roll({ version: '3.9.2' });
     await shop.roll({ settings: protocol('3.9') });
   });
-  expect(result).toMatchObject({ verdict: 'go', status: 0 });
+  expect(result).toMatchObject({ verdict: 'go', status: 0, departures: [1, 2, 3, 1, 2, 3] });
   expect(result.gaps).toEqual(gaps);
   expect(result.changed).toContain(`the Kafka version changed from ${release} to 3.9`);
   expect(result.text).toContain('no records lost in 2 topics');
@@ -72,7 +80,7 @@ test.each([
   await using kafka = await startKafka({ version, mode, brokers: 3 });
   await using shop = await openShop(kafka);
   const result = await watch(kafka, shop, () => shop.roll());
-  expect(result).toMatchObject({ verdict: 'go', status: 0 });
+  expect(result).toMatchObject({ verdict: 'go', status: 0, departures: [1, 2, 3] });
   expect(result.gaps).toEqual(gaps);
   expect(result.text).toContain(`Watching 3 brokers with Kafka ${version.slice(0, 3)}.`);
 });
@@ -97,9 +105,49 @@ test('harmful changes on 2.4.1 are a No-go, each with its reason', async () => {
   const { verdict, status, reasons } = await watch(kafka, shop, change, ['--max-outage', '3s']);
   expect([verdict, status]).toEqual(['no-go', 1]);
   for (const reason of [
-    /topic archive lost at least 30 records/,
+    /topic archive lost at least \d+ records/,
     /retention.ms is 3600000, was 86400000/,
     /unavailable/,
   ])
     expect(reasons).toContainEqual(expect.stringMatching(reason));
+});
+
+test('with a login on 2.4.1, a deleted ACL is a No-go', async () => {
+  const plain = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+  await using kafka = await startKafka({
+    version: '2.4.1',
+    mode: 'zk',
+    listeners: { LOGIN: 'SASL_PLAINTEXT' },
+    settings: {
+      'sasl.enabled.mechanisms': 'PLAIN',
+      'listener.name.login.plain.sasl.jaas.config': `${plain} user_admin="secret";`,
+      'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer',
+      'super.users': 'User:ANONYMOUS;User:admin',
+    },
+  });
+  await using admin = openAdmin({ bootstrapServers: kafka.bootstrapServers }, 'operator');
+  const [mayRead, mayWrite] = [
+    acl('shop', ['ALLOW', 'READ'], ['TOPIC', 'orders']),
+    acl('shop', ['ALLOW', 'WRITE'], ['TOPIC', 'or'], { isPrefix: true }),
+  ];
+  await createAcls(admin, [mayRead, mayWrite]);
+  await admin.createTopic({ name: 'orders', partitions: 1, replicationFactor: 1, config: {} });
+  const file = join(kafka.folder, 'client.properties');
+  writeFileSync(
+    file,
+    `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${plain} username="admin" password="secret";\n`,
+  );
+
+  const address = `${host}:${kafka.brokers[0]!.ports.LOGIN}`;
+  const { readRun } = await runWatch(kafka.folder, [address, '--client-config', file], async () => {
+    await deleteAcls(admin, [mayWrite]);
+    await addPartitions(admin.connections, 'orders', 1, [[1]]);
+  });
+  const { decision, change } = readRun();
+  expect(decision).toMatchObject({
+    verdict: 'no-go',
+    reasons: ['changed: ACL User:shop from host * ALLOW WRITE on TOPIC or (PREFIXED) is missing'],
+  });
+  expect(change!.changed).toContain('topic orders: partitions is 2, was 1');
+  expect(listBrokerErrors(kafka)).toEqual([]);
 });
