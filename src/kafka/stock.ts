@@ -105,9 +105,14 @@ function explainUnsupported(error: Error): string {
   return (refusal as Error).message.replace('the broker does', 'the brokers do');
 }
 
+/** Since Kafka 3, a broker reports both, whichever of them its file has. */
+const idSettings = ['broker.id', 'node.id'];
+
 async function fetchStaticSettings(connection: Connection, broker: number): Promise<ByName<string | null>> {
   const [config] = await fetchConfigs(connection, [{ broker }]);
   return Object.fromEntries(
-    [...config!].flatMap(([key, { value, isStatic }]) => (isStatic ? [[key, value]] : [])),
+    [...config!].flatMap(([key, { value, isStatic }]) =>
+      isStatic && !idSettings.includes(key) ? [[key, value]] : [],
+    ),
   );
 }

@@ -14,7 +14,7 @@ import {
 } from '../../history/measures/prediction.ts';
 import { openAdmin } from '../../kafka/admin.ts';
 import { describeConfig } from '../../kafka/configuration.ts';
-import { ifAllowed } from '../../kafka/request.ts';
+import { ifAvailable } from '../../kafka/request.ts';
 import type { RunFacts } from '../../results/run-facts.ts';
 import { zoneIntervalMs } from '../../workloads/probes.ts';
 import { isExpected, withBound } from '../experiment/expectation.ts';
@@ -39,7 +39,7 @@ export async function readEffectiveConfig(cluster: Cluster): Promise<Record<stri
   const configs = await Promise.all(
     findNodes(topology, 'broker').map(async (node) => {
       const { id, name } = node;
-      const config = (await ifAllowed(describeConfig(admin, { broker: id }))) ?? [];
+      const config = (await ifAvailable(describeConfig(admin, { broker: id }))) ?? [];
       const values = Object.fromEntries(Array.from(config, ([key, { value }]) => [key, value]));
       // A broker reports the session timeout that it requested, but ZooKeeper may have granted another one.
       const grantedMs = hasZooKeeper ? await readSessionTimeoutMs(cluster, node) : undefined;

@@ -32,7 +32,8 @@ export async function openShop({ brokers, bootstrapServers }: KafkaProcesses) {
           const isInSync = topics.every(({ partitions }) =>
             partitions.every(({ isr, replicas }) => isr.length === replicas.length),
           );
-          return isInSync && (await admin.describeCluster()).brokers.length === brokers.length;
+          // With ZooKeeper, a broker that has just started knows no topics.
+          return isInSync && topics.length > 0;
         }),
       500,
     );
@@ -48,7 +49,9 @@ export async function openShop({ brokers, bootstrapServers }: KafkaProcesses) {
       administer((admin) => admin.createTopics({ topics, waitForLeaders: false })),
     );
   };
-  await waitUntilInSync();
+  await waitFor('all brokers are registered', () =>
+    administer(async (admin) => (await admin.describeCluster()).brokers.length === brokers.length),
+  );
   await createTopic('orders');
   await createTopic('archive');
   await waitUntilInSync();
