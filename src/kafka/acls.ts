@@ -3,14 +3,12 @@ import {
   type Acl,
   AclOperations,
   AclPermissionTypes,
-  createAclsV3,
-  deleteAclsV3,
-  describeAclsV3,
   ResourcePatternTypes,
   ResourceTypes,
 } from '@platformatic/kafka';
 import type { Access } from '../cluster/access.ts';
 import { type Admin, openAdmin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import { errorNamesOf, fetchMetadata, type Request, sendWithRetries } from './request.ts';
 
 const { LITERAL, PREFIXED } = ResourcePatternTypes;
@@ -47,7 +45,10 @@ export const aclsOfApplications = (principal: string): Acl[] =>
 
 const topicAuthorizationFailed = 29;
 
-/** What the client may do with a topic, by Kafka's names of the operations. */
+/** Brokers report this if their version of Metadata has no permissions. */
+const notReported = -(2 ** 31);
+
+/** What the client may do with a topic, by Kafka's names of the operations. If the broker does not say, that is everything. */
 export async function listAllowed(access: Access, topic: string): Promise<Operation[]> {
   await using admin = openAdmin(access, 'kafka-chaos-access');
   const bits = await admin.connections.sendToAny(async (connection) => {
@@ -59,7 +60,7 @@ export async function listAllowed(access: Access, topic: string): Promise<Operat
       : found.topicAuthorizedOperations;
   });
   return (Object.keys(AclOperations) as Operation[]).filter(
-    (operation) => bits & (1 << AclOperations[operation]),
+    (operation) => bits === notReported || bits & (1 << AclOperations[operation]),
   );
 }
 
@@ -68,7 +69,7 @@ export async function isAclKnown({ connections, topicState }: Admin, rule: Acl):
   try {
     const { brokers } = await topicState('');
     const answers = brokers.map(({ server }) =>
-      connections.send(server, (connection) => describeAclsV3.api.async(connection, rule)),
+      connections.send(server, (connection) => sendRequest(connection, 'DescribeAcls', rule)),
     );
     return (await Promise.all(answers)).every(({ resources }) => resources.length > 0);
   } catch {
@@ -79,11 +80,11 @@ export async function isAclKnown({ connections, topicState }: Admin, rule: Acl):
 
 /** @returns false if the cluster has no authorizer */
 export const createAcls = (admin: Admin, acls: Acl[]): Promise<boolean> =>
-  changeAcls(admin, 'created', (connection) => createAclsV3.api.async(connection, acls));
+  changeAcls(admin, 'created', (connection) => sendRequest(connection, 'CreateAcls', acls));
 
 /** @returns false if the cluster has no authorizer */
 export const deleteAcls = (admin: Admin, acls: Acl[]): Promise<boolean> =>
-  changeAcls(admin, 'deleted', (connection) => deleteAclsV3.api.async(connection, acls));
+  changeAcls(admin, 'deleted', (connection) => sendRequest(connection, 'DeleteAcls', acls));
 
 async function changeAcls(admin: Admin, change: string, request: Request<unknown>): Promise<boolean> {
   try {

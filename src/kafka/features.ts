@@ -1,9 +1,9 @@
 /** The features of a KRaft cluster, such as `metadata.version`, and their upgrade. */
-import { apiVersionsV3, apiVersionsV4, updateFeaturesV1 } from '@platformatic/kafka';
 import { EnvironmentError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
+import { sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import { requestTimeoutMs, retryRequest, sendTo } from './request.ts';
+import { ifOffered, requestTimeoutMs, retryRequest, sendTo } from './request.ts';
 
 export type Features = ReadonlyMap<string, number>;
 
@@ -16,19 +16,12 @@ const upgrade = 1;
  */
 const excluded = new Set(['kraft.version']);
 
-const clientSoftware = ['kafka-chaos', '1'] as const;
+const fetchVersions = (connections: BrokerConnections) =>
+  connections.sendToAny((connection) => sendRequest(connection, 'ApiVersions', 'kafka-chaos', '1'));
 
-/** Only version 4 lists features whose level is 0. Kafka before 3.9 does not support it. */
-async function fetchVersions(connections: BrokerConnections): Promise<apiVersionsV4.ApiVersionsResponse> {
-  const send = (version: typeof apiVersionsV3 | typeof apiVersionsV4) =>
-    connections.sendToAny((connection) => version.api.async(connection, ...clientSoftware));
-  return await send(apiVersionsV4).catch(() => send(apiVersionsV3));
-}
-
-/** The finalized feature levels, as one broker knows them. */
+/** The finalized feature levels, as one broker knows them. Old releases have none. */
 export async function fetchFeatures(connections: BrokerConnections): Promise<Features> {
-  const { finalizedFeatures = [] } = await fetchVersions(connections);
-  return toLevels(finalizedFeatures);
+  return toLevels((await ifOffered(fetchVersions(connections)))?.finalizedFeatures ?? []);
 }
 
 const toLevels = (finalized: readonly { name: string; maxVersionLevel: number }[]): Features =>
@@ -62,7 +55,7 @@ export async function upgradeFeatures(
     const outdated = await findOutdated(connections, defaults);
     if (outdated.length > 0) {
       await sendTo(connections, 'controller', (connection) =>
-        updateFeaturesV1.api.async(connection, requestTimeoutMs, outdated, false),
+        sendRequest(connection, 'UpdateFeatures', requestTimeoutMs, outdated, false),
       );
     }
     return outdated;

@@ -11,17 +11,15 @@ import {
   AclOperations,
   AclPermissionTypes,
   type Connection,
-  describeAclsV3,
-  describeClientQuotasV1,
-  describeUserScramCredentialsV0,
   ResourcePatternTypes,
   ResourceTypes,
   ScramMechanisms,
 } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
+import { sendRequest } from './apis.ts';
 import { type Config, type ConfigResource, fetchConfigs } from './configuration.ts';
-import { fetchOffsets, listGroups, sendToCoordinator } from './group-offsets.ts';
-import { errorNamesOf, fetchMetadata, ifAllowed, type Request, retryRequest } from './request.ts';
+import { fetchOffsetsOfGroups, listGroups, sendToCoordinator } from './group-offsets.ts';
+import { errorNamesOf, fetchMetadata, ifOffered, type Request, retryRequest } from './request.ts';
 
 export type ByName<T> = Readonly<Record<string, T>>;
 
@@ -64,7 +62,8 @@ export async function takeInventory(
     groups: await fetchGroups(admin, withoutGroups, isIncluded),
     acls: await fetchAgreed(admin, 'ACLs', fetchAcls),
     quotas: await fetchAgreed(admin, 'quotas', fetchQuotas),
-    scramUsers: await fetchAgreed(admin, 'SCRAM users', fetchScramUsers),
+    // KRaft has no SCRAM users before Kafka 3.5.
+    scramUsers: (await ifOffered(fetchAgreed(admin, 'SCRAM users', fetchScramUsers))) ?? {},
   };
 }
 
@@ -147,23 +146,25 @@ export async function fetchGroups(
   without: readonly string[],
   isIncluded: (topic: string) => boolean,
 ): Promise<Inventory['groups']> {
-  // Each broker only lists the groups that it coordinates.
-  const listed = await retry('groups cannot be listed', () =>
-    fetchFromEveryBroker(admin, (connection) => listGroups(connection)),
-  );
-  const ids = new Set(listed.flatMap(({ response }) => response));
-  const groups: [string, Properties][] = [];
-  for (const group of [...ids].filter((id) => !without.some((prefix) => id.startsWith(prefix))).sort()) {
-    const failure = `the offsets of group ${group} cannot be read`;
-    const committed = await ifAllowed(
-      requestCoordinator(admin, failure, group, (connection) => fetchOffsets(connection, group)),
+  const isDenied = (error: string) => error.endsWith('AUTHORIZATION_FAILED');
+  // Each broker lists only the groups that it coordinates, so no coordinator has to be looked up.
+  const fetchCoordinated = async (connection: Connection) => {
+    const wanted = (await listGroups(connection)).filter(
+      (id) => !without.some((prefix) => id.startsWith(prefix)),
     );
-    const offsets = (committed ?? [])
-      .filter(({ topic }) => isIncluded(topic))
-      .map(({ topic, partition, offset }) => [`offset of ${topic}-${partition}`, offset]);
-    if (offsets.length > 0) groups.push([group, Object.fromEntries(offsets)]);
-  }
-  return Object.fromEntries(groups);
+    const groups: [string, Properties][] = [];
+    for await (const [group, committed] of fetchOffsetsOfGroups(connection, wanted, isDenied)) {
+      const offsets = committed
+        .filter(({ topic }) => isIncluded(topic))
+        .map(({ topic, partition, offset }) => [`offset of ${topic}-${partition}`, offset]);
+      if (offsets.length > 0) groups.push([group, Object.fromEntries(offsets)]);
+    }
+    return groups;
+  };
+  const answers = await retry('the offsets of groups cannot be listed', () =>
+    fetchFromEveryBroker(admin, fetchCoordinated),
+  );
+  return Object.fromEntries(answers.flatMap(({ response }) => response));
 }
 
 /** Sends a request to the coordinator of a group, and retries while there is none or it loads its log. */
@@ -194,7 +195,7 @@ const anyAcl = {
 
 export async function fetchAcls(connection: Connection): Promise<Inventory['acls']> {
   try {
-    const { resources } = await describeAclsV3.api.async(connection, anyAcl);
+    const { resources } = await sendRequest(connection, 'DescribeAcls', anyAcl);
     return resources
       .flatMap(({ acls, ...resource }) => acls.map((each) => describeAcl({ ...resource, ...each })))
       .sort();
@@ -214,12 +215,12 @@ export function describeAcl(acl: Acl): string {
 
 /** The name of a value in one of the library's enumerations; an unknown value stays a number. */
 function nameIn(names: ByName<number>, value: number): string {
-  return Object.entries(names).find(([, each]) => each === value)?.[0] ?? String(value);
+  return Object.keys(names).find((name) => names[name] === value) ?? String(value);
 }
 
 export async function fetchQuotas(connection: Connection): Promise<Inventory['quotas']> {
   // No filter, and not strict: all entities.
-  const { entries } = await describeClientQuotasV1.api.async(connection, [], false);
+  const { entries } = await sendRequest(connection, 'DescribeClientQuotas', [], false);
   return Object.fromEntries(
     (entries ?? []).map(({ entity, values }) => [
       describeEntity(entity),
@@ -239,7 +240,7 @@ export function describeEntity(
 }
 
 export async function fetchScramUsers(connection: Connection): Promise<Inventory['scramUsers']> {
-  const { results } = await describeUserScramCredentialsV0.api.async(connection, []);
+  const { results } = await sendRequest(connection, 'DescribeUserScramCredentials', []);
   return Object.fromEntries(
     results.map(({ user, credentialInfos }) => {
       const iterations = credentialInfos.map((each) => [

@@ -8,7 +8,7 @@ import type { Admin } from '../kafka/admin.ts';
 import { describeConfig } from '../kafka/configuration.ts';
 import { fetchClusterState } from '../kafka/partitions.ts';
 import { fetchQuorum, findFetchingObservers } from '../kafka/quorum.ts';
-import { ifAllowed } from '../kafka/request.ts';
+import { ifAvailable } from '../kafka/request.ts';
 import { pluralize, shortenList } from '../text/words.ts';
 
 /** A broker that is down for good looks the same as one whose process has not started yet, so the watch begins after this time. */
@@ -31,7 +31,7 @@ export async function findListeningAddress(
   let failure: Error | undefined;
   const attempt = () =>
     Promise.any(addresses.map(reach)).catch(({ errors: [error] }: AggregateError) => {
-      // A broker without TLS also closes the connection of a client with TLS, and that mistake is reported at once.
+      // A router also closes a TLS connection for a server name that it does not know, and that mistake is reported at once.
       if (!(error instanceof ClosedPortError) || security.tls !== undefined) throw error;
       if (failure === undefined)
         say(`the cluster seems to be starting: waiting up to ${atMostMs / 1_000} s for ${addresses[0]}`);
@@ -73,7 +73,7 @@ async function findMissing(admin: Admin, hasQuorum: boolean): Promise<string | u
   if (absent.length > 0) return shortenList(absent.map(nameBroker).join(', '));
   if (!isSmall || partitions.values().some(({ isInternal }) => isInternal)) return undefined;
   // A new cluster has no partitions yet, but cannot create its topic for offsets with fewer brokers than this.
-  const settings = await ifAllowed(describeConfig(admin, { broker: [...brokers.keys()][0]! }));
+  const settings = await ifAvailable(describeConfig(admin, { broker: [...brokers.keys()][0]! }));
   const wanted = Number(settings?.get('offsets.topic.replication.factor')?.value ?? 0);
   return wanted > brokers.size ? pluralize(wanted - brokers.size, 'more broker') : undefined;
 }

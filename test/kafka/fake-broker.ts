@@ -4,7 +4,9 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { Reader, Writer } from '@platformatic/kafka';
+import type { Offer } from '../../src/kafka/apis.ts';
 import { type Answer, response } from './fake-batches.ts';
+import { fullOffer } from './fake-connection.ts';
 
 /** Kafka's error code, or no response; `late` is a success after 1.2 s. */
 export type Reply = number | 'silence' | 'cut' | 'late';
@@ -13,6 +15,8 @@ export interface FakeBroker {
   server: string;
   /** Replies to the next produce requests; then 0. */
   produceReplies: Reply[];
+  /** The throttle time of responses to produce and fetch requests. A throttled fetch returns no partition. */
+  throttleMs: number;
   /** How many partitions the metadata has. */
   partitions: number;
   /** Answers a fetch from an offset on. */
@@ -23,6 +27,9 @@ export interface FakeBroker {
   initReplies: Reply[];
   /** Received requests: `produce`, `fetch`, `commit`, `abort`, `init` (InitProducerId). */
   requests: string[];
+  /** What it offers to kafka-chaos itself, and how often it was asked for it. */
+  offer: Offer;
+  versionRequests: number;
   /** How many connections are open. */
   connections(): number;
   close(): void;
@@ -70,11 +77,14 @@ export async function fakeBroker(
   const broker: FakeBroker = {
     server: `${host}:${port}`,
     produceReplies: [],
+    throttleMs: 0,
     partitions,
     fetchReply: () => ({ highWatermark: 0, bytes: Buffer.of() }),
     endReplies: [],
     initReplies: [],
     requests: [],
+    offer: fullOffer,
+    versionRequests: 0,
     connections: () => sockets.size,
     close() {
       server.close();
@@ -86,8 +96,7 @@ export async function fakeBroker(
     const apiVersion = request.readInt16BE(2);
     const body = Reader.from(request.subarray(8));
     const writer = Writer.create().appendInt32(request.readInt32BE(4));
-    const clientId = body.readNullableString(false);
-    if (clientId === null) throw new Error('the client id is missing');
+    body.readNullableString(false); // client_id
     const send = (reply: Reply = 0) => {
       if (reply === 'cut') socket.destroy();
       else if (reply === 'late') setTimeout(() => socket.write(writer.prependLength().buffer), 1_200);
@@ -96,6 +105,14 @@ export async function fakeBroker(
     const codeOf = (reply: Reply = 0) => (typeof reply === 'number' ? reply : 0);
     switch (request.readInt16BE(0)) {
       case apiKeys.versions: {
+        // Only kafka-chaos itself asks with version 0.
+        if (apiVersion === 0) {
+          broker.versionRequests++;
+          const write = (w: Writer, { apiKey, maxVersion }: Offer[number]) =>
+            w.appendInt16(apiKey).appendInt16(0).appendInt16(maxVersion);
+          writer.appendInt16(0).appendArray([...broker.offer], write, false, false);
+          return send();
+        }
         const isFlexible = apiVersion >= 3;
         const versions = Object.entries({ produce: produceVersion, metadata: 5, coordinator: 1 });
         const all = [...versions, ['versions', apiVersion], ['init', 0], ['addPartitions', 0], ['end', 0]];
@@ -152,7 +169,15 @@ export async function fakeBroker(
       case apiKeys.fetch: {
         broker.requests.push('fetch');
         const offset = Number(request.readBigInt64BE(request.length - fetchOffsetFromEnd));
-        writer.appendTaggedFields().append(response(broker.fetchReply(offset)));
+        writer.appendTaggedFields();
+        if (broker.throttleMs === 0) writer.append(response(broker.fetchReply(offset)));
+        else
+          writer
+            .appendInt32(broker.throttleMs)
+            .appendInt16(0)
+            .appendInt32(0)
+            .appendArray([], () => {})
+            .appendTaggedFields();
         return send();
       }
       case apiKeys.coordinator:
@@ -251,7 +276,7 @@ export async function fakeBroker(
             isFlexible,
             isFlexible,
           )
-          .appendInt32(0);
+          .appendInt32(broker.throttleMs);
         if (isFlexible) writer.appendTaggedFields();
         return acks === 0 ? undefined : send(reply);
       }

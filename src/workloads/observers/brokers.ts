@@ -31,6 +31,8 @@ export async function observeBrokers(
         const { server, state } = answer;
         if (isSilent) emit({ kind: 'brokers', what: 'answering' });
         [unanswered, isSilent] = [0, false];
+        // With ZooKeeper, a broker that has just started knows no brokers and no topics. That says nothing about the other brokers.
+        if (state.brokers.length + state.partitions.length === 0 && watched.brokers.length > 1) return;
         watched.learn(state.brokers);
         for (const each of findBrokerChanges(server, state.brokers)) emit({ kind: 'brokers', ...each });
         for (const each of findLeaderChanges(server, state)) emit({ kind: 'leadership', ...each });
@@ -64,6 +66,8 @@ export function mergeBrokers(
   const reports = new Map(first.map(({ server }) => [server, byId(first)]));
   return (reporter, brokers) => {
     const [before, now] = [reports.get(reporter) ?? new Map(present), byId(brokers)];
+    // A load balancer passes on the lists of different brokers, so a difference between two of them is no change.
+    if (![...lastAddresses.values(), ...now.values()].includes(reporter)) return [];
     reports.set(reporter, now);
     return [...new Set([...before.keys(), ...now.keys()])].flatMap((broker): BrokerChange[] => {
       const server = now.get(broker);
