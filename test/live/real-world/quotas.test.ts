@@ -22,11 +22,11 @@ afterAll(async () => {
   await kafka?.[Symbol.asyncDispose]();
 });
 
-/** Sets a quota for every client id, until the test ends. */
-async function setQuota(key: string, value: number): Promise<void> {
+/** Sets a quota until the test ends: for one client id, or as the default for each. */
+async function setQuota(key: string, value: number, entityName: string | null = null): Promise<void> {
   const alter = (remove: boolean) => {
     const entry = {
-      entities: [{ entityType: 'client-id' as const, entityName: null }],
+      entities: [{ entityType: 'client-id' as const, entityName }],
       ops: [{ key, value, remove }],
     };
     return sendWithRetries(admin.connections, 'any', 'the quota cannot be changed', (connection) =>
@@ -48,15 +48,17 @@ const watch = (maxOutage: string, change: () => Promise<void>) =>
 const noiseMs = 1_000;
 
 test.each([
-  ['producer_byte_rate', 100, 'produce'],
-  ['consumer_byte_rate', 500, 'consume'],
-  ['request_percentage', 0.02, 'produce'],
-] as const)('%s is named, and causes no outage', async (key, value, part) => {
-  await setQuota(key, value);
+  ['producer_byte_rate', 'produce', { default: 100 }],
+  // The default also throttles the final read.
+  ['consumer_byte_rate', 'consume', { default: 5_000, 'kafka-chaos-reader': 100 }],
+  ['request_percentage', 'produce', { 'kafka-chaos-probe': 0.02, 'kafka-chaos-heartbeat': 0.02 }],
+] as const)('%s is named, and causes no outage', async (key, part, byClientId) => {
+  for (const [id, value] of Object.entries(byClientId))
+    await setQuota(key, value, id === 'default' ? null : id);
   const { status, text, readRun } = await watch('1m', () => sleep(quotaWindowMs));
   expect(text).toMatch(new RegExp(`Throttled .*a quota \\([^)]*${key}`));
   const run = readRun();
-  expect(run[part]!.longestThrottledMs).toBeGreaterThan(noiseMs);
+  expect(run[part]!.longestThrottledMs).toBeGreaterThan(run[part]!.thresholdMs);
   expect(run[part]!.longestMs).toBeLessThan(noiseMs);
   expect(run.errors).toEqual({});
   expect(run.otherTopics!.affected.filter(({ outageMs }) => outageMs! > noiseMs)).toEqual([]);

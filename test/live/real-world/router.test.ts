@@ -82,7 +82,8 @@ describe.each(Object.entries(routerPorts))('TLS is %s', (listener, port) => {
 
   test('watch measures the restart of a broker', async () => {
     const broker = kafka.brokers[1]!;
-    const args = [address, ...clientConfig, '--client', 'kafkajs,platformatic'];
+    // Brokers that have just started need much processor time for each TLS handshake, and a slow write makes the probe open another connection.
+    const args = [address, ...clientConfig, '--rate', '9', '--client', 'kafkajs,platformatic'];
     const { status, text, readRun } = await runWatch(kafka.folder, args, async () => {
       await broker.stop();
       await broker.start();
