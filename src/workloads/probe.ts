@@ -38,6 +38,8 @@ export interface PartitionStatus {
   /** When the last attempt was acknowledged, or only waited for a quota, in ns since the run began; null if none was. */
   lastOkNs: number | null;
   lastError: string | null;
+  /** Whether an attempt has ever had to wait for a quota. */
+  wasThrottled?: boolean;
   /** Since when attempts are acknowledged without a noticeable pause, in ns since the run began; null while they are not. */
   steadySinceNs: number | null;
 }
@@ -134,7 +136,8 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     if (sent === undefined) return;
     inFlight.delete(value);
     status.inFlight = inFlight.size;
-    if (!isThrottled(attempt)) status.counts[attempt.outcome]++;
+    if (isThrottled(attempt)) status.wasThrottled = true;
+    else status.counts[attempt.outcome]++;
     if (attempt.outcome === 'ok' || isThrottled(attempt)) acknowledged();
     else status.lastError = attempt.error?.name ?? null;
     write(value, sent, attempt);

@@ -103,7 +103,10 @@ export function requireFastWrites(probe: Probe, isWarm: boolean): void {
   const slow = probe.status().filter(({ inFlight }) => inFlight >= slowInFlight);
   if (isWarm && slow.length === 0) return;
   const error = probe.status().find(({ lastError }) => lastError !== null)?.lastError;
+  const advice = probe.status().some(({ wasThrottled }) => wasThrottled)
+    ? 'a quota throttles kafka-chaos, so raise that quota'
+    : 'check the cluster';
   throw new EnvironmentError(
-    `writing or consuming is already slow${error ? ` (${error})` : ''}, so the run stopped during the warm-up; check the cluster, or use a lower --rate`,
+    `writing or consuming is already slow${error ? ` (${error})` : ''}, so the run stopped during the warm-up; ${advice}, or use a lower --rate`,
   );
 }
