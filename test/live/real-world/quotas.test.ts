@@ -1,5 +1,6 @@
 /** A real broker whose quotas are too small for the probe. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ClientQuotaKeyValue } from '@platformatic/kafka';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type Admin, openAdmin } from '../../../src/kafka/admin.ts';
 import { sendRequest } from '../../../src/kafka/apis.ts';
@@ -23,11 +24,15 @@ afterAll(async () => {
 });
 
 /** Sets a quota until the test ends: for one client id, or as the default for each. */
-async function setQuota(key: string, value: number, entityName: string | null = null): Promise<void> {
+async function setQuota(
+  key: ClientQuotaKeyValue,
+  value: number,
+  entityName: string | null = null,
+): Promise<void> {
   const alter = (remove: boolean) => {
     const entry = {
       entities: [{ entityType: 'client-id' as const, entityName }],
-      ops: [{ key, value, remove }],
+      ops: [remove ? { key, remove } : { key, value, remove }],
     };
     return sendWithRetries(admin.connections, 'any', 'the quota cannot be changed', (connection) =>
       sendRequest(connection, 'AlterClientQuotas', [entry], false),

@@ -142,3 +142,9 @@ test('a broker that has muted the heartbeats because of a quota is not silent', 
   expect(await tickUntil(1.2)).toEqual([]);
   expect(await tickUntil(2)).toEqual([1]);
 });
+
+test("the time that the probe has waited for a quota is no stall of the user's partitions", () => {
+  const times = { acknowledgedNs: 1e9, throttledNs: 8e9 };
+  const probed = { partition: partition('probe-0'), ...times, isStalled: true, looksWritable: true };
+  expect(trackStalls()(new Map(), [probed], 10e9).findStart(partition('orders-0'))).toBe(8e9);
+});
