@@ -101,6 +101,7 @@ const onlyIn = {
   '@platformatic/kafka': ['kafka', 'clients'],
   'jks-js': ['access'],
   'node-forge': ['access'],
+  'aws-msk-iam-sasl-signer-js': ['access'],
   uplot: ['reports'],
   'd3-scale': ['reports'],
   '@duckdb/node-api': ['analysis/trend'],

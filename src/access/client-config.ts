@@ -1,18 +1,25 @@
 /** `client.properties`: how clients get in, as people have it for Java clients, or for librdkafka. */
 
+import { dirname, resolve } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import type { Access } from '../cluster/access.ts';
-import { readLogin } from './login.ts';
+import { readLogin, readMechanism } from './login.ts';
 import { readPropertiesFile } from './properties-file.ts';
 import { readTls } from './tls.ts';
+import { readTokenLogin } from './tokens/index.ts';
 
 /**
  * No message has a value that could be a secret, also not if the file is garbled.
  * @param say gets a warning if Java reads other characters than an editor shows
+ * @param servers the addresses of brokers, from which a login with AWS IAM takes the region
  * @throws UsageError with one sentence that names the setting
  */
-export async function readClientConfig(path: string, say: Say): Promise<Pick<Access, 'tls' | 'login'>> {
+export async function readClientConfig(
+  path: string,
+  say: Say,
+  servers: readonly string[] = [],
+): Promise<Omit<Access, 'bootstrapServers'>> {
   const settings = readPropertiesFile(path);
   try {
     const protocol = (settings.get('security.protocol') ?? 'PLAINTEXT').toUpperCase();
@@ -30,10 +37,14 @@ export async function readClientConfig(path: string, say: Say): Promise<Pick<Acc
         `${path}: kafka-chaos reads ${jaas} as ISO-8859-1, like Kafka's Java clients, so a UTF-8 character such as ä becomes Ã¤; if the broker rejects the login, write \\u00e4 instead of ä`,
       );
     }
-    return {
-      ...(ssl !== undefined && { tls: await readTls(settings, (line) => say(`${path}: ${line}`)) }),
-      ...(sasl !== undefined && { login: readLogin(settings) }),
-    };
+    const warn: Say = (line) => say(`${path}: ${line}`);
+    const encryption = ssl === undefined ? {} : { tls: await readTls(settings, warn) };
+    if (sasl === undefined) return encryption;
+    const mechanism = readMechanism(settings);
+    if (mechanism !== 'OAUTHBEARER' && mechanism !== 'AWS_MSK_IAM')
+      return { ...encryption, login: readLogin(settings, mechanism) };
+    const surroundings = { folder: dirname(resolve(path)), servers, say: warn };
+    return { ...encryption, tokenLogin: await readTokenLogin(settings, mechanism, surroundings) };
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${path}: ${error.message}`) : error;
   }

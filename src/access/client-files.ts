@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'dot-properties';
 import { type Access, getProtocol, type Mechanism } from '../cluster/access.ts';
+import { formatJaas } from './jaas.ts';
 
 const loginModules: Record<Mechanism, string> = {
   PLAIN: 'org.apache.kafka.common.security.plain.PlainLoginModule',
@@ -13,14 +14,18 @@ const loginModules: Record<Mechanism, string> = {
 
 /** The settings of a Java client, without any other file. None for an open cluster. */
 export function javaSecurity(access: Access): Record<string, string> {
-  const { tls, login } = access;
-  const quote = (text: string) => `"${text.replaceAll(/["\\]/g, '\\$&')}"`;
+  const { tls, login, tokenLogin } = access;
+  const protocol = getProtocol(access);
   return {
-    ...((tls ?? login) !== undefined && { 'security.protocol': getProtocol(access) }),
+    ...(protocol !== 'PLAINTEXT' && { 'security.protocol': protocol }),
     ...(login !== undefined && {
       'sasl.mechanism': login.mechanism,
-      'sasl.jaas.config': `${loginModules[login.mechanism]} required username=${quote(login.username)} password=${quote(login.password)};`,
+      'sasl.jaas.config': formatJaas(loginModules[login.mechanism], {
+        username: login.username,
+        password: login.password,
+      }),
     }),
+    ...tokenLogin?.getClientSettings('java'),
     ...(tls !== undefined && {
       'ssl.truststore.type': 'PEM',
       'ssl.truststore.certificates': tls.ca,
@@ -64,9 +69,9 @@ export function removeClientFiles(cluster: string): void {
  * @param keptCluster the id of a cluster that keeps running, so that `removeClientFiles` finds them, too
  */
 export function writeClientFiles(access: Access, keptCluster?: string): ClientFiles {
-  const { bootstrapServers, tls, login } = access;
+  const { bootstrapServers, tls, login, tokenLogin } = access;
   const servers = { KAFKA_BOOTSTRAP_SERVERS: bootstrapServers.join(',') };
-  if (tls === undefined && login === undefined) {
+  if (getProtocol(access) === 'PLAINTEXT') {
     return { environment: servers, properties: null, [Symbol.dispose]() {} };
   }
   const folder = keptCluster === undefined ? mkdtempSync(folderOf('')) : folderOf(keptCluster);
@@ -87,6 +92,7 @@ export function writeClientFiles(access: Access, keptCluster?: string): ClientFi
       KAFKA_SASL_USERNAME: login.username,
       KAFKA_SASL_PASSWORD: login.password,
     }),
+    ...toVariables(tokenLogin?.getClientSettings('librdkafka') ?? {}),
     ...(tls !== undefined && { KAFKA_SSL_CA_LOCATION: write('ca.pem', tls.ca) }),
     // librdkafka refuses an empty value, which Java wants.
     ...(tls?.checksHostName === false && { KAFKA_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM: 'none' }),
@@ -102,6 +108,14 @@ export function writeClientFiles(access: Access, keptCluster?: string): ClientFi
     [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }),
   };
 }
+
+const toVariables = (settings: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(settings).map(([name, value]) => [
+      `KAFKA_${name.toUpperCase().replaceAll('.', '_')}`,
+      value,
+    ]),
+  );
 
 /** The reverse of `writeClientFiles`, for programs of kafka-chaos that are started like those of users. */
 export function readEnvironmentAccess(environment: NodeJS.ProcessEnv): Access {

@@ -11,8 +11,12 @@ export interface PropertiesFile {
   get(name: string): string | undefined;
   /** The same as Java reads it: ISO 8859-1, also if the file is UTF-8. */
   getAsJava(name: string): string | undefined;
-  /** The path of the file that a setting names. @throws UsageError if there is no such file */
-  findFile(name: string): string;
+  /**
+   * The path of the file that a setting names.
+   * @param location its value, if it is an option inside of another setting
+   * @throws UsageError if there is no such file
+   */
+  findFile(name: string, location?: string): string;
 }
 
 /** `${file:/etc/kafka/secret:password}`, or a variable that nothing has replaced. */
@@ -64,8 +68,7 @@ export function readPropertiesFile(path: string): PropertiesFile {
     names: Object.keys(values),
     get,
     getAsJava: (name) => find(name, valuesOfJava),
-    findFile(name) {
-      const location = get(name) ?? '';
+    findFile(name, location = get(name) ?? '') {
       const folder = dirname(path);
       // Paths are often those of a container, and the files are next to this one.
       const places = [location, join(folder, location), join(folder, win32.basename(location))];

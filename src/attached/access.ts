@@ -9,13 +9,21 @@ import { type ClusterFile, serversOf } from './cluster-file.ts';
  * @throws UsageError with one sentence if `client.properties` cannot be used
  */
 export async function accessTo(file: ClusterFile, say: Say): Promise<Access> {
-  return { bootstrapServers: serversOf(file), ...(await readSecurity(file.clientConfig, say)) };
+  const bootstrapServers = serversOf(file);
+  return { bootstrapServers, ...(await readSecurity(file.clientConfig, bootstrapServers, say)) };
 }
 
+/**
+ * Also gets the first token of a token login, which can take longer than a connection waits.
+ * @throws TokenError if there is no token
+ */
 export async function readSecurity(
   clientConfig: string | undefined,
+  servers: readonly string[],
   say: Say,
 ): Promise<Omit<Access, 'bootstrapServers'>> {
   if (clientConfig === undefined) return {};
-  return await readClientConfig(clientConfig, say);
+  const security = await readClientConfig(clientConfig, say, servers);
+  await security.tokenLogin?.getToken();
+  return security;
 }

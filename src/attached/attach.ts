@@ -28,7 +28,7 @@ export async function describeRunningCluster(
   clientConfig?: string,
   signal?: AbortSignal,
 ): Promise<ClusterFile> {
-  const access = { bootstrapServers: [address], ...(await readSecurity(clientConfig, say)) };
+  const access = { bootstrapServers: [address], ...(await readSecurity(clientConfig, [address], say)) };
   // Without an engine, every node needs commands.
   const docker = await connectEngine({ install: false, say }).catch(() => undefined);
   const file = await waitUntilComplete(() => look(docker, address, access), say, signal);

@@ -108,7 +108,10 @@ export function createAttachedCluster(
     javaClients: 'Java clients can be used only if the nodes run in containers',
     toxics: withoutContainer,
     requests: uncontained === undefined ? missingForSecurity.requests : withoutContainer,
-    acls: 'the clients do not authenticate',
+    acls:
+      access.tokenLogin === undefined
+        ? 'the clients do not authenticate'
+        : 'kafka-chaos does not know which Kafka user its token stands for',
     prometheus: 'Prometheus can scrape only nodes that kafka-chaos has started',
   };
   return {

@@ -1,7 +1,7 @@
 /** Finds out why a client cannot talk to an address, because Kafka itself often only closes the connection. */
 import { connect } from 'node:net';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
-import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
+import { type Access, getProtocol, hasLogin, splitAddress } from '../cluster/access.ts';
 import { pingRequest, withTls } from '../cluster/ping.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { explainRefusal } from '../kafka/explain-refusal.ts';
@@ -25,7 +25,7 @@ export const pingOf = ({ tls }: Pick<Access, 'tls'>) =>
 
 const connectWithinMs = 3_000;
 const chooseConfig = (access: Access) =>
-  access.tls === undefined && access.login === undefined
+  getProtocol(access) === 'PLAINTEXT'
     ? 'use --client-config to specify the client.properties file of one of your clients'
     : `the client configuration has security.protocol=${getProtocol(access)}`;
 
@@ -56,7 +56,7 @@ export async function requireReachable(access: Access): Promise<void> {
     const reason = explainRefusal(cause as Error, access);
     if (reason !== undefined) throw new UsageError(`${address} ${reason}`, { cause });
     // A broker closes the connection of a client that requests anything before it has logged in.
-    if (access.login === undefined) {
+    if (!hasLogin(access)) {
       const orCertificate = access.tls !== undefined && access.tls.certificate === undefined;
       const wanted = `a login (SASL)${orCertificate ? ' or a client certificate' : ''}`;
       throw new UsageError(`${address} requires ${wanted}; ${chooseConfig(access)}`, { cause });

@@ -1,7 +1,7 @@
 /** Finds Confluent's JavaScript client, which contains librdkafka. Only people who test librdkafka install it. */
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { findOptionalPackage } from '../base/optional-package.ts';
 import type { ClientRole } from './library.ts';
 
 export const librdkafkaPackage = '@confluentinc/kafka-javascript';
@@ -36,15 +36,8 @@ interface LibrdkafkaClient {
   on(event: string, listener: (...values: never[]) => void): void;
 }
 
-/** Looks beside this program, and in the folder that it was started in. @returns its path */
-export function findLibrdkafka(): string | undefined {
-  for (const place of [import.meta.url, join(process.cwd(), 'package.json')]) {
-    try {
-      return createRequire(place).resolve(librdkafkaPackage);
-    } catch {}
-  }
-  return undefined;
-}
+/** @returns its path */
+export const findLibrdkafka = (): string | undefined => findOptionalPackage(librdkafkaPackage);
 
 /** @returns the settings that the installed librdkafka documents; none if it is not installed */
 export function listLibrdkafkaSettings(role: ClientRole): ReadonlySet<string> {

@@ -11,6 +11,7 @@ import { unlessAborted } from '../base/promises.ts';
 import { failed, type Producer, sentTo } from '../kafka/attempt.ts';
 import { platformaticError } from '../kafka/client-errors.ts';
 import { decodePayload, encodePayload } from '../kafka/payload.ts';
+import { stopReauthenticationOnClose } from '../kafka/reauthentication.ts';
 import { requestLog } from '../kafka/request-log.ts';
 import { platformaticSecurity } from '../kafka/security.ts';
 import { createCrashGuard } from './crash-guard.ts';
@@ -42,10 +43,11 @@ export const platformatic: ClientLibrary = {
   read: readInGroup,
 };
 
-/** The library only listens for the first error of a connection. A second one would end the process. */
-function ignoreFurtherErrors({ connections }: Pick<PlatformaticProducer, 'connections'>): void {
+function guardConnections({ connections }: Pick<PlatformaticProducer, 'connections'>): void {
   connections.on('connecting', ({ connection }) => {
+    // The library only listens for the first error of a connection. A second one would end the process.
     connection.on('error', () => {});
+    stopReauthenticationOnClose(connection);
   });
 }
 
@@ -59,7 +61,7 @@ export async function platformaticApplication(options: ProducerOptions): Promise
     idempotent,
     ...pickNumbers(settings, common),
   });
-  ignoreFurtherErrors(producer);
+  guardConnections(producer);
   producer.connections.on('connect', ({ broker, connection }) => {
     requests.watch(connection.socket, `${broker.host}:${broker.port}`);
   });
@@ -127,7 +129,7 @@ async function readOnce(options: ReadOptions, onJoined: () => void, end: AbortSi
     ...platformaticSecurity(access),
     ...pickNumbers(settings, common),
   } satisfies ConsumerOptions<Buffer, Buffer, Buffer, Buffer>);
-  ignoreFurtherErrors(consumer);
+  guardConnections(consumer);
   consumer.on('consumer:group:rebalance', () => onGroup({ what: 'rebalancing', error: null }));
   consumer.on('consumer:group:join', () => {
     onGroup({ what: 'joined', error: null });

@@ -1,11 +1,15 @@
 /** How clients get into a cluster: its servers, TLS, and a login. Every client library gets this one value. */
+import type { TokenLogin } from './token-login.ts';
 
 export interface Access {
   /** `host:port` of each broker, in the order of the nodes. For a watched cluster, the list grows when brokers join. */
   bootstrapServers: readonly string[];
   /** Undefined if connections are not encrypted. */
   tls?: Tls;
+  /** A login with a password. */
   login?: Login;
+  /** A login with tokens (OAUTHBEARER). A client has at most one of the two logins. */
+  tokenLogin?: TokenLogin;
 }
 
 /** TLS settings. Certificates and keys are in PEM format. */
@@ -36,8 +40,15 @@ export interface Login {
 
 export type SecurityProtocol = 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL';
 
-export function getProtocol({ tls, login }: Pick<Access, 'tls' | 'login'>): SecurityProtocol {
-  if (login === undefined) return tls === undefined ? 'PLAINTEXT' : 'SSL';
+/** @returns the SASL mechanism; undefined if the client does not log in */
+export const getMechanism = ({ login, tokenLogin }: Pick<Access, 'login' | 'tokenLogin'>) =>
+  tokenLogin === undefined ? login?.mechanism : 'OAUTHBEARER';
+
+export const hasLogin = (access: Pick<Access, 'login' | 'tokenLogin'>): boolean =>
+  getMechanism(access) !== undefined;
+
+export function getProtocol({ tls, ...logins }: Omit<Access, 'bootstrapServers'>): SecurityProtocol {
+  if (!hasLogin(logins)) return tls === undefined ? 'PLAINTEXT' : 'SSL';
   return tls === undefined ? 'SASL_PLAINTEXT' : 'SASL_SSL';
 }
 

@@ -45,7 +45,12 @@ export const watch: Command<'watch'> = async (
   // Lines that are drawn again and again would overwrite the output of a command.
   const live = hasCommand ? undefined : showPartitions(intervalMs);
   const tell = live?.say ?? say;
-  const { changer, onSignal, interruption } = controlChange(words, flags.for, plan.topic.name, tell);
+  const { changer, onSignal, interruption, outlastCommand } = controlChange(
+    words,
+    flags.for,
+    plan.topic.name,
+    tell,
+  );
   const signal = AbortSignal.any([interruption, handleSignals(onSignal)]);
   const begin = () => {
     const told = narrate(intervalMs, tell);
@@ -58,11 +63,13 @@ export const watch: Command<'watch'> = async (
   const ended = await watchChange(plan, request, changer, { say, signal, begin });
   const { suite, status } = ended;
   const { run } = suite.results[0]!;
-  if (run === undefined) return exitStatus.inconclusive;
-  process.stdout.write(formatResults(suite.results, { verbose: flags.verbose }));
-  printTotals(ended);
-  const isUnproved = flags.requireChange && run.decision?.verdict === 'no change';
-  return run.change?.exitStatus || (isUnproved ? exitStatus.inconclusive : status);
+  if (run !== undefined) {
+    process.stdout.write(formatResults(suite.results, { verbose: flags.verbose }));
+    printTotals(ended);
+  }
+  const commandStatus = await outlastCommand();
+  const isUnproved = flags.requireChange && run?.decision?.verdict === 'no change';
+  return commandStatus || (run === undefined || isUnproved ? exitStatus.inconclusive : status);
 };
 
 /** npm passes Ctrl-C on, so one key can come twice. */
@@ -77,6 +84,7 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
   ];
   let phase: 'before' | 'change' | 'after' = 'before';
   let command: RunningCommand | undefined;
+  let commandEnding: Promise<Ending> | undefined;
   const isDetached = ignoresHangup();
   let lastSignalMs = -Infinity;
 
@@ -103,7 +111,8 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
       try {
         if (words.length > 0) {
           command = startCommand(words, { [marksVariable]: marksFile, KAFKA_CHAOS_TOPIC: topic }, say);
-          return await waitForCommand(command, limit.signal);
+          commandEnding = waitForCommand(command, limit.signal);
+          return await commandEnding;
         }
         await once(AbortSignal.any([limit.signal, stop.signal]), 'abort');
         return { by: stop.signal.aborted ? 'signal' : 'limit', exitStatus: null };
@@ -126,5 +135,11 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
     );
     stop.abort();
   };
-  return { changer, onSignal, interruption: interruption.signal };
+  /** The measurement can end before the command does, and a CI job that ended now would kill it. @returns its exit status */
+  const outlastCommand = async () => {
+    if (command !== undefined && phase === 'change')
+      say('waiting for your command to exit; its effects are no longer measured');
+    return (await commandEnding?.catch(() => undefined))?.exitStatus;
+  };
+  return { changer, onSignal, interruption: interruption.signal, outlastCommand };
 }

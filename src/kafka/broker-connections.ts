@@ -3,7 +3,8 @@
  * does not disturb the measurement.
  */
 import { Connection, ResponseError } from '@platformatic/kafka';
-import { type Access, splitAddress } from '../cluster/access.ts';
+import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
+import { isOpen, stopReauthenticationOnClose } from './reauthentication.ts';
 import { platformaticSecurity } from './security.ts';
 
 export interface BrokerConnections {
@@ -20,12 +21,14 @@ const connectTimeoutMs = 1_000;
 
 /** It is not connected yet. */
 export function createConnection(access: Access, clientId: string, requestTimeoutMs: number): Connection {
-  const isSecured = access.tls !== undefined || access.login !== undefined;
-  return new Connection(clientId, {
+  const isSecured = getProtocol(access) !== 'PLAINTEXT';
+  const connection = new Connection(clientId, {
     connectTimeout: isSecured ? securedConnectTimeoutMs : connectTimeoutMs,
     requestTimeout: requestTimeoutMs,
     ...platformaticSecurity(access),
   });
+  stopReauthenticationOnClose(connection);
+  return connection;
 }
 
 export function brokerConnections(
@@ -50,7 +53,7 @@ export function brokerConnections(
   const connectionTo = async (server: string): Promise<Connection> => {
     const known = open.get(server);
     const connection = await known?.catch(() => undefined);
-    if (connection?.isConnected()) return connection;
+    if (connection !== undefined && isOpen(connection)) return connection;
     // Another request may have reconnected meanwhile.
     if (open.get(server) === known) open.set(server, connectTo(server));
     return await open.get(server)!;

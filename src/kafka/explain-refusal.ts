@@ -1,6 +1,6 @@
 /** Why a broker and a client do not get together, in one sentence: certificates and logins. */
 import type { PeerCertificate } from 'node:tls';
-import { type Access, getProtocol } from '../cluster/access.ts';
+import { type Access, getMechanism, getProtocol } from '../cluster/access.ts';
 import { platformaticError } from './client-errors.ts';
 
 type Explain = (access: Access, error: Error) => string;
@@ -31,9 +31,13 @@ const explanations: Readonly<Record<string, Explain>> = {
   ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE: needsCertificate,
   'ERR_SSL_SSL/TLS_ALERT_HANDSHAKE_FAILURE': needsCertificate,
   'ERR_SSL_SSL/TLS_ALERT_BAD_CERTIFICATE': needsCertificate,
-  UNSUPPORTED_SASL_MECHANISM: ({ login }) =>
-    `does not have the SASL mechanism ${login?.mechanism} enabled (sasl.mechanism)`,
-  SASL_AUTHENTICATION_FAILED: ({ login }) => `rejected the password for ${login?.username}`,
+  UNSUPPORTED_SASL_MECHANISM: (access) =>
+    `does not have the SASL mechanism ${getMechanism(access)} enabled (sasl.mechanism)`,
+  SASL_AUTHENTICATION_FAILED: ({ login }) =>
+    login === undefined
+      ? "rejected the token (the broker's log has the reason, such as a wrong audience, issuer or permission)"
+      : `rejected the password for ${login.username}`,
+  NO_TOKEN: (_, error) => `requires a token, but ${findRoot(error).message}`,
   ILLEGAL_SASL_STATE: (access) =>
     `does not use SASL, but the client is configured for ${getProtocol(access)}`,
 };

@@ -13,6 +13,7 @@ import { createConnection } from './broker-connections.ts';
 import { platformaticError } from './client-errors.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
+import { isOpen } from './reauthentication.ts';
 
 export interface LeaderOptions {
   access: Access;
@@ -124,7 +125,7 @@ function connectionPool(access: Access, clientId: string, requestTimeoutMs: numb
     async take(server: string): Promise<Connection> {
       const known = idle.get(server) ?? [];
       for (let last = known.pop(); last !== undefined; last = known.pop()) {
-        if (last.isConnected()) return last;
+        if (isOpen(last)) return last;
       }
       return await connect(server);
     },
@@ -132,7 +133,7 @@ function connectionPool(access: Access, clientId: string, requestTimeoutMs: numb
     giveBack(server: string, connection: Connection) {
       const known = idle.get(server) ?? [];
       idle.set(server, known);
-      if (connection.isConnected() && known.length < keptConnections) known.push(connection);
+      if (isOpen(connection) && known.length < keptConnections) known.push(connection);
       else connection.close().catch(() => {});
     },
     async close() {

@@ -1,57 +1,66 @@
 /** TLS and login as each client library wants them. */
 import { isIP, connect as openTcp, type Socket } from 'node:net';
-import {
-  createSecureContext,
-  connect as openTls,
-  type SecureContext,
-  type ConnectionOptions as TlsOptions,
-} from 'node:tls';
+import { connect as openTls } from 'node:tls';
 import type { ConnectionOptions } from '@platformatic/kafka';
 import type { ISocketFactory, KafkaConfig, SASLOptions } from 'kafkajs';
-import type { Access, Tls } from '../cluster/access.ts';
-
-/** Hundreds of authorities take 50 ms to read, for which connections must not wait. */
-const contexts = new WeakMap<Tls, SecureContext>();
-
-function tlsOptions(tls: Tls): TlsOptions {
-  const { ca, certificate, key, checksHostName, trustsAnybody } = tls;
-  const secureContext =
-    contexts.get(tls) ??
-    createSecureContext({
-      ca,
-      // Like Java, which trusts a store that has only an intermediate authority.
-      allowPartialTrustChain: true,
-      ...(certificate !== undefined && { cert: certificate }),
-      ...(key !== undefined && { key }),
-    });
-  contexts.set(tls, secureContext);
-  return {
-    secureContext,
-    ...(trustsAnybody && { rejectUnauthorized: false }),
-    ...(!checksHostName && { checkServerIdentity: () => undefined }),
-  };
-}
+import type { Access } from '../cluster/access.ts';
+import { tlsOptions } from '../cluster/tls-options.ts';
+import type { TokenLogin } from '../cluster/token-login.ts';
 
 export function platformaticSecurity({
   bootstrapServers,
   tls,
   login,
+  tokenLogin,
 }: Access): Pick<ConnectionOptions, 'tls' | 'tlsServerName' | 'sasl'> {
   // TLS has no name for an address of numbers.
   const areNames = bootstrapServers.every((server) => isIP(server.replace(/:\d+$/, '')) === 0);
   return {
     ...(tls !== undefined && { tls: tlsOptions(tls), tlsServerName: areNames }),
     ...(login !== undefined && { sasl: login }),
+    ...(tokenLogin !== undefined && { sasl: platformaticTokenLogin(tokenLogin) }),
   };
 }
 
+function platformaticTokenLogin({
+  getToken,
+  extensions,
+}: TokenLogin): NonNullable<ConnectionOptions['sasl']> {
+  return {
+    mechanism: 'OAUTHBEARER',
+    token: getToken,
+    oauthBearerExtensions: extensions,
+    // A broker rejects a token with a challenge instead of an error code (RFC 7628), which the library would take for a success.
+    authBytesValidator(challenge, done) {
+      if (!challenge.includes('"status"')) return done(null, challenge);
+      done(Object.assign(new Error('the token was rejected'), { code: 'SASL_AUTHENTICATION_FAILED' }));
+    },
+  };
+}
+
+/**
+ * How long before the end of its session kafkajs logs in again. With the default of 10 s, it would do so before every request of a shorter
+ * session, and a broker closes a connection that logs in twice within a second.
+ */
+const reauthenticationThresholdMs = 3_000;
+
 /** The options with which kafkajs finds the brokers, and gets in. */
-export function kafkajsAccess({ bootstrapServers, tls, login }: Access): KafkaConfig {
+export function kafkajsAccess({ bootstrapServers, tls, login, tokenLogin }: Access): KafkaConfig {
   return {
     brokers: [...bootstrapServers],
+    reauthenticationThreshold: reauthenticationThresholdMs,
     ...(tls !== undefined && { ssl: tlsOptions(tls) }),
     ...(login !== undefined && {
       sasl: { ...login, mechanism: login.mechanism.toLowerCase() } as SASLOptions,
+    }),
+    ...(tokenLogin !== undefined && {
+      sasl: {
+        mechanism: 'oauthbearer',
+        oauthBearerProvider: async () => ({
+          value: await tokenLogin.getToken(),
+          extensions: tokenLogin.extensions,
+        }),
+      },
     }),
   };
 }

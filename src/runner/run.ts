@@ -20,6 +20,7 @@ import { observeOtherClusters } from './disturbances/other-clusters.ts';
 import { describeUnchecked } from './experiment/fault-duration.ts';
 import { changeFaults } from './experiment/fault-parameters.ts';
 import { refuseUnknownClientSettings } from './experiment/refuse-client-settings.ts';
+import { refuseTokenlessClients } from './experiment/refuse-tokenless-clients.ts';
 import { describeTopic } from './experiment/topic.ts';
 import { countProbedPartitions, transactionalId } from './experiment/workload.ts';
 import { requestCluster } from './loop/cluster-request.ts';
@@ -66,6 +67,7 @@ export async function runExperiment(
   // 1. Boot the cluster, or attach to an existing one.
   const lease = cleanUp.use(await leaseCluster(driver, request, plan, reporter, interruption));
   const { cluster, disturbed, signal } = lease;
+  refuseTokenlessClients(experiment.workload, cluster.access);
 
   // 2. Create the topic, and read the configuration that the brokers really use.
   const admin = cleanUp.use(openAdmin(cluster.access, 'kafka-chaos'));
@@ -95,6 +97,7 @@ export async function runExperiment(
     report: reporter,
     signal,
   };
+  cleanUp.use(lease.followTokens(note));
   cleanUp.use(observeCluster(scene));
   witness = cleanUp.use(await change?.observe({ clock, emit: emitQuietly, signal }));
 

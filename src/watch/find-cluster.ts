@@ -33,7 +33,7 @@ export async function findCluster(
   clientConfig: string | undefined,
   say: Say,
 ): Promise<FoundCluster> {
-  const security = await readSecurity(clientConfig, say);
+  const security = await readSecurity(clientConfig, [addresses], say);
   // People copy `PLAINTEXT://localhost:9092` from `advertised.listeners`.
   const given = addresses.split(',').map((each) => each.trim().replace(/^\w+:\/\//, ''));
   const first = await findListeningAddress(given, security, say);

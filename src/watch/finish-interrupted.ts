@@ -17,7 +17,10 @@ export async function finishInterruptedWatches(say: Say): Promise<void> {
       say(`the report of an interrupted watch cannot be written: ${message}`),
     );
     try {
-      await deleteTraces({ bootstrapServers: servers, ...(await readSecurity(clientConfig, say)) }, entry);
+      await deleteTraces(
+        { bootstrapServers: servers, ...(await readSecurity(clientConfig, servers, say)) },
+        entry,
+      );
       rmSync(path, { force: true });
       for (const topic of topics) say(`deleted topic ${topic}, which an earlier watch left behind`);
     } catch (error) {

@@ -14,6 +14,7 @@ import { intact } from '../runner/experiment/expectation.ts';
 import { type Experiment, parseExperiment } from '../runner/experiment/experiment.ts';
 import { describePipelineLoad } from '../runner/experiment/pipeline.ts';
 import { loadRecord } from '../runner/experiment/pipeline-record.ts';
+import { refuseTokenlessClients } from '../runner/experiment/refuse-tokenless-clients.ts';
 import {
   countProbedPartitions,
   hasOwnGroup,
@@ -70,6 +71,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   if (listLibraries({ applications }).some(({ javaVersion }) => javaVersion !== undefined))
     throw new UsageError(`${javaNeedsDocker}; start your Java service with --app`);
   const cluster = await findCluster(request.address, request.clientConfig, say);
+  refuseTokenlessClients({ applications, pipeline }, cluster.access);
   await using admin = openAdmin(cluster.access, 'kafka-chaos');
   const { topic: name, group } = nameResources(watchPrefix);
   const topic = await (request.topic === undefined

@@ -1,4 +1,5 @@
 /** Measures a change that somebody else makes: an ordinary run, with the change in place of a method. */
+import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import type { Access } from '../cluster/access.ts';
 import { defaultSizes } from '../cluster/mode.ts';
@@ -57,7 +58,7 @@ export async function watchChange(
   const change: Change = {
     cutShort,
     observe: (observation) => collectEvidence(plan, start!.access, observation),
-    async happen({ enter, emit }) {
+    async happen({ enter, emit, signal: disturbed }) {
       const marksFile = findMarksFile(folder);
       const mark = (text: string) => emit({ kind: 'mark', text });
       // Marks may follow while the cluster recovers.
@@ -65,7 +66,7 @@ export async function watchChange(
       const [beganMs, runningMs] = [Date.now(), performance.now()];
       enter('fault');
       emit({ kind: 'change-began', command, maxOutageMs: maxOutageMs ?? null, allowed: [...allowed] });
-      emit({ kind: 'change-ended', ...(await act({ marksFile, mark })) });
+      emit({ kind: 'change-ended', ...(await unlessAborted(act({ marksFile, mark }), disturbed)) });
       // The clock of the run does not advance while the machine is suspended.
       const sleptMs = Date.now() - beganMs - (performance.now() - runningMs);
       if (sleptMs > noticeableSleepMs)

@@ -1,6 +1,6 @@
 /** Explains why a program of the user did not start: the line of its output that names the cause, and where to read the rest. */
 import { stripVTControlCharacters } from 'node:util';
-import { type Access, getProtocol } from '../cluster/access.ts';
+import { type Access, getMechanism, getProtocol } from '../cluster/access.ts';
 import { shortenText } from '../text/words.ts';
 
 /** The most telling first. In a chain of exceptions, the last one is the root cause. */
@@ -49,15 +49,17 @@ export function explainFailedStart({ problem, output, logFile, access }: FailedS
 }
 
 function describeSecurity(access: Access): string[] {
-  const { login, tls } = access;
-  if (login === undefined && tls === undefined) return [];
+  const [protocol, mechanism] = [getProtocol(access), getMechanism(access)];
+  if (protocol === 'PLAINTEXT') return [];
+  if (access.tokenLogin !== undefined) {
+    return [
+      `The cluster requires a login with tokens (${protocol}, ${mechanism}). The application must get its own tokens, for example with the settings in the file in KAFKA_CLIENT_PROPERTIES.`,
+    ];
+  }
   const [needed, variables] =
-    login === undefined
+    mechanism === undefined
       ? ['TLS', 'KAFKA_SSL_CA_LOCATION']
-      : [
-          `a login (${getProtocol(access)}, ${login.mechanism})`,
-          'KAFKA_SASL_USERNAME and KAFKA_SASL_PASSWORD',
-        ];
+      : [`a login (${protocol}, ${mechanism})`, 'KAFKA_SASL_USERNAME and KAFKA_SASL_PASSWORD'];
   return [
     `The cluster requires ${needed}. Check that the application reads ${variables}, or the file in KAFKA_CLIENT_PROPERTIES.`,
   ];

@@ -101,20 +101,18 @@ test('reads the settings of Spring Boot', async () => {
   expect(await read(inSpring)).toEqual({ login: { mechanism: 'PLAIN', username: 'k', password: 's' } });
 });
 
-const supported = 'kafka-chaos supports only PLAIN, SCRAM-SHA-256, SCRAM-SHA-512';
+const mechanisms = 'PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER, AWS_MSK_IAM';
+const noKerberos = `GSSAPI, but kafka-chaos does not support Kerberos; use a listener with a client certificate, or with one of ${mechanisms}`;
 test.each([
   [
     'security.protocol=SASL_SSL2 s3cret',
     'security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, without quotes',
   ],
-  ['security.protocol=SASL_PLAINTEXT', `sasl.mechanism is not set, so it defaults to GSSAPI; ${supported}`],
-  [
-    'security.protocol=SASL_PLAINTEXT\nsasl.mechanism=OAUTHBEARER',
-    `sasl.mechanism is OAUTHBEARER; ${supported}`,
-  ],
+  ['security.protocol=SASL_PLAINTEXT', `sasl.mechanism is not set, so it defaults to ${noKerberos}`],
+  ['security.protocol=SASL_PLAINTEXT\nsasl.mechanism=GSSAPI', `sasl.mechanism is ${noKerberos}`],
   [
     'security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN password="s3cret"',
-    `sasl.mechanism is unknown; ${supported}`,
+    `sasl.mechanism is unknown; kafka-chaos supports only ${mechanisms}`,
   ],
   [plain, 'sasl.jaas.config is missing'],
   [`${plain}sasl.password=s3cret`, 'sasl.username is missing'],

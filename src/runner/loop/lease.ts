@@ -1,6 +1,7 @@
 /** The cluster for the time of one run, and the signal that ends the run early. */
 import { writeClientFiles } from '../../access/client-files.ts';
 import type { ClusterRequest, Driver, Report } from '../../cluster/driver.ts';
+import { observeTokens } from '../disturbances/expired-token.ts';
 import { observeHelpers } from '../disturbances/failed-helpers.ts';
 import { observeKills } from '../disturbances/outside-kills.ts';
 import { letsOthersEndNodes } from '../method.ts';
@@ -27,7 +28,13 @@ export async function leaseCluster(
     if (login !== null) report.say(`the credentials for the cluster are in ${login}`);
   });
   const helpers = cleanUp.use(await observeHelpers(cluster, folder));
-  const disturbed = AbortSignal.any([helpers.failed, kills.noticed, ...(change ? [change.cutShort] : [])]);
+  const tokens = observeTokens(cluster.access);
+  const disturbed = AbortSignal.any([
+    helpers.failed,
+    kills.noticed,
+    tokens.expiring,
+    ...(change ? [change.cutShort] : []),
+  ]);
   // At once: collecting the numbers and removing the cluster can take ten seconds.
   disturbed.addEventListener('abort', () => report.progress(disturbed.reason.message));
 
@@ -40,6 +47,7 @@ export async function leaseCluster(
     signal: AbortSignal.any([interruption, disturbed]),
     /** Needs every entry of the history, to find nodes that somebody else has killed. */
     notice: kills.notice,
+    followTokens: tokens.follow,
     canUndoFaults: () => !helpers.failed.aborted,
     /** Lets the driver give the cluster to the next run. */
     markHealthy() {

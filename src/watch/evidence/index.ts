@@ -2,7 +2,6 @@
  * Collects the evidence for the statements of a verdict, such as "no topic lost records". Each check has a file in this folder, and
  * reports findings. A statement without a finding counts as not checked: see results/checks/statements.ts.
  */
-import { readSecurity } from '../../attached/access.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../cluster/access.ts';
 import type { Finding } from '../../history/entry.ts';
@@ -12,7 +11,7 @@ import type { Observation } from '../../workloads/observers/observation.ts';
 import { matchAllowed, type Waiver } from '../allowed.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackLatency } from './latency.ts';
-import { tryNewClient } from './new-client.ts';
+import { readAccessAgain, tryNewClient } from './new-client.ts';
 import { observeOffsets } from './offsets.ts';
 import { observePartitions } from './partitions.ts';
 import { observePermissions } from './permissions.ts';
@@ -84,11 +83,7 @@ export async function collectEvidence(
     },
     async conclude(isHealthy, say) {
       const waitMs = isHealthy ? plan.experiment.healAtMostMs : 0;
-      // The change may have replaced the password or the certificates in the file.
-      const security = await readSecurity(plan.clientConfig, () => {}).catch(() => access);
-      report(
-        await tryNewClient({ ...security, bootstrapServers: plan.cluster.addresses }, isHealthy, signal),
-      );
+      report(await tryNewClient(() => readAccessAgain(plan, access), isHealthy, signal));
       if (latency.isTooSlow() && isHealthy) say('waiting until writes are as fast as before');
       await Promise.all([
         offsets.conclude(endedNs, waitMs, say),

@@ -1,11 +1,14 @@
 /** Checks that an application that starts after the change gets in. Open connections survive a changed password or a dead load balancer. */
 import pRetry from 'p-retry';
-import { type Access, accessThrough } from '../../cluster/access.ts';
+import { readSecurity } from '../../attached/access.ts';
+import { type Access, accessThrough, hasLogin } from '../../cluster/access.ts';
+import { TokenError, TokenRefusedError } from '../../cluster/token-login.ts';
 import { nameBroker } from '../../cluster/watched.ts';
 import type { Finding } from '../../history/entry.ts';
 import { openAdmin } from '../../kafka/admin.ts';
 import { explainRefusal } from '../../kafka/explain-refusal.ts';
 import { fetchMetadata, formatServer } from '../../kafka/request.ts';
+import type { WatchPlan } from '../plan.ts';
 
 /** A load balancer may still send some connections to a broker that has just restarted. */
 const retries = { retries: 4, minTimeout: 500, maxTimeout: 2_000 };
@@ -14,18 +17,34 @@ const retries = { retries: 4, minTimeout: 500, maxTimeout: 2_000 };
 class RefusalError extends Error {}
 
 /**
- * @param access has the addresses that the user gave, and no others
- * @param isHealthy if not, a broker that does not answer says nothing new
+ * The change may have replaced the password or the certificates in the file. A new client also needs a token of its own.
+ * @param known is used if the file cannot be read any more
+ * @returns an access with the addresses that the user gave, and no others
+ * @throws TokenError
  */
+export async function readAccessAgain({ clientConfig, cluster }: WatchPlan, known: Access): Promise<Access> {
+  const security = await readSecurity(clientConfig, cluster.addresses, () => {}).catch((error) => {
+    if (error instanceof TokenError) throw error;
+    return known;
+  });
+  return { ...security, bootstrapServers: cluster.addresses };
+}
+
+/** @param isHealthy if not, a broker that does not answer says nothing new */
 export async function tryNewClient(
-  access: Access,
+  readAccess: () => Promise<Access>,
   isHealthy: boolean,
   signal: AbortSignal,
 ): Promise<Finding> {
   const statement = 'new-clients';
-  const verb = access.login === undefined ? 'connect' : 'log in';
+  let verb = 'log in';
+  const connect = async () => {
+    const access = await readAccess();
+    if (!hasLogin(access)) verb = 'connect';
+    await connectToAllBrokers(access);
+  };
   try {
-    await pRetry(() => connectToAllBrokers(access), {
+    await pRetry(connect, {
       ...retries,
       ...(!isHealthy && { retries: 0 }),
       signal,
@@ -34,8 +53,10 @@ export async function tryNewClient(
   } catch (error) {
     signal.throwIfAborted();
     const { message } = error as Error;
-    if (error instanceof RefusalError)
+    if (error instanceof RefusalError || error instanceof TokenRefusedError)
       return { statement, state: 'broken', text: `a new client cannot ${verb}: ${message}` };
+    if (error instanceof TokenError)
+      return { statement, state: 'unknown', text: `a new client could not be tested, because ${message}` };
     if (isHealthy) return { statement, state: 'broken', text: `a new client cannot connect: ${message}` };
     return { statement, state: 'not-checked', text: 'new clients', reason: message };
   }

@@ -1,0 +1,14 @@
+/**
+ * A broker limits the time of a login to `connections.max.reauth.ms`, and to the lifetime of a token. @platformatic/kafka logs in again on
+ * the open connection before that time is over.
+ */
+import { type Connection, ConnectionStatuses } from '@platformatic/kafka';
+
+/** Unlike `isConnected`, it is also true while the connection logs in again. The library holds requests back meanwhile. */
+export const isOpen = (connection: Connection): boolean =>
+  connection.isConnected() || connection.status === ConnectionStatuses.REAUTHENTICATING;
+
+/** If the broker closes a connection, the library keeps the timer for the next login, and the process cannot exit. Only `close` stops it. */
+export function stopReauthenticationOnClose(connection: Connection): void {
+  connection.on('close', () => connection.close(() => {}));
+}
