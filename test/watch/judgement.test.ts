@@ -54,6 +54,13 @@ test('an outage is a go up to the limit, and without a limit', () => {
   expect(judge({ app: outage(11_000) })).toMatch(/^no-go: your application unavailable/);
 });
 
+test('a watch that has lost its token does not call the cluster unhealthy', () => {
+  const troubles = [{ atMs: 30_000, task: 'environment', what: 'the login service is down' }];
+  expect(judge({ healed: null, harness: { ...base.harness, troubles } })).toBe(
+    'inconclusive: the login service is down',
+  );
+});
+
 test('a script that has done nothing is no go', () => {
   expect(judge({}, { happenings: [{ atMs: 1, what: 'mark', text: 'done' }] })).toBe('no change');
 });

@@ -53,6 +53,8 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
   const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
   // The cluster may have been about to recover.
   const ifWaited = (each: Check) => (hasWaited ? each : doubtFailures(each));
+  const health = claiming('cluster healthy at the end', checkHealthAfter(run));
+  const isBrokenOff = run.harness.troubles.some(({ task }) => task === 'environment');
   return [
     checkHealthBefore(run),
     topicRecords,
@@ -63,7 +65,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
     check('new-clients'),
     checkContent(run, change),
     check('permissions-kept'),
-    ifWaited(claiming('cluster healthy at the end', checkHealthAfter(run))),
+    isBrokenOff && !hasWaited ? leaveUnchecked(health) : ifWaited(health),
     check('safe-restarts'),
     ...checkAllOutages(run, change, ifWaited),
     check('groups-resume'),
@@ -72,6 +74,14 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
     check('brokers-measured'),
   ];
 }
+
+/** A watch that was broken off has not looked at the cluster's health, and must not call the cluster unhealthy. */
+const leaveUnchecked = ({ title }: Check): Check => ({
+  title,
+  passed: null,
+  finding: 'not checked',
+  gaps: [{ subject: 'the health of the cluster', reason: 'the watch ended before this check' }],
+});
 
 /** The limit is one claim, for which all outages must be within it. */
 function checkAllOutages(

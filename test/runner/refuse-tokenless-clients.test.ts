@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import type { TokenLogin } from '../../src/cluster/token-login.ts';
+import { refuseTokenlessClients } from '../../src/runner/experiment/refuse-tokenless-clients.ts';
+import { workloadSchema } from '../../src/runner/experiment/workload.ts';
+
+const check =
+  (workload: object, login: object = { tokenLogin: {} as TokenLogin }) =>
+  () =>
+    refuseTokenlessClients(workloadSchema.parse(workload), { bootstrapServers: [], ...login });
+
+test.each([
+  [{ applications: [{ client: 'librdkafka' }] }, 'client librdkafka'],
+  [{ applications: [{ client: 'kafkajs' }, { client: 'java' }] }, 'client java'],
+  [{ pipeline: { known: 'streams' } }, 'pipeline streams'],
+])('refuses %j, but only with a token login', (workload, name) => {
+  expect(check(workload)).toThrow(`the built-in ${name} cannot log in with tokens`);
+  expect(check(workload, {})).not.toThrow();
+});
+
+test("accepts the clients of this process, and the user's own pipeline", () => {
+  const applications = [{ client: 'kafkajs' }, { client: 'platformatic' }];
+  expect(check({ applications, pipeline: { input: 'in', output: 'out' } })).not.toThrow();
+});
