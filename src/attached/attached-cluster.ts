@@ -1,5 +1,6 @@
 /** The abilities of a cluster that runs already: in containers of somebody else, or on machines that commands reach. */
 import type Docker from 'dockerode';
+import { readClientConfig } from '../access/client-config.ts';
 import type { Abilities, AbilityName, Processes } from '../cluster/abilities.ts';
 import type { Access } from '../cluster/access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -26,7 +27,13 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
     ? await connectEngine({ install: false, say: () => {} }).catch(() => undefined)
     : undefined;
   const login = { mechanism: 'PLAIN', username: '', password: '' } as const;
-  const access = { bootstrapServers: serversOf(file), ...(file.clientConfig !== undefined && { login }) };
+  const bootstrapServers = serversOf(file);
+  // The kind of login decides about some faults. A run reports a file that cannot be read.
+  const security =
+    file.clientConfig === undefined
+      ? {}
+      : await readClientConfig(file.clientConfig, () => {}, bootstrapServers).catch(() => ({ login }));
+  const access = { bootstrapServers, ...security };
   const temporary = docker && (await findTemporary(docker, file));
   return createAttachedCluster('preview', file, access, engine, { journal: noJournal, temporary });
 }

@@ -21,6 +21,8 @@ export function narrate(intervalMs: number, say: Say): RunReporter {
     progress: tell,
     happened(event) {
       if (event.kind === 'change-began') beganMs = performance.now();
+      // What breaks a watch off has been told as progress, or follows in the answer.
+      if (event.kind === 'trouble' && event.task === 'environment') return;
       if (!untold.includes(event.kind)) tell(describeEvent(event));
     },
     show(status, nowNs) {

@@ -139,7 +139,7 @@ async function readServiceTls(settings: PropertiesFile, find: Find, say: Say): P
 
 /** An application may use another client library than the file was written for. */
 function translate(
-  { endpoint, clientId, clientSecret, parameters }: ClientCredentials,
+  { endpoint, clientId, clientSecret, parameters, tls }: ClientCredentials,
   extensions: Record<string, string>,
   settings: PropertiesFile,
 ): NonNullable<TokenSource['settings']> {
@@ -148,13 +148,19 @@ function translate(
   const module = 'org.apache.kafka.common.security.oauthbearer.OAuthBearerLogin';
   const url = { 'sasl.oauthbearer.token.endpoint.url': endpoint.href };
   const isForLibrdkafka = settings.get('sasl.oauthbearer.client.id') !== undefined;
+  const hasOwnCa = Object.values(librdkafkaTlsNames).some(
+    (name) => (settings.get(name) || 'probe') !== 'probe',
+  );
+  // A value in a JAAS line cannot have line breaks.
+  const trustStore = tls !== undefined &&
+    hasOwnCa && { 'ssl.truststore.type': 'PEM', 'ssl.truststore.certificates': tls.ca.replaceAll('\n', ' ') };
   return {
     java: isForLibrdkafka
       ? {
           ...url,
           'sasl.login.callback.handler.class': `${module}CallbackHandler`,
           'sasl.jaas.config': formatJaas(`${module}Module`, {
-            ...{ clientId, clientSecret, ...(scope && { scope }) },
+            ...{ clientId, clientSecret, ...(scope && { scope }), ...trustStore },
             ...Object.fromEntries(pairs.map(([name, value]) => [`extension_${name}`, value])),
           }),
         }

@@ -56,7 +56,10 @@ test.each([
   ['a temporary key', { ...aws, AWS_SESSION_TOKEN: 'made/up+session=' }],
 ])("for %s, the token has the same signature as that of AWS's Java library", async (_, variables) => {
   const { env } = createUserFolder(variables);
-  const ofJava = readSignedParts((await runCommand('java', printToken, { env })).trim());
+  const signInJava = async () => readSignedParts((await runCommand('java', printToken, { env })).trim());
+  let ofJava = await signInJava();
+  // The library reads the clock twice. If a new second begins in between, its token is valid for less than 900 s.
+  while (Number(ofJava['X-Amz-Expires']) < 900) ofJava = await signInJava();
 
   onTestFinished(() => void vi.useRealTimers().unstubAllEnvs());
   for (const [name, value] of Object.entries({ ...variables, AWS_PROFILE: undefined }))
@@ -111,7 +114,7 @@ describe('a broker that checks the signature', () => {
   }
 
   test('lets watch in', async () => {
-    const { status, text } = await watch(aws, clientConfig, '--for', '5s');
+    const { status, text } = await watch(aws, clientConfig, '--for', '5s', '--out', 'results');
     expect(text).toMatch(/[1-9]\d* acknowledged, 0 lost/);
     expect(status).toBe(0);
   });

@@ -195,7 +195,8 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
 
   test('attach and a run on the attached cluster log in', async () => {
     const user = prepareUser(service, kafka);
-    await user.run('attach', findAddress(kafka), '--client-config', 'java.properties');
+    const attached = await user.run('attach', findAddress(kafka), '--client-config', 'java.properties');
+    expect(attached.text).toContain('revoke-access: kafka-chaos does not know which Kafka user');
     const cluster = yaml.parse(readFileSync(join(user.folder, 'cluster.yaml'), 'utf8'));
     expect(cluster.nodes).toMatchObject([{ id: 1, address: findAddress(kafka) }]);
     const experiment = {
@@ -211,7 +212,7 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
       ],
       expectations: [{ name: 'no outage', measure: 'produce.longestMs', atMost: 2_000 }],
     };
-    const file = user.write('experiment.yaml', yaml.stringify(experiment));
+    const file = user.write('experiment.mjs', `export default ${JSON.stringify(experiment)};`);
     const { status } = await user.run('run', file, '--cluster', 'cluster.yaml', '--yes', '--out', 'results');
     expect([status, user.readRun('results').errors]).toEqual([0, {}]);
     user.expectNoLeaks();
