@@ -38,6 +38,7 @@ const explanations: Readonly<Record<string, Explain>> = {
       ? "rejected the token (the broker's log has the reason, such as a wrong audience, issuer or permission)"
       : `rejected the password for ${login.username}`,
   NO_TOKEN: (_, error) => `requires a token, but ${findRoot(error).message}`,
+  UNSUPPORTED_VERSION: (_, { message }) => message.replace(/^the broker /, ''),
   ILLEGAL_SASL_STATE: (access) =>
     `does not use SASL, but the client is configured for ${getProtocol(access)}`,
 };

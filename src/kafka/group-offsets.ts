@@ -1,15 +1,9 @@
 /** Coordinators and committed offsets of consumer groups. There are no retries: callers poll. */
 
-import {
-  type Connection,
-  describeGroupsV5,
-  findCoordinatorV4,
-  leaveGroupV5,
-  listGroupsV4,
-  offsetFetchV8,
-} from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
+import { type ArgumentsOf, type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import { ifAllowed, type Request } from './request.ts';
+import { errorNamesOf, getResponse, ifAllowed, type Request } from './request.ts';
 
 /**
  * Returns the id and the address of the broker that coordinates a group or a transactional id.
@@ -21,7 +15,7 @@ export async function findCoordinator(
   key: string,
 ) {
   const { coordinators } = await connections.sendToAny((connection) =>
-    findCoordinatorV4.api.async(connection, kind === 'group' ? 0 : 1, [key]),
+    sendRequest(connection, 'FindCoordinator', kind === 'group' ? 0 : 1, [key]),
   );
   const { nodeId, host, port } = coordinators[0]!;
   return { broker: nodeId, server: `${host}:${port}` };
@@ -40,36 +34,75 @@ export async function sendToCoordinator<T>(
 /** The groups that this broker coordinates. @param states such as `Empty`; by default all */
 export async function listGroups(
   connection: Connection,
-  states: Parameters<typeof listGroupsV4.createRequest>[0] = [],
+  states: ArgumentsOf<'ListGroups'>[0] = [],
 ): Promise<string[]> {
-  const { groups } = await listGroupsV4.api.async(connection, states, []);
+  const { groups } = await sendRequest(connection, 'ListGroups', states, []);
   return groups.map(({ groupId }) => groupId);
 }
 
+export interface CommittedOffset {
+  topic: string;
+  partition: number;
+  offset: number;
+}
+
+/** No topics means all topics. Offsets of open transactions are not waited for. */
+function requestOffsets(connection: Connection, groups: readonly string[]) {
+  const wanted = groups.map((groupId) => ({ groupId, memberEpoch: -1, topics: null }));
+  return sendRequest(connection, 'OffsetFetch', wanted, false);
+}
+
+const listCommitted = ({ topics }: ResponseOf<'OffsetFetch'>['groups'][number]): CommittedOffset[] =>
+  topics.flatMap(({ name, partitions }) =>
+    partitions
+      .filter(({ committedOffset }) => committedOffset >= 0)
+      .map((each) => ({ topic: name, partition: each.partitionIndex, offset: Number(each.committedOffset) })),
+  );
+
 /**
- * Fetches the committed offsets of a group, without waiting for offsets of open transactions.
+ * Fetches the committed offsets of a group.
  * @param connection to the group's coordinator
  * @param topic missing: all topics
  * @throws ResponseError if the broker is not the coordinator, or still loads its log
  */
-export async function fetchOffsets(connection: Connection, group: string, topic?: string) {
-  // No topics means all topics. This version of the request has no member epoch.
-  const wanted = { groupId: group, memberEpoch: -1, topics: null };
-  const { groups } = await offsetFetchV8.api.async(connection, [wanted], false);
-  return groups[0]!.topics
-    .flatMap(({ name, partitions }) =>
-      partitions.map(({ partitionIndex, committedOffset }) => ({
-        topic: name,
-        partition: partitionIndex,
-        offset: Number(committedOffset),
-      })),
-    )
-    .filter((each) => each.offset >= 0 && (topic === undefined || each.topic === topic));
+export async function fetchOffsets(
+  connection: Connection,
+  group: string,
+  topic?: string,
+): Promise<CommittedOffset[]> {
+  const { groups } = await requestOffsets(connection, [group]);
+  return listCommitted(groups[0]!).filter((each) => topic === undefined || each.topic === topic);
+}
+
+/** A response is parsed in one go, and the probe cannot run meanwhile. */
+const groupsPerRequest = 100;
+
+/**
+ * Fetches the committed offsets of many groups, in batches.
+ * @param connection to the coordinator of these groups
+ * @param isTolerated whether to leave out a group with this error, such as NOT_COORDINATOR
+ * @throws ResponseError if a group has another error
+ */
+export async function* fetchOffsetsOfGroups(
+  connection: Connection,
+  groups: readonly string[],
+  isTolerated: (errorName: string) => boolean,
+): AsyncGenerator<[group: string, offsets: CommittedOffset[]]> {
+  for (let at = 0; at < groups.length; at += groupsPerRequest) {
+    const response = await requestOffsets(connection, groups.slice(at, at + groupsPerRequest)).catch(
+      (error) => {
+        if (!errorNamesOf(error).every(isTolerated)) throw error;
+        return getResponse<ResponseOf<'OffsetFetch'>>(error);
+      },
+    );
+    for (const group of response.groups)
+      if (group.errorCode === 0) yield [group.groupId, listCommitted(group)];
+  }
 }
 
 /** @param connection to the group's coordinator */
 export async function countMembers(connection: Connection, group: string): Promise<number> {
-  const { groups } = await describeGroupsV5.api.async(connection, [group], false);
+  const { groups } = await sendRequest(connection, 'DescribeGroups', [group], false);
   return groups[0]!.members.length;
 }
 
@@ -78,9 +111,10 @@ export async function countMembers(connection: Connection, group: string): Promi
  * @param connection to the group's coordinator
  */
 export async function removeMembers(connection: Connection, group: string): Promise<void> {
-  const { groups } = await describeGroupsV5.api.async(connection, [group], false);
-  const members = groups[0]!.members.map(({ memberId }) => ({ memberId }));
-  if (members.length > 0) await leaveGroupV5.api.async(connection, group, members);
+  const { groups } = await sendRequest(connection, 'DescribeGroups', [group], false);
+  await Promise.all(
+    groups[0]!.members.map(({ memberId }) => sendRequest(connection, 'LeaveGroup', group, [{ memberId }])),
+  );
 }
 
 /**
@@ -103,7 +137,7 @@ export async function isCoordinated(
 /** Whether the login may read as a member of this group. It leaves a group that it has never joined, which changes nothing. */
 export async function mayUseGroup(connections: BrokerConnections, group: string): Promise<boolean> {
   const leave = connections.sendToAny((connection) =>
-    leaveGroupV5.api.async(connection, group, [{ memberId: 'nobody' }]),
+    sendRequest(connection, 'LeaveGroup', group, [{ memberId: 'nobody' }]),
   );
   return (await ifAllowed(leave).catch(() => true)) !== undefined;
 }

@@ -7,16 +7,14 @@ import type { Access } from '../cluster/access.ts';
 import { tlsOptions } from '../cluster/tls-options.ts';
 import type { TokenLogin } from '../cluster/token-login.ts';
 
+/** The library sends the host name of each connection as the server name (SNI), unless it is an IP address. */
 export function platformaticSecurity({
-  bootstrapServers,
   tls,
   login,
   tokenLogin,
-}: Access): Pick<ConnectionOptions, 'tls' | 'tlsServerName' | 'sasl'> {
-  // TLS has no name for an address of numbers.
-  const areNames = bootstrapServers.every((server) => isIP(server.replace(/:\d+$/, '')) === 0);
+}: Access): Pick<ConnectionOptions, 'tls' | 'sasl'> {
   return {
-    ...(tls !== undefined && { tls: tlsOptions(tls), tlsServerName: areNames }),
+    ...(tls !== undefined && { tls: tlsOptions(tls) }),
     ...(login !== undefined && { sasl: login }),
     ...(tokenLogin !== undefined && { sasl: platformaticTokenLogin(tokenLogin) }),
   };

@@ -12,6 +12,7 @@ import type { Check } from './check.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
 import { listPipelineChecks } from './pipeline.ts';
 import { checkStatement } from './statements.ts';
+import { checkThrottling } from './throttling.ts';
 import { claiming, decide } from './verdict.ts';
 
 type Decision = NonNullable<Run['decision']>;
@@ -92,7 +93,7 @@ function checkAllOutages(
   const { maxOutageMs: limitMs } = change;
   const probed = checkProbedOutages(run, change).map(ifWaited);
   if (limitMs === null) return probed;
-  const all = [...probed, ...checkTopicOutages(run, change, limitMs)];
+  const all = [...probed, ...checkTopicOutages(run, change, limitMs), ...checkThrottling(run, limitMs)];
   const isWithinLimit = all.every(({ failures = [], doubts = [] }) => failures.length + doubts.length === 0);
   const stalls = checkStalls(run, limitMs);
   // Within the limit, these can only be topics that the user has allowed to stop.
@@ -126,11 +127,14 @@ function withoutLibraries(run: MeasuredRun): MeasuredRun {
   return { ...run, verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)) };
 }
 
-function checkContent(run: MeasuredRun, { notCompared }: MeasuredChange): Check {
+function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: MeasuredChange): Check {
   const gaps =
     run.inventory === null
       ? [{ subject: 'topics, settings and ACLs', reason: 'they could not be read after the change' }]
-      : notCompared.map((subject) => ({ subject, reason: 'the Kafka user has no Describe permission' }));
+      : [
+          ...notCompared.map((subject) => ({ subject, reason: 'the Kafka user has no Describe permission' })),
+          ...unsupported,
+        ];
   const check = checkInventory(run, 'No topic, setting, permission or offset lost');
   return {
     ...check,
