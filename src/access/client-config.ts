@@ -20,7 +20,7 @@ export async function readClientConfig(
   say: Say,
   servers: readonly string[] = [],
 ): Promise<Omit<Access, 'bootstrapServers'>> {
-  const settings = readPropertiesFile(path);
+  const settings = readPropertiesFile(path, say);
   try {
     const protocol = (settings.get('security.protocol') ?? 'PLAINTEXT').toUpperCase();
     const parts = /^(SASL_)?(?:(SSL)|PLAINTEXT)$/.exec(protocol);
