@@ -4,7 +4,7 @@
  */
 import { Connection, ResponseError } from '@platformatic/kafka';
 import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
-import { isOpen, stopReauthenticationOnClose } from './reauthentication.ts';
+import { isOpen, stopReauthenticationOnClose, waitForReauthentication } from './reauthentication.ts';
 import { platformaticSecurity } from './security.ts';
 
 export interface BrokerConnections {
@@ -73,6 +73,7 @@ export function brokerConnections(
   const send = async <T>(server: string, request: (connection: Connection) => Promise<T>): Promise<T> => {
     const connection = await connectionTo(server);
     try {
+      await waitForReauthentication(connection);
       return await request(connection);
     } catch (error) {
       // After an error response from Kafka the connection is still good.

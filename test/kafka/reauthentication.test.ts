@@ -48,6 +48,8 @@ test('a connection stays in use while it logs in again', async () => {
   const connection = await take();
   connection.reauthenticate();
   expect(await take()).toBe(connection);
+  // Requests are sent only after the login.
+  expect(connection.isConnected()).toBe(true);
 });
 
 test('a connection that the broker has closed leaves no timer', async () => {

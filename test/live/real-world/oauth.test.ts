@@ -212,7 +212,7 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
       ],
       expectations: [{ name: 'no outage', measure: 'produce.longestMs', atMost: 2_000 }],
     };
-    const file = user.write('experiment.mjs', `export default ${JSON.stringify(experiment)};`);
+    const file = user.write('experiment.ts', `export default ${JSON.stringify(experiment)};`);
     const { status } = await user.run('run', file, '--cluster', 'cluster.yaml', '--yes', '--out', 'results');
     expect([status, user.readRun('results').errors]).toEqual([0, {}]);
     user.expectNoLeaks();
