@@ -10,13 +10,14 @@ const advanceTo = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1_0
 
 /** A token is the number of the request that got it. */
 function createLogin(lifetimeMs = 60_000) {
-  const service = { state: 'up' as 'up' | 'down' | 'frozen', requests: 0 };
+  const service = { state: 'up' as 'up' | 'down' | 'frozen' | 'stale', requests: 0 };
   const login = renewTokens({
     name: 'the service',
     async fetchToken() {
       service.requests++;
       if (service.state === 'frozen') await new Promise(() => {});
       if (service.state === 'down') throw new TokenError('the service is down');
+      if (service.state === 'stale') return { value: '1', expiresAtMs: lifetimeMs };
       return { value: String(service.requests), expiresAtMs: Date.now() + lifetimeMs };
     },
   });
@@ -80,13 +81,14 @@ test('a run goes on if the service is back in time', async () => {
 
 test.each([
   ['down', 'the service is down'],
+  ['stale', 'the service keeps returning the old token'],
   ['frozen', 'the service did not respond within 15 s'],
 ] as const)('a run ends while it can still clean up if the service is %s', async (state, reason) => {
   const { service, expiring, getToken } = await follow();
   service.state = state;
   await advanceTo(44);
   expect(expiring.aborted).toBe(false);
-  await advanceTo(46);
+  await advanceTo(47);
   expect(expiring.reason.message).toMatch(new RegExp(`^${reason}, so kafka-chaos stopped measuring`));
   expect(await getToken()).toBe('1');
 });

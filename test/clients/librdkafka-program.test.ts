@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -10,9 +10,13 @@ const folder = mkdtempSync(join(tmpdir(), 'librdkafka-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** The program beside a package that only prints its configuration. */
-const program = join(folder, 'librdkafka-program.ts');
-for (const name of ['librdkafka-program.ts', 'librdkafka-package.ts'])
-  copyFileSync(join('src/clients', name), join(folder, name));
+const program = join(folder, 'clients/librdkafka-program.ts');
+for (const name of [
+  'clients/librdkafka-program.ts',
+  'clients/librdkafka-package.ts',
+  'base/optional-package.ts',
+])
+  cpSync(join('src', name), join(folder, name));
 const fake = join(folder, 'node_modules/@confluentinc/kafka-javascript');
 mkdirSync(fake, { recursive: true });
 symlinkSync(join(process.cwd(), 'node_modules/@platformatic'), join(folder, 'node_modules/@platformatic'));

@@ -58,7 +58,7 @@ export async function readOauthSource(
     const variable = isStrimzi && name.startsWith('oauth.') && name.toUpperCase().replaceAll('.', '_');
     return (variable && process.env[variable]) || jaas[name] || undefined;
   };
-  const require = (what: keyof typeof spellings) => {
+  const requireValue = (what: keyof typeof spellings) => {
     const value = spellings[what].map(find).find((each) => each !== undefined);
     if (value !== undefined) return value.trim();
     throw new UsageError(
@@ -70,7 +70,7 @@ export async function readOauthSource(
   if (tokenFile) return fileSource(settings.findFile('oauth.access.token.location', tokenFile));
   const otherGrant = otherGrants.find((name) => (find(name) ?? 'none') !== 'none');
   if (otherGrant) throw new UsageError(`kafka-chaos does not support ${otherGrant}; ${useCommand}`);
-  const endpoint = URL.parse(require('token endpoint'));
+  const endpoint = URL.parse(requireValue('token endpoint'));
   if (endpoint?.protocol === 'file:')
     return fileSource(settings.findFile('the token endpoint', decodeURIComponent(endpoint.pathname)));
   if (endpoint?.protocol !== 'https:' && endpoint?.protocol !== 'http:')
@@ -80,8 +80,8 @@ export async function readOauthSource(
   const encode = isEncoded ? encodeURIComponent : String;
   const credentials: ClientCredentials = {
     endpoint,
-    clientId: encode(require('client id')),
-    clientSecret: encode(require('client secret')),
+    clientId: encode(requireValue('client id')),
+    clientSecret: encode(requireValue('client secret')),
     parameters: readParameters(find, encode),
     tls: endpoint.protocol === 'https:' ? await readServiceTls(settings, find, say) : undefined,
   };

@@ -5,6 +5,8 @@ import type { Token, TokenSource } from './token.ts';
 
 /** A broker ends a session when its token expires, so a login in the last moments of a token is of no use. */
 const longestMarginMs = 15_000;
+/** Lifetimes are given in whole seconds. */
+const roundingMs = 2_000;
 const timeoutsMs = { shortest: 5_000, longest: 30_000 };
 const retryPausesMs = { shortest: 1_000, longest: 30_000 };
 /** The expiry is a time of day, which a timer does not follow while the machine is suspended. */
@@ -20,16 +22,27 @@ export function renewTokens(source: TokenSource): Pick<TokenLogin, 'getToken' | 
   let nextAttemptMs = 0;
   let attempt: Promise<void> | undefined;
   const getUsableMs = () => (token?.usableUntilMs ?? 0) - Date.now();
+  const findValidToken = () => (token !== undefined && Date.now() < token.expiresAtMs ? token : undefined);
 
   const renew = async () => {
     try {
       // A source that hangs must be noticed while the old token is still valid.
-      const usableMs = getUsableMs();
-      const fetched = await fetchWithin(source, clamp(usableMs > 0 ? usableMs : Infinity, timeoutsMs));
+      const fetched = await fetchWithin(
+        source,
+        clamp(findValidToken() ? getUsableMs() : Infinity, timeoutsMs),
+      );
       const lifetimeMs = fetched.expiresAtMs - Date.now();
-      token = { ...fetched, usableUntilMs: fetched.expiresAtMs - Math.min(longestMarginMs, lifetimeMs / 4) };
+      // A source with a cache returns the same token until shortly before it expires.
+      const isSame = fetched.value === token?.value && fetched.expiresAtMs < token.expiresAtMs + roundingMs;
+      if (isSame && getUsableMs() <= 0) throw new TokenError(`${source.name} keeps returning the old token`);
+      if (!isSame)
+        token = {
+          ...fetched,
+          usableUntilMs: fetched.expiresAtMs - Math.min(longestMarginMs, lifetimeMs / 4),
+        };
       failure = undefined;
-      nextAttemptMs = Date.now() + Math.max(retryPausesMs.shortest, lifetimeMs / 2);
+      nextAttemptMs =
+        Date.now() + Math.max(retryPausesMs.shortest, (isSame ? getUsableMs() : lifetimeMs) / 2);
     } catch (error) {
       failure = error as Error;
       nextAttemptMs = Date.now() + clamp(getUsableMs() / 10, retryPausesMs);
@@ -39,7 +52,6 @@ export function renewTokens(source: TokenSource): Pick<TokenLogin, 'getToken' | 
   const renewIfDue = () => {
     if (Date.now() >= nextAttemptMs) attempt ??= renew();
   };
-  const findValidToken = () => (token !== undefined && Date.now() < token.expiresAtMs ? token : undefined);
 
   return {
     async getToken() {
