@@ -6,13 +6,18 @@ import { EnvironmentError } from '../../base/errors.ts';
 import type { Access } from '../../cluster/access.ts';
 import { formatDuration } from '../../text/words.ts';
 
-export function observeTokens({ tokenLogin }: Access) {
+interface TokenObserver {
+  /** Aborts with an EnvironmentError that says why there is no new token. */
+  expiring: AbortSignal;
+  /** Renews the token until the result is disposed of. */
+  follow(note: (what: string) => void): Disposable | undefined;
+}
+
+export function observeTokens({ tokenLogin }: Access): TokenObserver {
   const expiry = new AbortController();
   return {
-    /** Aborts with an EnvironmentError that says why there is no new token. */
     expiring: expiry.signal,
-    /** Renews the token until the result is disposed of. */
-    follow: (note: (what: string) => void): Disposable | undefined =>
+    follow: (note) =>
       tokenLogin?.keepRenewing({
         onFailure: ({ message }, remainingMs) =>
           note(
