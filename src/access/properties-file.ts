@@ -16,8 +16,12 @@ export interface PropertiesFile {
   get(name: string): string | undefined;
   /** The same as Java reads it: a properties file is ISO 8859-1, also if it was saved as UTF-8. */
   getAsJava(name: string): string | undefined;
-  /** The path of the file that a setting names. @throws UsageError if there is no such file */
-  findFile(name: string): string;
+  /**
+   * The path of the file that a setting names.
+   * @param location its value, if it is an option inside of another setting
+   * @throws UsageError if there is no such file
+   */
+  findFile(name: string, location?: string): string;
 }
 
 /** Names that only an application's own code or another framework translates: `kafka.security.protocol`, `max-poll-records`. */
@@ -65,8 +69,7 @@ export function readPropertiesFile(path: string, say: Say = () => {}): Propertie
     names: Object.keys(values),
     get,
     getAsJava: (name) => find(name, valuesOfJava),
-    findFile(name) {
-      const location = get(name) ?? '';
+    findFile(name, location = get(name) ?? '') {
       const folder = dirname(path);
       // Paths are often those of a container, and the files are next to this one.
       const places = [location, join(folder, location), join(folder, win32.basename(location))];

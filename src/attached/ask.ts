@@ -3,7 +3,7 @@ import { connect, isIP } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { splitAddress, type Tls } from '../cluster/access.ts';
 import type { PingOptions, PingResult } from '../cluster/ping.ts';
-import { tlsOptions } from '../kafka/security.ts';
+import { tlsOptions } from '../cluster/tls-options.ts';
 
 const textLimit = 2_048;
 

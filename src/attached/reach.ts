@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import pRetry from 'p-retry';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
-import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
+import { type Access, getProtocol, hasLogin, splitAddress } from '../cluster/access.ts';
 import { type PingResult, pingRequest, withTls } from '../cluster/ping.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { platformaticError } from '../kafka/client-errors.ts';
@@ -32,7 +32,7 @@ export const pingBroker = (address: string, { tls }: Pick<Access, 'tls'>, timeou
   ask(address, pingRequest('client'), { timeoutMs, idleMs: 20 }, tls);
 
 const chooseConfig = (access: Access) =>
-  access.tls === undefined && access.login === undefined
+  getProtocol(access) === 'PLAINTEXT'
     ? 'use --client-config to specify the client.properties file of one of your clients'
     : `the client configuration has security.protocol=${getProtocol(access)}`;
 
@@ -78,7 +78,7 @@ async function explainFailure(cause: Error, address: string, access: Access): Pr
   const ping = asClient ?? plain;
   if (isKafka(ping)) {
     // A broker closes the connection of a client that requests anything before it has logged in.
-    if (access.login !== undefined || !wasClosed(cause)) return cause;
+    if (hasLogin(access) || !wasClosed(cause)) return cause;
     return misuse(`requires a login (SASL); ${chooseConfig(access)}`);
   }
   if (access.tls === undefined && (isTls(hello) || isTls(plain)))

@@ -3,7 +3,8 @@
  * does not disturb the measurement.
  */
 import { Connection, ResponseError } from '@platformatic/kafka';
-import { type Access, splitAddress } from '../cluster/access.ts';
+import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
+import { isOpen, stopReauthenticationOnClose, waitForReauthentication } from './reauthentication.ts';
 import { platformaticSecurity } from './security.ts';
 
 export interface BrokerConnections {
@@ -22,13 +23,15 @@ const maxInflights = 50;
 
 /** It is not connected yet. */
 export function createConnection(access: Access, clientId: string, requestTimeoutMs: number): Connection {
-  const isSecured = access.tls !== undefined || access.login !== undefined;
-  return new Connection(clientId, {
+  const isSecured = getProtocol(access) !== 'PLAINTEXT';
+  const connection = new Connection(clientId, {
     connectTimeout: isSecured ? securedConnectTimeoutMs : connectTimeoutMs,
     requestTimeout: requestTimeoutMs,
     maxInflights,
     ...platformaticSecurity(access),
   });
+  stopReauthenticationOnClose(connection);
+  return connection;
 }
 
 export function brokerConnections(
@@ -53,7 +56,7 @@ export function brokerConnections(
   const connectionTo = async (server: string): Promise<Connection> => {
     const known = open.get(server);
     const connection = await known?.catch(() => undefined);
-    if (connection?.isConnected()) return connection;
+    if (connection !== undefined && isOpen(connection)) return connection;
     // Another request may have reconnected meanwhile.
     if (open.get(server) === known) open.set(server, connectTo(server));
     return await open.get(server)!;
@@ -70,6 +73,7 @@ export function brokerConnections(
   const send = async <T>(server: string, request: (connection: Connection) => Promise<T>): Promise<T> => {
     const connection = await connectionTo(server);
     try {
+      await waitForReauthentication(connection);
       return await request(connection);
     } catch (error) {
       // After an error response from Kafka the connection is still good.

@@ -15,6 +15,7 @@ import { createConnection } from './broker-connections.ts';
 import { platformaticError } from './client-errors.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
+import { isOpen } from './reauthentication.ts';
 import { getThrottleMs, ThrottledError, throttled, trackThrottling } from './throttling.ts';
 import { hasTopicId } from './topic-ids.ts';
 
@@ -132,7 +133,7 @@ function connectionPool(
   const learnOffer = async (server: string, connection: Connection) => {
     const known = offers.get(server) ?? new Map<Connection, Offer>();
     offers.set(server, known);
-    for (const other of known.keys()) if (!other.isConnected()) known.delete(other);
+    for (const other of known.keys()) if (!isOpen(other)) known.delete(other);
     const [offer] = known.values();
     if (offer !== undefined) assumeOffer(connection, offer);
     known.set(connection, await fetchOffer(connection));
@@ -151,7 +152,7 @@ function connectionPool(
   };
   return {
     async take(server: string): Promise<Connection> {
-      const known = (idle.get(server) ?? []).filter((each) => each.isConnected());
+      const known = (idle.get(server) ?? []).filter(isOpen);
       const usable = known.findLast((each) => !isMuted(each));
       idle.set(
         server,
@@ -163,7 +164,7 @@ function connectionPool(
     giveBack(server: string, connection: Connection) {
       const known = idle.get(server) ?? [];
       idle.set(server, known);
-      if (connection.isConnected()) known.push(connection);
+      if (isOpen(connection)) known.push(connection);
       else connection.close().catch(() => {});
       // The oldest one goes, because the probe stops waiting for a quota when the muted connection closes.
       if (known.length > keptConnections)

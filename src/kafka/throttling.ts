@@ -3,9 +3,11 @@
  * that connection for this time. The probe waits as any client does: new connections would get around the quota, at the cost of the
  * applications that share it.
  */
+
 import type { Connection } from '@platformatic/kafka';
 import { isThrottled } from '../history/measures/outcomes.ts';
 import type { Attempt } from './attempt.ts';
+import { isOpen } from './reauthentication.ts';
 
 /** A broker leaves all partitions out of its response to a fetch that exceeds a quota. */
 export class ThrottledError extends Error {
@@ -61,8 +63,7 @@ export function trackThrottling(): Throttling {
     isMuted,
     holdBack({ server, partition }) {
       const last = latest.get(partition);
-      if (last?.server !== server || !last.connection.isConnected() || !isMuted(last.connection))
-        return undefined;
+      if (last?.server !== server || !isOpen(last.connection) || !isMuted(last.connection)) return undefined;
       if (!failing.has(partition)) return throttled;
       const isDue = performance.now() - last.sinceMs >= longestWaitInOutageMs;
       return isDue ? undefined : { outcome: 'fail', error: { name: 'HELD_BACK' } };

@@ -3,14 +3,14 @@
  * fault does to Kafka, in every mode.
  */
 import { expect, test } from 'vitest';
-import { faults } from '../../src/faults/index.ts';
+import { type FaultKind, faults } from '../../src/faults/index.ts';
 import { intact, runExperiments } from '../../src/index.ts';
 import type { ExperimentInput } from '../../src/runner/experiment/experiment.ts';
 import { listResources } from './engine.ts';
 import { resultsFolder } from './program.ts';
 import { soonGivenUp } from './scene.ts';
 
-type Injection = Omit<Extract<ExperimentInput['method'][number], { do: 'inject' }>, 'do'>;
+type Injection = { fault: FaultKind; target?: unknown; with?: object };
 type Group = Partial<ExperimentInput> & { name: string; injections: Injection[]; afterHealing?: object[] };
 
 const leader = { leaderOf: 0 };
