@@ -47,7 +47,9 @@ export async function observeOffsets(
   await truncation.sample(first);
   let groups: ReadonlyMap<string, GroupState> = await fetchGroups();
   const countOffsets = () => groups.values().reduce((sum, { offsets }) => sum + offsets.size + 1, 0);
-  const getGroupPauseMs = () => pausesMs.perCommittedOffset * countOffsets();
+  // It is kept, because the check of retention asks for the pause once for each committed offset.
+  let offsetCount = countOffsets();
+  const getGroupPauseMs = () => pausesMs.perCommittedOffset * offsetCount;
   const retention = await fetchRetention(scene, listTopics(first));
   const findEmptied = await rememberContents(scene, first, ends, retention);
   const progress = trackGroupProgress(scene, ends, await findRecentRecords(scene, first, groups));
@@ -59,6 +61,7 @@ export async function observeOffsets(
     unread.sample(snapshots.latest(), async () => {
       const askedNs = clock.now();
       groups = await fetchGroups();
+      offsetCount = countOffsets();
       progress.add(groups, askedNs, isBeforeChange);
       emitChangedLags(sumLags(groups, ends));
       return groups;
