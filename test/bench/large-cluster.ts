@@ -74,18 +74,18 @@ export async function benchLargeCluster(repeats: number, wantedMode: string | un
       sendRequest(connection, 'DeleteGroups', [group]),
     );
   });
-  const { harness, phases } = readRun();
+  const { harness, phases, produce } = readRun();
   const probedUntilMs = phases.find(({ name }) => name === 'catch-up')!.atMs;
   const probedFromMs = phases.find(({ name }) => name === 'steady')!.atMs;
   const stalls = harness.stalls.filter(({ fromMs }) => fromMs > probedFromMs && fromMs < probedUntilMs);
-  console.log(
-    'longest stall of the probe, in ms:',
-    Math.round(Math.max(0, ...stalls.map(({ fromMs, toMs }) => toMs - fromMs))),
-  );
+  const longestStallMs = Math.max(0, ...stalls.map(({ fromMs, toMs }) => toMs - fromMs));
+  console.log(`longest stall of the probe: ${Math.round(longestStallMs)} ms`);
   const areFound = [`group ${group} is missing`, 'READ on GROUP group-4321 (LITERAL) is missing'].every(
     (each) => text.includes(each),
   );
-  return areFound && rows.every((row) => row['slowest ms'] < atMostMs);
+  return (
+    areFound && longestStallMs < produce.thresholdMs && rows.every((row) => row['slowest ms'] < atMostMs)
+  );
 }
 
 async function addGroups(admin: Admin, from: number, to: number): Promise<void> {
