@@ -1,0 +1,39 @@
+import { expect, test, vi } from 'vitest';
+import { fetchGroupStates, type GroupState } from '../../../src/kafka/group-states.ts';
+import { observeOffsets } from '../../../src/watch/evidence/offsets.ts';
+import type { Snapshots } from '../../../src/watch/evidence/snapshots.ts';
+import { trackTruncation } from '../../../src/watch/evidence/truncation.ts';
+import { createScene, partition, snapshot } from './scene.ts';
+
+vi.mock('../../../src/kafka/group-states.ts', () => ({ fetchGroupStates: vi.fn() }));
+vi.mock('../../../src/kafka/topic-limits.ts', () => ({
+  fetchRetention: async () => new Map([['orders', { ms: 86_400_000, isLimitedBySize: false }]]),
+}));
+vi.mock('../../../src/kafka/partition-offsets.ts', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  listOffsets: async () => new Map([['orders-0', { offset: 1, leaderEpoch: 0 }]]),
+}));
+
+/** How often the first samples look at the offsets of a group. */
+async function countLooks(groups: number): Promise<number> {
+  let looks = 0;
+  const state: GroupState = {
+    hasMembers: false,
+    isSubscriber: true,
+    get offsets() {
+      looks++;
+      return new Map([['orders-0', 1]]);
+    },
+  };
+  vi.mocked(fetchGroupStates).mockResolvedValue(
+    new Map(Array.from({ length: groups }, (_, n) => [`group-${n}`, state])),
+  );
+  const { scene } = createScene();
+  const snapshots = { latest: () => snapshot(0, [partition('orders-0')]) } as Snapshots;
+  await observeOffsets(scene, snapshots, trackTruncation(scene));
+  return looks;
+}
+
+test('ten times as many groups are at most ten times as much work', async () => {
+  expect(await countLooks(500)).toBeLessThanOrEqual(10 * (await countLooks(50)));
+});
