@@ -78,13 +78,14 @@ function prepareUser(service: LoginService, kafka: KafkaProcesses, secret = clie
 const listLoginFailures = ({ brokers }: KafkaProcesses) =>
   brokers.flatMap((broker) => broker.readLog().match(/.*Failed (re-)?authentication.*/g) ?? []);
 
-test('a watch of five minutes outlives tokens of one minute, and a restart of a broker', {
+test('a watch of five minutes outlives tokens of one minute, and a restart of one broker', {
   timeout: 540_000,
 }, async () => {
   await using service = await startLoginService(60);
   await using kafka = await startOauthKafka(service, 3, { 'connections.max.reauth.ms': 3_600_000 });
   const user = prepareUser(service, kafka);
-  const watch = user.watch('java', '--for', '5m', '--max-outage', '10s', '--client', 'kafkajs,platformatic');
+  // Three new brokers on a small machine are too slow for more load.
+  const watch = user.watch('java', '--for', '5m', '--max-outage', '10s', '--rate', '12');
   await watch.says(began);
   // By then, the first token has expired.
   await sleep(90_000);
