@@ -1,7 +1,7 @@
 /** TLS and login as each client library wants them. */
 import { isIP, connect as openTcp, type Socket } from 'node:net';
 import { connect as openTls } from 'node:tls';
-import type { ConnectionOptions } from '@platformatic/kafka';
+import { type ConnectionOptions, saslOAuthBearer } from '@platformatic/kafka';
 import type { ISocketFactory, KafkaConfig, SASLOptions } from 'kafkajs';
 import type { Access } from '../cluster/access.ts';
 import { tlsOptions } from '../cluster/tls-options.ts';
@@ -20,14 +20,22 @@ export function platformaticSecurity({
   };
 }
 
+/** A session lasts as long as its token, which can be a year. A timer of more than 24 days fires at once. */
+const longestSessionMs = 24n * 24n * 3_600_000n;
+
 function platformaticTokenLogin({
   getToken,
   extensions,
 }: TokenLogin): NonNullable<ConnectionOptions['sasl']> {
   return {
     mechanism: 'OAUTHBEARER',
-    token: getToken,
-    oauthBearerExtensions: extensions,
+    authenticate(_mechanism, connection, send, _username, _password, _token, done) {
+      saslOAuthBearer.authenticate(send, connection, getToken, extensions, (error, response) => {
+        if (response !== undefined && response.sessionLifetimeMs > longestSessionMs)
+          response.sessionLifetimeMs = longestSessionMs;
+        done(error, response);
+      });
+    },
     // A broker rejects a token with a challenge instead of an error code (RFC 7628), which the library would take for a success.
     authBytesValidator(challenge, done) {
       if (!challenge.includes('"status"')) return done(null, challenge);

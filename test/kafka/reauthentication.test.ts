@@ -8,10 +8,9 @@ import { brokerConnections } from '../../src/kafka/broker-connections.ts';
 import { explainRefusal } from '../../src/kafka/explain-refusal.ts';
 
 const apiKeys = { handshake: 17, versions: 18, authenticate: 36 };
-const sessionMs = 3_600_000n;
 
 /** Connects to a broker that knows only the requests of a login, and accepts only the token "valid". */
-async function connect(getToken: TokenLogin['getToken']) {
+async function connect(getToken: TokenLogin['getToken'], sessionMs = 3_600_000n) {
   const sockets: Socket[] = [];
   const server = createServer((socket) => {
     sockets.push(socket);
@@ -60,6 +59,14 @@ test('a connection that the broker has closed leaves no timer', async () => {
   sockets[0]!.end();
   await once(connection, 'close');
   expect(vi.getTimerCount()).toBe(0);
+});
+
+test('a token that is valid for a year needs no second login', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const { take } = await connect(async () => 'valid', 365n * 24n * 3_600_000n);
+  const reauthenticate = vi.spyOn(await take(), 'reauthenticate').mockImplementation(() => {});
+  vi.advanceTimersByTime(24 * 3_600_000);
+  expect(reauthenticate).not.toHaveBeenCalled();
 });
 
 test('a rejected token is no successful login', async () => {
