@@ -1,6 +1,8 @@
 /** Checks that an application that starts after the change gets in. Open connections survive a changed password or a dead load balancer. */
+import { statSync } from 'node:fs';
 import pRetry from 'p-retry';
 import { readSecurity } from '../../attached/access.ts';
+import { UsageError } from '../../base/errors.ts';
 import { type Access, accessThrough, hasLogin } from '../../cluster/access.ts';
 import { TokenError, TokenRefusedError } from '../../cluster/token-login.ts';
 import { nameBroker } from '../../cluster/watched.ts';
@@ -18,13 +20,14 @@ class RefusalError extends Error {}
 
 /**
  * The change may have replaced the password or the certificates in the file. A new client also needs a token of its own.
- * @param known is used if the file cannot be read any more
+ * @param known is used if the file is gone, or was a pipe that can be read only once
  * @returns an access with the addresses that the user gave, and no others
- * @throws TokenError
+ * @throws TokenError, or UsageError if the change has made the file unusable
  */
 export async function readAccessAgain({ clientConfig, cluster }: WatchPlan, known: Access): Promise<Access> {
   const security = await readSecurity(clientConfig, cluster.addresses, () => {}).catch((error) => {
-    if (error instanceof TokenError) throw error;
+    if (error instanceof TokenError || statSync(clientConfig!, { throwIfNoEntry: false })?.isFile())
+      throw error;
     return known;
   });
   return { ...security, bootstrapServers: cluster.addresses };
@@ -55,7 +58,7 @@ export async function tryNewClient(
     const { message } = error as Error;
     if (error instanceof RefusalError || error instanceof TokenRefusedError)
       return { statement, state: 'broken', text: `a new client cannot ${verb}: ${message}` };
-    if (error instanceof TokenError)
+    if (error instanceof TokenError || error instanceof UsageError)
       return { statement, state: 'unknown', text: `a new client could not be tested, because ${message}` };
     if (isHealthy) return { statement, state: 'broken', text: `a new client cannot connect: ${message}` };
     return { statement, state: 'not-checked', text: 'new clients', reason: message };

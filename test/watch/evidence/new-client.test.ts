@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import { TokenError, TokenRefusedError } from '../../../src/cluster/token-login.ts';
-import { tryNewClient } from '../../../src/watch/evidence/new-client.ts';
+import { readAccessAgain, tryNewClient } from '../../../src/watch/evidence/new-client.ts';
+import type { WatchPlan } from '../../../src/watch/plan.ts';
+import { folder, write } from '../../access/scene.ts';
 
 test.each([
   [
@@ -12,4 +15,26 @@ test.each([
 ])('a new client without a token: %s', async (error, state, text) => {
   const finding = await tryNewClient(() => Promise.reject(error), false, new AbortController().signal);
   expect(finding).toEqual({ statement: 'new-clients', state, text });
+});
+
+describe('a client file that the change', () => {
+  const tryWith = async (clientConfig: string) => {
+    const plan = { clientConfig, cluster: { addresses: ['127.0.0.1:1'] } } as unknown as WatchPlan;
+    const readAccess = () => readAccessAgain(plan, { bootstrapServers: [] });
+    return await tryNewClient(readAccess, false, new AbortController().signal);
+  };
+
+  test('has made unusable proves nothing', async () => {
+    const file = write('rotated.properties', 'security.protocol=SSL\nssl.truststore.location=gone.jks\n');
+    expect(await tryWith(file)).toMatchObject({
+      state: 'unknown',
+      text: expect.stringContaining('there is no such file: gone.jks'),
+    });
+  });
+
+  test('has removed is replaced by the known login', async () => {
+    expect(await tryWith(join(folder, 'removed.properties'))).toMatchObject({
+      reason: '127.0.0.1:1 does not respond',
+    });
+  });
 });
