@@ -6,6 +6,7 @@ import { sumLags } from '../../kafka/lag.ts';
 import { listOffsets } from '../../kafka/partition-offsets.ts';
 import type { Partition } from '../../kafka/partitions.ts';
 import { fetchRetention } from '../../kafka/topic-limits.ts';
+import { formatDuration } from '../../text/words.ts';
 import { pause } from '../../workloads/observers/observation.ts';
 import { emitLags } from '../../workloads/observers/topic-states.ts';
 import { rememberContents } from './emptied-topics.ts';
@@ -18,6 +19,8 @@ import { trackUnreadRecords } from './unread-records.ts';
 
 /** A sample has about 45 bytes for each partition, and 70 for each committed offset. These pauses keep each below 20 KB/s. */
 const pausesMs = { shortest: 500, perPartition: 2.5, perCommittedOffset: 5 };
+/** In a longer pause, somebody can stop a group, reset its offsets and start it again. */
+const resetTakesMs = 10_000;
 /** Longer than the default session of a consumer (45 s), and than the time between two commits of Kafka Connect (60 s). */
 const groupsResumeWithinMs = 90_000;
 /** A group that is further behind than this was stuck before the change, or does not read that partition any more. */
@@ -127,6 +130,13 @@ export async function observeOffsets(
         signal,
       });
       await unread.conclude(snapshots.latest());
+      if (getGroupPauseMs() > resetTakesMs)
+        report({
+          statement: 'groups-resume',
+          state: 'not-checked',
+          text: 'whether the offsets of a group were reset during the change',
+          reason: `the cluster has so many committed offsets that they are polled only every ${formatDuration(getGroupPauseMs())}`,
+        });
       if (waitMs > 0) return progress.conclude(endedNs);
       const reason = 'the cluster is not healthy, so consumers may be unable to resume';
       report({ statement: 'groups-resume', state: 'not-checked', text: 'your consumer groups', reason });

@@ -37,3 +37,18 @@ async function countLooks(groups: number): Promise<number> {
 test('ten times as many groups are at most ten times as much work', async () => {
   expect(await countLooks(500)).toBeLessThanOrEqual(10 * (await countLooks(50)));
 });
+
+test.each([
+  [100, []],
+  [3_000, ['not-checked: whether the offsets of a group were reset during the change']],
+])('with %i groups, the verdict says if polls are too rare to see a reset', async (count, expected) => {
+  const state: GroupState = { hasMembers: false, isSubscriber: true, offsets: new Map([['orders-0', 1]]) };
+  vi.mocked(fetchGroupStates).mockResolvedValue(
+    new Map(Array.from({ length: count }, (_, n) => [`group-${n}`, state])),
+  );
+  const { scene, said } = createScene();
+  const snapshots = { latest: () => snapshot(0, [partition('orders-0')]), hurry() {} } as Snapshots;
+  const observer = await observeOffsets(scene, snapshots, trackTruncation(scene));
+  await observer.conclude(0, 1_000, () => {});
+  expect(said().filter((line) => line.includes('reset'))).toEqual(expected);
+});
