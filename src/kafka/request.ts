@@ -114,8 +114,9 @@ export const ifAllowed = <T>(attempt: Promise<T>): Promise<T | undefined> =>
 export const ifOffered = <T>(attempt: Promise<T>): Promise<T | undefined> =>
   unlessRefused(attempt, /^UNSUPPORTED_VERSION$/);
 
-/** The result, or undefined if the login has no permission for the request, or the broker does not support it. */
-export const ifAvailable = <T>(attempt: Promise<T>): Promise<T | undefined> => ifAllowed(ifOffered(attempt));
+/** The result, or undefined if the login has no permission for the request, or the broker does not support it, at least for this resource. */
+export const ifAvailable = <T>(attempt: Promise<T>): Promise<T | undefined> =>
+  ifAllowed(unlessRefused(attempt, /^(UNSUPPORTED_VERSION|INVALID_REQUEST)$/));
 
 async function unlessRefused<T>(attempt: Promise<T>, refusal: RegExp): Promise<T | undefined> {
   try {

@@ -100,7 +100,11 @@ export async function takeStock(admin: Admin): Promise<Stock> {
 
 /** @throws the error itself if it has another cause than a request that the broker lacks */
 function explainUnsupported(error: Error): string {
-  const refusal = [error, error.cause].find((each) => errorNamesOf(each).includes('UNSUPPORTED_VERSION'));
+  const findRefusal = (name: string) =>
+    [error, error.cause].find((each) => errorNamesOf(each).includes(name));
+  // A service can offer a request, but only for some kinds of resources.
+  if (findRefusal('INVALID_REQUEST')) return 'the brokers refuse the request with INVALID_REQUEST';
+  const refusal = findRefusal('UNSUPPORTED_VERSION');
   if (refusal === undefined) throw error;
   return (refusal as Error).message.replace('the broker does', 'the brokers do');
 }

@@ -1,8 +1,11 @@
 import { NetworkError, ResponseError } from '@platformatic/kafka';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { takeInventory } from '../../src/kafka/inventory.ts';
+import { takeStock } from '../../src/kafka/stock.ts';
 import { useSimulatedTime } from '../faults/simulated-cluster.ts';
 import { apiKeys, type Contents, clusterOf, emptyCluster } from './fake-cluster.ts';
+
+vi.mock('../../src/kafka/features.ts');
 
 beforeEach(useSimulatedTime);
 afterEach(() => {
@@ -203,4 +206,10 @@ describe('takeInventory', () => {
     await expect(takeInventory(admin)).rejects.toThrow('ACLs cannot be listed: CLUSTER_AUTHORIZATION_FAILED');
     expect(requests.filter(({ apiKey }) => apiKey === apiKeys.describeAcls)).toHaveLength(3);
   });
+});
+
+test('a stock leaves out what the brokers refuse as an invalid request, and says so', async () => {
+  const invalid = atFirst(apiKeys.describeAcls, 99, () => errorOf(apiKeys.describeAcls, 42));
+  const { unsupported } = await takeStock(clusterOf(fullCluster(), { intercept: invalid }).admin);
+  expect(unsupported.get('ACLs')).toBe('the brokers refuse the request with INVALID_REQUEST');
 });
