@@ -157,6 +157,10 @@ describe('KafkaTopic resources', () => {
     [manifests(topic('a'), topic('b', {}, 'test')), /topics of several clusters \(shop, test\)/],
     [manifests({ ...topic('a'), config: {} }), /config: belongs under spec;/],
     [manifests(topic('a'), { ...topic('b'), kind: 'Kafkatopic' }), /^line 13: kind: must be/],
+    [
+      manifests({ ...topic('a'), status: { conditions: [{ type: 'Ready', status: 'False' }] } }),
+      /topic a is not ready/,
+    ],
     [manifests(kafka({})), /the file contains no topics/],
   ])('are refused: %#', (text, message) => {
     expect(() => readTopics(text)).toThrow(message);

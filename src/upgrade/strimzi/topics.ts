@@ -23,6 +23,13 @@ const topicSchema = z.object({
       config: configSchema,
     }),
   ),
+  status: optionalMap(
+    z.object({
+      conditions: z
+        .array(z.object({ type: z.string().optional(), status: z.string().optional() }))
+        .optional(),
+    }),
+  ),
   partitions: misplaced('spec'),
   replicas: misplaced('spec'),
   config: misplaced('spec'),
@@ -30,7 +37,7 @@ const topicSchema = z.object({
 
 /**
  * @param brokerSettings have the defaults for a topic without `partitions` or `replicas`
- * @throws UsageError if a resource is not valid, needs a default that is unknown, or belongs to another cluster than the others
+ * @throws UsageError if a resource is not valid or not ready, needs a default that is unknown, or belongs to another cluster than the others
  */
 export function readStrimziTopics(
   documents: readonly YamlDocument[],
@@ -38,10 +45,15 @@ export function readStrimziTopics(
 ): LocatedTopic[] {
   const clusters = new Set<unknown>();
   const topics = findResources(documents, 'KafkaTopic').map((resource): LocatedTopic => {
-    const { metadata, spec = {} } = parseResource(topicSchema, resource);
+    const { metadata, spec = {}, status } = parseResource(topicSchema, resource);
     const line = resource.findLine([]);
     const name = topicFields.name.safeParse(spec.topicName ?? metadata.name);
     if (!name.success) throw lineError(line, `metadata.name: ${name.error.issues[0]!.message}`);
+    if (status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'False'))
+      throw lineError(
+        line,
+        `topic ${name.data} is not ready, so it may differ from its spec; fix the resource, or pass the output of kafka-topics.sh --describe`,
+      );
     const findDefault = (field: string, key: string) => {
       const value = brokerSettings && Number(brokerSettings[key] ?? 1);
       if (value !== undefined && Number.isInteger(value) && value > 0) return value;
