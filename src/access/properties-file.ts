@@ -70,13 +70,17 @@ export function readPropertiesFile(path: string, say: Say = () => {}): Propertie
     get,
     getAsJava: (name) => find(name, valuesOfJava),
     findFile(name, location = get(name) ?? '') {
+      if (location.startsWith('base64:'))
+        throw new UsageError(
+          `${name}: kafka-chaos cannot read a base64: location; save the content as a file`,
+        );
       const folder = dirname(path);
       // Paths are often those of a container, and the files are next to this one.
       const places = [location, join(folder, location), join(folder, win32.basename(location))];
       const file = places.find((place) => existsSync(place));
       if (file !== undefined) return file;
-      // In a garbled file, the next settings are part of the path, and one could be a password.
-      const isOnePath = /^[^\s=;,]+$/.test(location);
+      // In a garbled file, the next settings are part of the path, and one could be a password. A long value can be a key.
+      const isOnePath = /^[^\s=;,]{1,200}$/.test(location);
       throw new UsageError(`${name}: there is no such file${isOnePath ? `: ${location}` : ''}`);
     },
   };

@@ -54,7 +54,8 @@ function readUsualAuthorities(): KeyStore {
 }
 
 function readStores(settings: PropertiesFile, names: string[], passwordName: string): Promise<KeyStore[]> {
-  const given = names.filter((name) => settings.get(name));
+  // For librdkafka, "probe" stands for the CAs of the machine.
+  const given = names.filter((name) => settings.get(name) && settings.get(name) !== 'probe');
   return Promise.all(
     given.map((name) => {
       if (!name.endsWith('.location'))

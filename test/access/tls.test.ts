@@ -230,3 +230,18 @@ test.each([
   mkdirSync(join(folder, 'folder'), { recursive: true });
   expect(await readError(ssl + content)).toBe(message);
 });
+
+test('"probe" stands for the CAs of the machine, as in librdkafka', async () => {
+  expect(await read('security.protocol=SSL\nssl.ca.location=probe\n')).toEqual(
+    await read('security.protocol=SSL\n'),
+  );
+});
+
+test.each([
+  ['base64:s3cret', 'kafka-chaos cannot read a base64: location; save the content as a file'],
+  ['s3cret'.repeat(40), 'there is no such file'],
+])('a key in the place of a path is not shown: %#', async (location, message) => {
+  expect(await readError(`security.protocol=SSL\nssl.key.location=${location}\n`)).toBe(
+    `ssl.key.location: ${message}`,
+  );
+});

@@ -252,3 +252,43 @@ test('every file in the guide is accepted', async () => {
     logins.push(Object.keys(await read(file!)).join());
   expect(logins).toEqual(['tls,login', ...Array(5).fill('tls,tokenLogin')]);
 });
+
+test('a saved response is valid only as long as its token', () => {
+  const expiresAtS = Math.floor(Date.now() / 1_000) + 30;
+  const token = `e30.${Buffer.from(JSON.stringify({ exp: expiresAtS })).toString('base64url')}.c2ln`;
+  const response = JSON.stringify({ access_token: token, expires_in: 3_600 });
+  expect(parseToken(response, 'the file').expiresAtMs).toBe(expiresAtS * 1_000);
+  expect(parseToken(response, 'the service', { isFresh: true }).expiresAtMs).toBeGreaterThan(
+    Date.now() + 3_000_000,
+  );
+});
+
+test('an empty value turns off the check of the host name of the login service', async () => {
+  const options = 'clientId="app" clientSecret="s3cret" ssl.truststore.location="login-ca.pem"';
+  const { url } = await readLogin(endpoint + jaas(options), 'https');
+  const readWith = async (more: string) =>
+    (
+      await read(
+        oauth + endpoint.replace('URL', url.replace('127.0.0.1', 'localhost')) + jaas(options + more),
+      )
+    ).tokenLogin!;
+  expect((await getError(await readWith(''))).message).toContain('not valid for this host name');
+  expect(await (await readWith(' ssl.endpoint.identification.algorithm=""')).getToken()).toBe('t0ken');
+});
+
+test("another provider's login class is named as the obstacle", async () => {
+  const file = `${oauth}sasl.login.callback.handler.class=com.example.CloudLoginCallbackHandler\n`;
+  expect(await readError(file)).toMatch(
+    /^kafka-chaos cannot run the class .* a command that prints a token$/,
+  );
+});
+
+test('an extension for librdkafka can contain an escaped comma', async () => {
+  const { extensions } = await readLogin(`${ofLibrdkafka}sasl.oauthbearer.extensions=pool=a\\,b,cluster=c\n`);
+  expect(extensions).toEqual({ pool: 'a,b', cluster: 'c' });
+});
+
+test('a redirect of the login service is named', async () => {
+  answer = [308, ''];
+  expect((await getError(await readLogin(ofLibrdkafka))).message).toContain('redirects the request');
+});

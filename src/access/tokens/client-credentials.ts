@@ -40,7 +40,7 @@ export function clientCredentialsSource(credentials: ClientCredentials): TokenSo
         const [, problem] = connectionProblems.find(([pattern]) => pattern.test(code)) ?? [];
         throw new TokenError(`${name} ${problem ?? `cannot be reached (${code})`}`);
       });
-      if (status === 200) return parseToken(JSON.stringify(parseJson(body) ?? {}), name);
+      if (status === 200) return parseToken(JSON.stringify(parseJson(body) ?? {}), name, { isFresh: true });
       // Only the error code is shown, because a description can repeat the request.
       const code = /^[a-z]+(_[a-z]+)+$/.exec(String(parseJson(body)?.error))?.[0];
       const details = `HTTP status ${status}${code === undefined ? '' : `, ${code}`}`;
@@ -48,6 +48,10 @@ export function clientCredentialsSource(credentials: ClientCredentials): TokenSo
         throw new TokenRefusedError(`${name} rejected the client id or the client secret (${details})`);
       if (status === 400 || status === 403)
         throw new TokenRefusedError(`${name} refused to issue a token to this client (${details})`);
+      if (status >= 300 && status < 400)
+        throw new TokenError(
+          `${name} redirects the request (${details}); configure the final URL of the token endpoint`,
+        );
       const isDown = status >= 500 || status === 429;
       throw new TokenError(
         `${name} ${isDown ? 'is unavailable' : 'has no token endpoint at the configured path'} (${details})`,

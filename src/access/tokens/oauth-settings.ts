@@ -56,11 +56,18 @@ export async function readOauthSource(
     if (name.startsWith('sasl.')) return settings.get(name) || undefined;
     // Strimzi's client prefers the environment: OAUTH_CLIENT_SECRET for oauth.client.secret.
     const variable = isStrimzi && name.startsWith('oauth.') && name.toUpperCase().replaceAll('.', '_');
-    return (variable && process.env[variable]) || jaas[name] || undefined;
+    const value = (variable && process.env[variable]) || jaas[name];
+    // Here an empty value means something: it turns the check of the host name off.
+    return name.endsWith('ssl.endpoint.identification.algorithm') ? value : value || undefined;
   };
   const requireValue = (what: keyof typeof spellings) => {
     const value = spellings[what].map(find).find((each) => each !== undefined);
     if (value !== undefined) return value.trim();
+    const handler = settings.get('sasl.login.callback.handler.class');
+    if (handler && !/^(org\.apache\.kafka|io\.strimzi)\./.test(handler))
+      throw new UsageError(
+        `kafka-chaos cannot run the class in sasl.login.callback.handler.class; ${useCommand}`,
+      );
     throw new UsageError(
       `the ${what} for OAUTHBEARER is missing; set ${spellings[what][0]}, or ${useCommand}`,
     );
@@ -109,8 +116,15 @@ export function readExtensions(settings: PropertiesFile, jaas: JaasOptions): Rec
     const [, name] = /^(?:extension_|oauth\.sasl\.extension\.)(.*)/.exec(option) ?? [];
     return name === undefined ? [] : [[name, value]];
   });
-  const pairs = settings.get('sasl.oauthbearer.extensions')?.split(',').filter(Boolean) ?? [];
-  const extensions = [...ofJava, ...pairs.map((pair) => pair.trim().split(/=(.*)/s, 2))];
+  const pairs =
+    settings
+      .get('sasl.oauthbearer.extensions')
+      ?.split(/(?<!\\),/)
+      .filter(Boolean) ?? [];
+  const extensions = [
+    ...ofJava,
+    ...pairs.map((pair) => pair.trim().replaceAll('\\,', ',').split(/=(.*)/s, 2)),
+  ];
   if (extensions.every(([name = '', value = '']) => /^[a-z]+$/i.test(name) && /^[ -~]+$/.test(value)))
     return Object.fromEntries(extensions);
   throw new UsageError(
@@ -171,7 +185,9 @@ function translate(
       'sasl.oauthbearer.client.id': clientId,
       'sasl.oauthbearer.client.secret': clientSecret,
       ...(scope && { 'sasl.oauthbearer.scope': scope }),
-      ...(pairs.length > 0 && { 'sasl.oauthbearer.extensions': pairs.map((pair) => pair.join('=')).join() }),
+      ...(pairs.length > 0 && {
+        'sasl.oauthbearer.extensions': pairs.map((pair) => pair.join('=').replaceAll(',', '\\,')).join(),
+      }),
     },
   };
 }

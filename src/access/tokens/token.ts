@@ -35,17 +35,20 @@ const responseSchema = z.object({
 /**
  * @param text a token, or the JSON response of a token endpoint
  * @param source the name of the source
+ * @param isFresh whether the token was issued just now; a file or a command can return a response that was saved long ago
  * @throws TokenError if the text is neither
  */
-export function parseToken(text: string, source: string): Token {
+export function parseToken(text: string, source: string, { isFresh = false } = {}): Token {
   const { data } = responseSchema.safeParse(parseJson(text) ?? { access_token: text.trim() });
   if (data === undefined) {
     throw new TokenError(`${source} returned neither a token nor JSON with an access_token`);
   }
   const { access_token: value, expires_in: seconds } = data;
   // Unlike the time in the token, a duration does not depend on the clock of this machine.
-  if (seconds !== undefined) return { value, expiresAtMs: Date.now() + seconds * 1_000 };
-  return { value, expiresAtMs: readJwtExpiry(value) ?? Date.now() + assumedLifetimeMs };
+  const ofToken = isFresh && seconds !== undefined ? undefined : readJwtExpiry(value);
+  const ofResponse = seconds === undefined ? undefined : Date.now() + seconds * 1_000;
+  const known = [ofToken, ofResponse].filter((each) => each !== undefined);
+  return { value, expiresAtMs: known.length > 0 ? Math.min(...known) : Date.now() + assumedLifetimeMs };
 }
 
 function readJwtExpiry(token: string): number | undefined {
