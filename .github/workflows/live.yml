@@ -19,4 +19,6 @@ jobs:
         with: { node-version: 24 }
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: 17 }
+      - if: matrix.suite == 'real-world'
+        run: sudo apt-get update && sudo apt-get install --yes haproxy
       - run: npm run test:${{ matrix.suite }}
