@@ -1,7 +1,7 @@
 /** A real OpenID Connect server, and Kafka with its own validator for the tokens of that server. */
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import Provider from 'oidc-provider';
 import { createAuthority } from '../../../src/docker/security/certificates.ts';
@@ -59,7 +59,7 @@ export async function startLoginService(lifetimeSeconds: number): Promise<LoginS
   const authority = await createAuthority();
   const { certificate: cert, key } = await authority.issue('login', [host]);
   // The brokers get the public keys without TLS, so that they need no trust store.
-  const servers = new Map([
+  const servers = new Map<number, Server>([
     [port, createTlsServer({ cert, key }, provider.callback())],
     [keysPort, createServer(provider.callback())],
   ]);
