@@ -75,7 +75,7 @@ test.each([
 describe.each(Object.entries(routerPorts))('TLS is %s', (listener, port) => {
   const address = `${bootstrap}:${port}`;
 
-  test('a client without TLS is told that it needs TLS', async () => {
+  test('without TLS, the error says that the port requires TLS', async () => {
     const { text } = await runCli(kafka.folder, ['watch', address]);
     expect(text).toContain(`${address} requires TLS; use --client-config`);
   });
