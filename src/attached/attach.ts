@@ -1,4 +1,4 @@
-/** Makes the file of a cluster that runs already: what Kafka says about it, and the containers of its nodes. */
+/** Makes the file of a cluster that runs already: what Kafka says about it, and the containers or pods of its nodes. */
 import { resolve } from 'node:path';
 import type Docker from 'dockerode';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
@@ -7,9 +7,11 @@ import { type Access, splitAddress } from '../cluster/access.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { readSecurity } from './access.ts';
 import { ask } from './ask.ts';
-import type { AttachedNode, ClusterFile } from './cluster-file.ts';
-import { discoverCluster, downError, type FoundNode } from './discover.ts';
+import type { ClusterFile, KubernetesSection } from './cluster-file.ts';
+import { describeNode, discoverCluster, downError } from './discover.ts';
 import { findContainers, findDoors, isAnyAddress } from './find-containers.ts';
+import { lookAtPods } from './kubernetes/attach-pods.ts';
+import { findNamespace } from './kubernetes/kubectl.ts';
 import { NotReadyError, pingBroker } from './reach.ts';
 import { listRunning, type RunningContainer } from './running-containers.ts';
 import { findUnregisteredBrokers } from './unregistered-brokers.ts';
@@ -32,6 +34,27 @@ export async function describeRunningCluster(
   // Without an engine, every node needs commands.
   const docker = await connectEngine({ install: false, say }).catch(() => undefined);
   const file = await waitUntilComplete(() => look(docker, address, access), say, signal);
+  return { ...file, ...(clientConfig !== undefined && { clientConfig: resolve(clientConfig) }) };
+}
+
+/** Where the pods of a cluster are, and what kafka-chaos may do there. */
+export type WantedKubernetes = Omit<KubernetesSection, 'namespaceUid'>;
+
+/**
+ * The same for a cluster on Kubernetes.
+ * @throws UsageError or EnvironmentError with one sentence if the cluster cannot be attached
+ */
+export async function describeClusterInPods(
+  address: string,
+  { context, namespace, ...options }: WantedKubernetes,
+  say: Say,
+  clientConfig?: string,
+  signal?: AbortSignal,
+): Promise<ClusterFile> {
+  const { kubectl, namespaceUid } = await findNamespace(namespace, context);
+  const section = { context: kubectl.context, namespace, namespaceUid, ...options };
+  const access = { bootstrapServers: [address], ...(await readSecurity(clientConfig, [address], say)) };
+  const file = await waitUntilComplete(() => lookAtPods(kubectl, section, access), say, signal);
   return { ...file, ...(clientConfig !== undefined && { clientConfig: resolve(clientConfig) }) };
 }
 
@@ -77,9 +100,9 @@ async function describe(
   address: string,
   access: Access,
 ): Promise<Description> {
-  const { nodes, ...cluster } = await discoverCluster(address, access);
+  const { nodes, topics: _, ...cluster } = await discoverCluster(address, access);
   const { containers, silent } = await findContainers(docker, running, nodes);
-  const described = nodes.map((node) => describeNode(node, containers.get(node)));
+  const described = nodes.map((node) => describeNode(node, { container: containers.get(node)?.name }));
   const { certain, possible } = findUnregisteredBrokers(nodes, containers);
   return {
     found: certain.length > 0 ? downError('broker', certain) : { ...cluster, nodes: described },
@@ -118,17 +141,4 @@ async function isStarting(
     }),
   );
   return areTaken.length > 0 && !areTaken.includes(true);
-}
-
-function describeNode(node: FoundNode, container: RunningContainer | undefined): AttachedNode {
-  const { id, roles, rack, address, ports } = node;
-  return {
-    name: `${roles.length > 1 ? 'node' : roles[0]}-${id}`,
-    id,
-    roles: roles as AttachedNode['roles'],
-    ...(rack !== undefined && { rack }),
-    ...(address !== undefined && { address }),
-    ...(container !== undefined && { container: container.name }),
-    ports,
-  };
 }

@@ -1,20 +1,31 @@
-/** The abilities of a cluster that runs already: in containers of somebody else, or on machines that commands reach. */
+/** The abilities of a cluster that runs already: in containers or pods of somebody else, or on machines that commands reach. */
 import type Docker from 'dockerode';
 import { readClientConfig } from '../access/client-config.ts';
-import type { Abilities, AbilityName, Processes } from '../cluster/abilities.ts';
+import type { Abilities, AbilityName, Logs, Processes } from '../cluster/abilities.ts';
 import type { Access } from '../cluster/access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { getInitialCoordination } from '../cluster/migration.ts';
 import type { Journal } from '../cluster/repairs.ts';
 import { missingForSecurity } from '../cluster/security.ts';
-import type { Node } from '../cluster/topology.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { javaClients } from '../docker/java-clients.ts';
 import { controlRequests, controlToxics } from '../docker/link-control.ts';
-import { type AttachedNode, type ClusterFile, findNode, serversOf, topologyOf } from './cluster-file.ts';
+import {
+  type AttachedNode,
+  type ClusterFile,
+  findNode,
+  hasOwnNetwork,
+  listPlaces,
+  serversOf,
+  topologyOf,
+} from './cluster-file.ts';
 import { followCommand } from './commands.ts';
-import { type Containers, containersOf, type Engine, followWithTime } from './containers.ts';
+import { type Engine, followWithTime, reachContainerNetworks } from './containers.ts';
 import { noJournal } from './damage-file.ts';
+import { connectKubernetes } from './kubernetes/kubectl.ts';
+import { findLimits } from './kubernetes/limits.ts';
+import { type ReachedPods, reachPods } from './kubernetes/reach-pods.ts';
+import { damagePackets, type PacketAbilities } from './node-networks.ts';
 import { createPings } from './pings.ts';
 import { controlNodes } from './process-control.ts';
 import { type AttachedProxies, attachProxies } from './proxies.ts';
@@ -35,7 +46,15 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
       : await readClientConfig(file.clientConfig, () => {}, bootstrapServers).catch(() => ({ login }));
   const access = { bootstrapServers, ...security };
   const temporary = docker && (await findTemporary(docker, file));
-  return createAttachedCluster('preview', file, access, engine, { journal: noJournal, temporary });
+  await using pods = await previewPods(file);
+  return createAttachedCluster('preview', file, access, engine, { journal: noJournal, temporary, pods });
+}
+
+async function previewPods(file: ClusterFile): Promise<ReachedPods | undefined> {
+  if (file.kubernetes === undefined) return undefined;
+  const kubectl = await connectKubernetes(file.kubernetes);
+  const limits = await findLimits(kubectl, file.kubernetes, [...listPlaces(file).values()]);
+  return await reachPods(kubectl, file, limits, noJournal);
 }
 
 /** @returns the name of a node whose container Docker deletes when its process ends */
@@ -49,7 +68,7 @@ export async function findTemporary(docker: Docker, { nodes }: ClusterFile): Pro
 }
 
 /**
- * @param engine undefined if every node has commands
+ * @param engine undefined if no node is in a container
  * @param temporary a node that is gone when its process ends
  */
 export function createAttachedCluster(
@@ -57,21 +76,32 @@ export function createAttachedCluster(
   file: ClusterFile,
   access: Access,
   engine: Engine | undefined,
-  { journal, temporary }: { journal: Journal; temporary?: string | undefined },
-): Cluster & { openProxies(): Promise<void> } {
+  {
+    journal,
+    temporary,
+    pods,
+  }: { journal: Journal; temporary?: string | undefined; pods?: ReachedPods | undefined },
+): Cluster & { openProxies(): Promise<void>; closeProxies(): Promise<void> } {
   const topology = topologyOf(file);
   const find = (node: { name: string }): AttachedNode => findNode(file, node);
   const missing = (has: (node: AttachedNode) => boolean) => file.nodes.find((node) => !has(node))?.name;
   const [unkillable, unpausable, uncontained] = [
     missing(canSignal),
     missing(canPause),
-    missing(hasContainer),
+    missing(hasOwnNetwork),
   ];
-  const containers = engine && containersOf(id, engine, find);
-  const pings = createPings(find, containers, file.tls ?? [], access.tls);
+  const networks = pods?.networks ?? (engine && reachContainerNetworks(id, engine, find));
+  const pings = createPings(find, networks, file.tls ?? [], access.tls);
 
-  const control = controlNodes(journal, file, engine, find, pings);
-  const proxies = engine && containers && attachProxies(id, engine, containers, topology);
+  const control = controlNodes(journal, file, { engine, pods }, find, pings);
+  const proxies = networks && attachProxies(networks, topology);
+  pods?.onNewAddress(proxies!.renew);
+  const followLog: Logs['follow'] = (node, signal, sinceSeconds) => {
+    const { container, pod } = find(node);
+    if (pod !== undefined) return pods!.followLog(node, signal, sinceSeconds);
+    if (container === undefined) return followCommand(find(node), signal);
+    return followWithTime(engine!.docker.getContainer(container), signal, sinceSeconds);
+  };
   const processes: Processes = {
     ...control.processes,
     async start(node) {
@@ -88,20 +118,16 @@ export function createAttachedCluster(
     ...(unpausable === undefined && { pausing: control.pausing }),
     ...(uncontained === undefined && {
       cpus: control.cpus,
-      ...damageLinks(containers!.damage(topology), proxies!, hasTls),
+      ...damageLinks(damagePackets(networks!, topology), proxies!, hasTls),
+      ...pods?.abilities,
     }),
-    ...(file.nodes.some((node) => node.container ?? node.logs) && {
-      logs: {
-        follow: (node: Node, signal?: AbortSignal, sinceSeconds?: number) =>
-          containers !== undefined && find(node).container !== undefined
-            ? followWithTime(containers.of(node), signal, sinceSeconds)
-            : followCommand(find(node), signal),
-        // Nobody needs what was logged before the run.
-        read: async () => '',
-      },
+    ...(file.nodes.some((node) => hasOwnNetwork(node) || node.logs) && {
+      // Nobody needs what was logged before the run.
+      logs: { follow: followLog, read: async () => '' },
     }),
+    ...(pods && { helpers: pods.abilities.helpers! }),
   };
-  const withoutContainer = `${uncontained} does not run in a container`;
+  const withoutContainer = `${uncontained} does not run in a container${pods ? ' or a pod that kafka-chaos has found' : ''}`;
   const reasons: Partial<Record<AbilityName, string>> = {
     processes:
       unkillable === undefined
@@ -121,6 +147,11 @@ export function createAttachedCluster(
         : 'kafka-chaos does not know which Kafka user its token stands for',
     prometheus: 'Prometheus can scrape only nodes that kafka-chaos has started',
   };
+  for (const [name, reason] of Object.entries(pods?.missing ?? {}) as [AbilityName, string | undefined][]) {
+    if (reason === undefined) continue;
+    delete abilities[name];
+    reasons[name] = reason;
+  }
   return {
     id,
     topology,
@@ -133,10 +164,12 @@ export function createAttachedCluster(
     isMember: () => true,
     release: async () => {},
     openProxies: async () => await proxies?.open(),
+    closeProxies: async () => await proxies?.close(),
     coordinatedBy: (node) => getInitialCoordination(topology, node),
     explainMissing: (ability) =>
       reasons[ability] ?? 'the nodes of the cluster were not started by kafka-chaos',
     ...abilities,
+    ...(pods && { watchRemarks: pods.watchRemarks, listSideEffects: pods.listSideEffects }),
     ...(engine && {
       javaClients: javaClients(engine.docker, { id, images: engine.kafkaImages }),
     }),
@@ -145,7 +178,7 @@ export function createAttachedCluster(
 
 /** The kernel loses and rejects packets, and Toxiproxy does the rest. */
 function damageLinks(
-  ofKernel: ReturnType<Containers['damage']>,
+  ofKernel: PacketAbilities,
   proxies: AttachedProxies,
   hasTls: boolean,
 ): Partial<Abilities> {
@@ -158,8 +191,5 @@ function damageLinks(
   };
 }
 
-const hasContainer = ({ container }: AttachedNode) => container !== undefined;
-const canSignal = ({ container, kill, start }: AttachedNode) =>
-  container !== undefined || (kill && start) !== undefined;
-const canPause = ({ container, pause, resume }: AttachedNode) =>
-  container !== undefined || (pause && resume) !== undefined;
+const canSignal = (node: AttachedNode) => hasOwnNetwork(node) || (node.kill && node.start) !== undefined;
+const canPause = (node: AttachedNode) => hasOwnNetwork(node) || (node.pause && node.resume) !== undefined;

@@ -35,6 +35,24 @@ const command = z.string().min(1).optional();
 const commandNames = ['kill', 'stop', 'start', 'pause', 'resume', 'logs'] as const;
 export type CommandName = (typeof commandNames)[number];
 
+/** It becomes an argument of kubectl, and a part of a path of the API. */
+export const kubernetesName = z.string().regex(/^[a-z0-9][a-z0-9.-]*$/, 'is not a valid name in Kubernetes');
+
+const podSchema = z.strictObject({ name: kubernetesName, container: kubernetesName });
+export type PodContainer = z.output<typeof podSchema>;
+
+const kubernetesSchema = z.strictObject({
+  /** Without it, kubectl uses the current context, or the service account of its pod. */
+  context: z.string().min(1).optional(),
+  namespace: kubernetesName,
+  /** Contexts of different Kubernetes clusters can have the same name, but their namespaces have different UIDs. */
+  namespaceUid: z.string().min(1),
+  /** An image that the Kubernetes nodes can pull, with the programs of compose/fault-tools. */
+  helperImage: z.string().min(1).optional(),
+  allowDrain: z.stringbool().optional(),
+});
+export type KubernetesSection = z.output<typeof kubernetesSchema>;
+
 const nodeSchema = z.strictObject({
   name: z.string().regex(/^[\w.-]+$/, 'may contain only letters, digits, ".", "_" and "-"'),
   id: number(z.int().nonnegative()),
@@ -43,7 +61,8 @@ const nodeSchema = z.strictObject({
   /** Of the node's main service, from this machine. */
   address: address.optional(),
   container: z.string().min(1).optional(),
-  /** In the network of the container. */
+  pod: podSchema.optional(),
+  /** In the network of the container or pod. */
   ports: z.partialRecord(z.enum(services), number(z.int().positive().max(65_535))).default({}),
   ...(Object.fromEntries(commandNames.map((name) => [name, command])) as Record<CommandName, typeof command>),
 });
@@ -62,6 +81,7 @@ const schema = z.strictObject({
   clientConfig: z.string().min(1).optional(),
   /** The services that expect TLS. */
   tls: list(z.array(z.enum(services))).optional(),
+  kubernetes: kubernetesSchema.optional(),
   nodes: z.array(nodeSchema).nonempty(),
 });
 export type ClusterFile = Omit<z.output<typeof schema>, 'schema'>;
@@ -96,18 +116,24 @@ export function readClusterFile(path: string): ClusterFile {
 }
 
 /** A copied entry that was not edited completely would send a fault to the wrong node. */
-function findContradiction({ kafka, mode, nodes }: ClusterFile): string | undefined {
+function findContradiction({ kafka, mode, kubernetes, nodes }: ClusterFile): string | undefined {
   const uniqueFields: Record<string, (node: AttachedNode) => string | undefined> = {
     name: ({ name }) => name,
     // ZooKeeper servers have ids of their own.
     id: ({ id, roles }) => `${id} ${roles.includes('zookeeper')}`,
     address: ({ address }) => address?.toLowerCase(),
+    pod: ({ pod }) => pod?.name,
   };
   for (const [field, read] of Object.entries(uniqueFields)) {
     const [, same] = [...Map.groupBy(nodes, read)].find(([value, all]) => value && all.length > 1) ?? [];
     if (same !== undefined)
       return `has two nodes with the same ${field}: ${same[0]!.name} and ${same[1]!.name}`;
   }
+  const hasPods = nodes.some(({ pod }) => pod !== undefined);
+  if (hasPods !== (kubernetes !== undefined))
+    return 'needs both the field "kubernetes" and nodes with a pod, or neither of them';
+  if (hasPods && nodes.some(({ container }) => container !== undefined))
+    return 'has both pods and Docker containers; kafka-chaos supports only one of them in a cluster';
   const brokers = nodes.filter(({ roles }) => roles.includes('broker'));
   if (brokers.length === 0) return 'has no node with the role broker';
   const unreachable = brokers.find(({ address }) => address === undefined);
@@ -142,14 +168,21 @@ export function formatClusterFile(
   document.commentBefore = [
     ' This file describes the cluster that kafka-chaos is allowed to break. The guide "Attached clusters" explains the fields.',
     ' Keep every node in the list: kafka-chaos refuses to run if the cluster has a broker that is not listed here.',
-    ' To control a node with shell commands instead of Docker, replace its "container" field with commands such as:',
-    '   kill: ssh kafka1 sudo systemctl kill --signal=KILL kafka',
-    '   start: ssh kafka1 sudo systemctl start kafka',
+    ...(cluster.kubernetes === undefined
+      ? [
+          ' To control a node with shell commands instead of Docker, replace its "container" field with commands such as:',
+          '   kill: ssh kafka1 sudo systemctl kill --signal=KILL kafka',
+          '   start: ssh kafka1 sudo systemctl start kafka',
+        ]
+      : []),
   ].join('\n');
   yaml.visit(document, {
     Pair(_, { key, value }) {
       const name = yaml.isScalar(key) ? key.value : undefined;
-      if ((name === 'roles' || name === 'ports' || name === 'tls') && yaml.isCollection(value))
+      if (
+        (name === 'roles' || name === 'ports' || name === 'tls' || name === 'pod') &&
+        yaml.isCollection(value)
+      )
         value.flow = true;
     },
   });
@@ -175,3 +208,9 @@ export const findNode = ({ nodes }: ClusterFile, { name }: { name: string }): At
 /** The addresses of the brokers. */
 export const serversOf = ({ nodes }: ClusterFile): string[] =>
   nodes.flatMap(({ roles, address }) => (roles.includes('broker') ? [address!] : []));
+
+export const hasOwnNetwork = ({ container, pod }: AttachedNode): boolean => (container ?? pod) !== undefined;
+
+/** The pods, by the names of their nodes. */
+export const listPlaces = ({ nodes }: ClusterFile): Map<string, PodContainer> =>
+  new Map(nodes.flatMap(({ name, pod }) => (pod === undefined ? [] : [[name, pod]])));

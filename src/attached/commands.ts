@@ -11,6 +11,7 @@ import { type Pausing, type Pings, type Processes, RefusedError } from '../clust
 import { waitForExitBy } from '../cluster/process-life.ts';
 import type { Node } from '../cluster/topology.ts';
 import type { AttachedNode, CommandName } from './cluster-file.ts';
+import { timestamp } from './log-times.ts';
 
 const pollMs = 200;
 /** A JVM on a slow machine, with many partitions to load. */
@@ -127,6 +128,3 @@ export async function* followCommand(
     stop();
   }
 }
-
-/** As in the logs of booted nodes: `2026-01-31T12:00:00,000`. */
-export const timestamp = (date = new Date()) => date.toISOString().replace('.', ',').replace('Z', '');

@@ -10,7 +10,7 @@ import { type Config, describeConfig } from '../kafka/configuration.ts';
 import { findRelease, hasQuorum } from '../kafka/kafka-version.ts';
 import { fetchQuorum, type Quorum } from '../kafka/quorum.ts';
 import { errorNamesOf, fetchMetadata } from '../kafka/request.ts';
-import type { ClusterFile } from './cluster-file.ts';
+import type { AttachedNode, ClusterFile } from './cluster-file.ts';
 import { readListeners } from './listeners.ts';
 import { NotReadyError, pingBroker, requireReachable } from './reach.ts';
 
@@ -21,12 +21,16 @@ export interface FoundNode {
   rack?: string | undefined;
   /** The address that a broker advertises to clients of the given address. */
   address?: string | undefined;
-  /** The name by which brokers know a node that is no broker. */
+  /** The name by which the other nodes know this node. */
   host?: string | undefined;
   ports: Partial<Record<Service, number>>;
 }
 
-type FoundCluster = Required<Pick<ClusterFile, 'id' | 'kafka' | 'mode' | 'tls'>> & { nodes: FoundNode[] };
+export interface FoundCluster extends Required<Pick<ClusterFile, 'id' | 'kafka' | 'mode' | 'tls'>> {
+  nodes: FoundNode[];
+  /** The id of each topic in hexadecimal digits, and the brokers with its replicas. */
+  topics: { id: string; brokers: ReadonlySet<number> }[];
+}
 
 /**
  * @param address `host:port` of any broker
@@ -52,6 +56,23 @@ export async function discoverCluster(
       { cause: error },
     );
   }
+}
+
+/** The entry of a node in the cluster file. */
+export function describeNode(
+  { id, roles, rack, address, ports }: FoundNode,
+  { container, pod }: Pick<AttachedNode, 'container' | 'pod'>,
+): AttachedNode {
+  return {
+    name: `${roles.length > 1 ? 'node' : roles[0]}-${id}`,
+    id,
+    roles: roles as AttachedNode['roles'],
+    ...(rack !== undefined && { rack }),
+    ...(address !== undefined && { address }),
+    ...(container !== undefined && { container }),
+    ...(pod !== undefined && { pod }),
+    ports,
+  };
 }
 
 export function downError(role: Role, ids: readonly number[]): NotReadyError {
@@ -124,7 +145,11 @@ async function readCluster(admin: Admin, access: Access): Promise<FoundCluster> 
   }
   const areCombined = nodes.every(({ roles }) => roles.length === 2);
   const mode = quorum === undefined ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
-  return { id: metadata.clusterId ?? '', kafka, mode, tls, nodes: nodes.sort((a, b) => a.id - b.id) };
+  const topics = metadata.topics.map(({ topicId, partitions }) => ({
+    id: topicId.replaceAll('-', ''),
+    brokers: new Set(partitions.flatMap(({ replicaNodes }) => replicaNodes)),
+  }));
+  return { id: metadata.clusterId ?? '', kafka, mode, tls, nodes: nodes.sort((a, b) => a.id - b.id), topics };
 }
 
 function readVoters({ voters }: Quorum, config: Config): FoundNode[] {

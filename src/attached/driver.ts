@@ -15,10 +15,14 @@ import { openAdmin } from '../kafka/admin.ts';
 import { deleteOwnResources } from '../kafka/own-resources.ts';
 import { accessTo } from './access.ts';
 import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
-import { type ClusterFile, topologyOf } from './cluster-file.ts';
+import { type ClusterFile, listPlaces, topologyOf } from './cluster-file.ts';
 import type { Engine } from './containers.ts';
 import { openRepairJournal } from './damage-file.ts';
-import { requireExpected, requireHealthy, requireOwnContainers } from './entry-checks.ts';
+import { checkContainers, requireExpected, requireHealthy, requireOwnNodes } from './entry-checks.ts';
+import { checkPods } from './kubernetes/attach-pods.ts';
+import { connectKubernetes } from './kubernetes/kubectl.ts';
+import { findLimits } from './kubernetes/limits.ts';
+import { reachPods } from './kubernetes/reach-pods.ts';
 
 /** Between runs, replicas have to catch up. Before the first, nothing should be wrong. */
 const healthyWithinMs = { first: 5_000, later: 120_000 };
@@ -38,16 +42,25 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     needsProxies = false,
   ): Promise<Cluster> => {
     const id = newClusterId();
-    const removeContainers = async () => engine && (await removeCluster(engine.docker, id));
+    const kubectl = file.kubernetes && (await connectKubernetes(file.kubernetes));
     await using admin = openAdmin(access, 'kafka-chaos');
     // Before the journal, whose repair deletes topics: these may belong to another run.
     await requireExpected(admin, file);
-    if (engine !== undefined) await requireOwnContainers(engine.docker, file, access, withinMs, signal);
-    const journal = openRepairJournal(id, file);
+    if (engine) await requireOwnNodes(() => checkContainers(engine.docker, file, access), withinMs, signal);
+    if (kubectl) await requireOwnNodes(() => checkPods(kubectl, file, access), withinMs, signal);
+    const limits = kubectl && (await findLimits(kubectl, file.kubernetes!, [...listPlaces(file).values()]));
     const temporary = engine && (await findTemporary(engine.docker, file));
-    const cluster = createAttachedCluster(id, file, access, engine, { journal, temporary });
+    const journal = openRepairJournal(id, file);
+    const pods = kubectl && (await reachPods(kubectl, file, limits!, journal));
+    const cluster = createAttachedCluster(id, file, access, engine, { journal, temporary, pods });
+    const removeHelpers = async () => {
+      await pods?.[Symbol.asyncDispose]();
+      await cluster.closeProxies();
+      if (engine) await removeCluster(engine.docker, id);
+    };
     try {
       await requireHealthy(cluster, admin, withinMs, signal);
+      await pods?.startHelpers();
       if (needsProxies) {
         // Its connections would be reset. It opens new ones when it needs them.
         await admin.close();
@@ -55,7 +68,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
         await requireHealthy(cluster, admin, withinMs, signal);
       }
     } catch (error) {
-      await removeContainers();
+      await removeHelpers();
       journal.close();
       throw error;
     }
@@ -65,7 +78,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
         await using admin = openAdmin(access, 'kafka-chaos');
         try {
           // First, because clients in them could create the topics again.
-          await removeContainers();
+          await removeHelpers();
           await deleteOwnResources(admin);
           journal.close();
         } catch (error) {
@@ -94,7 +107,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
   };
 }
 
-/** @returns undefined if every node has commands */
+/** @returns undefined if no node is in a container */
 export async function findEngine({ nodes }: ClusterFile, say: Say): Promise<Engine | undefined> {
   if (nodes.every(({ container }) => container === undefined)) return undefined;
   const docker = await connectEngine({ install: false, say });

@@ -70,22 +70,21 @@ export async function requireHealthy(
 }
 
 /**
- * Waits until every node is found in the container that `cluster.yaml` names for it. The file may be old, and the container somebody
- * else's by now.
- * @throws UsageError for a container that does not have the node
+ * Waits until every node is found in the container or pod that `cluster.yaml` names for it. The file may be old, and the container
+ * somebody else's by now.
+ * @param check `checkContainers` or `checkPods`
+ * @throws UsageError for a container or pod that does not have the node
  * @throws NotReadyError if a node is not there in time
  */
-export async function requireOwnContainers(
-  docker: Docker,
-  file: ClusterFile,
-  access: Access,
+export async function requireOwnNodes(
+  check: () => Promise<void>,
   atMostMs: number,
   signal: AbortSignal,
 ): Promise<void> {
   let problem: Error | undefined;
   const areOwn = async () => {
     try {
-      await checkContainers(docker, file, access);
+      await check();
       return true;
     } catch (error) {
       if (!(error instanceof NotReadyError)) throw error;
@@ -96,7 +95,7 @@ export async function requireOwnContainers(
   if (!(await waitUntil(areOwn, { atMostMs, pollMs: 500, signal }))) throw problem;
 }
 
-async function checkContainers(docker: Docker, file: ClusterFile, access: Access): Promise<void> {
+export async function checkContainers(docker: Docker, file: ClusterFile, access: Access): Promise<void> {
   const { nodes } = await discoverCluster(access.bootstrapServers[0]!, access);
   const running = await listRunning(docker);
   const { containers, silent } = await findContainers(docker, running, nodes);

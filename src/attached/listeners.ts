@@ -18,6 +18,8 @@ export function parseListeners(text = ''): Listener[] {
 }
 
 interface Listeners {
+  /** The name that the broker advertises to other brokers. */
+  host: string | undefined;
   ports: { client: number; replication: number };
   /** The services that expect TLS, those of the controllers included. */
   tls: Service[];
@@ -46,6 +48,7 @@ export function readListeners(
   );
   const hasTls = (name = '') => (protocols.get(name) ?? name).endsWith('SSL');
   return {
+    host: advertised.find(({ name }) => name === names.replication)?.host,
     ports: {
       client: portOf(names.client) ?? client.port,
       replication: portOf(names.replication) ?? client.port,

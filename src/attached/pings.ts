@@ -5,24 +5,23 @@ import type { Pings } from '../cluster/abilities.ts';
 import { splitAddress, type Tls } from '../cluster/access.ts';
 import { getMainService, type PingResult, pingRequest, withTls } from '../cluster/ping.ts';
 import { clients, type Link, type Service } from '../cluster/topology.ts';
-import { pingFrom } from '../docker/host-program.ts';
 import { ask, unreachable } from './ask.ts';
-import type { AttachedNode } from './cluster-file.ts';
-import type { Containers } from './containers.ts';
+import { type AttachedNode, hasOwnNetwork } from './cluster-file.ts';
+import { findAddress, type NodeNetworks } from './node-networks.ts';
 
 /** @param clientTls how clients connect; it differs from the brokers' listener if a load balancer terminates TLS */
 export function createPings(
   find: (node: { name: string }) => AttachedNode,
-  containers: Containers | undefined,
+  networks: NodeNetworks | undefined,
   servicesWithTls: readonly Service[],
   clientTls?: Tls,
 ): Pings {
   const encode = (request: Buffer, service: Service, host?: string) =>
     servicesWithTls.includes(service) ? withTls(request, host) : request;
-  const needContainers = ({ name }: { name: string }) => {
-    if (containers !== undefined && find({ name }).container !== undefined) return containers;
+  const requireNetworks = ({ name }: { name: string }) => {
+    if (networks !== undefined && hasOwnNetwork(find({ name }))) return networks;
     throw new EnvironmentError(
-      `${name} cannot be checked for a response: cluster.yaml has no address and no container for this node`,
+      `${name} cannot be checked for a response: cluster.yaml has no address, container or pod for this node`,
     );
   };
   return {
@@ -35,7 +34,7 @@ export function createPings(
         return await ask(address, bytes, { timeoutMs, idleMs }, tls);
       }
       // Only other nodes know the addresses of controllers.
-      const own = needContainers(node);
+      const own = requireNetworks(node);
       const port = ports[service];
       if (port === undefined) {
         throw new EnvironmentError(
@@ -43,10 +42,10 @@ export function createPings(
         );
       }
       // A dead container has no address, and no network to ping from.
-      const host = await own.addressOf(node);
+      const host = await findAddress(own, node.name);
       if (host === undefined) return unreachable;
-      const pings = [{ address: `${host}:${port}`, request: encode(request(service), service) }];
-      return (await pingFrom(await own.pingerOf(node), pings, { timeoutMs, idleMs }))[0]!;
+      const ping = { address: `${host}:${port}`, request: encode(request(service), service) };
+      return await own.pingInside(node.name, ping, { timeoutMs, idleMs });
     },
     async links(links, { request = pingRequest, ...times }) {
       const results = new Map<Link, ReturnType<Pings['node']>>();
@@ -58,15 +57,15 @@ export function createPings(
       }
       for (const [source, own] of Map.groupBy(links, (link) => link.source)) {
         if (source === clients) continue;
-        const inside = needContainers({ name: source });
+        const inside = requireNetworks({ name: source });
         const pings = await Promise.all(
           own.map(async ({ destination: name, port, service }) => ({
             // A dead node has no address. Nothing answers at this one.
-            address: `${(await inside.addressOf({ name }, { name: source })) ?? '192.0.2.1'}:${port}`,
+            address: `${(await findAddress(inside, name, source)) ?? '192.0.2.1'}:${port}`,
             request: encode(request(service), service),
           })),
         );
-        const answers = pingFrom(await inside.pingerOf({ name: source }), pings, times);
+        const answers = inside.pingFrom(source, pings, times);
         for (const [index, link] of own.entries()) {
           const result = answers.then((all) => likeProxy(all[index]!, link));
           results.set(link, result);

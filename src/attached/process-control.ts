@@ -1,16 +1,17 @@
-/** Acts on the processes of nodes through their containers or their commands, and writes down what it breaks. */
+/** Acts on the processes of nodes through their containers, their pods or their commands, and writes down what it breaks. */
 import type { Pings, Processes } from '../cluster/abilities.ts';
 import type { Journal } from '../cluster/repairs.ts';
 import type { Node } from '../cluster/topology.ts';
 import { controlCpus, controlPausing, controlProcesses } from '../docker/container-control.ts';
-import type { AttachedNode, ClusterFile } from './cluster-file.ts';
+import { type AttachedNode, type ClusterFile, hasOwnNetwork } from './cluster-file.ts';
 import { commandPausing, commandProcesses } from './commands.ts';
 import type { Engine } from './containers.ts';
+import type { ReachedPods } from './kubernetes/reach-pods.ts';
 
 export function controlNodes(
   journal: Journal,
   { nodes }: ClusterFile,
-  engine: Engine | undefined,
+  { engine, pods }: { engine: Engine | undefined; pods: ReachedPods | undefined },
   find: (node: { name: string }) => AttachedNode,
   pings: Pings,
 ) {
@@ -20,9 +21,12 @@ export function controlNodes(
   );
   const byCommands = commandProcesses(find, pings.node);
   const byDocker = engine && controlProcesses(engine.docker, containerOf, names);
-  const of = (node: Node) => (find(node).container === undefined ? byCommands : byDocker!);
-  const pausingOf = (node: Node) =>
-    find(node).container === undefined ? commandPausing(find) : controlPausing(containerOf);
+  const [ownProcesses, ownPausing] = [
+    pods?.processes ?? byDocker,
+    pods?.pausing ?? controlPausing(containerOf),
+  ];
+  const of = (node: Node) => (hasOwnNetwork(find(node)) ? ownProcesses! : byCommands);
+  const pausingOf = (node: Node) => (hasOwnNetwork(find(node)) ? ownPausing : commandPausing(find));
   const processes: Processes = {
     state: (node) => of(node).state(node),
     async signal(node, signal) {
@@ -34,7 +38,7 @@ export function controlNodes(
       await of(node).start(node);
       journal.remove({ node: node.name, do: 'start' });
     },
-    watch: async (report, signal) => await (byDocker ?? byCommands).watch(report, signal),
+    watch: async (report, signal) => await (ownProcesses ?? byCommands).watch(report, signal),
   };
   const cpus = controlCpus(containerOf);
   /** Before the first fault. */

@@ -1,28 +1,25 @@
-/** Toxiproxy in front of containers that run already: each node gets an interceptor, with a proxy for each link that arrives there. */
+/** Toxiproxy in front of nodes that run already: each node gets an interceptor, with a proxy for each link that arrives there. */
 import { allSettledOrThrow } from '../base/promises.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import type { ToxicServers } from '../docker/link-control.ts';
 import { answersToxic } from '../docker/links.ts';
 import type { ToxicBody } from '../docker/proxies.ts';
-import type { Containers, Engine } from './containers.ts';
-import { type Interceptor, startInterceptor } from './interceptor.ts';
+import { createInterceptor, type Interceptor } from './interceptor.ts';
 import { type Addresses, getProxyPort, matchLink } from './link-rules.ts';
+import { listAddresses, type NodeNetworks } from './node-networks.ts';
 
 export interface AttachedProxies extends ToxicServers {
   /** Puts the proxies in front of all nodes that run. That resets their connections, unless the proxies are there already. */
   open(): Promise<void>;
   /** The same after a restart, which gives a node a new network, and perhaps a new address. Does nothing before `open`. */
   renew(): Promise<void>;
+  /** Removes the proxies, which resets their connections. */
+  close(): Promise<void>;
   /** The types of the toxics, by link. */
   damaged(): Map<string, string>;
 }
 
-export function attachProxies(
-  id: string,
-  engine: Engine,
-  containers: Containers,
-  topology: Topology,
-): AttachedProxies {
+export function attachProxies(networks: NodeNetworks, topology: Topology): AttachedProxies {
   const interceptors = new Map<string, { interceptor: Interceptor; isFor: string }>();
   /** By link and name. A new interceptor gets them again. */
   const toxics = new Map(topology.links.map(({ name }) => [name, new Map<string, ToxicBody>()]));
@@ -33,16 +30,16 @@ export function attachProxies(
   const addresses = new Map<string, readonly string[]>();
 
   const update = async (node: Node) => {
-    const { State } = await containers.of(node).inspect();
-    if (!State.Running) return;
+    const network = await networks.identify(node.name);
+    if (network === undefined) return;
     const links = topology.links.filter(({ destination, port }) => destination === node.name && port > 0);
     const wanted = describeInterception(links, topology, addresses);
-    const isFor = JSON.stringify([State.StartedAt, wanted]);
+    const isFor = JSON.stringify([network, wanted]);
     const known = interceptors.get(node.name);
     if (known?.isFor === isFor && !known.interceptor.hasEnded()) return;
     interceptors.delete(node.name);
     await known?.interceptor.end();
-    const interceptor = await startInterceptor(engine, id, await containers.networkOf(node));
+    const interceptor = createInterceptor(await networks.start(node.name, ['intercept']), node.name);
     await interceptor.call('POST', '/intercept', wanted);
     for (const { name } of links) {
       for (const toxic of toxics.get(name)!.values()) await interceptor.call('POST', pathOf(name), toxic);
@@ -50,7 +47,7 @@ export function attachProxies(
     interceptors.set(node.name, { interceptor, isFor });
   };
   const updateAll = async () => {
-    for (const [node, own] of await containers.listAddresses(topology.nodes)) {
+    for (const [node, own] of await listAddresses(networks, topology.nodes)) {
       if (own.length > 0 || !addresses.has(node)) addresses.set(node, own);
     }
     await allSettledOrThrow(topology.nodes.map(update));
@@ -66,6 +63,12 @@ export function attachProxies(
   return {
     open,
     renew: async () => updating && (await open()),
+    async close() {
+      await updating?.catch(() => {});
+      updating = undefined;
+      await Promise.allSettled([...interceptors.values()].map(({ interceptor }) => interceptor.end()));
+      interceptors.clear();
+    },
     nameServer: ({ destination }) => destination,
     async addToxic(link, toxic) {
       opening ??= open().finally(() => {

@@ -16,6 +16,9 @@ import { accessTo } from './access.ts';
 import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
 import { findInterrupted, type Interrupted, noJournal } from './damage-file.ts';
 import { findEngine } from './driver.ts';
+import { connectKubernetes } from './kubernetes/kubectl.ts';
+import { noLimits } from './kubernetes/limits.ts';
+import { reachPods } from './kubernetes/reach-pods.ts';
 
 const servesWithinMs = 120_000;
 
@@ -55,7 +58,9 @@ async function repair(
   const id = newClusterId();
   const access = await accessTo(file, say);
   const engine = await findEngine(file, say);
-  const cluster = createAttachedCluster(id, file, access, engine, { journal: noJournal });
+  const kubectl = file.kubernetes && (await connectKubernetes(file.kubernetes));
+  await using pods = kubectl && (await reachPods(kubectl, file, noLimits, noJournal));
+  const cluster = createAttachedCluster(id, file, access, engine, { journal: noJournal, pods });
   const nodeOf = ({ node }: NodeRepair) => cluster.topology.nodes.find(({ name }) => name === node)!;
   const ofNodes = repairs.filter((each) => 'node' in each);
   // The newest first, because each one knows the state before it.
@@ -69,6 +74,7 @@ async function repair(
     if (each.do === 'start') await cluster.processes!.start(nodeOf(each));
     if (each.do === 'resume') await cluster.pausing!.resume(nodeOf(each));
     if (each.do === 'limit cpus') await cluster.cpus!.limit(nodeOf(each), each.cpus);
+    if (each.do === 'uncordon') await cluster.drains!.uncordon(each.host);
   }
   for (const each of ofNodes) {
     const serves = () => isServing(cluster, nodeOf(each));
@@ -77,7 +83,8 @@ async function repair(
         `${each.node} is still not ready after kafka-chaos tried to heal a fault left by an interrupted run`,
       );
     }
-    if (each.do !== 'register') healed(each.node);
+    if (each.do === 'uncordon') healed(`the Kubernetes node ${each.host}`);
+    else if (each.do !== 'register') healed(each.node);
   }
   // The same address can have a new cluster by now.
   if ((await admin.clusterId()) !== file.id) return;

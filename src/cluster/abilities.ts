@@ -33,6 +33,10 @@ export interface Abilities {
   logins: Logins;
   prometheus: PrometheusServer;
   helpers: Helpers;
+  pods: Pods;
+  podDeletion: PodDeletion;
+  evictions: Evictions;
+  drains: Drains;
 }
 export type AbilityName = keyof Abilities;
 
@@ -375,4 +379,45 @@ export interface PrometheusServer {
 export interface Helpers {
   /** @param fail gets what failed, such as "Toxiproxy died" */
   watch(fail: (what: string, cause?: Error) => void): Promise<Disposable>;
+}
+
+export interface PodState {
+  name: string;
+  /** A pod that replaces another one has the same name, but a new UID. */
+  uid: string;
+  address: string | undefined;
+  /** The Kubernetes node. */
+  host: string | undefined;
+  /** According to the pod's own readiness probe. */
+  isReady: boolean;
+  /** It was deleted, and is shutting down. */
+  isEnding: boolean;
+}
+
+/** Nodes in pods. Each way to remove a pod is an ability of its own, because it needs a permission of its own. */
+export interface Pods {
+  /** @returns undefined between the end of a pod and the creation of the next one */
+  describe(node: Node): PodState | undefined;
+}
+
+export interface PodDeletion {
+  /** Does not wait until the pod is gone. */
+  delete(pod: PodState): Promise<void>;
+}
+
+export interface Evictions {
+  /** @returns false if the disruption budget does not allow it now */
+  evict(pod: PodState): Promise<boolean>;
+}
+
+export interface Drains {
+  /** `on` cordons the Kubernetes node and begins to evict its pods, and `off` uncordons it. */
+  drain(
+    node: Node,
+    host: string,
+  ): Switches & {
+    /** @throws EnvironmentError if the drain has failed */
+    isDrained(): Promise<boolean>;
+  };
+  uncordon(host: string): Promise<void>;
 }

@@ -35,6 +35,10 @@ export interface Cluster extends Partial<Abilities> {
   coordinatedBy(node: Node): Coordination;
   /** Why the cluster does not have an ability, as the end of a sentence. */
   explainMissing?(ability: AbilityName): string | undefined;
+  /** What faults with these needs do besides their damage. The user confirms it before a run. */
+  listSideEffects?(needs: readonly AbilityName[]): string[];
+  /** Reports what the reader of the results has to know about a fault, such as a node that returned by itself. */
+  watchRemarks?(report: (what: string) => void): void;
   /**
    * Ends what kafka-chaos runs for this cluster. A cluster that it booted is removed, unless `keep` is true, or it is healthy and can
    * serve the next run.
@@ -50,9 +54,13 @@ export function listMembers(cluster: Pick<Cluster, 'topology' | 'isMember'>, rol
 /** A cluster that certainly has these abilities. */
 export type ClusterWith<Names extends AbilityName> = Cluster & Pick<Abilities, Names>;
 
+const ofPods: readonly AbilityName[] = ['pods', 'podDeletion', 'evictions', 'drains'];
+
 /** @returns why the cluster does not have all of these abilities, as the end of a sentence; undefined if it has */
 export function explainMissing(cluster: Cluster, names: readonly AbilityName[]): string | undefined {
   const missing = names.find((name) => cluster[name] === undefined);
+  if (missing !== undefined && cluster.pods === undefined && ofPods.includes(missing))
+    return 'the nodes do not run on Kubernetes';
   return missing && (cluster.explainMissing?.(missing) ?? `this cluster does not support "${missing}"`);
 }
 

@@ -7,6 +7,7 @@
 export type NodeRepair = { node: string } & (
   | { do: 'start' | 'resume' | 'register' }
   | { do: 'limit cpus'; cpus: number }
+  | { do: 'uncordon'; host: string }
 );
 
 /** What puts right what Kafka stores. */

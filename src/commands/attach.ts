@@ -2,12 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { describeRunningCluster } from '../attached/attach.ts';
+import { describeClusterInPods, describeRunningCluster } from '../attached/attach.ts';
 import { previewCluster } from '../attached/attached-cluster.ts';
-import { type ClusterFile, formatClusterFile } from '../attached/cluster-file.ts';
+import { type ClusterFile, formatClusterFile, hasOwnNetwork } from '../attached/cluster-file.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { docsPath } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
+import type { Say } from '../base/say.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modeNames } from '../cluster/mode.ts';
 import { formatRows } from '../reports/rows.ts';
@@ -15,20 +16,21 @@ import { writeTextFile } from '../request/arguments.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/experiment/fits.ts';
 import { loadAllExperiments } from '../runner/experiment/load.ts';
 import { wrapText } from '../text/words.ts';
-import type { Command } from './definitions/index.ts';
+import type { Command, Request } from './definitions/index.ts';
 import { formatPossibleFaults } from './list.ts';
 
 const defaultFile = 'cluster.yaml';
 const width = 80;
 
 /** @returns the exit status: 2 if no node can be broken yet */
-export const attach: Command<'attach'> = async ({ address, out = defaultFile, clientConfig }, { say }) => {
+export const attach: Command<'attach'> = async (request, { say }) => {
+  const { out = defaultFile } = request;
   if (existsSync(out)) {
     throw new UsageError(`${out} already exists; remove it, or choose another file with --out`);
   }
-  const file = await describeRunningCluster(address, say, clientConfig);
+  const file = await describeCluster(request, say);
   writeTextFile(out, formatClusterFile(file, dirname(out)));
-  const unreachable = file.nodes.filter(({ container }) => container === undefined).map(({ name }) => name);
+  const unreachable = file.nodes.filter((node) => !hasOwnNetwork(node)).map(({ name }) => name);
   const cluster = await previewCluster(file);
   const next = unreachable.length === 0 ? [await recommendNext(cluster, out), ''] : [];
   process.stdout.write(
@@ -47,12 +49,28 @@ export const attach: Command<'attach'> = async ({ address, out = defaultFile, cl
 
   say(
     wrapText(
-      `kafka-chaos could not find a container for ${nodes}. It wrote ${out}; add the commands that kill and start these nodes to that file (see ${docsPath('guides/attached-clusters.md')})`,
+      `kafka-chaos could not find a ${file.kubernetes ? 'pod' : 'container'} for ${nodes}. It wrote ${out}; add the commands that kill and start these nodes to that file (see ${docsPath('guides/attached-clusters.md')})`,
       width,
     ).join('\n'),
   );
   return exitStatus.inconclusive;
 };
+
+async function describeCluster(
+  { address, clientConfig, namespace, context, helperImage, allowDrain }: Request<'attach'>,
+  say: Say,
+): Promise<ClusterFile> {
+  if (namespace !== undefined)
+    return await describeClusterInPods(
+      address,
+      { context, namespace, helperImage, allowDrain },
+      say,
+      clientConfig,
+    );
+  if ((context ?? helperImage ?? allowDrain) !== undefined)
+    throw new UsageError('--context, --helper-image and --allow-drain are for Kubernetes; add --namespace');
+  return await describeRunningCluster(address, say, clientConfig);
+}
 
 /** Recommends the first experiment of the documentation, or the next best that can run there, or says why none can. */
 async function recommendNext(cluster: Cluster, out: string): Promise<string> {
@@ -71,7 +89,15 @@ async function recommendNext(cluster: Cluster, out: string): Promise<string> {
   );
 }
 
-const describeNode = ({ name, address, container, rack }: ClusterFile['nodes'][number]): [string, string] => [
+const describeNode = ({
   name,
-  [address, container && `container ${container}`, rack && `rack ${rack}`].filter(Boolean).join(', '),
+  address,
+  container,
+  pod,
+  rack,
+}: ClusterFile['nodes'][number]): [string, string] => [
+  name,
+  [address, container && `container ${container}`, pod && `pod ${pod.name}`, rack && `rack ${rack}`]
+    .filter(Boolean)
+    .join(', '),
 ];

@@ -19,7 +19,7 @@ import { javaTools } from './java-tools.ts';
 import { controlLinks, controlRequests } from './link-control.ts';
 import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
-import { controlPackets, rulesOfLink } from './packets.ts';
+import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
 import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
@@ -59,13 +59,13 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const hasZones = topology.links.some(({ source }) => source !== clients && isClients(source));
   const allImages = new Map([...images, [image.kafkaVersion, image]]);
   const damage = controlLinks(proxies, proxies.api.host);
-  const packets = controlPackets(docker, { id, image: toxiproxyImage });
+  const packets = controlPackets(holdRulesInContainers(docker, { id, image: toxiproxyImage }));
   const damaged = async () => new Map([...(await damage.links.damaged()), ...packets.damaged()]);
   const losePackets: Abilities['packets']['lose'] = (links, percent, direction) => {
     // Each service of a node has its own port, which identifies the link in the network of its source.
     const loss = packets.hold(links, `loses ${percent} % of its packets`, async () =>
       [...Map.groupBy(links, ({ source }) => source)].map(([source, own]) => ({
-        container: (isClients(source) ? proxies : hostNamed(source)).container.id,
+        network: (isClients(source) ? proxies : hostNamed(source)).container.id,
         rules: own.flatMap(({ port }) =>
           rulesOfLink(
             `lose=${percent}`,

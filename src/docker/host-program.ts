@@ -31,11 +31,17 @@ export async function runHostProgram(
 export async function pingFrom(
   container: Docker.Container,
   pings: readonly { address: string; request: Buffer }[],
-  { timeoutMs, idleMs }: Omit<PingOptions, 'request'>,
+  times: Omit<PingOptions, 'request'>,
 ): Promise<PingResult[]> {
+  return (await runHostProgram(container, formatPingCommand(pings, times))) as PingResult[];
+}
+
+export function formatPingCommand(
+  pings: readonly { address: string; request: Buffer }[],
+  { timeoutMs, idleMs }: Omit<PingOptions, 'request'>,
+): string[] {
   const targets = pings.map(({ address, request }) => `${address}=${request.toString('hex')}`);
-  const command = ['ask', String(timeoutMs), String(idleMs), ...targets];
-  return (await runHostProgram(container, command)) as PingResult[];
+  return ['ask', String(timeoutMs), String(idleMs), ...targets];
 }
 
 export function pingHosts(

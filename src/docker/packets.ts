@@ -14,8 +14,8 @@ import { followLog, readLog } from './logs.ts';
 
 /** Rules for one network. */
 export interface PacketRules {
-  /** A container in that network, by id or name. */
-  container: string;
+  /** Names the network for `HoldRules`. */
+  network: string;
   /** Such as `input lose=10 to-port=9092`. */
   rules: readonly string[];
 }
@@ -27,50 +27,67 @@ interface PacketControl {
   damaged(): Map<string, string>;
 }
 
+/** Rules that apply until they are released. */
+export interface HeldRules {
+  countLost(): Promise<number>;
+  release(): Promise<unknown>;
+}
+
+/** @throws EnvironmentError if the rules do not apply */
+export type HoldRules = (network: string, rules: readonly string[]) => Promise<HeldRules>;
+
 /** Long, because Docker is slow on a busy machine. */
 const heldWithinMs = 15_000;
 
-/** @param image has the host program */
-export function controlPackets(docker: Docker, { id, image }: { id: string; image: string }): PacketControl {
-  const active = new Map<object, { links: readonly Link[]; what: string }>();
-
-  const hold = async ({ container, rules }: PacketRules): Promise<Docker.Container> => {
+/**
+ * A network is named by a container in it.
+ * @param image has the host program
+ */
+export function holdRulesInContainers(
+  docker: Docker,
+  { id, image }: { id: string; image: string },
+): HoldRules {
+  return async (container, rules) => {
     const holder = await startContainer(docker, id, `packets-${randomBytes(4).toString('hex')}`, {
       Image: image,
       Entrypoint: [hostProgram],
       Cmd: ['packets', ...rules],
       HostConfig: { NetworkMode: `container:${container}`, CapDrop: ['ALL'], CapAdd: ['NET_ADMIN'] },
     });
+    const release = () => holder.remove({ force: true, v: true });
+    const countLost = async () =>
+      Number([...(await readLog(holder)).matchAll(/{"lost":(\d+)}/g)].at(-1)?.[1] ?? 0);
     let last = '';
     for await (const line of followLog(holder, AbortSignal.timeout(heldWithinMs))) {
       last = line;
-      if (/^{"lost"/.test(line)) return holder;
+      if (/^{"lost"/.test(line)) return { countLost, release };
     }
-    await release(holder);
+    await release();
     throw new EnvironmentError(`could not set up packet loss in the network of ${container}: ${last}`);
   };
-  const release = (holder: Docker.Container) => holder.remove({ force: true, v: true });
+}
 
+export function controlPackets(holdRules: HoldRules): PacketControl {
+  const active = new Map<object, { links: readonly Link[]; what: string }>();
   return {
     hold(links, what, find) {
-      let holders: Docker.Container[] = [];
+      let holders: HeldRules[] = [];
       const damage = {};
       return {
         async on() {
           active.set(damage, { links, what });
-          const started = (await find()).map(async (each) => {
-            holders.push(await hold(each));
+          const started = (await find()).map(async ({ network, rules }) => {
+            holders.push(await holdRules(network, rules));
           });
           await allSettledOrThrow(started);
         },
         async off() {
-          await allSettledOrThrow(holders.map(release));
+          await allSettledOrThrow(holders.map((each) => each.release()));
           holders = [];
           active.delete(damage);
         },
         async countLost() {
-          const logs = await Promise.all(holders.map(readLog));
-          const counts = logs.map((log) => Number([...log.matchAll(/{"lost":(\d+)}/g)].at(-1)?.[1] ?? 0));
+          const counts = await Promise.all(holders.map((each) => each.countLost()));
           return counts.reduce((sum, each) => sum + each, 0);
         },
       };

@@ -7,9 +7,12 @@ import { corrupt } from './corrupt.ts';
 import { cpuStarve } from './cpu-starve.ts';
 import { cut } from './cut.ts';
 import { cutConsumer } from './cut-consumer.ts';
+import { deletePod } from './delete-pod.ts';
 import { disconnect } from './disconnect.ts';
 import { diskFull } from './disk-full.ts';
+import { drain } from './drain.ts';
 import { electPreferred } from './elect-preferred.ts';
+import { evict } from './evict.ts';
 import { expireCertificate } from './expire-certificate.ts';
 import type { Fault } from './fault.ts';
 import { flap } from './flap.ts';
@@ -31,6 +34,7 @@ import { reset } from './reset.ts';
 import { restart } from './restart.ts';
 import { revokeAccess } from './revoke-access.ts';
 import { revokeLogin } from './revoke-login.ts';
+import { rollPods } from './roll-pods.ts';
 import { slice } from './slice.ts';
 import { slowClose } from './slow-close.ts';
 import { slowDisk } from './slow-disk.ts';
@@ -46,6 +50,10 @@ const catalogue = [
   restart,
   pause,
   disconnect,
+  deletePod,
+  evict,
+  drain,
+  rollPods,
   cpuStarve,
   outOfMemory,
   diskFull,

@@ -132,6 +132,8 @@ export type EventBody =
       disturbs?: true;
       /** A client library has thrown an error that would end an application. */
       isCrash?: true;
+      /** It says what a fault really did, so the summary shows it. */
+      qualifiesFault?: true;
     }
   /** The run could not do one of its tasks, so it cannot pass. */
   | {

@@ -13,7 +13,7 @@ import type { ClusterFlags } from '../request/shared-options.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/experiment/fits.ts';
 import { describeUse } from '../runner/fault-use.ts';
-import { listFaults, needsProxies } from '../runner/method.ts';
+import { listFaultNeeds, listFaults, needsProxies } from '../runner/method.ts';
 import { wrapText } from '../text/words.ts';
 
 const ofBootedClusters = [
@@ -104,7 +104,7 @@ export function selectFit(
  */
 export async function requireConsent(
   experiments: readonly Experiment[],
-  { topology, access }: Cluster,
+  { topology, access, listSideEffects }: Cluster,
   { yes = false, say }: { yes?: boolean | undefined; say: Say },
 ): Promise<void> {
   const uses = experiments.flatMap(({ method }) => listFaults(method));
@@ -113,6 +113,8 @@ export async function requireConsent(
   for (const each of breaks) say(wrapText(`- ${each}`, 80).join('\n  '));
   if (experiments.some(({ method }) => needsProxies(method)))
     say('- all connections to the nodes are reset at the start and at the end of each run');
+  const needs = experiments.flatMap(({ method }) => listFaultNeeds(method));
+  for (const each of listSideEffects?.(needs) ?? []) say(wrapText(`- ${each}`, 80).join('\n  '));
   if (yes) return;
   if (!process.stdin.isTTY)
     throw new UsageError('cannot ask for confirmation without a terminal; add --yes to confirm');

@@ -1,33 +1,31 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { AttachedNode } from '../../src/attached/cluster-file.ts';
-import type { Containers } from '../../src/attached/containers.ts';
 import { createPings } from '../../src/attached/pings.ts';
 import type { Node } from '../../src/cluster/topology.ts';
-import { pingFrom } from '../../src/docker/host-program.ts';
 
-vi.mock('../../src/docker/host-program.ts', () => ({ pingFrom: vi.fn(async () => [{ answer: 'bytes' }]) }));
-beforeEach(() => void vi.mocked(pingFrom).mockClear());
+const pingInside = vi.fn(async (_node: string, _ping: object) => ({ answer: 'bytes' }));
+beforeEach(() => void pingInside.mockClear());
 
 const node: Node = { name: 'controller-1', id: 1, roles: ['controller'] };
 
 /** Pings a controller whose container has this address. */
 function ping(host: string | undefined, ports: AttachedNode['ports'] = { quorum: 9093 }) {
-  const containers = { addressOf: async () => host, pingerOf: async () => ({}) } as unknown as Containers;
+  const readAddresses = async () => new Map(host === undefined ? [] : [['shop', host]]);
   const attached: AttachedNode = { ...node, roles: ['controller'], container: 'controller1', ports };
-  return createPings(() => attached, containers, []).node(node);
+  return createPings(() => attached, { readAddresses, pingInside } as never, []).node(node);
 }
 
 test('a controller is pinged at the address of its container', async () => {
   expect(await ping('172.18.0.2')).toMatchObject({ answer: 'bytes' });
-  expect(vi.mocked(pingFrom).mock.calls[0]![1]).toMatchObject([{ address: '172.18.0.2:9093' }]);
+  expect(pingInside.mock.calls[0]![1]).toMatchObject({ address: '172.18.0.2:9093' });
 });
 
 test('a dead controller has no address, and is unreachable without a ping', async () => {
   expect(await ping(undefined)).toMatchObject({ answer: 'unreachable' });
-  expect(pingFrom).not.toHaveBeenCalled();
+  expect(pingInside).not.toHaveBeenCalled();
 });
 
 test('a controller without a port is not pinged', async () => {
   await expect(ping('172.18.0.2', {})).rejects.toThrow('add its "quorum" port to cluster.yaml');
-  expect(pingFrom).not.toHaveBeenCalled();
+  expect(pingInside).not.toHaveBeenCalled();
 });

@@ -13,10 +13,10 @@ import (
 	"log"
 	"net"
 	"net/http"
-	"os"
 	"os/exec"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -50,7 +50,7 @@ func intercept([]string) {
 		defer output.Unlock()
 		printJSON(map[string]any{"id": id, "status": status, "body": string(body)})
 	}
-	lines := bufio.NewScanner(os.Stdin)
+	lines := bufio.NewScanner(input)
 	lines.Buffer(nil, 256<<20)
 	for lines.Scan() {
 		var c call
@@ -83,6 +83,8 @@ func startToxiproxy() (address string) {
 	address = free.Addr().String()
 	free.Close()
 	server := exec.Command("/toxiproxy", "-host=127.0.0.1", "-port="+strings.TrimPrefix(address, "127.0.0.1:"))
+	// In a pod, the container outlives this program.
+	server.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	// Rules without a proxy would cut the node off.
 	go func() { log.Fatalf("Toxiproxy exited: %v", server.Run()) }()
 	for !isListening(address) {

@@ -12,10 +12,15 @@
 //	host certificate ADDRESS             prints the certificate of a service, as PEM
 //	host packets RULE …                  drops or rejects packets in this network until it exits
 //	host intercept                       sends connections of this network through Toxiproxy until its input is closed
+//	host freeze PID                      freezes a process until it exits
+//	host kill PID                        kills a process, even process 1 of its container
+//	host idle UNUSED_MS                  keeps a container in a pod alive until no command has visited it for this time
+//	host visit SILENT_MS COMMAND …       runs a command until its input is closed, or has no line for this time
 package main
 
 import (
 	"encoding/json"
+	"io"
 	"log"
 	"os"
 	"os/signal"
@@ -26,6 +31,10 @@ import (
 func main() {
 	log.SetFlags(0)
 	arguments := os.Args[1:]
+	if len(arguments) > 0 && arguments[0] == "visit" {
+		visit(arguments[1:])
+		return
+	}
 	if len(arguments) > 0 {
 		if command, known := commands[arguments[0]]; known {
 			command(arguments[1:])
@@ -56,7 +65,14 @@ var commands = map[string]func(arguments []string){
 	"packets":     packets,
 	"intercept":   intercept,
 	"certificate": certificate,
+
+	"freeze": freeze,
+	"kill":   kill,
+	"idle":   idle,
 }
+
+// The input of a command.
+var input io.Reader = os.Stdin
 
 func printJSON(value any) {
 	if err := json.NewEncoder(os.Stdout).Encode(value); err != nil {

@@ -23,8 +23,16 @@ export const clusterCommands = {
         'client.properties or Spring application.yml, if the cluster requires TLS or SASL',
       ),
       out: text('<file>', 'file to write (default: cluster.yaml)'),
+      namespace: text('<namespace>', 'Kubernetes namespace in which to find the pods of the nodes'),
+      context: text('<context>', 'context of your kubeconfig (default: the current context)'),
+      helperImage: text('<image>', 'image of the helper container, which network faults in pods need'),
+      allowDrain: yes('allow faults that drain a Kubernetes node, which evicts other applications, too'),
     },
-    examples: ['attach localhost:9092', 'attach kafka1:9093 --client-config client.properties'],
+    examples: [
+      'attach localhost:9092',
+      'attach kafka1:9093 --client-config client.properties',
+      'attach kafka.example:9094 --namespace kafka',
+    ],
   },
   up: {
     summary: 'Start a test cluster and leave it running.',

@@ -140,6 +140,10 @@ const note = remark.extend({
     .literal(true)
     .optional()
     .describe('True if the event in this note may have made an outage longer; otherwise missing'),
+  qualifiesFault: z
+    .literal(true)
+    .optional()
+    .describe('The note says what a fault really did, for example that Kubernetes restarted a killed node'),
   isCrash: z
     .literal(true)
     .optional()
@@ -183,8 +187,8 @@ export function collectRemarks(): Fold<Remarks> {
         if (ofMethod) found.isComplete = false;
       }
       if (entry.kind === 'note') {
-        const { what, inventoryChanges, disturbs, isCrash } = entry;
-        found.notes.push({ atMs, what, inventoryChanges, disturbs, isCrash });
+        const { what, inventoryChanges, disturbs, isCrash, qualifiesFault } = entry;
+        found.notes.push({ atMs, what, inventoryChanges, disturbs, isCrash, qualifiesFault });
       }
       if (entry.kind === 'healed') found.healed = { atMs, evidence: entry.evidence };
       // A new fault makes the earlier proof worthless.

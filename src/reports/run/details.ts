@@ -36,7 +36,7 @@ export function detailRun(run: Run): Row[] {
     ],
     ['Passed', expectations.flatMap(({ name, outcome }) => (outcome === 'passed' ? name : []))],
     ['Test machine', describeStalls(run)],
-    ['Note', run.harness.notes.map(({ what }) => what)],
+    ['Note', run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? [] : what))],
   ];
   return rows.flatMap(([label, texts]) => labelRows(label, texts));
 }

@@ -36,6 +36,10 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...explainReasons(run).map(([label, text], i): Row => [change !== null && i > 0 ? '' : label, text]),
     ...(change === null ? [] : introduceChange(run, change)),
     ...(hasFaultRow ? listFaultRows(run) : []),
+    ...labelRows(
+      'Note',
+      run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? what : [])),
+    ),
     ...labelRows('Actions', actions),
     ...labelRows('Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
     ...summarizePipeline(run),

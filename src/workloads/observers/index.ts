@@ -29,6 +29,7 @@ export function startObservers(
   observeTestMachine(clock, record, end.signal);
   const emit = createEmit(clock, record);
   const observation = { clock, emit, signal: end.signal };
+  cluster.watchRemarks?.((what) => end.signal.aborted || emit({ kind: 'note', what, qualifiesFault: true }));
   const { access } = cluster;
   const controller = controllerObserver(cluster, observation);
   const requests = watched.requests ? requestObserver(cluster, observation) : undefined;

@@ -1,0 +1,20 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'node-drained',
+  shows:
+    'Drains the Kubernetes node of the leader of partition 0 under the disruption budget, and then uncordons it.',
+  suites: ['kubernetes'],
+  method: [
+    { do: 'inject', fault: 'drain', target: { leaderOf: 0 } },
+    { do: 'await-writable', atMostMs: 120_000 },
+    { do: 'heal' },
+  ],
+  expectations: [
+    { name: 'a new leader is elected', measure: 'replication.leaderChanges', atLeast: 1 },
+    { name: 'enough replicas are always in sync', measure: 'errors.NOT_ENOUGH_REPLICAS', equals: 0 },
+    // A broker that does not hand over its partitions costs at least 6 s.
+    { name: 'each outage is short', measure: 'produce.longestMs', atMost: 5_000 },
+    ...intact,
+  ],
+});

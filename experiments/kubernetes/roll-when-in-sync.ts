@@ -1,0 +1,19 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'roll-when-in-sync',
+  shows:
+    'Replaces the pods of the brokers one at a time, each when all replicas are in sync again. Compare it with roll-when-ready to see what your readiness probe costs.',
+  suites: ['kubernetes'],
+  method: [
+    { do: 'inject', fault: 'roll-pods', target: { allOf: 'broker' }, with: { until: 'in-sync' } },
+    { do: 'await-writable', atMostMs: 120_000 },
+  ],
+  expectations: [
+    { name: 'a new leader is elected', measure: 'replication.leaderChanges', atLeast: 1 },
+    { name: 'enough replicas are always in sync', measure: 'errors.NOT_ENOUGH_REPLICAS', equals: 0 },
+    // A broker that does not hand over its partitions costs at least 6 s.
+    { name: 'each outage is short', measure: 'produce.longestMs', atMost: 5_000 },
+    ...intact,
+  ],
+});

@@ -1,0 +1,46 @@
+/** Reads which Kafka node runs in a container, from the files that its process has open. */
+import type { PodContainer } from '../cluster-file.ts';
+import type { Kubectl, KubectlError } from './kubectl.ts';
+import { formatScript } from './scripts.ts';
+
+export interface Inspection {
+  clusterId: string | undefined;
+  nodeId: number;
+  /** Some of the topics that have replicas there, as UUIDs in hexadecimal digits. */
+  topicIds: string[];
+  directories: string[];
+  /** Process 1 ignores SIGKILL and SIGSTOP from inside its container. */
+  isFirstProcess: boolean;
+  hasPrlimit: boolean;
+}
+
+/**
+ * @returns undefined if Kafka is not running there
+ * @throws KubectlError if the user may not run commands in the pod
+ */
+export async function inspectPod(
+  kubectl: Kubectl,
+  { name, container }: PodContainer,
+): Promise<Inspection | undefined> {
+  return await kubectl
+    .run(['exec', `--container=${container}`, name, '--', ...formatScript('inspect')])
+    .then(parseInspection, (error: KubectlError) => {
+      if (error.reason === 'Forbidden' || error.detail.includes('is forbidden')) throw error;
+      return undefined;
+    });
+}
+
+export function parseInspection(text: string): Inspection {
+  const read = (name: string) =>
+    text
+      .split('\n')
+      .flatMap((line) => (line.startsWith(`${name}=`) ? line.slice(name.length + 1).trim() : []));
+  return {
+    clusterId: read('cluster.id')[0],
+    nodeId: Number(read('node.id')[0] ?? read('broker.id')[0]),
+    topicIds: read('topic').map((id) => Buffer.from(id, 'base64url').toString('hex')),
+    directories: read('directory'),
+    isFirstProcess: read('pid')[0] === '1',
+    hasPrlimit: read('prlimit').length > 0,
+  };
+}

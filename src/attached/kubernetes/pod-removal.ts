@@ -1,0 +1,101 @@
+/** Deletes and evicts the pods of nodes, and drains the Kubernetes nodes that they run on. */
+import { EnvironmentError } from '../../base/errors.ts';
+import type { Abilities, PodState } from '../../cluster/abilities.ts';
+import type { Journal } from '../../cluster/repairs.ts';
+import type { Node } from '../../cluster/topology.ts';
+import type { RemoteProgram } from '../remote-program.ts';
+import type { Kubectl, KubectlError } from './kubectl.ts';
+import { formatPodPath, isPodReady } from './pod.ts';
+import type { PodContext } from './pod-context.ts';
+
+/** A Job of kafka-chaos must not evict itself. */
+const otherPods = 'app.kubernetes.io/name!=kafka-chaos';
+
+export function controlPodRemoval(
+  { kubectl, pods, places, removedUids }: PodContext,
+  journal: Journal,
+): Pick<Abilities, 'pods' | 'podDeletion' | 'evictions' | 'drains'> {
+  const describe = ({ name }: Pick<Node, 'name'>): PodState | undefined => {
+    const pod = pods.get(places.get(name)!.name);
+    if (pod === undefined) return undefined;
+    const { metadata, spec, status } = pod;
+    return {
+      name: metadata.name,
+      uid: metadata.uid,
+      address: status.podIP,
+      host: spec.nodeName,
+      isReady: isPodReady(pod),
+      isEnding: metadata.deletionTimestamp !== undefined,
+    };
+  };
+  return {
+    pods: { describe },
+    podDeletion: {
+      async delete({ name, uid }) {
+        removedUids.add(uid);
+        const options = { apiVersion: 'v1', kind: 'DeleteOptions', preconditions: { uid } };
+        await kubectl.run(['delete', '--raw', formatPodPath(kubectl, name), '--filename=-'], options);
+      },
+    },
+    evictions: {
+      async evict({ name, uid }) {
+        removedUids.add(uid);
+        const deleteOptions = { preconditions: { uid } };
+        const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, deleteOptions };
+        const path = `${formatPodPath(kubectl, name)}/eviction`;
+        return await kubectl.run(['create', '--raw', path, '--filename=-'], eviction).then(
+          () => true,
+          (error: KubectlError) => {
+            if (error.reason !== 'TooManyRequests') throw error;
+            return false;
+          },
+        );
+      },
+    },
+    drains: {
+      drain(node, host) {
+        const repair = { node: node.name, do: 'uncordon', host } as const;
+        let program: RemoteProgram | undefined;
+        let lastLine = '';
+        return {
+          async on() {
+            await requireSchedulable(kubectl, host);
+            for (const pod of [...places.keys()].map((name) => describe({ name })))
+              if (pod?.host === host) removedUids.add(pod.uid);
+            journal.add(repair);
+            const options = ['--ignore-daemonsets', '--delete-emptydir-data', `--pod-selector=${otherPods}`];
+            program = kubectl.start(['drain', host, ...options]);
+            program.onLine((line) => {
+              lastLine = line;
+            });
+          },
+          async isDrained() {
+            if (!program?.hasEnded()) return false;
+            if (lastLine.endsWith(' drained')) return true;
+            throw new EnvironmentError(`kubectl cannot drain ${host}: ${await program.ended}`);
+          },
+          async off() {
+            if (program === undefined) return;
+            await program.end();
+            await uncordon(kubectl, host);
+            journal.remove(repair);
+          },
+        };
+      },
+      uncordon: (host) => uncordon(kubectl, host),
+    },
+  };
+}
+
+/** The healing would uncordon a node that somebody is working on. */
+async function requireSchedulable(kubectl: Kubectl, host: string): Promise<void> {
+  const { spec } = JSON.parse(await kubectl.run(['get', '--raw', `/api/v1/nodes/${host}`]));
+  if (spec.unschedulable) throw new EnvironmentError(`the Kubernetes node ${host} is already cordoned`);
+}
+
+/** An autoscaler removes a node that has become empty. */
+async function uncordon(kubectl: Kubectl, host: string): Promise<void> {
+  await kubectl.run(['uncordon', host]).catch((error: KubectlError) => {
+    if (error.reason !== 'NotFound') throw error;
+  });
+}

@@ -1,0 +1,167 @@
+/** Everything that kafka-chaos can do with the pods of an attached cluster. */
+import pRetry from 'p-retry';
+import { allSettledOrThrow } from '../../base/promises.ts';
+import type { Abilities, AbilityName, Logs, Pausing, Processes } from '../../cluster/abilities.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Journal } from '../../cluster/repairs.ts';
+import { formatPingCommand } from '../../docker/host-program.ts';
+import { type ClusterFile, listPlaces, topologyOf } from '../cluster-file.ts';
+import type { NodeNetworks } from '../node-networks.ts';
+import { followPods } from './follow-pods.ts';
+import { type HelperKind, useHelperContainers } from './helper-containers.ts';
+import { type Kubectl, nameContext } from './kubectl.ts';
+import type { Limits } from './limits.ts';
+import type { PodContext } from './pod-context.ts';
+import { followPodLog } from './pod-logs.ts';
+import { reachPodNetworks } from './pod-networks.ts';
+import { controlPodPausing } from './pod-pausing.ts';
+import { controlPodProcesses } from './pod-processes.ts';
+import { controlPodRemoval } from './pod-removal.ts';
+
+export interface ReachedPods
+  extends AsyncDisposable,
+    Required<Pick<Cluster, 'watchRemarks' | 'listSideEffects'>> {
+  processes: Processes;
+  pausing: Pausing;
+  networks: NodeNetworks;
+  followLog: Logs['follow'];
+  /** Those that only pods have. */
+  abilities: Partial<Abilities>;
+  missing: Limits['missing'];
+  /** Starts the helper containers now, so that their start delays no fault. */
+  startHelpers(): Promise<void>;
+  /** Calls the listener when a pod has got a new address. */
+  onNewAddress(listener: () => Promise<unknown>): void;
+}
+
+export async function reachPods(
+  kubectl: Kubectl,
+  file: ClusterFile,
+  limits: Limits,
+  journal: Journal,
+): Promise<ReachedPods> {
+  const beganAt = new Date();
+  const pods = await followPods(kubectl);
+  const remarks = new Set<string>();
+  let onRemark: ((what: string) => void) | undefined;
+  let onFailure: ((what: string) => void) | undefined;
+  const context: PodContext = {
+    kubectl,
+    pods,
+    helpers: useHelperContainers(kubectl, pods, file.kubernetes?.helperImage ?? ''),
+    limits,
+    topology: topologyOf(file),
+    places: listPlaces(file),
+    removedUids: new Set(),
+    remark(what) {
+      if (!remarks.has(what)) onRemark?.(what);
+      remarks.add(what);
+    },
+    fail: (what) => onFailure?.(what),
+  };
+  const networks = reachPodNetworks(context);
+  const pausing = controlPodPausing(context);
+  failOnOutsideDeletion(context);
+  return {
+    processes: controlPodProcesses(context, networks, pausing),
+    pausing,
+    networks,
+    // A pod may have logged for months.
+    followLog: ({ name }, signal, sinceSeconds) =>
+      followPodLog(
+        kubectl,
+        context.places.get(name)!,
+        sinceSeconds ? new Date(sinceSeconds * 1_000) : beganAt,
+        signal,
+      ),
+    abilities: {
+      ...controlPodRemoval(context, journal),
+      helpers: {
+        async watch(fail) {
+          onFailure = fail;
+          return { [Symbol.dispose]() {} };
+        },
+      },
+    },
+    missing: limits.missing,
+    startHelpers: () => startHelpers(context),
+    onNewAddress: (listener) => watchAddresses(context, listener),
+    watchRemarks(listener) {
+      onRemark = listener;
+    },
+    listSideEffects: (needs) => listSideEffects(context, needs),
+    [Symbol.asyncDispose]: () => pods[Symbol.asyncDispose](),
+  };
+}
+
+async function startHelpers({ helpers, limits, places }: PodContext): Promise<void> {
+  const isNeeded = (kind: HelperKind, pod: string) => kind === 'network' || limits.firstProcesses.has(pod);
+  const [first, ...others] = [...places.values()].flatMap((place) =>
+    limits.helpers
+      .filter((kind) => isNeeded(kind, place.name))
+      .map((kind) => async () => {
+        // A ping of nothing keeps a helper of an earlier run alive. That helper may be exiting right now.
+        const visit = async () => {
+          const program = await helpers.start(
+            place,
+            kind,
+            formatPingCommand([], { timeoutMs: 0, idleMs: 0 }),
+          );
+          await program.readFirstLine().finally(program.end);
+        };
+        await pRetry(visit, {
+          retries: 1,
+          minTimeout: 3_000,
+          shouldRetry: ({ error }) => !/helper container/.test(error.message),
+        });
+      }),
+  );
+  // An image that cannot be pulled should leave its trace in only one pod.
+  await first?.();
+  await allSettledOrThrow(others.map((start) => start()));
+}
+
+/** An operator or an autoscaler can remove a pod at any time, and the run would blame its own fault for the outage. */
+function failOnOutsideDeletion({ pods, places, removedUids, fail }: PodContext): void {
+  pods.onChange(() => {
+    for (const { name } of places.values()) {
+      const { uid = '', deletionTimestamp } = pods.get(name)?.metadata ?? {};
+      if (deletionTimestamp !== undefined && !removedUids.has(uid))
+        fail(`pod ${name} was deleted by something other than this run`);
+    }
+  });
+}
+
+function watchAddresses({ pods, places, fail }: PodContext, listener: () => Promise<unknown>): void {
+  const read = () =>
+    [...places.values()]
+      .map(({ name }) => pods.get(name))
+      .map((pod) => pod?.status.podIP && pod.metadata.uid + pod.status.podIP);
+  let before = read();
+  pods.onChange(() => {
+    const now = read();
+    if (now.some((each, index) => each !== undefined && each !== before[index]))
+      listener().catch((error: Error) =>
+        fail(`the proxies could not be moved to a new pod (${error.message})`),
+      );
+    before = now;
+  });
+}
+
+function listSideEffects(
+  { kubectl, pods, places, limits }: PodContext,
+  needs: readonly AbilityName[],
+): string[] {
+  const hosts = new Set([...places.values()].flatMap(({ name }) => pods.get(name)?.spec.nodeName ?? []));
+  return [
+    `the pods are in the namespace ${kubectl.namespace}, reached through ${nameContext(kubectl)}`,
+    ...(limits.helpers.length === 0
+      ? []
+      : ['each Kafka pod gets ephemeral helper containers, which stay listed until the pod is replaced']),
+    ...(needs.includes('drains')
+      ? [
+          `a drain of a Kubernetes node (one of ${[...hosts].sort().join(', ')}) evicts the pods of ALL applications on that node, and deletes their emptyDir volumes`,
+        ]
+      : []),
+  ];
+}
