@@ -1,5 +1,5 @@
 /** Makes the file of a cluster that runs on Kubernetes, and checks that such a file is still right. */
-import type { UsageError } from '../../base/errors.ts';
+import { UsageError } from '../../base/errors.ts';
 import type { Access } from '../../cluster/access.ts';
 import type { ClusterFile, KubernetesSection } from '../cluster-file.ts';
 import { describeNode, discoverCluster } from '../discover.ts';
