@@ -56,6 +56,13 @@ export default defineConfig({
       live('in-use', ['test/live/in-use/*.test.ts']),
       // Old releases, token logins, routers and large clusters. Their brokers are plain processes, so there are no containers to remove first.
       { test: { ...live('real-world', ['test/live/real-world/*.test.ts']).test, globalSetup: [] } },
+      // Kafka in pods. `npm run test:kubernetes` provides the Kubernetes.
+      {
+        test: {
+          ...live('kubernetes', ['test/live/kubernetes/*.test.ts']).test,
+          globalSetup: 'test/live/kubernetes/before.ts',
+        },
+      },
       // A system broken on purpose fails the right experiments.
       live('mutants', ['test/live/mutants/*.test.ts']),
     ],

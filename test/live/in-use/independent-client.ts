@@ -7,6 +7,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ConnectionOptions } from 'node:tls';
 import {
   Connection,
   fetchV11,
@@ -17,7 +18,7 @@ import {
   ResponseError,
 } from '@platformatic/kafka';
 import type { Login } from '../../../src/cluster/access.ts';
-import { brokers, getPort, host, logins, spareBroker, topics } from './cluster/layout.ts';
+import { brokers, getPort, host as localHost, logins, spareBroker, topics } from './cluster/layout.ts';
 
 const everyMs = 100;
 const giveUpAfterMs = 2_000;
@@ -48,6 +49,9 @@ interface Partition {
 }
 
 interface Target {
+  /** The default is this machine. */
+  host?: string;
+  tls?: ConnectionOptions;
   /** Of all brokers. */
   ports: number[];
   topics: Record<string, { replicas: number[][] }>;
@@ -56,6 +60,11 @@ interface Target {
   writer?: Login;
   /** Reads the records back. A change may have locked the writer out. */
   reader?: Login;
+}
+
+interface Security {
+  tls: ConnectionOptions | undefined;
+  login: Login | undefined;
 }
 
 const inUse: Target = {
@@ -67,7 +76,7 @@ const inUse: Target = {
 };
 
 export function startIndependentClient(target: Target = inUse) {
-  const { ports, topics, writer, reader } = target;
+  const { ports, topics, tls, writer, reader } = target;
   const partitions: Partition[] = Object.entries(topics).flatMap(([topic, { replicas }]) =>
     replicas.map((_, partition) => ({ topic, partition, leaderEpoch: -1, acknowledged: [] })),
   );
@@ -78,8 +87,11 @@ export function startIndependentClient(target: Target = inUse) {
   const followers = ports.map((port) =>
     followLeaders(port, target, partitions, isInTrouble, following.signal),
   );
-  const writers = partitions.map((partition) => keepWriting(partition, writer, writing.signal));
+  const writers = partitions.map((partition) =>
+    keepWriting(partition, { tls, login: writer }, writing.signal),
+  );
   return {
+    isWriting: () => partitions.every(({ acknowledged }) => acknowledged.length > 0),
     /** Stops writing, and reads the records back. @param sinceMs gaps count from this `performance.now()` on */
     async finish(sinceMs: number): Promise<TopicTruth[]> {
       const endMs = performance.now();
@@ -89,7 +101,7 @@ export function startIndependentClient(target: Target = inUse) {
         partitions.map(async (each) => ({
           topic: each.topic,
           ...measureGap(each, sinceMs, endMs),
-          ...(await countMissing(each, reader)),
+          ...(await countMissing(each, { tls, login: reader })),
         })),
       );
       return Array.from(
@@ -112,7 +124,7 @@ export function startIndependentClient(target: Target = inUse) {
 }
 
 /** One connection, which is opened again after an error, and for another address. */
-function openLine(login: Login | undefined) {
+function openLine({ tls, login }: Security) {
   let open: { address: string; connection: Connection } | undefined;
   const close = () => {
     open?.connection.socket?.destroy();
@@ -122,7 +134,7 @@ function openLine(login: Login | undefined) {
     const address = `${to.host}:${to.port}`;
     if (open?.address === address && open.connection.isConnected()) return await request(open.connection);
     close();
-    const connection = new Connection('independent', login && { sasl: login });
+    const connection = new Connection('independent', { ...(tls && { tls }), ...(login && { sasl: login }) });
     connection.on('error', () => {});
     open = { address, connection };
     await connection.connect(to.host, to.port);
@@ -153,12 +165,12 @@ function openLine(login: Login | undefined) {
 /** Asks one broker for the leaders while a write is late. A broker can be behind, so the highest leader epoch wins. */
 async function followLeaders(
   port: number,
-  { topics, metadataApi, writer }: Target,
+  { host = localHost, tls, topics, metadataApi, writer }: Target,
   partitions: Partition[],
   isInTrouble: () => boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  using line = openLine(writer);
+  using line = openLine({ tls, login: writer });
   const fetchMetadata = (connection: Connection) =>
     metadataApi.async(connection, Object.keys(topics), false, false).catch((error) => {
       // The library throws the whole response if one partition has no leader.
@@ -181,8 +193,8 @@ async function followLeaders(
   }
 }
 
-async function keepWriting(target: Partition, login: Login | undefined, signal: AbortSignal): Promise<void> {
-  using line = openLine(login);
+async function keepWriting(target: Partition, security: Security, signal: AbortSignal): Promise<void> {
+  using line = openLine(security);
   const { topic, partition } = target;
   while (!signal.aborted) {
     // All partitions write at the same moments, so that a follower copies their records with few fetches.
@@ -225,9 +237,9 @@ function measureGap({ acknowledged }: Partition, sinceMs: number, endMs: number)
 /** The counts are NaN if the partition cannot be read. */
 async function countMissing(
   source: Partition,
-  login: Login | undefined,
+  security: Security,
 ): Promise<{ lost: number; deleted: number }> {
-  using line = openLine(login);
+  using line = openLine(security);
   const { topic, partition, acknowledged } = source;
   const read = async <T>(request: (on: Connection) => Promise<T>) =>
     await line.attempt(source.leader!, request);
