@@ -3,6 +3,7 @@
  * capabilities and a read-only file system.
  */
 import { randomBytes } from 'node:crypto';
+import { waitUntil } from '../../../src/base/promises.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { kafkaImage } from './images.ts';
@@ -51,14 +52,16 @@ export async function deployKafka(namespace: Namespace, options: KafkaOptions) {
     'node.id': '$ID',
     'process.roles': 'broker,controller',
     'controller.quorum.voters': ids.map((id) => `${id}@${pods[id]}.${domain}:${ports.controller}`),
-    'controller.listener.names': 'controller',
-    'inter.broker.listener.name': 'replication',
-    listeners: Object.entries(ports).map(([listener, port]) => `${listener}://:${port}`),
-    'listener.security.protocol.map': Object.keys(ports).map((listener) => `${listener}:PLAINTEXT`),
+    'controller.listener.names': 'CONTROLLER',
+    'inter.broker.listener.name': 'REPLICATION',
+    listeners: Object.entries(ports).map(([listener, port]) => `${listener.toUpperCase()}://:${port}`),
+    'listener.security.protocol.map': Object.keys(ports).map(
+      (listener) => `${listener.toUpperCase()}:PLAINTEXT`,
+    ),
     'advertised.listeners': [
-      `inside://$HOSTNAME.${domain}:${ports.inside}`,
-      `replication://$HOSTNAME.${domain}:${ports.replication}`,
-      `outside://${host}:$(( ${firstNodePort} + ID ))`,
+      `INSIDE://$HOSTNAME.${domain}:${ports.inside}`,
+      `REPLICATION://$HOSTNAME.${domain}:${ports.replication}`,
+      `OUTSIDE://${host}:$(( ${firstNodePort} + ID ))`,
     ],
     'log.dirs': '/var/lib/kafka/data/log',
     'default.replication.factor': replicas,
@@ -111,11 +114,8 @@ export async function deployKafka(namespace: Namespace, options: KafkaOptions) {
     await namespace.run('rollout', 'status', `statefulset/${name}`, '--timeout=180s');
     await waitFor(`all brokers of ${name} are in sync`, () => isInSync(bootstrapServers), 500);
   }
-  await waitUntilHealthy().catch(async (error) => {
-    console.log(await namespace.run('describe', 'pod', pods[0]!));
-    console.log(await namespace.run('logs', pods[0]!, '--tail=30').catch(String));
-    throw error;
-  });
+  await waitForFirstStart(namespace, pods);
+  await waitUntilHealthy();
   return {
     name,
     clusterId,
@@ -129,6 +129,19 @@ export async function deployKafka(namespace: Namespace, options: KafkaOptions) {
     insideServers: pods.map((each) => `${each}.${domain}:${ports.inside}`),
     waitUntilHealthy,
   };
+}
+
+/** Fails with the log as soon as a container has crashed. */
+export async function waitForFirstStart(namespace: Namespace, pods: readonly string[]): Promise<void> {
+  const areReady = async () => {
+    const found = (await namespace.list('pods')).filter(({ metadata }) => pods.includes(metadata.name));
+    const crashed = found.find(({ status }) => status.containerStatuses?.[0].restartCount > 0)?.metadata.name;
+    if (crashed)
+      throw new Error(`${crashed} crashed:\n${await namespace.run('logs', crashed, '-p', '--tail=30')}`);
+    return found.filter(({ status }) => status.containerStatuses?.[0].ready).length === pods.length;
+  };
+  if (await waitUntil(areReady, { atMostMs: 180_000, pollMs: 2_000 })) return;
+  throw new Error(`The pods are not ready after 3 minutes:\n${await namespace.run('events')}`);
 }
 
 async function isInSync(bootstrapServers: string[]): Promise<boolean> {
