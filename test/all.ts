@@ -24,6 +24,7 @@ const vitest = (project: string, reporter = 'verbose') => [
 ];
 
 const go = (check: string) => ['node', 'test/go.ts', check];
+const withKubernetes = ['node', 'test/live/kubernetes/provide/run.ts'];
 
 // Live tests need the engine and images. They are installed here, so that this does not count toward the timeout of a test.
 const setUp: Step = ['set-up', ['node', 'src/cli.ts', 'setup']];
@@ -46,6 +47,7 @@ const groups: Record<string, Step[]> = {
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],
   'in-use': [setUp, ['live tests of watch on a cluster in use', vitest('in-use')]],
   'real-world': [['live tests of old releases, logins and routers', vitest('real-world')]],
+  kubernetes: [setUp, ['live tests on Kubernetes', [...withKubernetes, ...vitest('kubernetes')]]],
   mutants: [setUp, ['live tests of mutants', vitest('mutants')]],
 };
 

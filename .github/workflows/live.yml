@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [live, faults, upgrades, attached, in-use, real-world, mutants, versions]
+        suite: [live, faults, upgrades, attached, in-use, real-world, kubernetes, mutants, versions]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -21,4 +21,9 @@ jobs:
         with: { distribution: temurin, java-version: 17 }
       - if: matrix.suite == 'real-world'
         run: sudo apt-get update && sudo apt-get install --yes haproxy
+      - if: matrix.suite == 'kubernetes'
+        run: |
+          sudo apt-get update
+          kind create cluster --config test/live/kubernetes/provide/kind.yaml --wait 3m
+          echo KAFKA_CHAOS_TEST_CONTEXT=kind-kafka-chaos >> "$GITHUB_ENV"
       - run: npm run test:${{ matrix.suite }}

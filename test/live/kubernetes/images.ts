@@ -1,6 +1,7 @@
 /** The images that every node has. No test pulls an image. */
 
+export const kafkaVersion = '4.4.0';
 /** Our Kafka image with tini and bash. */
-export const kafkaImage = 'kafka-chaos-test/kafka:4.4.0';
+export const kafkaImage = `kafka-chaos-test/kafka:${kafkaVersion}`;
 /** For `attach --helper-image`. */
 export const helperImage = 'kafka-chaos/toxiproxy:2.5.0';

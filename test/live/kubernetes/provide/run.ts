@@ -1,0 +1,22 @@
+/**
+ * Runs a command with a Kubernetes that has the images of the tests: `node test/live/kubernetes/provide/run.ts COMMAND…`. The command gets
+ * kubectl and KUBECONFIG, and can reach NodePorts. `kafka-chaos setup` must have run.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { EnvironmentError, exitStatus } from '../../../../src/base/errors.ts';
+import { contextVariable, useExistingKubernetes } from './existing-kubernetes.ts';
+import { startLocalKubernetes } from './local/local-kubernetes.ts';
+
+try {
+  const context = process.env[contextVariable];
+  await using kubernetes = await (context ? useExistingKubernetes(context) : startLocalKubernetes());
+  const [program, ...args] = [...kubernetes.prefix, ...process.argv.slice(2)];
+  const child = spawn(program!, args, { env: { ...process.env, ...kubernetes.env }, stdio: 'inherit' });
+  const [status] = await once(child, 'exit');
+  process.exitCode = status ?? 1;
+} catch (error) {
+  if (!(error instanceof EnvironmentError)) throw error;
+  console.error(error.message);
+  process.exitCode = exitStatus.inconclusive;
+}
