@@ -40,3 +40,7 @@ export async function findNodeAddress(): Promise<string> {
   const [node] = await kubectl.list('nodes');
   return node!.status.addresses.find(({ type }: Resource) => type === 'InternalIP').address;
 }
+
+/** The current context as a kubeconfig that needs no other file. */
+export const readKubeconfig = async (): Promise<Resource> =>
+  JSON.parse(await kubectl.run('config', 'view', '--minify', '--flatten', '--output=json'));

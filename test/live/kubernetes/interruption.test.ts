@@ -1,0 +1,129 @@
+/** After a kill -9 of kafka-chaos, the cluster becomes healthy again. */
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { openAdmin } from '../../../src/kafka/admin.ts';
+import { findOwnTopics } from '../../../src/kafka/own-resources.ts';
+import { waitFor } from '../in-use/cluster/wait-for.ts';
+import { attach, onCluster, writeExperiment } from './attach-user.ts';
+import { kubectl, readKubeconfig } from './kubectl.ts';
+import { measureOutage } from './measure-outage.ts';
+import { createNamespace, type Namespace } from './namespace.ts';
+import { readTraces } from './pod-traces.ts';
+import { deployKafka, type Kafka } from './stateful-set.ts';
+import { createUser, type User } from './user.ts';
+
+type Step = Parameters<typeof writeExperiment>[1][number];
+
+const victim = { node: 'node-1' };
+
+let namespace: Namespace;
+let kafka: Kafka;
+
+beforeAll(async () => {
+  namespace = await createNamespace();
+  kafka = await deployKafka(namespace, { firstNodePort: 30120 });
+  return () => namespace[Symbol.asyncDispose]();
+});
+
+/** Asks a broker that no test breaks. */
+const openWitness = () => openAdmin({ bootstrapServers: [kafka.bootstrapServers[0]!] }, 'witness');
+
+/** Kills kafka-chaos as soon as Kafka has lost the victim. */
+async function killDuring(user: User, fault: Step): Promise<void> {
+  const experiment = writeExperiment(user, [fault, { do: 'wait', durationMs: 300_000 }]);
+  const running = user.start(['run', experiment, ...onCluster]);
+  await running.says(/warming up/);
+  await waitFor(
+    'broker 1 is fenced',
+    async () => {
+      await using admin = openWitness();
+      return (await admin.topicState('')).brokers.every(({ id }) => id !== 1);
+    },
+    500,
+  );
+  running.process.kill('SIGKILL');
+  expect((await running.ended).status).toBe(null);
+}
+
+async function heal(user: User): Promise<string> {
+  const { status, text } = await user.run('heal');
+  expect(status).toBe(0);
+  await using admin = openWitness();
+  expect(await findOwnTopics(admin)).toEqual([]);
+  return text;
+}
+
+test.each<[string, Step]>([
+  ['a pause', { do: 'inject', fault: 'pause', target: victim }],
+  [
+    'a partition',
+    {
+      do: 'inject',
+      fault: 'partition',
+      target: { isolate: victim, clients: true },
+      with: { as: 'lost-packets' },
+    },
+  ],
+])('%s ends by itself', async (name, fault) => {
+  const user = createUser();
+  const { uid, restarts } = await readTraces(namespace, 'kafka-1');
+  const { truth } = await measureOutage(kafka, async () => {
+    await attach(user, namespace, kafka);
+    await killDuring(user, fault);
+    const killedAtMs = performance.now();
+    await kafka.waitUntilHealthy();
+    console.log(`${name}: healthy ${Math.round(performance.now() - killedAtMs)} ms after the kill -9`);
+  });
+  expect(truth).toMatchObject({ isStopped: false, lost: 0 });
+  expect(await readTraces(namespace, 'kafka-1')).toMatchObject({ uid, restarts });
+  await heal(user);
+});
+
+test('heal uncordons the Kubernetes node of a drain', async () => {
+  const user = createUser();
+  const { nodeName } = (await namespace.get('pod', 'kafka-1')).spec;
+  const isCordoned = async () => (await kubectl.get('node', nodeName)).spec.unschedulable === true;
+  expect(await isCordoned()).toBe(false);
+  onTestFinished(async () => void (await kubectl.run('uncordon', nodeName)));
+
+  const { truth } = await measureOutage(kafka, async () => {
+    await attach(user, namespace, kafka, '--allow-drain');
+    await killDuring(user, { do: 'inject', fault: 'drain', target: victim });
+    expect(await isCordoned()).toBe(true);
+    expect(await heal(user)).toContain(`the Kubernetes node ${nodeName}`);
+    expect(await isCordoned()).toBe(false);
+    await kafka.waitUntilHealthy();
+  });
+  expect(truth).toMatchObject({ isStopped: false, lost: 0 });
+});
+
+test('a user who may not add ephemeral containers sees which permission is missing', async () => {
+  const name = 'developer';
+  const rbac = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata: { name } };
+  const rules = Object.entries({
+    namespaces: ['get'],
+    pods: ['get', 'list', 'watch', 'delete'],
+    'pods/exec': ['get', 'create'],
+    'pods/log': ['get'],
+  }).map(([resource, verbs]) => ({ apiGroups: [''], resources: [resource], verbs }));
+  await namespace.apply(
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } },
+    { ...rbac, kind: 'Role', rules },
+    {
+      ...rbac,
+      kind: 'RoleBinding',
+      roleRef: { kind: 'Role', name },
+      subjects: [{ kind: 'ServiceAccount', name }],
+    },
+  );
+  const config = await readKubeconfig();
+  config.users[0].user = { token: (await namespace.run('create', 'token', name)).trim() };
+  const user = createUser({ KUBECONFIG: 'kubeconfig' });
+  user.write('kubeconfig', JSON.stringify(config));
+
+  await attach(user, namespace, kafka);
+  const { status, text } = await user.run('list', 'faults', '--cluster', 'cluster.yaml');
+  expect(status).toBe(0);
+  expect(text).toContain(
+    `the permission to update pods/ephemeralcontainers in the namespace ${namespace.name} is missing`,
+  );
+});
