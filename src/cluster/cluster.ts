@@ -54,12 +54,13 @@ export function listMembers(cluster: Pick<Cluster, 'topology' | 'isMember'>, rol
 /** A cluster that certainly has these abilities. */
 export type ClusterWith<Names extends AbilityName> = Cluster & Pick<Abilities, Names>;
 
-const ofPods: readonly AbilityName[] = ['pods', 'podDeletion', 'evictions', 'drains'];
+/** Only nodes on Kubernetes have them. */
+export const podAbilities: readonly AbilityName[] = ['pods', 'podDeletion', 'evictions', 'drains'];
 
 /** @returns why the cluster does not have all of these abilities, as the end of a sentence; undefined if it has */
 export function explainMissing(cluster: Cluster, names: readonly AbilityName[]): string | undefined {
   const missing = names.find((name) => cluster[name] === undefined);
-  if (missing !== undefined && cluster.pods === undefined && ofPods.includes(missing))
+  if (missing !== undefined && cluster.pods === undefined && podAbilities.includes(missing))
     return 'the nodes do not run on Kubernetes';
   return missing && (cluster.explainMissing?.(missing) ?? `this cluster does not support "${missing}"`);
 }

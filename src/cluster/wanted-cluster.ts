@@ -1,9 +1,11 @@
 /** The cluster that somebody wants, in options of the command line or of a program, with the same checks for both. */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import type { Cluster } from './cluster.ts';
+import type { AbilityName } from './abilities.ts';
+import { type Cluster, podAbilities } from './cluster.ts';
 import { rejectUnsupportedCluster } from './cluster-settings.ts';
 import { chooseKafkaVersion, explainUnsupported, type Mode, type Sizes, standingModes } from './mode.ts';
+import { explainWrongSecurity } from './security.ts';
 import { rejectReservedSettings, rejectUnreadSettings, type Settings } from './settings.ts';
 import { zonesSchema } from './zones.ts';
 
@@ -70,4 +72,11 @@ export function wantCluster(modes: readonly Mode[], given: Given, others: Settin
     sizes: Object.fromEntries(sizes.filter(([, size]) => size !== undefined)),
     settings,
   };
+}
+
+/** @returns why a cluster that kafka-chaos boots with these settings would lack one of the abilities; undefined if it has all */
+export function explainUnbootable(settings: Settings, needs: readonly AbilityName[]): string | undefined {
+  if (needs.some((name) => podAbilities.includes(name)))
+    return 'it needs Kafka on Kubernetes; run "attach" with --namespace, and add --cluster';
+  return explainWrongSecurity(settings, needs);
 }

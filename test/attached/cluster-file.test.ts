@@ -137,6 +137,7 @@ describe('what is possible', () => {
       expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss']),
     );
     expect(Object.fromEntries(impossible)).toEqual({
+      'the nodes do not run on Kubernetes': 'delete-pod, evict, drain, roll-pods',
       'the nodes of the cluster were not started by kafka-chaos':
         'out-of-memory, disk-full, slow-disk, corrupt, wipe, lose-metadata, reformat, expire-certificate, wrong-certificate, revoke-login',
       'the clients do not authenticate': 'revoke-access',

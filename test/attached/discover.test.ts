@@ -73,6 +73,7 @@ test('reads the listeners of a broker', () => {
     }).map(([key, value]) => [key, { value }]),
   );
   expect(readListeners(config, { host: 'localhost', port: 29_092 })).toEqual({
+    host: 'kafka1',
     ports: { client: 9092, replication: 19_092 },
     tls: ['client', 'quorum'],
   });

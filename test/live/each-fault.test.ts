@@ -85,7 +85,9 @@ const groups: Group[] = [
 
 test('every fault is in a group', () => {
   const tested = groups.flatMap(({ injections }) => injections.map(({ fault }) => fault));
-  expect(tested.sort()).toEqual(faults.map(({ kind }) => kind).sort());
+  // test/live/kubernetes has the faults of pods.
+  const ofDocker = faults.filter(({ needs }) => !needs.includes('pods'));
+  expect(tested.sort()).toEqual(ofDocker.map(({ kind }) => kind).sort());
 });
 
 test.each(groups)(

@@ -27,7 +27,7 @@ export async function lookAtPods(
   const pods = await findPods(kubectl, found);
   if (pods.size === 0) {
     throw new UsageError(
-      `no pod in the namespace ${kubectl.namespace} of ${nameContext(kubectl)} runs a broker of the cluster at ${access.bootstrapServers[0]}; check --namespace and --context`,
+      `no pod in the namespace ${kubectl.namespace} of ${nameContext(kubectl)} runs a broker of the cluster at ${access.bootstrapServers[0]}; check --namespace and --context, and that the image of the pods has bash`,
     );
   }
   const { possible } = findUnregisteredBrokers(nodes, new Map());

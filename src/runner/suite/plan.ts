@@ -3,9 +3,8 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../cluster/mode.ts';
-import { explainWrongSecurity } from '../../cluster/security.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
-import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
+import { explainUnbootable, type WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { type Experiment, validateMode } from '../experiment/experiment.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import { listFaultNeeds, listSeededTopics } from '../method.ts';
@@ -54,7 +53,7 @@ export function plan(
     const settings = mergeSettings(experiment.settings, requested);
     const obstacle = cluster.running
       ? undefined
-      : explainWrongSecurity(settings, listFaultNeeds(experiment.method));
+      : explainUnbootable(settings, listFaultNeeds(experiment.method));
     if (obstacle !== undefined && modes.length > 0) {
       if (!options.skipUnfit)
         throw new UsageError(`${experiment.name} cannot run on this cluster: ${obstacle}`);
