@@ -95,7 +95,7 @@ export function createAttachedCluster(
 
   const control = controlNodes(journal, file, { engine, pods }, find, pings);
   const proxies = networks && attachProxies(networks, topology);
-  pods?.onNewAddress(proxies!.renew);
+  pods?.onNewPod(proxies!.renew);
   const followLog: Logs['follow'] = (node, signal, sinceSeconds) => {
     const { container, pod } = find(node);
     if (pod !== undefined) return pods!.followLog(node, signal, sinceSeconds);
@@ -119,13 +119,12 @@ export function createAttachedCluster(
     ...(uncontained === undefined && {
       cpus: control.cpus,
       ...damageLinks(damagePackets(networks!, topology), proxies!, hasTls),
-      ...pods?.abilities,
     }),
     ...(file.nodes.some((node) => hasOwnNetwork(node) || node.logs) && {
       // Nobody needs what was logged before the run.
       logs: { follow: followLog, read: async () => '' },
     }),
-    ...(pods && { helpers: pods.abilities.helpers! }),
+    ...pods?.abilities,
   };
   const withoutContainer = `${uncontained} does not run in a container${pods ? ' or a pod that kafka-chaos has found' : ''}`;
   const reasons: Partial<Record<AbilityName, string>> = {

@@ -17,7 +17,7 @@ export const withinMs = z
 export function requirePod({ pods }: ClusterWith<'pods'>, node: Node): PodState {
   const pod = pods.describe(node);
   if (pod === undefined || pod.isEnding)
-    throw new EnvironmentError(`the pod of ${node.name} is already being replaced`);
+    throw new EnvironmentError(`${node.name} has no pod, or its pod is already being replaced`);
   return pod;
 }
 

@@ -26,8 +26,10 @@ export async function lookAtPods(
   const { nodes, topics: _, ...cluster } = found;
   const pods = await findPods(kubectl, found);
   if (pods.size === 0) {
+    // Topics that the login cannot see look like those of another cluster.
+    const ofLogin = found.topics.length === 0 ? ', that your login may describe topics' : '';
     throw new UsageError(
-      `no pod in the namespace ${kubectl.namespace} of ${nameContext(kubectl)} runs a broker of the cluster at ${access.bootstrapServers[0]}; check --namespace and --context, and that the image of the pods has bash`,
+      `no pod in the namespace ${kubectl.namespace} of ${nameContext(kubectl)} runs a broker of the cluster at ${access.bootstrapServers[0]}; check --namespace and --context${ofLogin}, and that the image of the pods has bash`,
     );
   }
   const { possible } = findUnregisteredBrokers(nodes, new Map());

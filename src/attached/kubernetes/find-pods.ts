@@ -7,7 +7,7 @@ import type { PodContainer } from '../cluster-file.ts';
 import type { FoundCluster, FoundNode } from '../discover.ts';
 import { type Inspection, inspectPod } from './inspect-pod.ts';
 import type { Kubectl } from './kubectl.ts';
-import { findStatus, listPods, type Pod } from './pod.ts';
+import { findStatus, isNameOf, listPods, type Pod } from './pod.ts';
 
 type Inspect = (place: PodContainer) => Promise<Inspection | undefined>;
 
@@ -48,10 +48,7 @@ const isKafka = ({ roles }: FoundNode) => !roles.includes('zookeeper');
 
 /** The pod that has the name by which the other nodes know this node. If no pod has it, the pods that declare one of the node's ports. */
 function listCandidates(pods: readonly Pod[], namespace: string, { host = '', ports }: FoundNode): Pod[] {
-  const named = pods.filter(({ metadata, spec, status }) => {
-    const own = `${spec.hostname ?? metadata.name}.${spec.subdomain}.${namespace}.svc.`;
-    return host === status.podIP || own.startsWith(`${host}.`) || host.startsWith(own);
-  });
+  const named = pods.filter((pod) => isNameOf(pod, namespace, host));
   if (named.length > 0) return named;
   return pods.filter(({ spec }) =>
     spec.containers.some((container) =>
@@ -84,5 +81,5 @@ function isNode(
   if (clusterId !== cluster.id || nodeId !== node.id) return false;
   const own = cluster.topics.filter(({ brokers }) => brokers.has(node.id));
   if (own.length === 0) return topicIds.length === 0;
-  return own.some(({ id }) => topicIds.includes(id));
+  return !new Set(topicIds).isDisjointFrom(new Set(own.map(({ id }) => id)));
 }

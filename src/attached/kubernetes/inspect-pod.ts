@@ -6,7 +6,7 @@ import { formatScript } from './scripts.ts';
 export interface Inspection {
   clusterId: string | undefined;
   nodeId: number;
-  /** Some of the topics that have replicas there, as UUIDs in hexadecimal digits. */
+  /** The topics that have replicas there, as UUIDs in hexadecimal digits. */
   topicIds: string[];
   directories: string[];
   /** Process 1 ignores SIGKILL and SIGSTOP from inside its container. */

@@ -63,7 +63,9 @@ export function controlPodProcesses(
     if (before && end) {
       known.delete(node);
       // With its exit code, the end of a pod that this run has removed would look like the work of somebody else.
-      const exitCode = removedUids.has(before.uid) ? null : (end.exitCode ?? null);
+      // Strimzi's init process reports a controlled shutdown as 0, which would count as a crash.
+      const isOwnWork = removedUids.has(before.uid) || (absence !== undefined && end.exitCode === 0);
+      const exitCode = isOwnWork ? null : (end.exitCode ?? null);
       report({ node, atMs: absence?.endedAtMs ?? Date.now(), running: false, exitCode });
     }
     if (running && !known.has(node) && !(absence && canKeepDown)) {

@@ -16,7 +16,7 @@ export function controlPodRemoval(
   journal: Journal,
 ): Pick<Abilities, 'pods' | 'podDeletion' | 'evictions' | 'drains'> {
   const describe = ({ name }: Pick<Node, 'name'>): PodState | undefined => {
-    const pod = pods.get(places.get(name)!.name);
+    const pod = places.has(name) ? pods.get(places.get(name)!.name) : undefined;
     if (pod === undefined) return undefined;
     const { metadata, spec, status } = pod;
     return {

@@ -11,6 +11,7 @@ import { followPods } from './follow-pods.ts';
 import { type HelperKind, useHelperContainers } from './helper-containers.ts';
 import { type Kubectl, nameContext } from './kubectl.ts';
 import type { Limits } from './limits.ts';
+import { failOnOutsideDeletion, remarkOnUnchangedAddresses, watchNewPods } from './pod-changes.ts';
 import type { PodContext } from './pod-context.ts';
 import { followPodLog } from './pod-logs.ts';
 import { reachPodNetworks } from './pod-networks.ts';
@@ -30,8 +31,8 @@ export interface ReachedPods
   missing: Limits['missing'];
   /** Starts the helper containers now, so that their start delays no fault. */
   startHelpers(): Promise<void>;
-  /** Calls the listener when a pod has got a new address. */
-  onNewAddress(listener: () => Promise<unknown>): void;
+  /** The proxies of a pod end with it, and those of the other pods know its address. */
+  onNewPod(moveProxies: () => Promise<unknown>): void;
 }
 
 export async function reachPods(
@@ -62,6 +63,7 @@ export async function reachPods(
   const networks = reachPodNetworks(context);
   const pausing = controlPodPausing(context);
   failOnOutsideDeletion(context);
+  remarkOnUnchangedAddresses(context, file);
   return {
     processes: controlPodProcesses(context, networks, pausing),
     pausing,
@@ -85,7 +87,12 @@ export async function reachPods(
     },
     missing: limits.missing,
     startHelpers: () => startHelpers(context),
-    onNewAddress: (listener) => watchAddresses(context, listener),
+    onNewPod: (moveProxies) =>
+      watchNewPods(context, () => {
+        moveProxies().catch((error: Error) =>
+          context.fail(`the proxies could not be moved to a new pod (${error.message})`),
+        );
+      }),
     watchRemarks(listener) {
       onRemark = listener;
     },
@@ -119,33 +126,6 @@ async function startHelpers({ helpers, limits, places }: PodContext): Promise<vo
   // An image that cannot be pulled should leave its trace in only one pod.
   await first?.();
   await allSettledOrThrow(others.map((start) => start()));
-}
-
-/** An operator or an autoscaler can remove a pod at any time, and the run would blame its own fault for the outage. */
-function failOnOutsideDeletion({ pods, places, removedUids, fail }: PodContext): void {
-  pods.onChange(() => {
-    for (const { name } of places.values()) {
-      const { uid = '', deletionTimestamp } = pods.get(name)?.metadata ?? {};
-      if (deletionTimestamp !== undefined && !removedUids.has(uid))
-        fail(`pod ${name} was deleted by something other than this run`);
-    }
-  });
-}
-
-function watchAddresses({ pods, places, fail }: PodContext, listener: () => Promise<unknown>): void {
-  const read = () =>
-    [...places.values()]
-      .map(({ name }) => pods.get(name))
-      .map((pod) => pod?.status.podIP && pod.metadata.uid + pod.status.podIP);
-  let before = read();
-  pods.onChange(() => {
-    const now = read();
-    if (now.some((each, index) => each !== undefined && each !== before[index]))
-      listener().catch((error: Error) =>
-        fail(`the proxies could not be moved to a new pod (${error.message})`),
-      );
-    before = now;
-  });
 }
 
 function listSideEffects(

@@ -14,7 +14,7 @@ done
 [[ $pid ]] || { echo 'Kafka is not running in this container' >&2; exit 1; }
 `;
 
-/** Prints lines of `name=value`: those of meta.properties, and the ids of some of the topics on each disk. */
+/** Prints lines of `name=value`: those of meta.properties, and the topic id of each replica. */
 const inspect = `${findKafka}
 echo "pid=$pid"
 type -P prlimit >/dev/null && echo prlimit=true
@@ -23,11 +23,9 @@ while read -r lock; do
   [[ -f $directory/meta.properties ]] || continue
   echo "directory=$directory"
   grep -E '^(cluster|node|broker)\\.id=' "$directory/meta.properties"
-  count=0
   for file in "$directory"/*[0-9]/partition.metadata; do
     [[ $file == */__cluster_metadata-0/* ]] && continue
     while read -r name value || [[ $name ]]; do [[ $name == topic_id: ]] && echo "topic=$value"; done <"$file"
-    (( ++count < 50 )) || break
   done
 done <<<"$locks"
 true`;
