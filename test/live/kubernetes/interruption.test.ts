@@ -111,7 +111,7 @@ test('a user who may not add ephemeral containers sees which permission is missi
     {
       ...rbac,
       kind: 'RoleBinding',
-      roleRef: { kind: 'Role', name },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name },
       subjects: [{ kind: 'ServiceAccount', name }],
     },
   );
