@@ -61,11 +61,15 @@ export async function startCluster(options?: ClusterOptions): Promise<ChaosClust
  * Attaches to an existing cluster: your own compose project, Testcontainers' Kafka module, or the machines listed in a `cluster.yaml`.
  *
  *     await using cluster = await attachCluster('localhost:9092');
+ *     await using strimzi = await attachCluster({ namespace: 'kafka', kafkaUser: 'admin' });
  *
  * @throws Error if no broker responds, or the cluster is not healthy
  */
-export async function attachCluster(addressOrFile: string, options?: AttachOptions): Promise<ChaosCluster> {
-  return await (await import('./library/attach-cluster.ts')).attachCluster(addressOrFile, options);
+export async function attachCluster(addressOrFile: string, options?: AttachOptions): Promise<ChaosCluster>;
+export async function attachCluster(options: AttachOptions & { namespace: string }): Promise<ChaosCluster>;
+export async function attachCluster(where: string | AttachOptions, options?: AttachOptions): Promise<ChaosCluster> {
+  const library = await import('./library/attach-cluster.ts');
+  return await (typeof where === 'string' ? library.attachCluster(where, options) : library.attachCluster(undefined, where));
 }
 
 /**

@@ -6,19 +6,21 @@ import type { Say } from '../base/say.ts';
 import type { Access } from '../cluster/access.ts';
 import { readLogin, readMechanism } from './login.ts';
 import { readPropertiesFile } from './properties-file.ts';
-import { readTls } from './tls.ts';
+import { readTls, type Trust } from './tls.ts';
 import { readTokenLogin } from './tokens/index.ts';
 
 /**
  * No message has a value that could be a secret, also not if the file is garbled.
  * @param say gets a warning if Java reads other characters than an editor shows
  * @param servers the addresses of brokers, from which a login with AWS IAM takes the region
+ * @param defaultTrust for a file without a trust store
  * @throws UsageError with one sentence that names the setting
  */
 export async function readClientConfig(
   path: string,
   say: Say,
   servers: readonly string[] = [],
+  defaultTrust?: Trust,
 ): Promise<Omit<Access, 'bootstrapServers'>> {
   const settings = readPropertiesFile(path, say);
   try {
@@ -38,7 +40,7 @@ export async function readClientConfig(
       );
     }
     const warn: Say = (line) => say(`${path}: ${line}`);
-    const encryption = ssl === undefined ? {} : { tls: await readTls(settings, warn) };
+    const encryption = ssl === undefined ? {} : { tls: await readTls(settings, warn, defaultTrust) };
     if (sasl === undefined) return encryption;
     const mechanism = readMechanism(settings);
     if (mechanism !== 'OAUTHBEARER' && mechanism !== 'AWS_MSK_IAM')

@@ -27,16 +27,21 @@ const identityNames = [
   'ssl.key.location',
 ];
 
+/** How a client verifies the brokers. */
+export type Trust = Pick<Tls, 'ca' | 'checksHostName'>;
+
 /**
  * @param say gets a warning if the broker may expect another certificate of the key store
+ * @param defaultTrust for settings without a trust store; without it, the CAs of this machine are trusted
  * @throws UsageError if a store cannot be read, has expired, or lacks the key of the client's certificate
  */
-export async function readTls(settings: PropertiesFile, say: Say): Promise<Tls> {
+export async function readTls(settings: PropertiesFile, say: Say, defaultTrust?: Trust): Promise<Tls> {
   const given = await readStores(settings, trustNames, 'ssl.truststore.password');
-  const trusted = given.length > 0 ? given : [readUsualAuthorities()];
+  const trust = given.length > 0 ? undefined : defaultTrust;
+  const trusted = given.length > 0 ? given : [trust ? readPem(trust.ca, 'the CA') : readUsualAuthorities()];
   const own = await readStores(settings, identityNames, 'ssl.keystore.password');
   // librdkafka calls it "none".
-  const check = settings.get('ssl.endpoint.identification.algorithm') ?? 'https';
+  const check = settings.get('ssl.endpoint.identification.algorithm') ?? (trust?.checksHostName === false ? '' : 'https');
   const trustsAnybody = /^(false|f|0)$/i.test(settings.get('enable.ssl.certificate.verification') ?? '');
   const authorities = findAuthorities(trusted, { canBeExpired: trustsAnybody });
   return {

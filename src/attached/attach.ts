@@ -5,57 +5,79 @@ import { EnvironmentError, UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { type Access, splitAddress } from '../cluster/access.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
-import { readSecurity } from './access.ts';
+import { accessAt } from './access.ts';
 import { ask } from './ask.ts';
-import type { ClusterFile, KubernetesSection } from './cluster-file.ts';
+import type { ClusterFile } from './cluster-file.ts';
 import { describeNode, discoverCluster, downError } from './discover.ts';
 import { findContainers, findDoors, isAnyAddress } from './find-containers.ts';
 import { lookAtPods } from './kubernetes/attach-pods.ts';
 import { findNamespace } from './kubernetes/kubectl.ts';
+import { chooseListener } from './kubernetes/strimzi/choose-listener.ts';
 import { NotReadyError, pingBroker } from './reach.ts';
 import { listRunning, type RunningContainer } from './running-containers.ts';
 import { findUnregisteredBrokers } from './unregistered-brokers.ts';
 import { type Look, startsWithinMs, waitUntilComplete } from './wait-until-complete.ts';
 
+/** The options of the command `attach`. */
+export interface WantedCluster {
+  /** `host:port` of any broker. With a namespace, it can also be the name of Strimzi's Kafka resource, or be omitted. */
+  address?: string | undefined;
+  clientConfig?: string | undefined;
+  namespace?: string | undefined;
+  context?: string | undefined;
+  kafkaUser?: string | undefined;
+  helperImage?: string | undefined;
+  allowDrain?: boolean | undefined;
+}
+
 /**
  * Waits for nodes that are starting.
- * @param address `host:port` of any broker
- * @param clientConfig the path of `client.properties`, if clients need certificates or a login
  * @param signal aborts the waiting
  * @throws UsageError or EnvironmentError with one sentence if the cluster cannot be attached
  */
 export async function describeRunningCluster(
-  address: string,
+  wanted: WantedCluster,
   say: Say,
-  clientConfig?: string,
   signal?: AbortSignal,
 ): Promise<ClusterFile> {
-  const access = { bootstrapServers: [address], ...(await readSecurity(clientConfig, [address], say)) };
-  // Without an engine, every node needs commands.
-  const docker = await connectEngine({ install: false, say }).catch(() => undefined);
-  const file = await waitUntilComplete(() => look(docker, address, access), say, signal);
+  const { namespace, clientConfig } = wanted;
+  const lookAgain =
+    namespace === undefined ? await prepareContainers(wanted, say) : await preparePods(namespace, wanted, say);
+  const file = await waitUntilComplete(lookAgain, say, signal);
   return { ...file, ...(clientConfig !== undefined && { clientConfig: resolve(clientConfig) }) };
 }
 
-/** Where the pods of a cluster are, and what kafka-chaos may do there. */
-export type WantedKubernetes = Omit<KubernetesSection, 'namespaceUid'>;
+type Looker = () => Promise<Look<ClusterFile>>;
 
-/**
- * The same for a cluster on Kubernetes.
- * @throws UsageError or EnvironmentError with one sentence if the cluster cannot be attached
- */
-export async function describeClusterInPods(
-  address: string,
-  { context, namespace, ...options }: WantedKubernetes,
-  say: Say,
-  clientConfig?: string,
-  signal?: AbortSignal,
-): Promise<ClusterFile> {
-  const { kubectl, namespaceUid } = await findNamespace(namespace, context);
-  const section = { context: kubectl.context, namespace, namespaceUid, ...options };
-  const access = { bootstrapServers: [address], ...(await readSecurity(clientConfig, [address], say)) };
-  const file = await waitUntilComplete(() => lookAtPods(kubectl, section, access), say, signal);
-  return { ...file, ...(clientConfig !== undefined && { clientConfig: resolve(clientConfig) }) };
+async function prepareContainers(wanted: WantedCluster, say: Say): Promise<Looker> {
+  const { address, clientConfig, context, kafkaUser, helperImage, allowDrain } = wanted;
+  if ((context ?? kafkaUser ?? helperImage) !== undefined || allowDrain)
+    throw new UsageError(
+      '--context, --kafka-user, --helper-image and --allow-drain are for Kubernetes; add --namespace',
+    );
+  if (address === undefined)
+    throw new UsageError('specify the address of a broker, such as localhost:9092, or --namespace for Strimzi');
+  const access = await accessAt([address], { clientConfig }, say);
+  // Without an engine, every node needs commands.
+  const docker = await connectEngine({ install: false, say }).catch(() => undefined);
+  return () => look(docker, address, access);
+}
+
+async function preparePods(namespace: string, wanted: WantedCluster, say: Say): Promise<Looker> {
+  const { clientConfig, kafkaUser: user, helperImage, allowDrain } = wanted;
+  const given = wanted.address?.includes(':') ? wanted.address : undefined;
+  if (user !== undefined && clientConfig !== undefined)
+    throw new UsageError('--kafka-user and --client-config both specify a login; use only one of them');
+  if (user !== undefined && given !== undefined)
+    throw new UsageError("--kafka-user uses the address in Strimzi's Kafka resource; omit the address");
+  const { kubectl, namespaceUid } = await findNamespace(namespace, wanted.context);
+  const { address, ...found } =
+    given === undefined
+      ? await chooseListener(kubectl, { kafka: wanted.address, user, clientConfig })
+      : { address: given };
+  const kubernetes = { context: kubectl.context, namespace, namespaceUid, helperImage, allowDrain, ...found };
+  const access = await accessAt([address], { clientConfig, kubernetes }, say);
+  return () => lookAtPods(kubectl, kubernetes, access);
 }
 
 /** What the cluster looks like now, and which of its nodes are still starting. */

@@ -1,6 +1,5 @@
 /** The abilities of a cluster that runs already: in containers or pods of somebody else, or on machines that commands reach. */
 import type Docker from 'dockerode';
-import { readClientConfig } from '../access/client-config.ts';
 import type { Abilities, AbilityName, Logs, Processes } from '../cluster/abilities.ts';
 import type { Access } from '../cluster/access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -10,13 +9,13 @@ import { missingForSecurity } from '../cluster/security.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { javaClients } from '../docker/java-clients.ts';
 import { controlRequests, controlToxics } from '../docker/link-control.ts';
+import { previewAccess } from './access.ts';
 import {
   type AttachedNode,
   type ClusterFile,
   findNode,
   hasOwnNetwork,
   listPlaces,
-  serversOf,
   topologyOf,
 } from './cluster-file.ts';
 import { followCommand } from './commands.ts';
@@ -37,14 +36,7 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
   const docker = hasContainers
     ? await connectEngine({ install: false, say: () => {} }).catch(() => undefined)
     : undefined;
-  const login = { mechanism: 'PLAIN', username: '', password: '' } as const;
-  const bootstrapServers = serversOf(file);
-  // The kind of login decides about some faults. A run reports a file that cannot be read.
-  const security =
-    file.clientConfig === undefined
-      ? {}
-      : await readClientConfig(file.clientConfig, () => {}, bootstrapServers).catch(() => ({ login }));
-  const access = { bootstrapServers, ...security };
+  const access = await previewAccess(file);
   const temporary = docker && (await findTemporary(docker, file));
   await using pods = await previewPods(file);
   return createAttachedCluster('preview', file, access, engine, { journal: noJournal, temporary, pods });

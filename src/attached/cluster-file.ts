@@ -41,6 +41,14 @@ export const kubernetesName = z.string().regex(/^[a-z0-9][a-z0-9.-]*$/, 'is not 
 const podSchema = z.strictObject({ name: kubernetesName, container: kubernetesName });
 export type PodContainer = z.output<typeof podSchema>;
 
+/** The names of the resources from which each command reads the certificates and the login. */
+const strimziSchema = z.strictObject({
+  kafka: kubernetesName,
+  listener: z.string().min(1),
+  user: kubernetesName.optional(),
+});
+export type StrimziSection = z.output<typeof strimziSchema>;
+
 const kubernetesSchema = z.strictObject({
   /** Without it, kubectl uses the current context, or the service account of its pod. */
   context: z.string().min(1).optional(),
@@ -50,6 +58,7 @@ const kubernetesSchema = z.strictObject({
   /** An image that the Kubernetes nodes can pull, with the programs of compose/fault-tools. */
   helperImage: z.string().min(1).optional(),
   allowDrain: z.stringbool().optional(),
+  strimzi: strimziSchema.optional(),
 });
 export type KubernetesSection = z.output<typeof kubernetesSchema>;
 
@@ -107,7 +116,7 @@ export function readClusterFile(path: string): ClusterFile {
     clientConfig,
     ...file
   } = parseData(schema, Object.fromEntries(fields), basename(path), 'cluster');
-  const contradiction = findContradiction(file);
+  const contradiction = findContradiction({ ...file, clientConfig });
   if (contradiction !== undefined) throw new UsageError(`${basename(path)}: the cluster ${contradiction}`);
   return {
     ...file,
@@ -116,7 +125,7 @@ export function readClusterFile(path: string): ClusterFile {
 }
 
 /** A copied entry that was not edited completely would send a fault to the wrong node. */
-function findContradiction({ kafka, mode, kubernetes, nodes }: ClusterFile): string | undefined {
+function findContradiction({ kafka, mode, clientConfig, kubernetes, nodes }: ClusterFile): string | undefined {
   const uniqueFields: Record<string, (node: AttachedNode) => string | undefined> = {
     name: ({ name }) => name,
     // ZooKeeper servers have ids of their own.
@@ -134,6 +143,8 @@ function findContradiction({ kafka, mode, kubernetes, nodes }: ClusterFile): str
     return 'needs both the field "kubernetes" and nodes with a pod, or neither of them';
   if (hasPods && nodes.some(({ container }) => container !== undefined))
     return 'has both pods and Docker containers; kafka-chaos supports only one of them in a cluster';
+  if (clientConfig !== undefined && kubernetes?.strimzi?.user !== undefined)
+    return 'has two logins; remove either clientConfig or kubernetes.strimzi.user';
   const brokers = nodes.filter(({ roles }) => roles.includes('broker'));
   if (brokers.length === 0) return 'has no node with the role broker';
   const unreachable = brokers.find(({ address }) => address === undefined);

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { describeClusterInPods, describeRunningCluster } from '../attached/attach.ts';
+import { describeRunningCluster } from '../attached/attach.ts';
 import { previewCluster } from '../attached/attached-cluster.ts';
 import { type ClusterFile, formatClusterFile, hasOwnNetwork } from '../attached/cluster-file.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
@@ -16,7 +16,7 @@ import { writeTextFile } from '../request/arguments.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/experiment/fits.ts';
 import { loadAllExperiments } from '../runner/experiment/load.ts';
 import { wrapText } from '../text/words.ts';
-import type { Command, Request } from './definitions/index.ts';
+import type { Command } from './definitions/index.ts';
 import { formatPossibleFaults } from './list.ts';
 
 const defaultFile = 'cluster.yaml';
@@ -28,7 +28,7 @@ export const attach: Command<'attach'> = async (request, { say }) => {
   if (existsSync(out)) {
     throw new UsageError(`${out} already exists; remove it, or choose another file with --out`);
   }
-  const file = await describeCluster(request, say);
+  const file = await describeRunningCluster(request, say);
   writeTextFile(out, formatClusterFile(file, dirname(out)));
   const unreachable = file.nodes.filter((node) => !hasOwnNetwork(node)).map(({ name }) => name);
   const cluster = await previewCluster(file);
@@ -36,6 +36,7 @@ export const attach: Command<'attach'> = async (request, { say }) => {
   process.stdout.write(
     [
       `Kafka ${file.kafka}, ${modeNames[file.mode]}`,
+      ...describeStrimzi(file),
       '',
       formatRows(file.nodes.map(describeNode), width),
       '',
@@ -56,22 +57,6 @@ export const attach: Command<'attach'> = async (request, { say }) => {
   return exitStatus.inconclusive;
 };
 
-async function describeCluster(
-  { address, clientConfig, namespace, context, helperImage, allowDrain }: Request<'attach'>,
-  say: Say,
-): Promise<ClusterFile> {
-  if (namespace !== undefined)
-    return await describeClusterInPods(
-      address,
-      { context, namespace, helperImage, allowDrain },
-      say,
-      clientConfig,
-    );
-  if ((context ?? helperImage ?? allowDrain) !== undefined)
-    throw new UsageError('--context, --helper-image and --allow-drain are for Kubernetes; add --namespace');
-  return await describeRunningCluster(address, say, clientConfig);
-}
-
 /** Recommends the first experiment of the documentation, or the next best that can run there, or says why none can. */
 async function recommendNext(cluster: Cluster, out: string): Promise<string> {
   const all = await loadAllExperiments();
@@ -87,6 +72,12 @@ async function recommendNext(cluster: Cluster, out: string): Promise<string> {
   return wrapText(`Wrote ${out}, but no built-in experiment can run on this cluster: ${reason}`, width).join(
     '\n',
   );
+}
+
+function describeStrimzi({ kubernetes }: ClusterFile): string[] {
+  if (kubernetes?.strimzi === undefined) return [];
+  const { kafka, listener, user } = kubernetes.strimzi;
+  return [`Strimzi cluster ${kafka}, listener ${listener}${user === undefined ? '' : `, user ${user}`}`];
 }
 
 const describeNode = ({

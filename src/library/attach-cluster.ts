@@ -12,6 +12,16 @@ export interface AttachOptions {
    * own.
    */
   clientConfig?: string;
+  /** The Kubernetes namespace in which to find the pods of the nodes. */
+  namespace?: string;
+  /** A context of your kubeconfig. Default: the current context. */
+  context?: string;
+  /** Strimzi's KafkaUser to log in as. */
+  kafkaUser?: string;
+  /** The image of the helper container, which network faults in pods need. */
+  helperImage?: string;
+  /** Allows faults that drain a Kubernetes node, which evicts other applications, too. */
+  allowDrain?: boolean;
   /** Seed for random choices, such as which follower gets a fault. */
   seed?: number;
   /** Receives progress messages during slow steps. Default: writes them to standard error. */
@@ -21,23 +31,18 @@ export interface AttachOptions {
 }
 
 /**
- * @param addressOrFile `host:port` of any broker, or the path of a `cluster.yaml`
+ * @param where `host:port` of any broker, or the path of a `cluster.yaml`; with a namespace, an address or the name of a Kafka resource
  * @throws UsageError or EnvironmentError if the cluster cannot be attached, or is not healthy
  */
 export async function attachCluster(
-  addressOrFile: string,
-  {
-    clientConfig,
-    seed = 1,
-    say = sayOnStandardError,
-    signal = new AbortController().signal,
-  }: AttachOptions = {},
+  where: string | undefined,
+  { seed = 1, say = sayOnStandardError, signal = new AbortController().signal, ...wanted }: AttachOptions = {},
 ): Promise<ChaosCluster> {
   await repairInterrupted(say);
-  const isAddress = /:\d+$/.test(addressOrFile);
-  const file = isAddress
-    ? await describeRunningCluster(addressOrFile, say, clientConfig, signal)
-    : readClusterFile(addressOrFile);
+  const isFile = where !== undefined && wanted.namespace === undefined && !/:\d+$/.test(where);
+  const file = isFile
+    ? readClusterFile(where)
+    : await describeRunningCluster({ ...wanted, address: where }, say, signal);
   const driver = await attachedDriver(file, say);
   const request = { topology: driver.topology!, settings: {} };
   return operateCluster(await driver.provide(request, { say, progress() {} }, signal), { seed });

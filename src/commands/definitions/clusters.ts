@@ -16,7 +16,10 @@ export const clusterCommands = {
   attach: {
     summary: 'Write a file that describes an existing cluster, for "run --cluster".',
     details: 'This command does not change anything in the cluster.',
-    arguments: { '<address>': 'address of any broker, such as localhost:9092' },
+    arguments: {
+      '[address]':
+        'address of any broker, such as localhost:9092; for Strimzi, omit it, or specify the name of the Kafka resource',
+    },
     options: {
       clientConfig: text(
         '<file>',
@@ -25,12 +28,14 @@ export const clusterCommands = {
       out: text('<file>', 'file to write (default: cluster.yaml)'),
       namespace: text('<namespace>', 'Kubernetes namespace in which to find the pods of the nodes'),
       context: text('<context>', 'context of your kubeconfig (default: the current context)'),
+      kafkaUser: text('<name>', "Strimzi's KafkaUser to log in as; kafka-chaos reads its secret"),
       helperImage: text('<image>', 'image of the helper container, which network faults in pods need'),
       allowDrain: yes('allow faults that drain a Kubernetes node, which evicts other applications, too'),
     },
     examples: [
       'attach localhost:9092',
       'attach kafka1:9093 --client-config client.properties',
+      'attach --namespace kafka --kafka-user admin',
       'attach kafka.example:9094 --namespace kafka',
     ],
   },
