@@ -67,9 +67,14 @@ export async function startCluster(options?: ClusterOptions): Promise<ChaosClust
  */
 export async function attachCluster(addressOrFile: string, options?: AttachOptions): Promise<ChaosCluster>;
 export async function attachCluster(options: AttachOptions & { namespace: string }): Promise<ChaosCluster>;
-export async function attachCluster(where: string | AttachOptions, options?: AttachOptions): Promise<ChaosCluster> {
+export async function attachCluster(
+  where: string | AttachOptions,
+  options?: AttachOptions,
+): Promise<ChaosCluster> {
   const library = await import('./library/attach-cluster.ts');
-  return await (typeof where === 'string' ? library.attachCluster(where, options) : library.attachCluster(undefined, where));
+  return await (typeof where === 'string'
+    ? library.attachCluster(where, options)
+    : library.attachCluster(undefined, where));
 }
 
 /**

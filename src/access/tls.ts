@@ -41,7 +41,8 @@ export async function readTls(settings: PropertiesFile, say: Say, defaultTrust?:
   const trusted = given.length > 0 ? given : [trust ? readPem(trust.ca, 'the CA') : readUsualAuthorities()];
   const own = await readStores(settings, identityNames, 'ssl.keystore.password');
   // librdkafka calls it "none".
-  const check = settings.get('ssl.endpoint.identification.algorithm') ?? (trust?.checksHostName === false ? '' : 'https');
+  const check =
+    settings.get('ssl.endpoint.identification.algorithm') ?? (trust?.checksHostName === false ? '' : 'https');
   const trustsAnybody = /^(false|f|0)$/i.test(settings.get('enable.ssl.certificate.verification') ?? '');
   const authorities = findAuthorities(trusted, { canBeExpired: trustsAnybody });
   return {

@@ -14,7 +14,8 @@ type Sources = Pick<ClusterFile, 'clientConfig' | 'kubernetes'>;
  * The secrets stay in the file of their owner, or in Kubernetes: neither cluster.yaml nor a journal has them.
  * @throws UsageError or EnvironmentError with one sentence if they cannot be read
  */
-export const accessTo = (file: ClusterFile, say: Say): Promise<Access> => accessAt(serversOf(file), file, say);
+export const accessTo = (file: ClusterFile, say: Say): Promise<Access> =>
+  accessAt(serversOf(file), file, say);
 
 /** The same for a cluster that has no file yet. */
 export async function accessAt(bootstrapServers: string[], sources: Sources, say: Say): Promise<Access> {
@@ -25,7 +26,10 @@ export async function accessAt(bootstrapServers: string[], sources: Sources, say
 export async function previewAccess(file: ClusterFile): Promise<Access> {
   const bootstrapServers = serversOf(file);
   const login = { mechanism: 'PLAIN', username: '', password: '' } as const;
-  return { bootstrapServers, ...(await readSources(file, bootstrapServers, () => {}).catch(() => ({ login }))) };
+  return {
+    bootstrapServers,
+    ...(await readSources(file, bootstrapServers, () => {}).catch(() => ({ login }))),
+  };
 }
 
 /** @throws TokenError if a token login gets no token */
@@ -43,7 +47,12 @@ async function readSources(
   say: Say,
 ): Promise<Security> {
   if (kubernetes?.strimzi !== undefined)
-    return await readStrimziSecurity(await connectKubernetes(kubernetes), kubernetes.strimzi, clientConfig, say);
+    return await readStrimziSecurity(
+      await connectKubernetes(kubernetes),
+      kubernetes.strimzi,
+      clientConfig,
+      say,
+    );
   return clientConfig === undefined ? {} : await readClientConfig(clientConfig, say, servers);
 }
 

@@ -42,7 +42,9 @@ export async function describeRunningCluster(
 ): Promise<ClusterFile> {
   const { namespace, clientConfig } = wanted;
   const lookAgain =
-    namespace === undefined ? await prepareContainers(wanted, say) : await preparePods(namespace, wanted, say);
+    namespace === undefined
+      ? await prepareContainers(wanted, say)
+      : await preparePods(namespace, wanted, say);
   const file = await waitUntilComplete(lookAgain, say, signal);
   return { ...file, ...(clientConfig !== undefined && { clientConfig: resolve(clientConfig) }) };
 }
@@ -56,7 +58,9 @@ async function prepareContainers(wanted: WantedCluster, say: Say): Promise<Looke
       '--context, --kafka-user, --helper-image and --allow-drain are for Kubernetes; add --namespace',
     );
   if (address === undefined)
-    throw new UsageError('specify the address of a broker, such as localhost:9092, or --namespace for Strimzi');
+    throw new UsageError(
+      'specify the address of a broker, such as localhost:9092, or --namespace for Strimzi',
+    );
   const access = await accessAt([address], { clientConfig }, say);
   // Without an engine, every node needs commands.
   const docker = await connectEngine({ install: false, say }).catch(() => undefined);

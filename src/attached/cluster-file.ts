@@ -125,7 +125,13 @@ export function readClusterFile(path: string): ClusterFile {
 }
 
 /** A copied entry that was not edited completely would send a fault to the wrong node. */
-function findContradiction({ kafka, mode, clientConfig, kubernetes, nodes }: ClusterFile): string | undefined {
+function findContradiction({
+  kafka,
+  mode,
+  clientConfig,
+  kubernetes,
+  nodes,
+}: ClusterFile): string | undefined {
   const uniqueFields: Record<string, (node: AttachedNode) => string | undefined> = {
     name: ({ name }) => name,
     // ZooKeeper servers have ids of their own.

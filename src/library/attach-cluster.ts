@@ -36,7 +36,12 @@ export interface AttachOptions {
  */
 export async function attachCluster(
   where: string | undefined,
-  { seed = 1, say = sayOnStandardError, signal = new AbortController().signal, ...wanted }: AttachOptions = {},
+  {
+    seed = 1,
+    say = sayOnStandardError,
+    signal = new AbortController().signal,
+    ...wanted
+  }: AttachOptions = {},
 ): Promise<ChaosCluster> {
   await repairInterrupted(say);
   const isFile = where !== undefined && wanted.namespace === undefined && !/:\d+$/.test(where);

@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { waitUntil } from '../../../src/base/promises.ts';
+import type { Access } from '../../../src/cluster/access.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { kafkaImage } from './images.ts';
@@ -109,11 +110,7 @@ export async function deployKafka(namespace: Namespace, options: KafkaOptions) {
   );
 
   const bootstrapServers = ids.map((id) => `${host}:${firstNodePort + id}`);
-  /** Waits until all pods are ready, all brokers are registered, and all replicas are in sync. */
-  async function waitUntilHealthy(): Promise<void> {
-    await namespace.run('rollout', 'status', `statefulset/${name}`, '--timeout=180s');
-    await waitFor(`all brokers of ${name} are in sync`, () => isInSync(bootstrapServers), 500);
-  }
+  const waitUntilHealthy = () => waitUntilInSync(namespace, name, { bootstrapServers });
   await waitForFirstStart(namespace, pods);
   await waitUntilHealthy();
   return {
@@ -144,10 +141,18 @@ export async function waitForFirstStart(namespace: Namespace, pods: readonly str
   throw new Error(`The pods are not ready after 3 minutes:\n${await namespace.run('events')}`);
 }
 
-async function isInSync(bootstrapServers: string[]): Promise<boolean> {
-  await using admin = openAdmin({ bootstrapServers }, 'test-health', { requestTimeoutMs: 2_000 });
+/** Waits until all pods of a StatefulSet are ready, all brokers are registered, and all replicas are in sync. */
+export async function waitUntilInSync(namespace: Namespace, name: string, access: Access): Promise<void> {
+  await namespace.run('rollout', 'status', `statefulset/${name}`, '--timeout=180s');
+  await waitFor(`all brokers of ${name} are in sync`, () => isInSync(access), 500);
+}
+
+async function isInSync(access: Access): Promise<boolean> {
+  await using admin = openAdmin(access, 'test-health', { requestTimeoutMs: 2_000 });
   const { brokers } = await admin.topicState('');
-  return brokers.length === bootstrapServers.length && (await admin.outOfSync(brokers.length)).length === 0;
+  return (
+    brokers.length === access.bootstrapServers.length && (await admin.outOfSync(brokers.length)).length === 0
+  );
 }
 
 /** The nodes must find each other before they are ready. */

@@ -74,7 +74,9 @@ async function read(kubectl: Kubectl, kind: Kind, name?: string): Promise<string
     if (cause.detail.includes("doesn't have a resource type"))
       throw new UsageError(`Strimzi is not installed in this Kubernetes; ${instead}`, { cause });
     if (cause.reason === 'NotFound')
-      throw new UsageError(`${where} has no ${kind} named ${name}; "kubectl get ${type}" lists them`, { cause });
+      throw new UsageError(`${where} has no ${kind} named ${name}; "kubectl get ${type}" lists them`, {
+        cause,
+      });
     if (cause.reason !== 'Forbidden') throw cause;
     const permission = name === undefined ? `list ${type}` : `get ${type}/${name}`;
     const message = `the permission to ${permission} in ${where} is missing; ask for it, or ${instead}`;

@@ -21,7 +21,9 @@ export async function readStrimziSecurity(
   const kafka = await getResource(kubectl, 'Kafka', section.kafka);
   const listener = kafka.spec.kafka.listeners.find(({ name }) => name === section.listener);
   if (listener === undefined)
-    throw new UsageError(`the Kafka ${section.kafka} has no listener ${section.listener}; run "attach" again`);
+    throw new UsageError(
+      `the Kafka ${section.kafka} has no listener ${section.listener}; run "attach" again`,
+    );
   const trust = listener.tls ? await readTrust(kubectl, kafka, listener) : undefined;
   if (clientConfig !== undefined) return await readClientConfig(clientConfig, say, [], trust);
   const { login, identity } = section.user === undefined ? {} : await readUser(kubectl, kafka, section.user);

@@ -1,0 +1,77 @@
+/** What `attach` says if Strimzi's resources do not lead to a broker. The API server and kubectl are real, and no broker is needed. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { findFreePort, host } from '../real-world/kafka-process.ts';
+import { type Resource, readKubeconfig } from './kubectl.ts';
+import { createNamespace, type Namespace } from './namespace.ts';
+import { defineResources, describeResource, removeDefinitions } from './strimzi/definitions.ts';
+import { createUser, type User } from './user.ts';
+
+let namespace: Namespace;
+
+beforeAll(async () => {
+  namespace = await createNamespace();
+  return () => namespace[Symbol.asyncDispose]();
+});
+
+async function refuse(user: User, ...args: string[]): Promise<string> {
+  const { status, text } = await user.run('attach', '--namespace', namespace.name, ...args);
+  expect(status).not.toBe(0);
+  expect(existsSync(join(user.folder, 'cluster.yaml'))).toBe(false);
+  return text;
+}
+
+test('without Strimzi, it asks for an address', async () => {
+  await removeDefinitions();
+  expect(await refuse(createUser())).toContain(
+    'Strimzi is not installed in this Kubernetes; specify the address of a broker',
+  );
+});
+
+describe.each(['v1', 'v1beta2'])('with the API version %s', (version) => {
+  beforeAll(async () => {
+    const definitions = await defineResources(version);
+    return () => definitions[Symbol.asyncDispose]();
+  });
+  const spec = { kafka: { listeners: [{ name: 'plain', port: 9092, type: 'internal', tls: false }] } };
+  const addKafka = (name: string, status: Resource) =>
+    namespace.apply(describeResource('Kafka', name, { spec, status }, version));
+
+  test('it explains no Kafka, a paused one, several, and one that is not reachable', async () => {
+    const user = createUser();
+    expect(await refuse(user)).toContain('has no Kafka resource of Strimzi');
+
+    await addKafka('billing', { conditions: [{ type: 'ReconciliationPaused', status: 'True' }] });
+    expect(await refuse(user)).toContain('because its reconciliation is paused');
+
+    const bootstrapServers = `${host}:${await findFreePort()}`;
+    await addKafka('shop', { listeners: [{ name: 'plain', bootstrapServers }] });
+    expect(await refuse(user)).toContain('has several Kafka resources (billing, shop)');
+    expect(await refuse(user, 'shops')).toContain('has no Kafka named shops');
+    expect(await refuse(user, 'shop', '--kafka-user', 'chaos')).toContain('has no KafkaUser named chaos');
+    expect(await refuse(user, 'shop')).toContain(
+      `is reachable from here (plain at ${bootstrapServers}); run kafka-chaos inside the cluster as a Job`,
+    );
+  });
+});
+
+test('it names a missing permission', async () => {
+  await using _ = await defineResources();
+  await namespace.run('create', 'role', 'tester', '--verb=get', '--resource=namespaces');
+  await namespace.run(
+    'create',
+    'rolebinding',
+    'tester',
+    '--role=tester',
+    `--serviceaccount=${namespace.name}:default`,
+  );
+  const config = await readKubeconfig();
+  config.users[0].user = { token: (await namespace.run('create', 'token', 'default')).trim() };
+  const user = createUser({ KUBECONFIG: 'kubeconfig' });
+  user.write('kubeconfig', JSON.stringify(config));
+  expect(await refuse(user)).toContain(
+    `the permission to list kafkas.kafka.strimzi.io in the namespace ${namespace.name} is missing`,
+  );
+  expect(await refuse(user, 'shop')).toContain('the permission to get kafkas.kafka.strimzi.io/shop');
+});

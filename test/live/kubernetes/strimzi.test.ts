@@ -1,0 +1,135 @@
+/** A user attaches to a look-alike of Strimzi without an address, and breaks it while another team writes to it. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { attachCluster } from '../../../src/index.ts';
+import { onCluster, writeExperiment } from './attach-user.ts';
+import { helperImage } from './images.ts';
+import { measureOutage } from './measure-outage.ts';
+import { createNamespace, type Namespace } from './namespace.ts';
+import { defineResources } from './strimzi/definitions.ts';
+import { deployStrimzi, type Strimzi } from './strimzi/look-alike.ts';
+import { createUser, type User } from './user.ts';
+
+let namespace: Namespace;
+let strimzi: Strimzi;
+
+beforeAll(async () => {
+  await using stack = new AsyncDisposableStack();
+  stack.use(await defineResources());
+  namespace = stack.use(await createNamespace());
+  strimzi = await deployStrimzi(namespace);
+  const kept = stack.move();
+  return () => kept.disposeAsync();
+});
+
+const asChaos = ['--kafka-user', 'chaos'];
+const withHelper = [...asChaos, '--helper-image', helperImage];
+
+async function attach(user: User, ...options: string[]): Promise<string> {
+  const { status, text } = await user.run('attach', '--namespace', namespace.name, ...options);
+  expect(status).toBe(0);
+  expect(text).toMatch(/broker-0 \S+ pod shop-brokers-0 .*controller-3 pod shop-controllers-3 /);
+  return text;
+}
+
+/** @param atLeastMs so that two clients without any outage do not agree */
+async function compareOutages(user: User, options: string[], experiment: string, atLeastMs: number) {
+  await strimzi.waitUntilHealthy();
+  const { result, truth } = await measureOutage(strimzi.access, async (startCounting) => {
+    await attach(user, ...options);
+    const running = user.start(['run', experiment, ...onCluster]);
+    // The proxies reset all connections before the warm-up.
+    await running.says(/warming up/);
+    startCounting();
+    return await running.ended;
+  });
+  const run = user.readRun('results');
+  const reportedMs = run.produce.longestMs!;
+  console.log(`${experiment}: kafka-chaos ${reportedMs} ms, the independent client ${truth.gapMs} ms`);
+  expect(result.status).toBe(0);
+  expect(truth).toMatchObject({ isStopped: false, lost: 0, deleted: 0 });
+  expect(truth.gapMs).toBeGreaterThanOrEqual(atLeastMs);
+  expect(Math.abs(reportedMs - truth.gapMs)).toBeLessThanOrEqual(Math.max(500, 0.1 * truth.gapMs));
+  expect(user.findLeaks(strimzi.secrets)).toEqual([]);
+  return { run, text: result.text };
+}
+
+test('without a login, attach lists the users', async () => {
+  const { status, text } = await createUser().run('attach', '--namespace', namespace.name);
+  expect(status).not.toBe(0);
+  expect(text).toContain('choose a KafkaUser with --kafka-user (chaos, orders)');
+});
+
+test('a login with a client configuration needs no trust store', async () => {
+  const user = createUser();
+  const jaas = `org.apache.kafka.common.security.scram.ScramLoginModule required username="chaos" password="${strimzi.passwords.chaos}";`;
+  const file = user.write(
+    'client.properties',
+    `security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=${jaas}\n`,
+  );
+  expect(await attach(user, 'shop', '--client-config', file)).toContain('cluster shop, listener outside ');
+});
+
+test('a login with a certificate works in the library', async () => {
+  await using cluster = await attachCluster({ namespace: namespace.name, kafkaUser: 'operator' });
+  expect(cluster.access.bootstrapServers.map((each) => each.split(':')[1])).toEqual([
+    '30210',
+    '30211',
+    '30212',
+  ]);
+});
+
+test('kill-leader without a helper measures a quick restart, and says so', async () => {
+  const { text } = await compareOutages(createUser(), asChaos, 'kill-leader', 1_000);
+  expect(text).toContain('this run measured a crash with a quick restart');
+});
+
+test('a latency between the clients and a leader', async () => {
+  const user = createUser();
+  const latencyMs = 1_000;
+  const experiment = writeExperiment(user, [
+    { do: 'inject', fault: 'latency', target: { from: 'clients', to: { leaderOf: 0 } }, with: { latencyMs } },
+    { do: 'wait', durationMs: 8_000 },
+    { do: 'heal' },
+  ]);
+  const { run } = await compareOutages(user, withHelper, experiment, latencyMs);
+  expect(run.latencyMs.before.p50).toBeLessThan(latencyMs / 2);
+  expect(run.latencyMs.during.max).toBeGreaterThanOrEqual(latencyMs);
+});
+
+test.each(['kill-leader', 'frozen-leader', 'isolated-leader'])('%s with a helper', async (experiment) => {
+  const { text } = await compareOutages(createUser(), withHelper, experiment, 5_000);
+  expect(text).not.toContain('quick restart');
+});
+
+test('heal resumes a frozen controller, also after the operator has emptied the status', async () => {
+  await strimzi.waitUntilHealthy();
+  const user = createUser();
+  await attach(user, ...asChaos);
+  expect(readFileSync(join(user.folder, 'cluster.yaml'), 'utf8')).toMatch(
+    /strimzi:\s+kafka: shop\s+listener: outside\s+user: chaos\n/,
+  );
+  const experiment = writeExperiment(user, [
+    { do: 'inject', fault: 'pause', target: { node: 'controller-3' } },
+    { do: 'wait', durationMs: 60_000 },
+  ]);
+  const running = user.start(['run', experiment, ...onCluster]);
+  await running.says(/controller-3 is frozen/);
+  running.process.kill('SIGKILL');
+  await running.ended;
+  // The journal is on the disk now.
+  expect(user.findLeaks(strimzi.secrets)).toEqual([]);
+  for (const resource of ['kafka/shop', 'kafkauser/chaos']) {
+    const setStatus = async (status: unknown) =>
+      void (await namespace.run('patch', resource, '--type=merge', '--patch', JSON.stringify({ status })));
+    const { status } = await namespace.get(resource);
+    await setStatus(null);
+    onTestFinished(() => setStatus(status));
+  }
+  expect(await user.run('heal')).toMatchObject({
+    status: 0,
+    text: expect.stringContaining('healed controller-3'),
+  });
+  await strimzi.waitUntilHealthy();
+});

@@ -1,0 +1,221 @@
+/**
+ * What Strimzi's operator creates for a Kafka with three brokers and a dedicated controller, without the operator. Nothing is reconciled,
+ * and the resources have only the fields that kafka-chaos reads.
+ */
+import { randomBytes } from 'node:crypto';
+import type { Access } from '../../../../src/cluster/access.ts';
+import { createAuthority } from '../../../../src/docker/security/certificates.ts';
+import { findNodeAddress, type Resource } from '../kubectl.ts';
+import type { Namespace } from '../namespace.ts';
+import { waitForFirstStart, waitUntilInSync } from '../stateful-set.ts';
+import { provideVolumes } from '../volumes.ts';
+import { describeResource } from './definitions.ts';
+import {
+  certificates,
+  cluster,
+  describeNodePool,
+  headlessService,
+  labels,
+  type NodePool,
+  namePods,
+} from './node-pool.ts';
+
+/** Broker N has the NodePort `firstNodePort` plus N. The bootstrap service has the one after the last broker. */
+const listeners = [
+  { name: 'plain', port: 9092, protocol: 'PLAINTEXT' },
+  { name: 'outside', port: 9094, protocol: 'SASL_SSL', login: 'scram-sha-512', firstNodePort: 30200 },
+  { name: 'mutual', port: 9095, protocol: 'SSL', login: 'tls', firstNodePort: 30210 },
+];
+type Listener = (typeof listeners)[number];
+
+const apiVersionsRequest = String.raw`\0\0\0\x0a\0\x12\0\0\0\0\0\x01\0\0`;
+const brokers: NodePool = {
+  name: 'brokers',
+  role: 'broker',
+  ids: [0, 1, 2],
+  ports: [9091, ...listeners.map(({ port }) => port)],
+  // Strimzi asks an agent in the JVM whether the broker is running, so a frozen broker becomes unready.
+  readiness: `exec 3<>/dev/tcp/127.0.0.1/9092; printf '${apiVersionsRequest}' >&3; read -t 4 -N 1 -u 3`,
+};
+const controllers: NodePool = {
+  name: 'controllers',
+  role: 'controller',
+  ids: [3],
+  ports: [9090],
+  readiness: `grep -qs ':${(9090).toString(16)} 0*:0000 0A' /proc/net/tcp /proc/net/tcp6`,
+};
+const pods = [brokers, controllers].flatMap(namePods);
+const secretPrefix = 'kafka-';
+
+export type Strimzi = Awaited<ReturnType<typeof deployStrimzi>>;
+
+/** The KafkaUsers `chaos` and `orders` have passwords, and `operator` has a certificate. Call `defineResources` first. */
+export async function deployStrimzi(namespace: Namespace) {
+  const host = await findNodeAddress();
+  const domain = `${headlessService}.${namespace.name}.svc`;
+  const [clusterCa, clientsCa] = [await createAuthority(), await createAuthority()];
+  const passwords = { chaos: randomBytes(12).toString('hex'), orders: randomBytes(12).toString('hex') };
+  const operator = await clientsCa.issue('operator');
+  const files: Resource = {
+    'cluster-ca.crt': clusterCa.certificate,
+    'clients-ca.crt': clientsCa.certificate,
+  };
+  for (const pod of pods) {
+    // Like Strimzi's certificates, they do not have the addresses of the Kubernetes nodes.
+    const own = await clusterCa.issue(`${cluster}-kafka`, [
+      `${pod}.${domain}`,
+      `${pod}.${domain}.cluster.local`,
+    ]);
+    files[`${pod}.pem`] = `${own.key}\n${own.certificate}\n`;
+  }
+  const formatOptions = [
+    `--cluster-id=${randomBytes(16).toString('base64url')}`,
+    ...Object.entries(passwords).map(
+      ([name, password]) => `-S 'SCRAM-SHA-512=[name=${name},password=${password}]'`,
+    ),
+  ].join(' ');
+
+  await provideVolumes(
+    namespace.name,
+    pods.map((pod) => `data-${pod}`),
+  );
+  await namespace.apply(
+    describeKafka(namespace.name, host, clusterCa.certificate),
+    ...describeUser('chaos', 'scram-sha-512', { password: passwords.chaos }),
+    ...describeUser('orders', 'scram-sha-512', { password: passwords.orders }),
+    // Its ca.crt is the clients CA, which does not verify a broker.
+    ...describeUser('operator', 'tls', {
+      ...{ 'user.crt': operator.certificate, 'user.key': operator.key },
+      'ca.crt': clientsCa.certificate,
+    }),
+    describeSecret(`${cluster}-cluster-ca-cert`, { 'ca.crt': clusterCa.certificate }),
+    describeSecret(certificates.secret, files),
+    ...describeServices(),
+    describeNodePool(controllers, configureController(domain), formatOptions),
+    describeNodePool(brokers, configureBroker(domain), formatOptions),
+  );
+
+  /** Of another team. */
+  const access: Access = {
+    bootstrapServers: brokers.ids.map((id) => `${host}:${listeners[1]!.firstNodePort! + id}`),
+    tls: { ca: clusterCa.certificate, checksHostName: false },
+    login: { mechanism: 'SCRAM-SHA-512', username: 'orders', password: passwords.orders },
+  };
+  const waitUntilHealthy = () => waitUntilInSync(namespace, `${cluster}-${brokers.name}`, access);
+  await waitForFirstStart(namespace, pods);
+  await waitUntilHealthy();
+  const secrets = [...Object.values(passwords), operator.key.split('\n')[2]!];
+  return { access, passwords, secrets, waitUntilHealthy };
+}
+
+const identify = ({ name, port }: Listener) => `${name.toUpperCase()}-${port}`;
+
+const configureController = (domain: string) => ({
+  listeners: 'CONTROLPLANE-9090://0.0.0.0:9090',
+  'advertised.listeners': `CONTROLPLANE-9090://$HOSTNAME.${domain}:9090`,
+  'listener.security.protocol.map': 'CONTROLPLANE-9090:SSL',
+  'controller.listener.names': 'CONTROLPLANE-9090',
+  'controller.quorum.voters': namePods(controllers).map(
+    (pod, index) => `${controllers.ids[index]}@${pod}.${domain}.cluster.local:9090`,
+  ),
+  'ssl.keystore.type': 'PEM',
+  'ssl.keystore.location': `${certificates.folder}/$HOSTNAME.pem`,
+  'ssl.truststore.type': 'PEM',
+  'ssl.truststore.location': `${certificates.folder}/cluster-ca.crt`,
+  'listener.name.controlplane-9090.ssl.client.auth': 'required',
+  'default.replication.factor': 3,
+  'min.insync.replicas': 2,
+});
+
+function configureBroker(domain: string): Resource {
+  const advertise = ({ port, firstNodePort }: Listener) =>
+    firstNodePort === undefined ? `$HOSTNAME.${domain}:${port}` : `$NODE_IP:$(( ${firstNodePort} + ID ))`;
+  return {
+    ...configureController(domain),
+    listeners: [
+      'REPLICATION-9091://0.0.0.0:9091',
+      ...listeners.map((each) => `${identify(each)}://0.0.0.0:${each.port}`),
+    ],
+    'advertised.listeners': [
+      `REPLICATION-9091://$HOSTNAME.${domain}:9091`,
+      ...listeners.map((each) => `${identify(each)}://${advertise(each)}`),
+    ],
+    'listener.security.protocol.map': [
+      'CONTROLPLANE-9090:SSL,REPLICATION-9091:SSL',
+      ...listeners.map((each) => `${identify(each)}:${each.protocol}`),
+    ],
+    'inter.broker.listener.name': 'REPLICATION-9091',
+    'listener.name.replication-9091.ssl.client.auth': 'required',
+    'listener.name.outside-9094.sasl.enabled.mechanisms': 'SCRAM-SHA-512',
+    'listener.name.outside-9094.scram-sha-512.sasl.jaas.config':
+      'org.apache.kafka.common.security.scram.ScramLoginModule required;',
+    'listener.name.mutual-9095.ssl.client.auth': 'required',
+    'listener.name.mutual-9095.ssl.truststore.location': `${certificates.folder}/clients-ca.crt`,
+    'offsets.topic.num.partitions': 3,
+    'group.initial.rebalance.delay.ms': 0,
+  };
+}
+
+/** Only the headless service has the pods that are not ready. */
+function describeServices(): Resource[] {
+  const describe = (name: string, spec: Resource) => ({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name },
+    spec,
+  });
+  const ofBrokers = { ...labels, 'strimzi.io/broker-role': 'true' };
+  const outside = listeners.flatMap(({ name, port, firstNodePort }) => {
+    if (firstNodePort === undefined) return [];
+    const expose = (service: string, offset: number, selector: Resource) =>
+      describe(service, { type: 'NodePort', selector, ports: [{ port, nodePort: firstNodePort + offset }] });
+    return [
+      ...namePods(brokers).map((pod, id) =>
+        expose(`${cluster}-${brokers.name}-${name}-${id}`, id, { 'statefulset.kubernetes.io/pod-name': pod }),
+      ),
+      expose(`${cluster}-kafka-${name}-bootstrap`, brokers.ids.length, ofBrokers),
+    ];
+  });
+  return [
+    describe(headlessService, {
+      ...{ clusterIP: 'None', publishNotReadyAddresses: true },
+      ...{ selector: labels, ports: [{ port: 9091 }] },
+    }),
+    describe(`${cluster}-kafka-bootstrap`, { selector: ofBrokers, ports: [{ port: 9092 }] }),
+    ...outside,
+  ];
+}
+
+function describeKafka(namespace: string, host: string, ca: string): Resource {
+  const describeSpec = ({ name, port, protocol, login, firstNodePort }: Listener) => ({
+    ...{ name, port, type: firstNodePort ? 'nodeport' : 'internal', tls: protocol.endsWith('SSL') },
+    ...(login && { authentication: { type: login } }),
+  });
+  const describeStatus = ({ name, port, firstNodePort }: Listener) =>
+    firstNodePort === undefined
+      ? { name, bootstrapServers: `${cluster}-kafka-bootstrap.${namespace}.svc:${port}` }
+      : { name, bootstrapServers: `${host}:${firstNodePort + brokers.ids.length}`, certificates: [ca] };
+  return describeResource('Kafka', cluster, {
+    spec: {
+      kafka: { listeners: listeners.map(describeSpec) },
+      entityOperator: { userOperator: { secretPrefix } },
+    },
+    status: { conditions: [{ type: 'Ready', status: 'True' }], listeners: listeners.map(describeStatus) },
+  });
+}
+
+const describeUser = (name: string, type: string, data: Resource) => [
+  describeResource('KafkaUser', name, {
+    metadata: { labels: { 'strimzi.io/cluster': cluster } },
+    spec: { authentication: { type } },
+    status: { secret: secretPrefix + name },
+  }),
+  describeSecret(secretPrefix + name, data),
+];
+
+const describeSecret = (name: string, stringData: Resource) => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name },
+  stringData,
+});
