@@ -8,7 +8,6 @@ import { type ClusterFile, formatClusterFile, hasOwnNetwork } from '../attached/
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { docsPath } from '../base/installation.ts';
 import { programName } from '../base/program-name.ts';
-import type { Say } from '../base/say.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modeNames } from '../cluster/mode.ts';
 import { formatRows } from '../reports/rows.ts';
