@@ -118,6 +118,21 @@ describe('a file that people wrote', () => {
   });
 });
 
+test('the resources of Strimzi read back the same, and a second login is refused', () => {
+  const strimzi = { kafka: 'shop', listener: 'outside', user: 'chaos' };
+  const inPods: ClusterFile = {
+    ...file,
+    kubernetes: { namespace: 'kafka', namespaceUid: 'uid', strimzi },
+    nodes: file.nodes.map(({ container: _, ...node }) => ({
+      ...node,
+      pod: { name: node.name, container: 'kafka' },
+    })),
+  };
+  const text = formatClusterFile(inPods);
+  expect(readClusterFile(write(text))).toEqual(inPods);
+  expect(() => readClusterFile(write(`${text}clientConfig: client.properties`))).toThrow('has two logins');
+});
+
 test('the links have the ports of the nodes', () => {
   const { links } = topologyOf(file);
   expect(links.find(({ name }) => name === 'clients->node-2')).toMatchObject({ port: 9092 });
