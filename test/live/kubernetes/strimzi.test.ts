@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { attachCluster } from '../../../src/index.ts';
+import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { onCluster, writeExperiment } from './attach-user.ts';
 import { helperImage } from './images.ts';
 import { measureOutage } from './measure-outage.ts';
@@ -103,7 +104,7 @@ test.each(['kill-leader', 'frozen-leader', 'isolated-leader'])('%s with a helper
   expect(text).not.toContain('quick restart');
 });
 
-test('heal resumes a frozen controller, also after the operator has emptied the status', async () => {
+test('heal can log in after a kill -9, although the operator has emptied the status', async () => {
   await strimzi.waitUntilHealthy();
   const user = createUser();
   await attach(user, ...asChaos);
@@ -115,7 +116,12 @@ test('heal resumes a frozen controller, also after the operator has emptied the 
     { do: 'wait', durationMs: 60_000 },
   ]);
   const running = user.start(['run', experiment, ...onCluster]);
-  await running.says(/controller-3 is frozen/);
+  await running.says(/warming up/);
+  const isFrozen = async () =>
+    (await namespace.run('exec', 'shop-controllers-3', '--', 'sh', '-c', 'cat /proc/[0-9]*/stat')).includes(
+      '(java) T',
+    );
+  await waitFor('the controller is frozen', isFrozen, 1_000);
   running.process.kill('SIGKILL');
   await running.ended;
   // The journal is on the disk now.
@@ -131,5 +137,5 @@ test('heal resumes a frozen controller, also after the operator has emptied the 
     status: 0,
     text: expect.stringContaining('healed controller-3'),
   });
-  await strimzi.waitUntilHealthy();
+  expect(await isFrozen()).toBe(false);
 });
