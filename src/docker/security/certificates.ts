@@ -30,9 +30,10 @@ export interface Authority {
   issue(name: string, hosts?: readonly string[], expiresInMs?: number): Promise<Certificate>;
 }
 
-export async function createAuthority(): Promise<Authority> {
+/** @param authorityName a client that knows two authorities with the same name may send the wrong one with its certificate */
+export async function createAuthority(authorityName = 'kafka-chaos'): Promise<Authority> {
   const keys = await createKeys();
-  const subject = 'CN=kafka-chaos';
+  const subject = `CN=${authorityName}`;
   const own = await X509CertificateGenerator.createSelfSigned({
     name: subject,
     keys,

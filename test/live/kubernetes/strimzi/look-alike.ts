@@ -53,7 +53,7 @@ export type Strimzi = Awaited<ReturnType<typeof deployStrimzi>>;
 export async function deployStrimzi(namespace: Namespace) {
   const host = await findNodeAddress();
   const domain = `${headlessService}.${namespace.name}.svc`;
-  const [clusterCa, clientsCa] = [await createAuthority(), await createAuthority()];
+  const [clusterCa, clientsCa] = [await createAuthority('cluster-ca'), await createAuthority('clients-ca')];
   const passwords = { chaos: randomBytes(12).toString('hex'), orders: randomBytes(12).toString('hex') };
   const operator = await clientsCa.issue('operator');
   const files: Resource = {
