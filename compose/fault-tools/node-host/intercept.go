@@ -7,6 +7,7 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -43,7 +44,10 @@ type interception struct {
 }
 
 func intercept([]string) {
-	api := startToxiproxy()
+	api, stop := startToxiproxy()
+	// Toxiproxy closes its connections while the rules still exist. A pod has no other NAT rule, so afterwards the kernel would no longer
+	// translate the port of these packets. A follower that waits for a response would ignore them, and wait for its request timeout.
+	defer stop()
 	var output sync.Mutex
 	answer := func(id int, status int, body []byte) {
 		output.Lock()
@@ -78,19 +82,30 @@ func listenOnFreePort() net.Listener {
 	return listener
 }
 
-func startToxiproxy() (address string) {
+// stop returns when Toxiproxy has exited.
+func startToxiproxy() (address string, stop func()) {
 	free := listenOnFreePort()
 	address = free.Addr().String()
 	free.Close()
-	server := exec.Command("/toxiproxy", "-host=127.0.0.1", "-port="+strings.TrimPrefix(address, "127.0.0.1:"))
+	running, cancel := context.WithCancel(context.Background())
+	server := exec.CommandContext(running, "/toxiproxy", "-host=127.0.0.1", "-port="+strings.TrimPrefix(address, "127.0.0.1:"))
 	// In a pod, the container outlives this program.
 	server.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	// Rules without a proxy would cut the node off.
-	go func() { log.Fatalf("Toxiproxy exited: %v", server.Run()) }()
+	exited := make(chan struct{})
+	go func() {
+		// Rules without a proxy would cut the node off.
+		if err := server.Run(); running.Err() == nil {
+			log.Fatalf("Toxiproxy exited: %v", err)
+		}
+		close(exited)
+	}()
 	for !isListening(address) {
 		time.Sleep(retryInterval)
 	}
-	return address
+	return address, func() {
+		cancel()
+		<-exited
+	}
 }
 
 func isListening(address string) bool {

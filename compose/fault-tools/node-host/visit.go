@@ -67,7 +67,11 @@ func visit(arguments []string) {
 	input = reader
 	go func() {
 		forwardUntilSilent(os.Stdin, writer, milliseconds(arguments[0]))
-		os.Exit(0)
+		writer.Close()
+		// Only intercept ends by itself when its input is closed, and it has to stop Toxiproxy first.
+		if arguments[1] != "intercept" {
+			os.Exit(0)
+		}
 	}()
 	commands[arguments[1]](arguments[2:])
 }
