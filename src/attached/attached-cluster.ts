@@ -25,6 +25,7 @@ import { noJournal } from './damage-file.ts';
 import { connectKubernetes } from './kubernetes/kubectl.ts';
 import { findLimits } from './kubernetes/limits.ts';
 import { type ReachedPods, reachPods } from './kubernetes/reach-pods.ts';
+import { findLocalJava, jarsVariable } from './local-java.ts';
 import { damagePackets, type PacketAbilities } from './node-networks.ts';
 import { createPings } from './pings.ts';
 import { controlNodes } from './process-control.ts';
@@ -109,6 +110,7 @@ export function createAttachedCluster(
       await proxies?.renew();
     },
   };
+  const java = engine ? javaClients(engine.docker, { id, images: engine.kafkaImages }) : findLocalJava();
   const hasTls = file.tls?.includes('client') === true;
   const abilities: Partial<Abilities> = {
     pings,
@@ -138,7 +140,7 @@ export function createAttachedCluster(
     links: withoutContainer,
     packets: withoutContainer,
     network: withoutContainer,
-    javaClients: 'Java clients can be used only if the nodes run in containers',
+    javaClients: `Java clients need nodes that run in containers, or Kafka's jars in the folder that ${jarsVariable} names`,
     toxics: withoutContainer,
     requests: uncontained === undefined ? missingForSecurity.requests : withoutContainer,
     acls:
@@ -170,9 +172,7 @@ export function createAttachedCluster(
       reasons[ability] ?? 'the nodes of the cluster were not started by kafka-chaos',
     ...abilities,
     ...(pods && { watchRemarks: pods.watchRemarks, listSideEffects: pods.listSideEffects }),
-    ...(engine && {
-      javaClients: javaClients(engine.docker, { id, images: engine.kafkaImages }),
-    }),
+    ...(java && { javaClients: java }),
   };
 }
 

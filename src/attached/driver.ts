@@ -23,6 +23,7 @@ import { checkPods } from './kubernetes/attach-pods.ts';
 import { connectKubernetes } from './kubernetes/kubectl.ts';
 import { findLimits } from './kubernetes/limits.ts';
 import { reachPods } from './kubernetes/reach-pods.ts';
+import { findLocalJava } from './local-java.ts';
 
 /** Between runs, replicas have to catch up. Before the first, nothing should be wrong. */
 const healthyWithinMs = { first: 5_000, later: 120_000 };
@@ -98,12 +99,13 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     provide: ({ needsProxies }, { say }, signal) => provide(healthyWithinMs.later, say, signal, needsProxies),
     findOtherClusters: async () => (engine === undefined ? [] : await findOtherClusters(engine.docker)),
     async addVersion(version, say) {
-      if (engine === undefined || engine.kafkaImages.has(version)) return;
+      if (engine === undefined) return findLocalJava()?.requireVersion(version, say);
+      if (engine.kafkaImages.has(version)) return;
       const image = await findKafkaImage(engine.docker, { version: completeVersion(version), say });
       engine.kafkaImages.set(version, image);
     },
     readClientSettings: (version, of) =>
-      readDocumentedSettings(engine!.docker, engine!.kafkaImages.get(version)!, of),
+      engine ? readDocumentedSettings(engine.docker, engine.kafkaImages.get(version)!, of) : findLocalJava()!.readSettings(of),
   };
 }
 

@@ -67,7 +67,7 @@ function runFormattingTool(
 }
 
 /** Classes of Kafka that print the documentation of all settings. */
-const documentation = {
+export const documentation = {
   nodes: { command: 'kafka.server.KafkaConfig', file: 'configuration.html' },
   topics: { command: 'org.apache.kafka.storage.internals.log.LogConfig', file: 'topics.html' },
   producer: { command: 'org.apache.kafka.clients.producer.ProducerConfig', file: 'producer.html' },

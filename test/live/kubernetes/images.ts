@@ -5,3 +5,5 @@ export const kafkaVersion = '4.4.0';
 export const kafkaImage = `kafka-chaos-test/kafka:${kafkaVersion}`;
 /** For `attach --helper-image`. */
 export const helperImage = 'kafka-chaos/toxiproxy:2.5.0';
+/** From compose/kubernetes/Dockerfile, for Jobs. */
+export const jobImage = 'kafka-chaos-test/kafka-chaos:1';

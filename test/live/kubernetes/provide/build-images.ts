@@ -5,8 +5,9 @@ import { EnvironmentError } from '../../../../src/base/errors.ts';
 import { connectEngine } from '../../../../src/docker/engine/engine.ts';
 import { buildImage } from '../../../../src/docker/images/build.ts';
 import { findLocalKafkaImage } from '../../../../src/docker/images/kafka-image.ts';
-import { helperImage, kafkaImage, kafkaVersion } from '../images.ts';
+import { helperImage, jobImage, kafkaImage, kafkaVersion } from '../images.ts';
 import { cacheFolder, unpackPackage } from './debian-packages.ts';
+import { buildJobImage } from './job-image.ts';
 
 export const sandboxImage = 'kafka-chaos-test/sandbox:1';
 
@@ -31,5 +32,6 @@ export async function buildImages(): Promise<string[]> {
   };
   await build(kafkaImage, 'kafka.Dockerfile', base.reference);
   await build(sandboxImage, 'sandbox.Dockerfile', kafkaImage);
-  return [kafkaImage, sandboxImage, helperImage];
+  await buildJobImage();
+  return [kafkaImage, sandboxImage, helperImage, jobImage];
 }

@@ -1,0 +1,32 @@
+# Keeps a broker's pod unready until the broker is back in the ISR of its partitions. Copy this file, and edit the lines that say CHANGE.
+# Applying it restarts the pods:
+#
+#     kubectl patch statefulset kafka --patch-file wait-for-isr.yaml
+#
+# docs/guides/kubernetes-jobs.md explains it.
+spec:
+  template:
+    spec:
+      containers:
+        - name: kafka # CHANGE
+          # Kubernetes runs a startup probe only until it has succeeded once. Keep your readiness probe.
+          startupProbe:
+            periodSeconds: 10
+            timeoutSeconds: 60
+            # A broker that is still catching up must not be killed.
+            failureThreshold: 100000
+            exec:
+              command:
+                - bash
+                - -ec
+                - |
+                  port=9092 data=/var/lib/kafka/data/log # CHANGE; for a login, add --command-config below
+                  : <"/dev/tcp/localhost/$port"
+                  id=$(grep -E '^(node|broker)\.id=' "$data/meta.properties")
+                  # The options of the broker's JVM would open its JMX port again, and take its heap size.
+                  unset JMX_PORT KAFKA_JMX_OPTS KAFKA_OPTS KAFKA_HEAP_OPTS
+                  PATH=$PATH:/opt/kafka/bin
+                  behind=$(kafka-topics.sh --bootstrap-server "localhost:$port" --describe --under-replicated-partitions)
+                  # Only this broker's replicas count, and only those with a leader. Otherwise brokers could wait for each other.
+                  me="([0-9]+,)*${id#*=}\b"
+                  ! grep -E "Leader: [0-9]+\s+Replicas: $me" <<<"$behind" | grep -Ev "Isr: $me"

@@ -1,0 +1,132 @@
+/** `run` as a Job with only the documented Role, on a cluster whose clients use the DNS names of pods and a password. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import type { defineExperiment } from '../../../src/index.ts';
+import { openAdmin } from '../../../src/kafka/admin.ts';
+import { deleteTopics, findOwnTopics } from '../../../src/kafka/own-resources.ts';
+import { waitFor } from '../in-use/cluster/wait-for.ts';
+import { kafkaVersion } from './images.ts';
+import { startJob } from './job.ts';
+import { createNamespace, type Namespace } from './namespace.ts';
+import { deployKafka, type Kafka } from './stateful-set.ts';
+
+type Method = Parameters<typeof defineExperiment>[0]['method'];
+
+const password = 'only-in-the-secret';
+const loginModule = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+const victim = { node: 'node-1' };
+const pause = { do: 'inject', fault: 'pause', target: victim } as const;
+const partition = { do: 'inject', fault: 'partition', target: { isolate: victim, clients: true } } as const;
+
+let namespace: Namespace;
+let kafka: Kafka;
+
+beforeAll(async () => {
+  namespace = await createNamespace();
+  const settings = {
+    'listener.security.protocol.map':
+      'INSIDE:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT,REPLICATION:PLAINTEXT,OUTSIDE:PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'listener.name.inside.plain.sasl.jaas.config': `${loginModule} user_chaos="${password}";`,
+  };
+  kafka = await deployKafka(namespace, { firstNodePort: 30310, settings });
+  const properties = `security.protocol=SASL_PLAINTEXT
+sasl.mechanism=PLAIN
+sasl.jaas.config=${loginModule} username="chaos" password="${password}";`;
+  await namespace.run('create', 'secret', 'generic', 'kafka-chaos-login', `--from-literal=client.properties=${properties}`);
+  return () => namespace[Symbol.asyncDispose]();
+});
+
+async function startExperiment(method: Method, options = '') {
+  const experiment = `import { defineExperiment, intact } from 'kafka-chaos';
+export default defineExperiment({ name: 'own', shows: 'A test.', method: ${JSON.stringify(method)}, expectations: intact });`;
+  await namespace.apply({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'kafka-chaos-experiments' },
+    data: { 'own.ts': experiment },
+  });
+  return startJob(namespace, 'run', {
+    'attach kafka:9092': 'attach kafka:9092 --client-config /login/client.properties',
+    'run kill-leader': `run /experiments/own.ts --no-retry ${options}`,
+  });
+}
+
+/** Asks a broker that these faults do not break. */
+const openWitness = () => openAdmin({ bootstrapServers: [kafka.bootstrapServers[0]!] }, 'witness');
+
+async function listOwnTopics(): Promise<string[]> {
+  await using admin = openWitness();
+  return await findOwnTopics(admin);
+}
+
+/** Returns as soon as Kafka has lost the victim. */
+async function startFault(fault: Method[number]) {
+  const job = await startExperiment([fault, { do: 'wait', durationMs: 300_000 }]);
+  await job.says(/warming up/);
+  const isFenced = async () => {
+    await using admin = openWitness();
+    return (await admin.topicState('')).brokers.every(({ id }) => id !== 1);
+  };
+  await waitFor('broker 1 is fenced', isFenced, 500);
+  expect(await listOwnTopics()).not.toEqual([]);
+  return job;
+}
+
+test('every kind of fault works, with a Java client', async () => {
+  const faults = [
+    pause,
+    partition,
+    { do: 'inject', fault: 'latency', target: { from: 'clients', to: victim }, with: { latencyMs: 100 } },
+    { do: 'inject', fault: 'kill', target: victim },
+    { do: 'inject', fault: 'delete-pod', target: victim },
+    { do: 'inject', fault: 'evict', target: victim },
+  ] as const;
+  const job = await startExperiment(
+    faults.flatMap((fault) => [fault, { do: 'heal' }] as const),
+    '--client java --set producer:linger.ms=1',
+  );
+  const { status, text, results } = await job.ended;
+  expect(status).toBe(0);
+  expect(text).toContain(`the Java clients are those of Kafka ${kafkaVersion}`);
+  expect(text).not.toContain('the permission to');
+  expect(job.readRun().faults.map(({ kind }) => kind)).toEqual(faults.map(({ fault }) => fault));
+  expect(existsSync(join(results!, 'report.html'))).toBe(true);
+  expect(job.findLeaks([password])).toEqual([]);
+  expect(await listOwnTopics()).toEqual([]);
+});
+
+test('a Job that is deleted during a partition heals it, and deletes its topics', async () => {
+  const job = await startFault(partition);
+  await namespace.run('delete', 'job', job.name);
+  const { status, text, results } = await job.ended;
+  expect(text).toContain('SIGTERM: healing');
+  expect(status).toBe(2);
+  expect(results).toBeDefined();
+  await kafka.waitUntilHealthy();
+  expect(await listOwnTopics()).toEqual([]);
+});
+
+test('so does a Job that is deleted during a pause together with its Role', async () => {
+  const job = await startFault(pause);
+  await namespace.run('delete', `--filename=${job.manifest}`);
+  expect((await job.ended).status).toBe(2);
+  await kafka.waitUntilHealthy();
+  expect(await listOwnTopics()).toEqual([]);
+});
+
+test('the pause of a Job that is killed ends by itself, and the next Job names the topic that is left', async () => {
+  const job = await startFault(pause);
+  // Deleting the pod would send SIGTERM first, even with a grace period of 0.
+  await namespace.run('exec', `job/${job.name}`, '--', 'bash', '-c', 'kill -KILL -1').catch(() => {});
+  expect((await job.ended).status).toBe(2);
+  await kafka.waitUntilHealthy();
+  const topics = await listOwnTopics();
+
+  const { status, text } = await (await startExperiment([pause])).ended;
+  expect(text).toContain(`already has a topic "${topics[0]}"`);
+  expect(status).toBe(2);
+  await using admin = openWitness();
+  await deleteTopics(admin, topics);
+});

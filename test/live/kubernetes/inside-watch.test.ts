@@ -1,0 +1,86 @@
+/** `watch` as a Job during `kubectl rollout restart`, with two kinds of probes. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ConfigResourceTypes, Kafka as Client, logLevel, Partitioners } from 'kafkajs';
+import { beforeAll, expect, test } from 'vitest';
+import { packageFolder } from '../../../src/base/installation.ts';
+import { startJob } from './job.ts';
+import { createNamespace, type Namespace } from './namespace.ts';
+import { deployKafka, java, type Kafka } from './stateful-set.ts';
+
+const topic = 'orders';
+const bytesPerSecond = 400_000;
+
+let namespace: Namespace;
+let kafka: Kafka;
+
+beforeAll(async () => {
+  await using stack = new AsyncDisposableStack();
+  namespace = stack.use(await createNamespace());
+  // Small fetches and a short window, so that the throttle allows no burst.
+  const settings = { 'replica.fetch.max.bytes': 65_536, 'replication.quota.window.num': 2 };
+  kafka = await deployKafka(namespace, { firstNodePort: 30300, settings });
+  stack.use(await startTraffic());
+  const owned = stack.move();
+  return () => owned.disposeAsync();
+});
+
+/** A throttle stands in for a large backlog: a broker needs about as long to catch up as it was away. */
+async function startTraffic(): Promise<AsyncDisposable> {
+  const client = new Client({ brokers: kafka.bootstrapServers, logLevel: logLevel.NOTHING });
+  const admin = client.admin();
+  const configEntries = [{ name: 'follower.replication.throttled.replicas', value: '*' }];
+  await admin.createTopics({ topics: [{ topic, numPartitions: 3, configEntries }], waitForLeaders: false });
+  const throttle = [{ name: 'follower.replication.throttled.rate', value: String(2 * bytesPerSecond) }];
+  await admin.alterConfigs({
+    validateOnly: false,
+    resources: kafka.pods.map((_, id) => ({
+      type: ConfigResourceTypes.BROKER,
+      name: String(id),
+      configEntries: throttle,
+    })),
+  });
+  await admin.disconnect();
+
+  const producer = client.producer({ createPartitioner: Partitioners.DefaultPartitioner, retry: { retries: 0 } });
+  await producer.connect();
+  const messages = [{ value: Buffer.alloc(bytesPerSecond / 10) }];
+  // Writes fail during the restarts. It is for `watch` to judge that.
+  const writing = setInterval(() => producer.send({ topic, messages }).catch(() => {}), 100);
+  return {
+    async [Symbol.asyncDispose]() {
+      clearInterval(writing);
+      await producer.disconnect();
+    },
+  };
+}
+
+const readPodUids = async () =>
+  await Promise.all(kafka.pods.map(async (pod) => (await namespace.get('pod', pod)).metadata.uid));
+
+async function watchRollout() {
+  const before = await readPodUids();
+  const { results, ...ended } = await startJob(namespace, 'watch').ended;
+  expect((await readPodUids()).filter((uid) => before.includes(uid))).toEqual([]);
+  expect(readFileSync(join(results!, 'report.html'), 'utf8')).toContain('</html>');
+  return ended;
+}
+
+test('No-go with a probe that only checks the port', async () => {
+  const { status, text } = await watchRollout();
+  expect(text).toMatch(/ No-go .*was stopped .* before \S+ was back in sync/);
+  expect(status).toBe(1);
+});
+
+test('Go with the probe that waits for the ISR, which also lets all brokers start at once', async () => {
+  const patch = readFileSync(join(packageFolder, 'compose/kubernetes/wait-for-isr.yaml'), 'utf8');
+  // Our image has Kafka's tools, but not their start scripts.
+  const tool = `${java} -Xmx128m org.apache.kafka.tools.TopicCommand`;
+  await namespace.run('patch', 'statefulset', kafka.name, `--patch=${patch.replace('kafka-topics.sh', tool)}`);
+  await namespace.run('delete', 'pods', ...kafka.pods, '--grace-period=1');
+  await kafka.waitUntilHealthy();
+
+  const { status, text } = await watchRollout();
+  expect(text).toContain(' Go ');
+  expect(status).toBe(0);
+});
