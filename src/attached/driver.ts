@@ -105,7 +105,9 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
       engine.kafkaImages.set(version, image);
     },
     readClientSettings: (version, of) =>
-      engine ? readDocumentedSettings(engine.docker, engine.kafkaImages.get(version)!, of) : findLocalJava()!.readSettings(of),
+      engine
+        ? readDocumentedSettings(engine.docker, engine.kafkaImages.get(version)!, of)
+        : findLocalJava()!.readSettings(of),
   };
 }
 

@@ -23,7 +23,10 @@ interface Target {
 
 /** The clients connect to the ports on 127.0.0.1 like all others. A label removes them together with the cluster. */
 export function javaClients(docker: Docker, target: Target): JavaClients {
-  return { propertiesPath: `${configurationDirectory}/${propertiesFile}`, start: (program) => startJavaClient(docker, target, program) };
+  return {
+    propertiesPath: `${configurationDirectory}/${propertiesFile}`,
+    start: (program) => startJavaClient(docker, target, program),
+  };
 }
 
 async function startJavaClient(

@@ -55,7 +55,10 @@ export async function readLog(container: Container): Promise<string> {
  * to 3.x, Log4j 2 from 4.0. Kafka's default configuration writes the logs of controllers and of state changes
  * to files only.
  */
-export function loggingFor(kafkaVersion: string, folder = configurationDirectory): { option: string; file: ContainerFile } {
+export function loggingFor(
+  kafkaVersion: string,
+  folder = configurationDirectory,
+): { option: string; file: ContainerFile } {
   const [option, name, content] =
     Number(kafkaVersion.split('.')[0]) >= 4
       ? ['-Dlog4j2.configurationFile=', `${folder}/log4j2.properties`, log4j2]

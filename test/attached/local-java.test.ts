@@ -17,7 +17,9 @@ test('there are no local Java clients without a folder of jars', () => {
 
 test('any patch version of the release may run, and is named', () => {
   const lines: string[] = [];
-  withJars('kafka-clients-3.9.1.jar', 'kafka-clients-3.9.1-test.jar').requireVersion('3.9', (line) => lines.push(line));
+  withJars('kafka-clients-3.9.1.jar', 'kafka-clients-3.9.1-test.jar').requireVersion('3.9', (line) =>
+    lines.push(line),
+  );
   expect(lines).toEqual(['the Java clients are those of Kafka 3.9.1']);
 });
 
@@ -27,6 +29,9 @@ test('another release never runs in place of the one that the results would name
   );
 });
 
-test.each([[[]], [['kafka-clients-3.9.1.jar', 'kafka-clients-4.4.0.jar']]])('a folder with %j is refused', (jars) => {
-  expect(() => withJars(...jars).requireVersion('3.9', () => {})).toThrow('exactly one kafka-clients jar');
-});
+test.each([[[]], [['kafka-clients-3.9.1.jar', 'kafka-clients-4.4.0.jar']]])(
+  'a folder with %j is refused',
+  (jars) => {
+    expect(() => withJars(...jars).requireVersion('3.9', () => {})).toThrow('exactly one kafka-clients jar');
+  },
+);

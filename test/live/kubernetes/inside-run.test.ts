@@ -34,7 +34,13 @@ beforeAll(async () => {
   const properties = `security.protocol=SASL_PLAINTEXT
 sasl.mechanism=PLAIN
 sasl.jaas.config=${loginModule} username="chaos" password="${password}";`;
-  await namespace.run('create', 'secret', 'generic', 'kafka-chaos-login', `--from-literal=client.properties=${properties}`);
+  await namespace.run(
+    'create',
+    'secret',
+    'generic',
+    'kafka-chaos-login',
+    `--from-literal=client.properties=${properties}`,
+  );
   return () => namespace[Symbol.asyncDispose]();
 });
 

@@ -18,12 +18,16 @@ beforeAll(async () => {
 const startScript = (script: string) =>
   startJob(namespace, 'run', { 'kafka-chaos attach': `${script}\n              kafka-chaos attach` });
 
-test.each(['run', 'watch'] as const)('%s starts under the level "restricted", and fails without Kafka', async (kind) => {
-  const { status, text, results } = await startJob(namespace, kind, { 'kafka:9092': '127.0.0.1:9092' }).ended;
-  expect(text).toContain('127.0.0.1:9092');
-  expect({ status, results }).toEqual({ status: 2, results: undefined });
-  expect(await namespace.list('jobs,pods')).toEqual([]);
-});
+test.each(['run', 'watch'] as const)(
+  '%s starts under the level "restricted", and fails without Kafka',
+  async (kind) => {
+    const { status, text, results } = await startJob(namespace, kind, { 'kafka:9092': '127.0.0.1:9092' })
+      .ended;
+    expect(text).toContain('127.0.0.1:9092');
+    expect({ status, results }).toEqual({ status: 2, results: undefined });
+    expect(await namespace.list('jobs,pods')).toEqual([]);
+  },
+);
 
 test('the results and the exit status of a failed command arrive', async () => {
   const { status, results } = await startScript('mkdir results; echo lost >results/report.md; exit 7').ended;

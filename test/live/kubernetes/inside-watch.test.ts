@@ -1,7 +1,7 @@
 /** `watch` as a Job during `kubectl rollout restart`, with two kinds of probes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ConfigResourceTypes, Kafka as Client, logLevel, Partitioners } from 'kafkajs';
+import { Kafka as Client, ConfigResourceTypes, logLevel, Partitioners } from 'kafkajs';
 import { beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../../../src/base/installation.ts';
 import { startJob } from './job.ts';
@@ -42,7 +42,10 @@ async function startTraffic(): Promise<AsyncDisposable> {
   });
   await admin.disconnect();
 
-  const producer = client.producer({ createPartitioner: Partitioners.DefaultPartitioner, retry: { retries: 0 } });
+  const producer = client.producer({
+    createPartitioner: Partitioners.DefaultPartitioner,
+    retry: { retries: 0 },
+  });
   await producer.connect();
   const messages = [{ value: Buffer.alloc(bytesPerSecond / 10) }];
   // Writes fail during the restarts. It is for `watch` to judge that.
@@ -76,7 +79,12 @@ test('Go with the probe that waits for the ISR, which also lets all brokers star
   const patch = readFileSync(join(packageFolder, 'compose/kubernetes/wait-for-isr.yaml'), 'utf8');
   // Our image has Kafka's tools, but not their start scripts.
   const tool = `${java} -Xmx128m org.apache.kafka.tools.TopicCommand`;
-  await namespace.run('patch', 'statefulset', kafka.name, `--patch=${patch.replace('kafka-topics.sh', tool)}`);
+  await namespace.run(
+    'patch',
+    'statefulset',
+    kafka.name,
+    `--patch=${patch.replace('kafka-topics.sh', tool)}`,
+  );
   await namespace.run('delete', 'pods', ...kafka.pods, '--grace-period=1');
   await kafka.waitUntilHealthy();
 

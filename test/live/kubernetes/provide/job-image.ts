@@ -50,7 +50,8 @@ async function addTools(root: string): Promise<void> {
 /** Builds it again only if the dependencies have changed. @returns its name */
 async function provideStandIn(name: string, addFiles: (root: string) => unknown): Promise<string> {
   const hash = createHash('sha256');
-  for (const file of ['package-lock.json', `${toxiproxy}/go.sum`]) hash.update(readFileSync(join(packageFolder, file)));
+  for (const file of ['package-lock.json', `${toxiproxy}/go.sum`])
+    hash.update(readFileSync(join(packageFolder, file)));
   const reference = `kafka-chaos-test/stand-in-${name}:${hash.digest('hex').slice(0, 12)}`;
   if ((await runCommand('docker', ['images', '--quiet', reference])) !== '') return reference;
   using root = createFolder();
@@ -61,7 +62,14 @@ async function provideStandIn(name: string, addFiles: (root: string) => unknown)
 
 async function build(reference: string, file: string, context: string, values: Record<string, string>) {
   const args = Object.entries(values).map(([name, value]) => `--build-arg=${name}=${value}`);
-  await runCommand('docker', ['build', '--force-rm', `--tag=${reference}`, `--file=${file}`, ...args, context]);
+  await runCommand('docker', [
+    'build',
+    '--force-rm',
+    `--tag=${reference}`,
+    `--file=${file}`,
+    ...args,
+    context,
+  ]);
 }
 
 function locate(program: string): string {
