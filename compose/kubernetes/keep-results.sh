@@ -15,6 +15,8 @@ case $1 in
   ;;
 --archive)
   mkdir -p results
+  # After a bug in kafka-chaos, the user is asked to attach this file to an issue.
+  cp kafka-chaos-defect-* results 2>/dev/null
   exec tar -czf - -C results .
   ;;
 --release) exec touch .released ;;

@@ -61,9 +61,12 @@ done
 in_pod() { kube exec "$pod" --container=kafka-chaos -- keep-results "$@"; }
 
 trap 'say "deleting the Job; kafka-chaos cleans up first"; delete_job --wait=false' INT TERM
-# The output continues after Ctrl-C.
-(trap '' INT && exec kubectl "${options[@]}" logs --follow "$pod" --container=kafka-chaos) &
+# In a process group of its own, so that the output continues after Ctrl-C.
+set -m
+kubectl "${options[@]}" logs --follow "$pod" --container=kafka-chaos </dev/null &
 logs=$!
+set +m
+trap 'kill "$logs" 2>/dev/null' EXIT
 
 # A load balancer can close an idle connection, and the API server can be away for a moment.
 failures=0
@@ -83,8 +86,7 @@ folder=results/$(date +%Y-%m-%dT%H-%M-%S)-$name
 mkdir -p "$folder"
 set -o pipefail
 in_pod --archive | tar -xzf - -C "$folder" || fail "the results could not be copied; the pod $pod keeps them for a while"
-in_pod --release 2>/dev/null
-wait "$logs"
+in_pod --release 2>/dev/null && wait "$logs"
 delete_job
 rmdir "$folder" 2>/dev/null || say "The results are in $folder"
 exit "$status"
