@@ -11,6 +11,8 @@
 //	host eat BYTES                       allocates memory in its container, and holds it for a minute
 //	host certificate ADDRESS             prints the certificate of a service, as PEM
 //	host packets RULE …                  drops or rejects packets in this network until it exits
+//	host packets "dns ACTION"            loses, rejects or delays the DNS lookups of this network until it exits
+//	host lookup WITHIN_MS NAME           looks up a name, and prints the outcome
 //	host intercept                       sends connections of this network through Toxiproxy until its input is closed
 //	host freeze PID                      freezes a process until it exits
 //	host kill PID                        kills a process, even process 1 of its container
@@ -63,6 +65,7 @@ var commands = map[string]func(arguments []string){
 	"eat":   allocateMemory,
 
 	"packets":     packets,
+	"lookup":      lookup,
 	"intercept":   intercept,
 	"certificate": certificate,
 

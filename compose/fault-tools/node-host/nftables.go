@@ -38,6 +38,8 @@ const (
 	equal       = 0
 	notEqual    = 1
 	less        = 2
+	withReset   = 1
+	withICMP    = 2
 	countEvery  = 250 * time.Millisecond
 	// Losses are counted per 10,000 packets, so that a percentage can have two decimals.
 	lossScale = 10_000
@@ -49,7 +51,7 @@ func packets(arguments []string) {
 	waitForSignal()
 }
 
-func holdRules(rules []string) (socket int, table []byte) {
+func openNetlink() int {
 	socket, err := syscall.Socket(syscall.AF_NETLINK, syscall.SOCK_RAW|syscall.SOCK_CLOEXEC, netfilter)
 	if err != nil {
 		log.Fatal(err)
@@ -57,6 +59,11 @@ func holdRules(rules []string) (socket int, table []byte) {
 	if err := syscall.Bind(socket, &syscall.SockaddrNetlink{Family: syscall.AF_NETLINK}); err != nil {
 		log.Fatal(err)
 	}
+	return socket
+}
+
+func holdRules(rules []string) (socket int, table []byte) {
+	socket = openNetlink()
 	// Several of these processes can share a network.
 	table = text(fmt.Sprintf("kafka-chaos-%x", time.Now().UnixNano()))
 	messages, err := tableMessages(table, rules)
@@ -81,13 +88,21 @@ func tableMessages(table []byte, rules []string) ([][]byte, error) {
 		messages = append(messages, chain(table, "arrival", "nat", hookArrival, natPriority))
 	}
 	for _, rule := range rules {
-		attributes, err := readRule(table, strings.Fields(rule))
+		own, err := ruleMessages(table, strings.Fields(rule))
 		if err != nil {
 			return nil, fmt.Errorf("invalid rule %q: %w", rule, err)
 		}
-		messages = append(messages, message(newRule, attributes...))
+		messages = append(messages, own...)
 	}
 	return messages, nil
+}
+
+func ruleMessages(table []byte, words []string) ([][]byte, error) {
+	if len(words) == 2 && words[0] == "dns" {
+		return dnsMessages(table, words[1])
+	}
+	attributes, err := readRule(table, words)
+	return [][]byte{message(newRule, attributes...)}, err
 }
 
 // reportLosses prints how many packets the rules have dropped: at first zero, and then whenever the number has changed.
@@ -154,7 +169,7 @@ func readRule(table []byte, words []string) ([][]byte, error) {
 				expression("byteorder", attribute(1, number(1)), attribute(2, number(1)), attribute(3, number(1)),
 					attribute(4, number(4)), attribute(5, number(4))),
 				compare(less, number(uint32(math.Round(percent*lossScale/100)))),
-				expression("immediate", attribute(1, number(0)), attribute(2, attribute(2, attribute(1, number(0))))),
+				drop(),
 			}
 		case "redirect":
 			port, err := strconv.ParseUint(value, 10, 16)
@@ -173,7 +188,7 @@ func readRule(table []byte, words []string) ([][]byte, error) {
 				expression("bitwise", attribute(1, number(1)), attribute(2, number(1)), attribute(3, number(1)),
 					attribute(4, attribute(1, []byte{reset})), attribute(5, attribute(1, []byte{0}))),
 				compare(equal, []byte{0}),
-				expression("reject", attribute(1, number(1)), attribute(2, []byte{0})),
+				reject(withReset, 0),
 			}
 		default:
 			return nil, fmt.Errorf("unknown option %q", word)
@@ -191,6 +206,14 @@ func readRule(table []byte, words []string) ([][]byte, error) {
 // Every expression uses the first register.
 func expression(name string, attributes ...[]byte) []byte {
 	return attribute(1, attribute(1, text(name)), attribute(2, attributes...))
+}
+
+func drop() []byte {
+	return expression("immediate", attribute(1, number(0)), attribute(2, attribute(2, attribute(1, number(0)))))
+}
+
+func reject(kind uint32, code byte) []byte {
+	return expression("reject", attribute(1, number(kind)), attribute(2, []byte{code}))
 }
 
 func load(what string, key uint32) []byte {
@@ -318,12 +341,16 @@ func commit(socket int, messages [][]byte) error {
 	for _, each := range messages {
 		batch = append(batch, each...)
 	}
-	batch = append(batch, message(batchEnd)...)
-	if err := syscall.Sendto(socket, batch, 0, &syscall.SockaddrNetlink{Family: syscall.AF_NETLINK}); err != nil {
+	return exchange(socket, append(batch, message(batchEnd)...), len(messages))
+}
+
+// exchange sends a request, and waits for this number of acknowledgements.
+func exchange(socket int, request []byte, expected int) error {
+	if err := syscall.Sendto(socket, request, 0, &syscall.SockaddrNetlink{Family: syscall.AF_NETLINK}); err != nil {
 		return err
 	}
-	answer := make([]byte, 64*1024)
-	for acknowledged := 0; acknowledged < len(messages); {
+	for acknowledged := 0; acknowledged < expected; {
+		answer := make([]byte, 64*1024)
 		length, _, err := syscall.Recvfrom(socket, answer, 0)
 		if err != nil {
 			return err
