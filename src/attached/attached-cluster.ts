@@ -138,6 +138,7 @@ export function createAttachedCluster(
     links: withoutContainer,
     packets: withoutContainer,
     network: withoutContainer,
+    dns: withoutContainer,
     javaClients: 'Java clients can be used only if the nodes run in containers',
     toxics: withoutContainer,
     requests: uncontained === undefined ? missingForSecurity.requests : withoutContainer,

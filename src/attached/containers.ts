@@ -4,7 +4,7 @@ import { type Duplex, PassThrough } from 'node:stream';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../base/errors.ts';
 import { startContainer } from '../docker/container.ts';
-import { pingFrom } from '../docker/host-program.ts';
+import { lookUpFrom, pingFrom } from '../docker/host-program.ts';
 import type { KafkaImage } from '../docker/images/kafka-image.ts';
 import { hostProgram } from '../docker/links.ts';
 import { followLog } from '../docker/logs.ts';
@@ -73,6 +73,8 @@ export function reachContainerNetworks(
     },
     pingFrom: async (node, pings, times) => await pingFrom(await findPinger(node), pings, times),
     pingInside: async (node, ping, times) => (await pingFrom(await findPinger(node), [ping], times))[0]!,
+    lookUp: async (node, timeoutMs) =>
+      await lookUpFrom(await findPinger(node), (await inspect(node)).Name.slice(1), timeoutMs),
     holdRules: async (node, rules) => await holdRules(await requireOwnNetwork(node), rules),
     start: async (node, command) => await startInNetwork(engine, id, await requireOwnNetwork(node), command),
   };

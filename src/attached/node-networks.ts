@@ -1,8 +1,9 @@
 /** The networks of nodes that run in containers or pods, and how their packets are damaged. */
-import type { Abilities, Direction, Network } from '../cluster/abilities.ts';
+import type { Abilities, Direction, Lookup, Network } from '../cluster/abilities.ts';
 import type { PingOptions, PingResult } from '../cluster/ping.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import { controlPackets, type HoldRules, type PacketRules, rulesOfLink } from '../docker/packets.ts';
+import { controlResolver } from '../docker/resolver.ts';
 import { type Addresses, getProxyPort, matchLink } from './link-rules.ts';
 import type { RemoteProgram } from './remote-program.ts';
 
@@ -21,6 +22,8 @@ export interface NodeNetworks {
   pingFrom(node: string, pings: readonly Ping[], times: Omit<PingOptions, 'request'>): Promise<PingResult[]>;
   /** Pings a service of the node itself, for a node that this machine cannot reach. */
   pingInside(node: string, ping: Ping, times: Omit<PingOptions, 'request'>): Promise<PingResult>;
+  /** Looks up a name that the DNS server of the node knows. */
+  lookUp(node: string, timeoutMs: number): Promise<Lookup>;
   holdRules: HoldRules;
   /** Starts a command that reads its input. */
   start(node: string, command: readonly string[]): Promise<RemoteProgram>;
@@ -46,7 +49,7 @@ export async function listAddresses(networks: NodeNetworks, nodes: readonly Node
   return new Map(await Promise.all(nodes.map(read)));
 }
 
-export type PacketAbilities = Pick<Abilities, 'links' | 'packets' | 'network'>;
+export type PacketAbilities = Pick<Abilities, 'links' | 'packets' | 'network' | 'dns'>;
 
 export function damagePackets(networks: NodeNetworks, topology: Topology): PacketAbilities {
   const packets = controlPackets(networks.holdRules);
@@ -85,6 +88,14 @@ export function damagePackets(networks: NodeNetworks, topology: Topology): Packe
   };
   return {
     network,
+    dns: {
+      getResolver: ({ name }) =>
+        controlResolver({
+          holdRules: (rules) => networks.holdRules(name, rules),
+          lookUp: (timeoutMs) => networks.lookUp(name, timeoutMs),
+          identifyNetwork: () => networks.identify(name),
+        }),
+    },
     links: {
       refuse: (links) => damage(links, 'refuses connections', 'reject', 'both'),
       silence: (links, direction) => damage(links, 'loses all packets', 'lose=100', direction),

@@ -19,6 +19,8 @@ export interface Abilities {
   requests: Requests;
   packets: Packets;
   network: Network;
+  dns: Dns;
+  clientDns: Resolver;
   logs: Logs;
   cpus: Cpus;
   memory: Memory;
@@ -161,6 +163,33 @@ export interface Network {
   disconnect(node: Node): Promise<void>;
   /** Does nothing if the node is connected. */
   connect(node: Node): Promise<void>;
+}
+
+export const dnsFailures = ['time-out', 'fail', 'slow'] as const;
+
+export interface DnsDamage {
+  lookups: (typeof dnsFailures)[number];
+  /** Of each response, if lookups are slow. */
+  delayMs?: number | undefined;
+}
+
+export interface Lookup {
+  /** "No such host" is an answer. */
+  outcome: 'answered' | 'failed' | 'timed out';
+  ms: number;
+}
+
+/** The DNS lookups of all programs in one network. The DNS server is never touched. */
+export interface Resolver {
+  damage(damage: DnsDamage): Switches;
+  /** Makes a real lookup, without any cache. */
+  lookUp(timeoutMs: number): Promise<Lookup>;
+  /** @returns a text that changes when the network is replaced, which ends its damage */
+  identifyNetwork(): Promise<string | undefined>;
+}
+
+export interface Dns {
+  getResolver(node: Node): Resolver;
 }
 
 export interface Logs {

@@ -55,7 +55,13 @@ export function listMembers(cluster: Pick<Cluster, 'topology' | 'isMember'>, rol
 export type ClusterWith<Names extends AbilityName> = Cluster & Pick<Abilities, Names>;
 
 /** Only nodes on Kubernetes have them. */
-export const podAbilities: readonly AbilityName[] = ['pods', 'podDeletion', 'evictions', 'drains'];
+export const podAbilities: readonly AbilityName[] = [
+  'pods',
+  'podDeletion',
+  'evictions',
+  'drains',
+  'clientDns',
+];
 
 /** @returns why the cluster does not have all of these abilities, as the end of a sentence; undefined if it has */
 export function explainMissing(cluster: Cluster, names: readonly AbilityName[]): string | undefined {

@@ -12,7 +12,7 @@ import { controlCpus, controlPausing, controlProcesses } from './container-contr
 import { accessFiles, controlDisks } from './disk.ts';
 import { keepCluster, removeCluster } from './engine/leftovers.ts';
 import { helpersOf } from './helpers.ts';
-import { pingHosts } from './host-program.ts';
+import { lookUpFrom, pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
 import { javaClients } from './java-clients.ts';
 import { javaTools } from './java-tools.ts';
@@ -23,6 +23,7 @@ import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts
 import type { NodeProcesses } from './processes.ts';
 import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
+import { controlResolver } from './resolver.ts';
 import { controlCertificates, controlLogins } from './security/control-secrets.ts';
 import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
 import { controlSlowDisks } from './slow-disks.ts';
@@ -59,7 +60,16 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const hasZones = topology.links.some(({ source }) => source !== clients && isClients(source));
   const allImages = new Map([...images, [image.kafkaVersion, image]]);
   const damage = controlLinks(proxies, proxies.api.host);
-  const packets = controlPackets(holdRulesInContainers(docker, { id, image: toxiproxyImage }));
+  const holdRules = holdRulesInContainers(docker, { id, image: toxiproxyImage });
+  const packets = controlPackets(holdRules);
+  const getResolver = (node: Node) => {
+    const { container } = hostOf(node);
+    return controlResolver({
+      holdRules: (rules) => holdRules(container.id, rules),
+      lookUp: (timeoutMs) => lookUpFrom(container, containerName(id, `${node.name}-host`), timeoutMs),
+      identifyNetwork: async () => container.id,
+    });
+  };
   const damaged = async () => new Map([...(await damage.links.damaged()), ...packets.damaged()]);
   const losePackets: Abilities['packets']['lose'] = (links, percent, direction) => {
     // Each service of a node has its own port, which identifies the link in the network of its source.
@@ -112,6 +122,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     links: { ...damage.links, damaged },
     packets: { lose: losePackets },
     network: controlNetwork(hostOf),
+    dns: { getResolver },
     logs: {
       follow: (node, signal, sinceSeconds) => followLog(containerOf(node), signal, sinceSeconds),
       read: (node) => readLog(containerOf(node)),

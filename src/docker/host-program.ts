@@ -1,7 +1,7 @@
 /** Runs the program of hosts (compose/fault-tools/node-host/) in the network of a node, and pings services with it. */
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../base/errors.ts';
-import type { Pings } from '../cluster/abilities.ts';
+import type { Lookup, Pings } from '../cluster/abilities.ts';
 import { getMainService, type PingOptions, type PingResult, pingRequest, withTls } from '../cluster/ping.ts';
 import {
   getPort,
@@ -34,6 +34,19 @@ export async function pingFrom(
   times: Omit<PingOptions, 'request'>,
 ): Promise<PingResult[]> {
   return (await runHostProgram(container, formatPingCommand(pings, times))) as PingResult[];
+}
+
+export async function lookUpFrom(
+  container: Docker.Container,
+  name: string,
+  timeoutMs: number,
+): Promise<Lookup> {
+  return (await runHostProgram(container, formatLookupCommand(name, timeoutMs))) as Lookup;
+}
+
+/** @param name must not be in /etc/hosts, as the host name of a container is */
+export function formatLookupCommand(name: string, timeoutMs: number): string[] {
+  return ['lookup', String(timeoutMs), name];
 }
 
 export function formatPingCommand(

@@ -3,6 +3,7 @@
 import type { z } from 'zod';
 import { bandwidth } from './bandwidth.ts';
 import { blackhole } from './blackhole.ts';
+import { clientDns } from './client-dns.ts';
 import { corrupt } from './corrupt.ts';
 import { cpuStarve } from './cpu-starve.ts';
 import { cut } from './cut.ts';
@@ -10,6 +11,7 @@ import { cutConsumer } from './cut-consumer.ts';
 import { deletePod } from './delete-pod.ts';
 import { disconnect } from './disconnect.ts';
 import { diskFull } from './disk-full.ts';
+import { dns } from './dns.ts';
 import { drain } from './drain.ts';
 import { electPreferred } from './elect-preferred.ts';
 import { evict } from './evict.ts';
@@ -74,6 +76,8 @@ const catalogue = [
   packetLoss,
   partition,
   flap,
+  dns,
+  clientDns,
   cutConsumer,
   killApp,
   stopApp,

@@ -79,6 +79,7 @@ export function decideLimits(examined: readonly Examined[], refusals: Refusals):
       links: ofNetwork,
       packets: ofNetwork,
       network: ofNetwork,
+      dns: ofNetwork,
       toxics: ofNetwork,
       requests: ofNetwork,
       logs: refusals.logs,

@@ -1,11 +1,14 @@
 /** The networks of pods. A pod keeps its network, and the rules in it, when its container restarts. */
 import { splitAddress } from '../../cluster/access.ts';
 import type { PingResult } from '../../cluster/ping.ts';
-import { formatPingCommand } from '../../docker/host-program.ts';
+import { formatLookupCommand, formatPingCommand } from '../../docker/host-program.ts';
 import { unreachable } from '../ask.ts';
 import type { NodeNetworks } from '../node-networks.ts';
 import { guardProgram, type PodContext } from './pod-context.ts';
 import { formatScript } from './scripts.ts';
+
+/** Every Kubernetes has this service. As in the names of Kafka's pods, a search domain completes the name. */
+const knownName = 'kubernetes.default.svc';
 
 export function reachPodNetworks(context: PodContext): NodeNetworks {
   const { kubectl, pods, helpers, places } = context;
@@ -37,6 +40,10 @@ export function reachPodNetworks(context: PodContext): NodeNetworks {
         .run(['exec', `--container=${container}`, name, '--', ...script])
         .catch(() => '');
       return answer === '' ? unreachable : { ...unreachable, answer: answer as PingResult['answer'] };
+    },
+    async lookUp(node, timeoutMs) {
+      const program = await start(node, formatLookupCommand(knownName, timeoutMs));
+      return JSON.parse(await program.readFirstLine().finally(program.end));
     },
     async holdRules(node, rules) {
       const program = await start(node, ['packets', ...rules]);

@@ -7,6 +7,7 @@ import type { Journal } from '../../cluster/repairs.ts';
 import { formatPingCommand } from '../../docker/host-program.ts';
 import { type ClusterFile, listPlaces, topologyOf } from '../cluster-file.ts';
 import type { NodeNetworks } from '../node-networks.ts';
+import { reachClientResolver } from './client-resolver.ts';
 import { followPods } from './follow-pods.ts';
 import { type HelperKind, useHelperContainers } from './helper-containers.ts';
 import { type Kubectl, nameContext } from './kubectl.ts';
@@ -61,6 +62,7 @@ export async function reachPods(
   };
   const networks = reachPodNetworks(context);
   const pausing = controlPodPausing(context);
+  const clientDns = reachClientResolver(context, file);
   failOnOutsideDeletion(context);
   return {
     processes: controlPodProcesses(context, networks, pausing),
@@ -76,6 +78,7 @@ export async function reachPods(
       ),
     abilities: {
       ...controlPodRemoval(context, journal),
+      ...(typeof clientDns !== 'string' && { clientDns }),
       helpers: {
         async watch(fail) {
           onFailure = fail;
@@ -83,7 +86,7 @@ export async function reachPods(
         },
       },
     },
-    missing: limits.missing,
+    missing: { ...limits.missing, ...(typeof clientDns === 'string' && { clientDns }) },
     startHelpers: () => startHelpers(context),
     onNewAddress: (listener) => watchAddresses(context, listener),
     watchRemarks(listener) {

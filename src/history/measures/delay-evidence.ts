@@ -20,6 +20,8 @@ export interface DelayEvidence {
   idleFetchesNs: number[];
   /** When a fault had cut off the consumer of the run. */
   cuts: Span[];
+  /** When DNS was broken for all clients, including the probe. */
+  dnsFailures: Span[];
   /** When faults were active that let requests wait, such as a frozen broker. */
   hanging: Span[];
   /** When a paused node ran again. */
@@ -43,6 +45,7 @@ export function collectDelayEvidence(): Fold<DelayEvidence> {
     timeouts: [],
     idleFetchesNs: [],
     cuts: [],
+    dnsFailures: [],
     hanging: [],
     resumedNs: [],
     waits: [],
@@ -74,7 +77,11 @@ function addEvent(evidence: DelayEvidence, event: Event): void {
   } else if (event.kind === 'fault-injected' || event.kind === 'fault-healed') {
     if (closesConnections.has(event.fault)) return;
     if (event.kind === 'fault-healed' && event.fault === 'pause') evidence.resumedNs.push(timeNs);
-    const spans = event.fault === 'cut-consumer' ? evidence.cuts : evidence.hanging;
+    const ofClients: Record<string, Span[]> = {
+      'cut-consumer': evidence.cuts,
+      'client-dns': evidence.dnsFailures,
+    };
+    const spans = ofClients[event.fault] ?? evidence.hanging;
     if (event.kind === 'fault-injected') spans.push({ fromNs: timeNs, toNs: Infinity });
     else for (const span of spans) span.toNs = Math.min(span.toNs, timeNs);
   } else if (event.kind === 'app-wait') {

@@ -5,6 +5,7 @@
  * - *detection* and *election*: until the cluster declared a broker dead, and until the partition was served again.
  * - *cluster*: the partition was not served, and its leader stayed. The time before and between such outages is the client's own.
  * - *cut*: the fault had cut off this client alone.
+ * - *dns*: the probe had an outage while DNS was broken for all clients, so the cluster may have been available.
  * - *session*, *rebalancing*: the group's coordinator logs when it waits for a lost member, and for the others.
  * - *metadata*: brokers answered the client that did not lead the partition any more. Only the brokers' request log shows it.
  * - *coordinator*: a broker died that did not lead the partition, and the group read nothing until the cluster had noticed it.
@@ -25,6 +26,7 @@ const delayCauses = [
   'election',
   'cluster',
   'cut',
+  'dns',
   'coordinator',
   'answer',
   'retries',
@@ -200,6 +202,7 @@ function divide(
       const isDuringOutage = (timeNs: number) => timeNs > fromNs && timeNs <= toNs;
       const hasElection = changes.some(({ timeNs }) => isDuringOutage(timeNs));
       if (hasElection) append(Math.max(...evidence.declaredDeadNs.filter(isDuringOutage)), 'detection');
+      if (evidence.dnsFailures.some((each) => each.fromNs < toNs && each.toNs > fromNs)) append(toNs, 'dns');
       append(toNs, hasElection ? 'election' : 'cluster');
     }
   };

@@ -11,6 +11,7 @@ const phrases: Record<DelayCause, string> = {
   election: 'waiting for a new partition leader',
   cluster: 'waiting for the cluster to become available',
   cut: 'disconnected by the fault',
+  dns: 'unable to reach the cluster while DNS was broken for the clients',
   coordinator: 'waiting for a new group coordinator',
   answer: 'waiting for a broker that did not respond',
   retries: 'backing off between retries',
@@ -22,7 +23,7 @@ const phrases: Record<DelayCause, string> = {
   unknown: 'unexplained',
 };
 
-const ofCluster: readonly DelayCause[] = ['detection', 'election', 'cluster', 'cut'];
+const ofCluster: readonly DelayCause[] = ['detection', 'election', 'cluster', 'cut', 'dns'];
 const isOfClient = ({ cause }: DelayPart): boolean => !ofCluster.includes(cause);
 
 const getTotalMs = (parts: readonly DelayPart[]) => parts.reduce((sum, { ms }) => sum + ms, 0);
