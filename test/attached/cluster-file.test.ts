@@ -134,10 +134,10 @@ describe('what is possible', () => {
   test('in containers: everything but disks, memory and certificates', async () => {
     const { possible, impossible } = listPossibleFaults(await previewCluster(file));
     expect(possible).toEqual(
-      expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss']),
+      expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss', 'dns']),
     );
     expect(Object.fromEntries(impossible)).toEqual({
-      'the nodes do not run on Kubernetes': 'delete-pod, evict, drain, roll-pods',
+      'the nodes do not run on Kubernetes': 'delete-pod, evict, drain, roll-pods, client-dns',
       'the nodes of the cluster were not started by kafka-chaos':
         'out-of-memory, disk-full, slow-disk, corrupt, wipe, lose-metadata, reformat, expire-certificate, wrong-certificate, revoke-login',
       'the clients do not authenticate': 'revoke-access',

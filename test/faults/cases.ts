@@ -68,6 +68,15 @@ const damagesFile = (parameters: Case['with']): Case => ({
     onNodes(restarted)(simulation, before) && targetNodes.every((name) => simulation.hasDamagedFile(name)),
 });
 
+const breaksDns = (kind: 'dns' | 'client-dns', lookups: string, others: Case['with'] = {}): Case => ({
+  kind,
+  with: { lookups, ...others },
+  target: kind === 'dns' ? 'nodes' : 'cluster',
+  hasEffect: ({ state: { dns } }) =>
+    Object.keys(dns).sort().join() === (kind === 'dns' ? targetNodes.join() : 'clients') &&
+    Object.values(dns).every((damage) => damage.lookups === lookups),
+});
+
 export const cases: readonly Case[] = [
   node('kill', ({ running, exitCode }) => !running && exitCode === 137),
   node('stop', ({ running, exitCode }) => !running && exitCode === 143),
@@ -125,6 +134,10 @@ export const cases: readonly Case[] = [
   // So long that the test checks the first turn.
   off('flap', { onMs: 60_000 }),
   toxic('flap', { of: { fault: 'latency', with: { latencyMs: 50 } }, onMs: 60_000 }, 'latency downstream'),
+  breaksDns('dns', 'time-out'),
+  breaksDns('dns', 'fail'),
+  breaksDns('dns', 'slow', { delayMs: 4_000 }),
+  breaksDns('client-dns', 'fail'),
   {
     kind: 'cut-consumer',
     with: {},
@@ -231,6 +244,7 @@ function condition(simulation: SimulatedCluster) {
         { on, toxics: toxics.map(({ type }) => type) },
       ]),
     ),
+    dns: others.dns,
     connections: consumer.connections,
     replicas: partitions.map(({ replicas }) => replicas),
     config: { topic: topicConfig, brokers: brokersConfig },

@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
+import type { DnsDamage } from '../../src/cluster/abilities.ts';
 import { type Coordination, getInitialCoordination, isInitialNode } from '../../src/cluster/migration.ts';
 import { defaultSizes, type Mode } from '../../src/cluster/mode.ts';
 import type { Repair } from '../../src/cluster/repairs.ts';
@@ -69,6 +70,8 @@ interface State {
   partitions: PartitionLife[];
   /** The running consumer's open and refused connections. */
   consumer: { connections: number; refused: number };
+  /** By the name of a node, or `clients`. */
+  dns: Record<string, DnsDamage>;
   topicConfig: Record<string, string>;
   brokersConfig: Record<string, string>;
   /** What the clients may not do. */
@@ -136,6 +139,7 @@ export class SimulatedCluster {
       })),
       consumer: { connections: 4, refused: 0 },
       topicConfig: { 'min.insync.replicas': '2' },
+      dns: {},
       brokersConfig: {},
       forbidden: [],
       password: 'first',

@@ -7,6 +7,7 @@ import {
   type NodeChange,
   NotRunningError,
   RefusedError,
+  type Resolver,
 } from '../../src/cluster/abilities.ts';
 import type { Access, Login } from '../../src/cluster/access.ts';
 import type { Cluster } from '../../src/cluster/cluster.ts';
@@ -137,6 +138,8 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
           nodeOf(node).connected = true;
         }),
     },
+    dns: { getResolver: ({ name }) => resolverOf(simulation, name) },
+    clientDns: resolverOf(simulation, 'clients'),
     logs: {
       async read({ name }) {
         if (!simulation.coordination.has(name)) throw new EnvironmentError(`${name} is not in the cluster`);
@@ -288,6 +291,26 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
     },
   };
   return cluster;
+}
+
+function resolverOf(simulation: SimulatedCluster, owner: string): Resolver {
+  return {
+    damage: (damage) => ({
+      on: () =>
+        simulation.act('add DNS rule', owner, () => {
+          simulation.state.dns[owner] = damage;
+        }),
+      off: () => simulation.act('remove DNS rule', owner, () => void delete simulation.state.dns[owner]),
+    }),
+    async lookUp(timeoutMs) {
+      const { lookups, delayMs = 0 } = simulation.observed.dns[owner] ?? {};
+      // Two search domains come before the right one.
+      const neededMs = lookups === 'time-out' ? Infinity : 1 + 3 * delayMs;
+      const ms = await sleep(Math.min(neededMs, timeoutMs), Math.min(neededMs, timeoutMs));
+      return { outcome: ms < neededMs ? 'timed out' : lookups === 'fail' ? 'failed' : 'answered', ms };
+    },
+    identifyNetwork: async () => simulation.state.nodes[owner]?.container,
+  };
 }
 
 const describeChange = ({ coordinatedBy, kafkaVersion, voters }: NodeChange) =>

@@ -3,6 +3,7 @@
  * fault does to Kafka, in every mode.
  */
 import { expect, test } from 'vitest';
+import { podAbilities } from '../../src/cluster/cluster.ts';
 import { type FaultKind, faults } from '../../src/faults/index.ts';
 import { intact, runExperiments } from '../../src/index.ts';
 import type { ExperimentInput } from '../../src/runner/experiment/experiment.ts';
@@ -44,6 +45,7 @@ const groups: Group[] = [
       { fault: 'elect-preferred', target: { partition: 0 } },
       { fault: 'pause', target: { node: 'broker-1' } },
       { fault: 'disconnect', target: { node: 'broker-1' } },
+      { fault: 'dns', target: { node: 'broker-1' } },
       { fault: 'cpu-starve', target: { node: 'broker-1' } },
       { fault: 'slow-disk', target: { node: 'broker-2' } },
       { fault: 'kill', target: { node: 'broker-1' } },
@@ -86,7 +88,7 @@ const groups: Group[] = [
 test('every fault is in a group', () => {
   const tested = groups.flatMap(({ injections }) => injections.map(({ fault }) => fault));
   // test/live/kubernetes has the faults of pods.
-  const ofDocker = faults.filter(({ needs }) => !needs.includes('pods'));
+  const ofDocker = faults.filter(({ needs }) => !needs.some((each) => podAbilities.includes(each)));
   expect(tested.sort()).toEqual(ofDocker.map(({ kind }) => kind).sort());
 });
 

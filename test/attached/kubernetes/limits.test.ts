@@ -44,7 +44,7 @@ test('a pod whose data is beside its volume is not even killed', () => {
 
 test('the network of a Kubernetes node is never changed', () => {
   const limits = decide({ hostNetwork: true });
-  expect(listMissing(limits)).toEqual(['links', 'packets', 'network', 'toxics', 'requests']);
+  expect(listMissing(limits)).toEqual(['links', 'packets', 'network', 'dns', 'toxics', 'requests']);
   expect(limits.helpers).toEqual([]);
 });
 

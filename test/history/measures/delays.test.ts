@@ -93,6 +93,18 @@ describe('the outage of a client', () => {
     ]);
   });
 
+  test("does not blame the cluster for the probe's outage while DNS is broken for the clients", () => {
+    const dns = { fault: 'client-dns', nodes: [], links: [], evidence: {} };
+    const events: At[] = [
+      [29, { kind: 'fault-injected', ...dns }],
+      [40, { kind: 'fault-healed', ...dns }],
+    ];
+    const explainAt = (from: number) =>
+      explain({ cluster: availability([from, from + 10]), outage: [from, from + 30] }, events)?.[0];
+    expect(explainAt(30)).toEqual(['dns', 10, null]);
+    expect(explainAt(50)).toEqual(['cluster', 10, null]);
+  });
+
   describe('that begins before the outage of the cluster', () => {
     const app = { client: 'app', does: 'serves' } as const;
 
