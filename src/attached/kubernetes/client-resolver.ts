@@ -4,7 +4,9 @@ import { hostname, networkInterfaces } from 'node:os';
 import type { Resolver } from '../../cluster/abilities.ts';
 import { splitAddress } from '../../cluster/access.ts';
 import { controlResolver } from '../../docker/resolver.ts';
-import { type ClusterFile, serversOf } from '../cluster-file.ts';
+import { type ClusterFile, type PodContainer, serversOf } from '../cluster-file.ts';
+import { addHelper } from './helper-containers.ts';
+import type { Kubectl, KubectlError } from './kubectl.ts';
 import type { Pod } from './pod.ts';
 import type { PodContext } from './pod-context.ts';
 import { reachPodNetworks } from './pod-networks.ts';
@@ -22,7 +24,10 @@ const probeRemark =
   'the probe uses the same DNS as the other clients, so an outage during this fault does not show that Kafka was unavailable';
 
 /** @returns the resolver of the clients, or the reason why it cannot be broken */
-export function reachClientResolver(context: PodContext, file: ClusterFile): Resolver | string {
+export async function reachClientResolver(
+  context: PodContext,
+  file: ClusterFile,
+): Promise<Resolver | string> {
   const { kubectl, pods, limits, remark } = context;
   const namesake = pods.get(hostname());
   const reason =
@@ -34,6 +39,8 @@ export function reachClientResolver(context: PodContext, file: ClusterFile): Res
   if (reason !== undefined) return reason;
   const { name } = namesake!.metadata;
   const place = { name, container: namesake!.spec.containers[0]!.name };
+  const refusal = await tryHelper(kubectl, place, file.kubernetes!.helperImage ?? '');
+  if (refusal !== undefined) return refusal;
   const networks = reachPodNetworks({ ...context, places: new Map([[name, place]]) });
   return controlResolver({
     identifyNetwork: async () => name,
@@ -43,6 +50,17 @@ export function reachClientResolver(context: PodContext, file: ClusterFile): Res
       return networks.holdRules(name, rules);
     },
   });
+}
+
+/** A Role that is limited to the names of Kafka's pods does not cover the pod of a Job, whose name is random. */
+async function tryHelper(kubectl: Kubectl, place: PodContainer, image: string): Promise<string | undefined> {
+  try {
+    await addHelper(kubectl, place, 'network', image, { isDryRun: true });
+    await kubectl.run(['auth', 'can-i', 'create', `pods/${place.name}`, '--subresource=exec']);
+    return undefined;
+  } catch (error) {
+    return `a helper container in the pod of kafka-chaos needs the permissions to get that pod, to update pods/ephemeralcontainers and to create pods/exec (${(error as KubectlError).detail})`;
+  }
 }
 
 /** @returns the end of a sentence; undefined if the lookups of the clients, and only those, can be broken */

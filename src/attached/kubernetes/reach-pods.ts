@@ -62,7 +62,7 @@ export async function reachPods(
   };
   const networks = reachPodNetworks(context);
   const pausing = controlPodPausing(context);
-  const clientDns = reachClientResolver(context, file);
+  const clientDns = await reachClientResolver(context, file);
   failOnOutsideDeletion(context);
   return {
     processes: controlPodProcesses(context, networks, pausing),
