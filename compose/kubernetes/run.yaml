@@ -54,6 +54,10 @@ rules:
     resources: [pods/eviction]
     resourceNames: *pods
     verbs: [create]
+  # client-dns needs a helper in the Job's own pod, whose name is random. So these rules cover ALL pods of the namespace.
+  # - {apiGroups: [""], resources: [pods], verbs: [get]}
+  # - {apiGroups: [""], resources: [pods/exec], verbs: [create]}
+  # - {apiGroups: [""], resources: [pods/ephemeralcontainers], verbs: [update]}
 ---
 apiVersion: batch/v1
 kind: Job
