@@ -131,6 +131,7 @@ export function createAttachedCluster(
     links: withoutContainer,
     packets: withoutContainer,
     network: withoutContainer,
+    dns: withoutContainer,
     javaClients: `Java clients need nodes that run in containers, or Kafka's jars in the folder that ${jarsVariable} names`,
     toxics: withoutContainer,
     requests: uncontained === undefined ? missingForSecurity.requests : withoutContainer,
