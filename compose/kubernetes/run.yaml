@@ -13,8 +13,8 @@ kind: RoleBinding
 metadata:
   name: kafka-chaos-run
 subjects:
-  - {kind: ServiceAccount, name: kafka-chaos-run}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: kafka-chaos-run}
+  - { kind: ServiceAccount, name: kafka-chaos-run }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: kafka-chaos-run }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -49,6 +49,10 @@ rules:
     resources: [pods]
     resourceNames: *pods
     verbs: [delete]
+  # To follow minReadySeconds, and to refuse a deletion from which an OrderedReady StatefulSet might not recover.
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [get]
   # For evict.
   - apiGroups: [""]
     resources: [pods/eviction]
@@ -80,7 +84,7 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        seccompProfile: {type: RuntimeDefault}
+        seccompProfile: { type: RuntimeDefault }
       containers:
         - name: kafka-chaos
           image: &image registry.example/kafka-chaos:1 # CHANGE
@@ -91,25 +95,25 @@ spec:
               kafka-chaos attach kafka:9092 --namespace "$NAMESPACE" --helper-image "$IMAGE"
               exec kafka-chaos run kill-leader --cluster cluster.yaml --yes --out results
           env:
-            - {name: IMAGE, value: *image}
-            - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - { name: IMAGE, value: *image }
+            - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
           # No CPU limit, because throttling would look like an outage.
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
+            requests: { cpu: 500m, memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+            capabilities: { drop: [ALL] }
           volumeMounts:
-            - {name: work, mountPath: /work}
-            - {name: login, mountPath: /login}
-            - {name: experiments, mountPath: /experiments}
+            - { name: work, mountPath: /work }
+            - { name: login, mountPath: /login }
+            - { name: experiments, mountPath: /experiments }
       volumes:
         - name: work
           emptyDir: {}
         # For --client-config /login/client.properties
         - name: login
-          secret: {secretName: kafka-chaos-login, optional: true}
+          secret: { secretName: kafka-chaos-login, optional: true }
         # For your own experiments, such as /experiments/mine.ts
         - name: experiments
-          configMap: {name: kafka-chaos-experiments, optional: true}
+          configMap: { name: kafka-chaos-experiments, optional: true }

@@ -13,8 +13,8 @@ kind: RoleBinding
 metadata:
   name: kafka-chaos-watch
 subjects:
-  - {kind: ServiceAccount, name: kafka-chaos-watch}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: kafka-chaos-watch}
+  - { kind: ServiceAccount, name: kafka-chaos-watch }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: kafka-chaos-watch }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -48,7 +48,7 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        seccompProfile: {type: RuntimeDefault}
+        seccompProfile: { type: RuntimeDefault }
       containers:
         - name: kafka-chaos
           image: registry.example/kafka-chaos:1 # CHANGE
@@ -61,17 +61,17 @@ spec:
                 kubectl rollout status statefulset/kafka --timeout=1h'
           # No CPU limit, because throttling would look like an outage.
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
+            requests: { cpu: 500m, memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+            capabilities: { drop: [ALL] }
           volumeMounts:
-            - {name: work, mountPath: /work}
-            - {name: login, mountPath: /login}
+            - { name: work, mountPath: /work }
+            - { name: login, mountPath: /login }
       volumes:
         - name: work
           emptyDir: {}
         # For --client-config /login/client.properties
         - name: login
-          secret: {secretName: kafka-chaos-login, optional: true}
+          secret: { secretName: kafka-chaos-login, optional: true }

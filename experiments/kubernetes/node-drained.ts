@@ -15,6 +15,8 @@ export default defineExperiment({
     { name: 'enough replicas are always in sync', measure: 'errors.NOT_ENOUGH_REPLICAS', equals: 0 },
     // A broker that does not hand over its partitions costs at least 6 s.
     { name: 'each outage is short', measure: 'produce.longestMs', atMost: 5_000 },
+    // The test topic is small, and catches up long before a topic with real data.
+    { name: 'your own topics stay writable', measure: 'topics.longestOutageMs', atMost: 5_000 },
     ...intact,
   ],
 });

@@ -10,14 +10,7 @@ import { connectEngine } from '../docker/engine/engine.ts';
 import { javaClients } from '../docker/java-clients.ts';
 import { controlRequests, controlToxics } from '../docker/link-control.ts';
 import { previewAccess } from './access.ts';
-import {
-  type AttachedNode,
-  type ClusterFile,
-  findNode,
-  hasOwnNetwork,
-  listPlaces,
-  topologyOf,
-} from './cluster-file.ts';
+import { type AttachedNode, type ClusterFile, findNode, hasOwnNetwork, topologyOf } from './cluster-file.ts';
 import { followCommand } from './commands.ts';
 import { type Engine, followWithTime, reachContainerNetworks } from './containers.ts';
 import { noJournal } from './damage-file.ts';
@@ -46,7 +39,7 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
 async function previewPods(file: ClusterFile): Promise<ReachedPods | undefined> {
   if (file.kubernetes === undefined) return undefined;
   const kubectl = await connectKubernetes(file.kubernetes);
-  const limits = await findLimits(kubectl, file.kubernetes, [...listPlaces(file).values()]);
+  const limits = await findLimits(kubectl, file);
   return await reachPods(kubectl, file, limits, noJournal);
 }
 

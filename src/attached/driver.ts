@@ -15,7 +15,7 @@ import { openAdmin } from '../kafka/admin.ts';
 import { deleteOwnResources } from '../kafka/own-resources.ts';
 import { accessTo } from './access.ts';
 import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
-import { type ClusterFile, listPlaces, topologyOf } from './cluster-file.ts';
+import { type ClusterFile, topologyOf } from './cluster-file.ts';
 import type { Engine } from './containers.ts';
 import { openRepairJournal } from './damage-file.ts';
 import { checkContainers, requireExpected, requireHealthy, requireOwnNodes } from './entry-checks.ts';
@@ -49,7 +49,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     await requireExpected(admin, file);
     if (engine) await requireOwnNodes(() => checkContainers(engine.docker, file, access), withinMs, signal);
     if (kubectl) await requireOwnNodes(() => checkPods(kubectl, file, access), withinMs, signal);
-    const limits = kubectl && (await findLimits(kubectl, file.kubernetes!, [...listPlaces(file).values()]));
+    const limits = kubectl && (await findLimits(kubectl, file));
     const temporary = engine && (await findTemporary(engine.docker, file));
     const journal = openRepairJournal(id, file);
     const pods = kubectl && (await reachPods(kubectl, file, limits!, journal));

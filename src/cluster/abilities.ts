@@ -421,6 +421,10 @@ export interface PodState {
   isReady: boolean;
   /** It was deleted, and is shutting down. */
   isEnding: boolean;
+  /** How long its StatefulSet wants it to be ready before a rolling restart goes on (`minReadySeconds`). */
+  minReadyMs?: number;
+  /** Its StatefulSet creates it only when the pods before it are ready (`OrderedReady`). */
+  startsInOrder?: boolean;
 }
 
 /** Nodes in pods. Each way to remove a pod is an ability of its own, because it needs a permission of its own. */

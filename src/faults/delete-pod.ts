@@ -3,10 +3,11 @@
  * and its disk, but usually not its address. A deletion ignores the disruption budget.
  */
 import { z } from 'zod';
+import { UsageError } from '../base/errors.ts';
 import { nodeFault } from './damage.ts';
 import { proveGone, proveReturned, requirePod, withinMs } from './pod-replacement.ts';
 
-export const deletePod = nodeFault({
+const deleteEach = nodeFault({
   kind: 'delete-pod',
   summary: 'deletes the pod of a node; healed when Kubernetes has replaced the pod',
   needs: ['podDeletion', 'pods'],
@@ -23,3 +24,19 @@ export const deletePod = nodeFault({
     };
   },
 });
+
+export const deletePod: typeof deleteEach = {
+  ...deleteEach,
+  async inject(context, nodes, parameters) {
+    // The first controller may become ready only with a quorum, while the others are created only after it is ready.
+    const ordered = nodes.filter(
+      (node) => node.roles.includes('controller') && context.cluster.pods?.describe(node)?.startsInOrder,
+    );
+    if (ordered.length > 1) {
+      throw new UsageError(
+        'the pods of several controllers are not deleted at once, because their StatefulSet starts them in order and might never regain its quorum; set podManagementPolicy: Parallel',
+      );
+    }
+    return await deleteEach.inject(context, nodes, parameters);
+  },
+};

@@ -19,16 +19,23 @@ export const evict = nodeFault({
   async damage({ cluster, signal }, node, { withinMs }) {
     const pod = requirePod(cluster, node);
     let refusals = 0;
-    const tryEviction = async () => {
-      const isEvicted = await cluster.evictions.evict(pod);
-      if (!isEvicted) refusals++;
-      return isEvicted;
+    const listUids = () => cluster.topology.nodes.map((each) => cluster.pods.describe(each)?.uid).join();
+    /** The budget lets one pod go after another, so the time starts again whenever a pod is replaced. */
+    const waitForTurn = async (): Promise<boolean> => {
+      const before = listUids();
+      const tryEviction = async () => {
+        const isEvicted = await cluster.evictions.evict(pod);
+        if (!isEvicted) refusals++;
+        return isEvicted;
+      };
+      if (await waitUntil(tryEviction, { atMostMs: withinMs, pollMs: retryMs, signal })) return true;
+      return listUids() !== before && (await waitForTurn());
     };
     return {
       effect: `pod ${pod.name} is gone`,
       timeoutMs: withinMs,
       async apply() {
-        if (await waitUntil(tryEviction, { atMostMs: withinMs, pollMs: retryMs, signal })) return;
+        if (await waitForTurn()) return;
         throw new EnvironmentError(
           `the disruption budget did not allow the eviction of pod ${pod.name} within ${withinMs / 1_000} s`,
         );

@@ -20,7 +20,7 @@ export const rollPods = defineFault({
       .enum(['ready', 'in-sync'])
       .default('ready')
       .describe(
-        'what the next pod waits for: ready (the readiness probe of the previous pod, as in a StatefulSet) or in-sync (also a full ISR for every partition)',
+        'what the next pod waits for: ready (the readiness probe of the previous pod and minReadySeconds, as in a StatefulSet) or in-sync (also a full ISR for every partition)',
       ),
     withinMs: z.int().positive().default(600_000).describe('maximum time to wait for each pod, in ms'),
   }),
@@ -32,9 +32,12 @@ export const rollPods = defineFault({
     const replace = async (node: Node) => {
       const pod = before.get(node)!;
       await cluster.podDeletion.delete(pod);
+      let readySinceMs: number | undefined;
       const isBack = async () => {
         const now = cluster.pods.describe(node);
-        if (now === undefined || now.uid === pod.uid || !now.isReady) return false;
+        readySinceMs = now?.isReady && now.uid !== pod.uid ? (readySinceMs ?? performance.now()) : undefined;
+        if (readySinceMs === undefined || performance.now() - readySinceMs < (pod.minReadyMs ?? 0))
+          return false;
         return until === 'ready' || (await countOutOfSync()) === 0;
       };
       if (!(await waitUntil(isBack, { atMostMs: withinMs, pollMs: 200, signal })))

@@ -8,7 +8,7 @@ import { docsPath } from '../base/installation.ts';
 import { merge, nsPerMs, type Span, toSpan } from '../history/measures/time.ts';
 import { type Availability, sumOutages } from '../history/measures/windows.ts';
 import { suggestNames } from '../text/suggest.ts';
-import { isMeasuredTopicFragile, listFragileTopics } from './fragile-topics.ts';
+import { getOutageMs, isMeasuredTopicFragile, listFragileTopics } from './fragile-topics.ts';
 import { isOngoing } from './outages.ts';
 import { type Run, runSchema } from './run-json.ts';
 
@@ -39,6 +39,17 @@ const computed = {
   'topics.fragile': {
     description: 'Topics that cannot be written to while a single broker is down',
     compute: (run: MeasuredRun) => Number(isMeasuredTopicFragile(run)) + listFragileTopics(run).length,
+  },
+  'topics.longestOutageMs': {
+    description:
+      'The longest time in which one of your own topics could not be written to, in ms. Topics that cannot survive the loss of one broker do not count.',
+    compute: ({ otherTopics }: MeasuredRun) =>
+      Math.max(
+        0,
+        ...(otherTopics?.affected ?? [])
+          .filter(({ minIsr, replicationFactor }) => minIsr < replicationFactor)
+          .map(getOutageMs),
+      ),
   },
   'safety.kept': {
     description: 'Acknowledged writes that were not lost',

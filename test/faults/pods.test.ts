@@ -12,7 +12,7 @@ afterEach(() => void vi.useRealTimers());
 const topology = createTopology('kraft-combined', defaultSizes);
 
 /** A removed pod is gone after 1 s, ready after 5 s, and in sync after 20 s. The budget allows one pod that is not ready. */
-function setUp() {
+function setUp(rollout: Partial<PodState> = {}) {
   const removedAtMs = new Map<string, number>();
   const cordoned = new Set<string>();
   const sinceMs = (name: string) => performance.now() - (removedAtMs.get(name) ?? -Infinity);
@@ -26,6 +26,7 @@ function setUp() {
       host,
       isReady: sinceMs(name) >= 5_000,
       isEnding: sinceMs(name) < 1_000,
+      ...rollout,
     };
   };
   const remove = ({ name }: Pick<PodState, 'name'>) => void removedAtMs.set(name, performance.now());
@@ -86,9 +87,9 @@ test('evictions wait for the disruption budget', async () => {
 });
 
 test('an eviction that the budget never allows is an error that names the budget', async () => {
-  await expect(setUp().inject('evict', topology.nodes, { withinMs: 3_000 })).rejects.toThrow(
-    'the disruption budget did not allow the eviction of pod node-2 within 3 s',
-  );
+  await expect(
+    setUp({ isReady: false }).inject('evict', topology.nodes, { withinMs: 3_000 }),
+  ).rejects.toThrow('the disruption budget did not allow the eviction of pod node-1 within 3 s');
 });
 
 test.each([
@@ -108,4 +109,24 @@ test('a drain counts every Kafka pod of its Kubernetes node, and is healed by un
   expect([...cordoned]).toEqual(['a']);
   await fault.undo();
   expect([...cordoned]).toEqual([]);
+});
+
+test('the last pod of a large cluster may wait longer than the limit, as long as the others are replaced', async () => {
+  const { inject, listGapsS } = setUp();
+  await inject('evict', topology.nodes, { withinMs: 6_000 });
+  expect(listGapsS()).toEqual([5, 5]);
+});
+
+test('a rolling restart waits for minReadySeconds', async () => {
+  const { inject, listGapsS } = setUp({ minReadyMs: 30_000 });
+  await inject('roll-pods', topology.nodes);
+  expect(listGapsS()).toEqual([35, 35]);
+});
+
+test('controllers that start in order are deleted only one at a time', async () => {
+  const { inject, removedAtMs } = setUp({ startsInOrder: true });
+  await expect(inject('delete-pod', topology.nodes)).rejects.toThrow('podManagementPolicy: Parallel');
+  expect(removedAtMs.size).toBe(0);
+  await inject('delete-pod', topology.nodes.slice(0, 1));
+  expect(removedAtMs.size).toBe(1);
 });

@@ -35,8 +35,11 @@ export function useHelperContainers(kubectl: Kubectl, pods: FollowedPods, image:
       const { running, waiting, terminated } = statuses?.find((each) => each.name === name)?.state ?? {};
       const failure = terminated ?? (/Err|Invalid|BackOff/.test(waiting?.reason ?? '') ? waiting : undefined);
       if (failure === undefined) return running !== undefined;
+      const advice = terminated
+        ? '; check that the image is of this version of kafka-chaos, and for the CPU architecture of the node'
+        : '';
       throw new EnvironmentError(
-        `the helper container with the image ${image} did not start in pod ${place.name}: ${failure.message ?? failure.reason}`,
+        `the helper container with the image ${image} did not start in pod ${place.name}: ${failure.message ?? failure.reason}${advice}`,
       );
     };
     if (await waitUntil(isRunning, { atMostMs: startsWithinMs })) return name;

@@ -1,11 +1,16 @@
 /** Finds out what the user's permissions and the pods allow, without changing anything. */
 import { isIPv6 } from 'node:net';
+import { EnvironmentError } from '../../base/errors.ts';
+import { allSettledOrThrow } from '../../base/promises.ts';
 import type { AbilityName } from '../../cluster/abilities.ts';
-import type { KubernetesSection, PodContainer } from '../cluster-file.ts';
-import { addHelper, type HelperKind } from './helper-containers.ts';
+import { splitAddress } from '../../cluster/access.ts';
+import { type ClusterFile, findNode, listPlaces, type PodContainer } from '../cluster-file.ts';
+import type { HelperKind } from './helper-containers.ts';
 import { type Inspection, inspectPod } from './inspect-pod.ts';
-import type { Kubectl, KubectlError } from './kubectl.ts';
+import type { Kubectl } from './kubectl.ts';
+import { askPermissions, type Refusals } from './permissions.ts';
 import { listPods, type Pod } from './pod.ts';
+import { type Rollout, readRollouts } from './stateful-sets.ts';
 
 export interface Limits {
   /** Why an ability is missing, as the end of a sentence. */
@@ -14,37 +19,45 @@ export interface Limits {
   helpers: readonly HelperKind[];
   /** The pods in which Kafka is process 1. */
   firstProcesses: ReadonlySet<string>;
+  rollouts: ReadonlyMap<string, Rollout>;
 }
 
 /** For a repair, which only undoes what was possible before. */
-export const noLimits: Limits = { missing: {}, helpers: [], firstProcesses: new Set() };
+export const noLimits: Limits = { missing: {}, helpers: [], firstProcesses: new Set(), rollouts: new Map() };
 
 export interface Examined {
   place: PodContainer;
   pod: Pod;
   inspection: Inspection;
+  /** Whether clients know the broker by the IP address of its pod. */
+  advertisesPodAddress?: boolean;
 }
 
-/** Why something is not permitted; undefined if it is. */
-export type Refusals = Record<HelperKind | 'logs' | 'delete' | 'evict' | 'drain', string | undefined>;
-
-/** Pods in which Kafka is not running are left out. A run waits for them, and examines the cluster again. */
-export async function findLimits(
-  kubectl: Kubectl,
-  section: KubernetesSection,
-  places: readonly PodContainer[],
-): Promise<Limits> {
+/** @throws EnvironmentError if Kafka cannot be inspected in a pod, because an unknown pod might lose its data in a fault */
+export async function findLimits(kubectl: Kubectl, file: ClusterFile): Promise<Limits> {
   const { pods } = await listPods(kubectl);
-  const examine = async (place: PodContainer): Promise<Examined[]> => {
+  const examine = async ([name, place]: [string, PodContainer]): Promise<Examined> => {
     const pod = pods.find(({ metadata }) => metadata.name === place.name);
     const inspection = pod && (await inspectPod(kubectl, place));
-    return pod && inspection ? [{ place, pod, inspection }] : [];
+    if (!pod || !inspection)
+      throw new EnvironmentError(
+        `${name} is not running in pod ${place.name}; wait until the pod is ready, or run "attach" again`,
+      );
+    const { host } = splitAddress(findNode(file, { name }).address ?? '');
+    return { place, pod, inspection, advertisesPodAddress: host === pod.status.podIP };
   };
-  const examined = (await Promise.all(places.map(examine))).flat();
-  return decideLimits(examined, await askPermissions(kubectl, section, places[0]!, examined));
+  const examined = await allSettledOrThrow([...listPlaces(file)].map(examine));
+  const [refusals, rollouts] = await Promise.all([
+    askPermissions(kubectl, file.kubernetes!, examined[0]!.place),
+    readRollouts(
+      kubectl,
+      examined.map(({ pod }) => pod),
+    ),
+  ]);
+  return { ...decideLimits(examined, refusals), rollouts };
 }
 
-export function decideLimits(examined: readonly Examined[], refusals: Refusals): Limits {
+export function decideLimits(examined: readonly Examined[], refusals: Refusals): Omit<Limits, 'rollouts'> {
   const explain = (isAffected: (each: Examined) => unknown, reason: string | undefined) => {
     const name = examined.find(isAffected)?.place.name;
     return name && reason && `pod ${name} ${reason}`;
@@ -65,7 +78,11 @@ export function decideLimits(examined: readonly Examined[], refusals: Refusals):
   const ofReplacement =
     explain(
       (each) => !findVolumes(each).every(isPersistent),
-      'has no persistent volume, so its data would be deleted with it',
+      'has no PersistentVolumeClaim, so a new pod might not have its data',
+    ) ??
+    explain(
+      (each) => each.advertisesPodAddress,
+      'advertises its IP address, so cluster.yaml would not know the address of a new pod',
     ) ??
     explain(
       ({ pod }) => !keepsName(pod),
@@ -109,62 +126,8 @@ function findVolumes({ place, pod, inspection }: Examined): (Volume | undefined)
   });
 }
 
-const isPersistent = (volume: Volume | undefined) =>
-  (volume?.persistentVolumeClaim ?? volume?.hostPath) !== undefined;
+/** A `hostPath` is empty on another Kubernetes node. */
+const isPersistent = (volume: Volume | undefined) => volume?.persistentVolumeClaim !== undefined;
 
 const keepsName = ({ metadata }: Pod) =>
   metadata.ownerReferences?.some(({ kind }) => kind === 'StatefulSet' || kind === 'StrimziPodSet');
-
-/** @param place a Role can be limited to the names of the pods, so each question names one */
-async function askPermissions(
-  kubectl: Kubectl,
-  { helperImage, allowDrain }: KubernetesSection,
-  place: PodContainer,
-  examined: readonly Examined[],
-): Promise<Refusals> {
-  const ask = async (verb: string, resource: string, { isGlobal = false } = {}) => {
-    const [type, subresource] = resource.split('/');
-    const options = [
-      ...(isGlobal ? [type!, '--all-namespaces'] : [`${type}/${place.name}`]),
-      ...(subresource === undefined ? [] : [`--subresource=${subresource}`]),
-    ];
-    const scope = isGlobal ? 'the whole cluster' : `the namespace ${kubectl.namespace}`;
-    return await kubectl.run(['auth', 'can-i', verb, ...options]).then(
-      () => undefined,
-      () => `the permission to ${verb} ${resource} in ${scope} is missing`,
-    );
-  };
-  const tryHelper = async (kind: HelperKind) => {
-    if (helperImage === undefined)
-      return 'cluster.yaml has no helper image; run "attach" with --helper-image';
-    return await addHelper(kubectl, place, kind, helperImage, { isDryRun: true }).then(
-      () => undefined,
-      async ({ detail }: KubectlError) =>
-        (await ask('update', 'pods/ephemeralcontainers')) ??
-        `Kubernetes refuses the helper container: ${detail}`,
-    );
-  };
-  const askDrain = async () => {
-    if (!allowDrain)
-      return 'a drain also evicts the pods of other applications; to allow that, run "attach" with --allow-drain';
-    const questions = [
-      ['patch', 'nodes'],
-      ['list', 'pods'],
-      ['get', 'daemonsets'],
-      ['create', 'pods/eviction'],
-    ] as const;
-    const answers = await Promise.all(
-      questions.map(([verb, resource]) => ask(verb, resource, { isGlobal: true })),
-    );
-    return answers.find(Boolean);
-  };
-  const [network, process, logs, deletion, evict, drain] = await Promise.all([
-    tryHelper('network'),
-    examined.some(({ inspection }) => inspection.isFirstProcess) ? tryHelper('process') : undefined,
-    ask('get', 'pods/log'),
-    ask('delete', 'pods'),
-    ask('create', 'pods/eviction'),
-    askDrain(),
-  ]);
-  return { network, process, logs, delete: deletion, evict, drain };
-}

@@ -44,7 +44,7 @@ export function remarkOnUnchangedAddresses(context: PodContext, file: ClusterFil
     if (!hasNewAddress) remark(`the new pod of ${node} has the same address as the old one`);
     if (waiting.delete(node) && waiting.size === 0 && !isReachedDirectly(node))
       remark(
-        'the clients of this run saw no new addresses, because they do not connect to the pods directly',
+        'the clients of this run do not use the DNS names of the pods, so it does not show whether they resolve names again',
       );
   });
 }

@@ -16,7 +16,7 @@ import { formatDuration } from '../../text/words.ts';
 import { getProxyPort } from '../link-rules.ts';
 import type { NodeNetworks } from '../node-networks.ts';
 import { findEnd, readProcessState } from './container-state.ts';
-import { findStatus } from './pod.ts';
+import { findStatus, type Pod } from './pod.ts';
 import type { PodContext } from './pod-context.ts';
 import type { PodPausing } from './pod-pausing.ts';
 import { sendSignal } from './pod-signals.ts';
@@ -32,6 +32,8 @@ interface Absence {
   rules?: Promise<HeldRules | undefined>;
 }
 
+/** From this exit code on, a signal ended the process. */
+const firstSignalCode = 128;
 /** A node that is started this soon after its restart was not meant to stay down. */
 const intendedRestartMs = 1_000;
 
@@ -62,10 +64,10 @@ export function controlPodProcesses(
     const end = before && findEnd(status, before.startedAt);
     if (before && end) {
       known.delete(node);
-      // With its exit code, the end of a pod that this run has removed would look like the work of somebody else.
-      // Strimzi's init process reports a controlled shutdown as 0, which would count as a crash.
-      const isOwnWork = removedUids.has(before.uid) || (absence !== undefined && end.exitCode === 0);
-      const exitCode = isOwnWork ? null : (end.exitCode ?? null);
+      const isRemoved = removedUids.has(before.uid) && !isAlive(findPod(node), before.uid);
+      const exitCode = chooseExitCode(end, { isRemoved, isSignalled: absence !== undefined });
+      if (absence === undefined && !isRemoved && (exitCode ?? 0) >= firstSignalCode)
+        fail(describeKill(node, end));
       report({ node, atMs: absence?.endedAtMs ?? Date.now(), running: false, exitCode });
     }
     if (running && !known.has(node) && !(absence && canKeepDown)) {
@@ -135,6 +137,26 @@ export function controlPodProcesses(
     },
   };
 }
+
+/** A budget can refuse an eviction for minutes. Until then, an exit is not the work of the run. */
+const isAlive = (pod: Pod | undefined, uid: string) =>
+  pod?.metadata.uid === uid && pod.metadata.deletionTimestamp === undefined;
+
+/**
+ * With its exit code, the end of a pod that this run has removed would look like the work of somebody else. And Strimzi's init process
+ * reports a controlled shutdown as 0, which would count as a crash.
+ */
+function chooseExitCode(
+  { exitCode }: ProcessState,
+  { isRemoved, isSignalled }: Record<'isRemoved' | 'isSignalled', boolean>,
+): number | null {
+  return isRemoved || (isSignalled && exitCode === 0) ? null : (exitCode ?? null);
+}
+
+const describeKill = (node: string, { oomKilled, exitCode }: ProcessState) =>
+  oomKilled
+    ? `${node} exceeded the memory limit of its container (OOMKilled)`
+    : `${node} was ended by something other than this run, such as its liveness probe (exit code ${exitCode})`;
 
 /** Only Kafka's own ports: a JVM that cannot resolve names would crash, and Kubernetes would delay its next start. */
 function refuseKafka(topology: Topology, node: string): string[] {

@@ -1,4 +1,5 @@
 /** Deletes and evicts the pods of nodes, and drains the Kubernetes nodes that they run on. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Abilities, PodState } from '../../cluster/abilities.ts';
 import type { Journal } from '../../cluster/repairs.ts';
@@ -11,8 +12,12 @@ import type { PodContext } from './pod-context.ts';
 /** A Job of kafka-chaos must not evict itself. */
 const otherPods = 'app.kubernetes.io/name!=kafka-chaos';
 
+/** Strimzi's Drain Cleaner denies an eviction, and asks the operator to restart the pod safely instead. */
+const isLeftToStrimzi = (message: string) => message.includes('will be rolled by the Strimzi');
+const drainRetryMs = 5_000;
+
 export function controlPodRemoval(
-  { kubectl, pods, places, removedUids }: PodContext,
+  { kubectl, pods, places, limits, removedUids }: PodContext,
   journal: Journal,
 ): Pick<Abilities, 'pods' | 'podDeletion' | 'evictions' | 'drains'> {
   const describe = ({ name }: Pick<Node, 'name'>): PodState | undefined => {
@@ -26,6 +31,7 @@ export function controlPodRemoval(
       host: spec.nodeName,
       isReady: isPodReady(pod),
       isEnding: metadata.deletionTimestamp !== undefined,
+      ...limits.rollouts.get(metadata.name),
     };
   };
   return {
@@ -46,6 +52,8 @@ export function controlPodRemoval(
         return await kubectl.run(['create', '--raw', path, '--filename=-'], eviction).then(
           () => true,
           (error: KubectlError) => {
+            if (isLeftToStrimzi(error.message)) return true;
+            removedUids.delete(uid);
             if (error.reason !== 'TooManyRequests') throw error;
             return false;
           },
@@ -57,22 +65,30 @@ export function controlPodRemoval(
         const repair = { node: node.name, do: 'uncordon', host } as const;
         let program: RemoteProgram | undefined;
         let lastLine = '';
+        const startDrain = () => {
+          const options = ['--ignore-daemonsets', '--delete-emptydir-data', `--pod-selector=${otherPods}`];
+          program = kubectl.start(['drain', host, ...options]);
+          program.onLine((line) => {
+            lastLine = line;
+          });
+        };
         return {
           async on() {
             await requireSchedulable(kubectl, host);
             for (const pod of [...places.keys()].map((name) => describe({ name })))
               if (pod?.host === host) removedUids.add(pod.uid);
             journal.add(repair);
-            const options = ['--ignore-daemonsets', '--delete-emptydir-data', `--pod-selector=${otherPods}`];
-            program = kubectl.start(['drain', host, ...options]);
-            program.onLine((line) => {
-              lastLine = line;
-            });
+            startDrain();
           },
           async isDrained() {
             if (!program?.hasEnded()) return false;
             if (lastLine.endsWith(' drained')) return true;
-            throw new EnvironmentError(`kubectl cannot drain ${host}: ${await program.ended}`);
+            const lastError = await program.ended;
+            if (!isLeftToStrimzi(lastError))
+              throw new EnvironmentError(`kubectl cannot drain ${host}: ${lastError}`);
+            await sleep(drainRetryMs);
+            startDrain();
+            return false;
           },
           async off() {
             if (program === undefined) return;

@@ -6,7 +6,7 @@ export interface Pod {
     name: string;
     uid: string;
     deletionTimestamp?: string;
-    ownerReferences?: { kind: string; controller?: boolean }[];
+    ownerReferences?: { kind: string; name?: string }[];
   };
   spec: {
     nodeName?: string;
@@ -16,7 +16,7 @@ export interface Pod {
     restartPolicy?: string;
     containers: Container[];
     ephemeralContainers?: { name: string; image: string }[];
-    volumes?: { name: string; persistentVolumeClaim?: object; hostPath?: object }[];
+    volumes?: { name: string; persistentVolumeClaim?: object }[];
   };
   status: {
     podIP?: string;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Inspection } from '../../../src/attached/kubernetes/inspect-pod.ts';
-import { decideLimits, type Refusals } from '../../../src/attached/kubernetes/limits.ts';
+import { decideLimits } from '../../../src/attached/kubernetes/limits.ts';
+import type { Refusals } from '../../../src/attached/kubernetes/permissions.ts';
 import type { Pod } from '../../../src/attached/kubernetes/pod.ts';
 import { createInspection, createPod } from './pods.ts';
 
@@ -29,11 +30,11 @@ test('pods with persistent volumes allow everything', () => {
   expect(listMissing(decide({}))).toEqual([]);
 });
 
-test('a pod with its data in an emptyDir may be killed, but not replaced', () => {
+test('a pod with its data in an emptyDir or a hostPath may be killed, but not replaced', () => {
   const limits = decide({ volumes: [{ name: 'data' }] });
   expect(listMissing(limits)).toEqual(['podDeletion', 'evictions', 'drains']);
   expect(limits.missing.podDeletion).toBe(
-    'pod shop-1 has no persistent volume, so its data would be deleted with it',
+    'pod shop-1 has no PersistentVolumeClaim, so a new pod might not have its data',
   );
 });
 

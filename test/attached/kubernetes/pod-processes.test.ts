@@ -18,6 +18,7 @@ const restarted = { state: { running: { startedAt: 'second' } }, lastState: kill
 function setUp(helpers: string[]) {
   const pod = createPod('shop-0');
   const [remarks, changes, removedUids] = [[] as string[], [] as ProcessChange[], new Set<string>()];
+  const failures: string[] = [];
   const held = new Set<readonly string[]>();
   const exit = Promise.withResolvers<string>();
   let notify = () => {};
@@ -28,6 +29,7 @@ function setUp(helpers: string[]) {
     limits: { helpers, firstProcesses: new Set() },
     topology,
     removedUids,
+    fail: (what: string) => failures.push(what),
     remark: (what: string) => remarks.push(what),
   };
   const holdRules = async (_: string, rules: string[]) => {
@@ -54,6 +56,8 @@ function setUp(helpers: string[]) {
     changes,
     listChanges,
     exit,
+    failures,
+    pod,
     remove: () => removedUids.add(pod.metadata.uid),
   };
 }
@@ -102,6 +106,7 @@ test('a controlled shutdown keeps its network until the process has ended', asyn
 test('only the exit of a pod that the run has not removed has an exit code', async () => {
   const [foreign, own] = [setUp([]), setUp([])];
   own.remove();
+  own.pod.metadata.deletionTimestamp = 'now';
   for (const { report } of [foreign, own]) await report({ state: killed });
   expect([foreign.listChanges(), own.listChanges()]).toEqual([
     ['runs', 'exit 137'],
@@ -116,4 +121,21 @@ test('a back-off after the healing is named as a part of the recovery', async ()
   expect(remarks).toEqual([]);
   await processes.start(node);
   expect(remarks).toEqual([expect.stringContaining('the recovery time includes this delay')]);
+});
+
+test('a crash while a drain waits for the disruption budget keeps its exit code', async () => {
+  const { remove, report, listChanges } = setUp([]);
+  remove();
+  await report({ state: { terminated: { ...killed.terminated, exitCode: 1 } } });
+  expect(listChanges()).toEqual(['runs', 'exit 1']);
+});
+
+test('a node that runs out of memory after its fault was healed ends the run', async () => {
+  const { processes, report, failures } = setUp(['network']);
+  await processes.signal(node, 'SIGKILL');
+  await report(restarted);
+  await processes.start(node);
+  expect(failures).toEqual([]);
+  await report({ state: { terminated: { ...killed.terminated, startedAt: 'second', reason: 'OOMKilled' } } });
+  expect(failures).toEqual(['node-1 exceeded the memory limit of its container (OOMKilled)']);
 });

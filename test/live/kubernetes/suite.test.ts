@@ -44,10 +44,10 @@ test('pod-deleted replaces one pod, and passes', async () => {
   expect(await runExperiment('pod-deleted')).toMatchObject({ status: 0, replaced: 1 });
 });
 
-test('all-pods-deleted says that clients behind NodePorts saw no new addresses', async () => {
+test('all-pods-deleted says that clients behind NodePorts were not tested with new addresses', async () => {
   const { status, replaced, text } = await runExperiment('all-pods-deleted');
   expect({ status, replaced }).toEqual({ status: 0, replaced: 3 });
-  expect(text).toContain('the clients of this run saw no new addresses');
+  expect(text).toContain('the clients of this run do not use the DNS names of the pods');
 });
 
 test('roll-when-in-sync never has too few replicas in sync', async () => {
