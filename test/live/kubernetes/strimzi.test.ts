@@ -5,8 +5,8 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { attachCluster } from '../../../src/index.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { onCluster, writeExperiment } from './attach-user.ts';
+import { type Comparison, compareLatency, compareOutages } from './compare-outages.ts';
 import { helperImage } from './images.ts';
-import { measureOutage } from './measure-outage.ts';
 import { createNamespace, type Namespace } from './namespace.ts';
 import { defineResources } from './strimzi/definitions.ts';
 import { deployStrimzi, type Strimzi } from './strimzi/look-alike.ts';
@@ -34,26 +34,13 @@ async function attach(user: User, ...options: string[]): Promise<string> {
   return text;
 }
 
-/** @param atLeastMs so that two clients without any outage do not agree */
-async function compareOutages(user: User, options: string[], experiment: string, atLeastMs: number) {
+/** At the end of the test, neither the output nor a file of kafka-chaos may contain a secret. */
+async function prepare(options: string[]): Promise<Comparison> {
   await strimzi.waitUntilHealthy();
-  const { result, truth } = await measureOutage(strimzi.access, async (startCounting) => {
-    await attach(user, ...options);
-    const running = user.start(['run', experiment, ...onCluster]);
-    // The proxies reset all connections before the warm-up.
-    await running.says(/warming up/);
-    startCounting();
-    return await running.ended;
-  });
-  const run = user.readRun('results');
-  const reportedMs = run.produce.longestMs!;
-  console.log(`${experiment}: kafka-chaos ${reportedMs} ms, the independent client ${truth.gapMs} ms`);
-  expect(result.status).toBe(0);
-  expect(truth).toMatchObject({ isStopped: false, lost: 0, deleted: 0 });
-  expect(truth.gapMs).toBeGreaterThanOrEqual(atLeastMs);
-  expect(Math.abs(reportedMs - truth.gapMs)).toBeLessThanOrEqual(Math.max(500, 0.1 * truth.gapMs));
-  expect(user.findLeaks(strimzi.secrets)).toEqual([]);
-  return { run, text: result.text };
+  const user = createUser();
+  // These hooks run in reverse order, so the user's folder still exists.
+  onTestFinished(() => expect(user.findLeaks(strimzi.secrets)).toEqual([]));
+  return { user, access: strimzi.access, attach: () => attach(user, ...options) };
 }
 
 test('without a login, attach lists the users', async () => {
@@ -82,25 +69,16 @@ test('a login with a certificate works in the library', async () => {
 });
 
 test('kill-leader without a helper measures a quick restart, and says so', async () => {
-  const { text } = await compareOutages(createUser(), asChaos, 'kill-leader', 1_000);
+  const { text } = await compareOutages(await prepare(asChaos), 'kill-leader', 1_000);
   expect(text).toContain('this run measured a crash with a quick restart');
 });
 
 test('a latency between the clients and a leader', async () => {
-  const user = createUser();
-  const latencyMs = 1_000;
-  const experiment = writeExperiment(user, [
-    { do: 'inject', fault: 'latency', target: { from: 'clients', to: { leaderOf: 0 } }, with: { latencyMs } },
-    { do: 'wait', durationMs: 8_000 },
-    { do: 'heal' },
-  ]);
-  const { run } = await compareOutages(user, withHelper, experiment, latencyMs);
-  expect(run.latencyMs.before.p50).toBeLessThan(latencyMs / 2);
-  expect(run.latencyMs.during.max).toBeGreaterThanOrEqual(latencyMs);
+  await compareLatency(await prepare(withHelper));
 });
 
 test.each(['kill-leader', 'frozen-leader', 'isolated-leader'])('%s with a helper', async (experiment) => {
-  const { text } = await compareOutages(createUser(), withHelper, experiment, 5_000);
+  const { text } = await compareOutages(await prepare(withHelper), experiment, 5_000);
   expect(text).not.toContain('quick restart');
 });
 

@@ -151,6 +151,8 @@ function configureBroker(domain: string): Resource {
       'org.apache.kafka.common.security.scram.ScramLoginModule required;',
     'listener.name.mutual-9095.ssl.client.auth': 'required',
     'listener.name.mutual-9095.ssl.truststore.location': `${certificates.folder}/clients-ca.crt`,
+    // A follower that asks a new leader too early waits this long. It hits topics at random, so by default their outages can differ by 1 s.
+    'replica.fetch.backoff.ms': 100,
     'offsets.topic.num.partitions': 3,
     'group.initial.rebalance.delay.ms': 0,
   };

@@ -1,0 +1,51 @@
+/** Compares the outage that kafka-chaos reports with the outage that another team's client has had. */
+import { expect } from 'vitest';
+import type { Access } from '../../../src/cluster/access.ts';
+import { onCluster, writeExperiment } from './attach-user.ts';
+import { measureOutage } from './measure-outage.ts';
+import type { User } from './user.ts';
+
+export interface Comparison {
+  user: User;
+  /** Of the other team. */
+  access: Access;
+  /** Writes cluster.yaml. */
+  attach(): Promise<unknown>;
+}
+
+/** @param atLeastMs so that two clients without any outage do not agree */
+export async function compareOutages(
+  { user, access, attach }: Comparison,
+  experiment: string,
+  atLeastMs: number,
+) {
+  const { result, truth } = await measureOutage(access, async (startCounting) => {
+    await attach();
+    const running = user.start(['run', experiment, ...onCluster]);
+    // The proxies reset all connections before the warm-up.
+    await running.says(/warming up/);
+    startCounting();
+    return await running.ended;
+  });
+  const run = user.readRun('results');
+  const reportedMs = run.produce.longestMs!;
+  console.log(`${experiment}: kafka-chaos ${reportedMs} ms, the independent client ${truth.gapMs} ms`);
+  expect(result.status).toBe(0);
+  expect(truth).toMatchObject({ isStopped: false, lost: 0, deleted: 0 });
+  expect(truth.gapMs).toBeGreaterThanOrEqual(atLeastMs);
+  expect(Math.abs(reportedMs - truth.gapMs)).toBeLessThanOrEqual(Math.max(500, 0.1 * truth.gapMs));
+  return { run, text: result.text };
+}
+
+/** The same for a latency between the clients and a leader. */
+export async function compareLatency(comparison: Comparison): Promise<void> {
+  const latencyMs = 1_000;
+  const experiment = writeExperiment(comparison.user, [
+    { do: 'inject', fault: 'latency', target: { from: 'clients', to: { leaderOf: 0 } }, with: { latencyMs } },
+    { do: 'wait', durationMs: 8_000 },
+    { do: 'heal' },
+  ]);
+  const { run } = await compareOutages(comparison, experiment, latencyMs);
+  expect(run.latencyMs.before.p50).toBeLessThan(latencyMs / 2);
+  expect(run.latencyMs.during.max).toBeGreaterThanOrEqual(latencyMs);
+}
