@@ -7,6 +7,7 @@ import type { Journal } from '../../cluster/repairs.ts';
 import { formatPingCommand } from '../../docker/host-program.ts';
 import { type ClusterFile, listPlaces, topologyOf } from '../cluster-file.ts';
 import type { NodeNetworks } from '../node-networks.ts';
+import { reachClientResolver } from './client-resolver.ts';
 import { followPods } from './follow-pods.ts';
 import { type HelperKind, useHelperContainers } from './helper-containers.ts';
 import { type Kubectl, nameContext } from './kubectl.ts';
@@ -62,6 +63,7 @@ export async function reachPods(
   };
   const networks = reachPodNetworks(context);
   const pausing = controlPodPausing(context);
+  const clientDns = await reachClientResolver(context, file);
   failOnOutsideDeletion(context);
   remarkOnUnchangedAddresses(context, file);
   return {
@@ -78,6 +80,7 @@ export async function reachPods(
       ),
     abilities: {
       ...controlPodRemoval(context, journal),
+      ...(typeof clientDns !== 'string' && { clientDns }),
       helpers: {
         async watch(fail) {
           onFailure = fail;
@@ -85,7 +88,7 @@ export async function reachPods(
         },
       },
     },
-    missing: limits.missing,
+    missing: { ...limits.missing, ...(typeof clientDns === 'string' && { clientDns }) },
     startHelpers: () => startHelpers(context),
     onNewPod: (moveProxies) =>
       watchNewPods(context, () => {

@@ -8,6 +8,7 @@ import { nameFaults, nameTargets } from './names.ts';
 const faultVerbs: Record<string, string> = {
   bandwidth: 'limited the bandwidth of',
   blackhole: 'blackholed',
+  'client-dns': 'disrupted DNS for the clients',
   corrupt: 'corrupted a file of',
   'cpu-starve': 'throttled the CPU of',
   cut: 'cut',
@@ -15,6 +16,7 @@ const faultVerbs: Record<string, string> = {
   'delete-pod': 'deleted the pod of',
   disconnect: 'disconnected',
   'disk-full': 'filled the disk of',
+  dns: 'disrupted DNS for',
   drain: 'drained the Kubernetes node of',
   'elect-preferred': 'elected the preferred leader',
   evict: 'evicted the pod of',
