@@ -11,7 +11,9 @@ let kafka: Kafka;
 
 beforeAll(async () => {
   namespace = await createNamespace();
-  kafka = await deployKafka(namespace, { firstNodePort: 30100 });
+  // A follower that asks a new leader too early backs off for 1 s by default. That can hit the topic of only one of the two clients.
+  const settings = { 'replica.fetch.backoff.ms': 100 };
+  kafka = await deployKafka(namespace, { firstNodePort: 30100, settings });
   return () => namespace[Symbol.asyncDispose]();
 });
 
