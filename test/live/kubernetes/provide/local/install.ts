@@ -25,13 +25,10 @@ const machinePrograms = [
   { program: 'tini', package: 'tini' },
 ];
 
-export const PATH = [
-  ...Object.keys(condaEnvironments).map((name) => join(cacheFolder, name, 'bin')),
-  process.env.PATH,
-  '/usr/sbin',
-].join(delimiter);
-
-/** @returns the folder of the network plugins */
+/**
+ * Also adds the programs to the PATH of this process.
+ * @returns the folder of the network plugins
+ */
 export async function installKubernetes(): Promise<string> {
   await ensurePrograms(machinePrograms, 'to set up Kubernetes', console.log);
   for (const [name, packages] of Object.entries(condaEnvironments)) {
@@ -53,5 +50,7 @@ export async function installKubernetes(): Promise<string> {
     ]);
     writeFileSync(stamp, '');
   }
+  const folders = Object.keys(condaEnvironments).map((name) => join(cacheFolder, name, 'bin'));
+  process.env.PATH = [...folders, process.env.PATH, '/usr/sbin'].join(delimiter);
   return join(await unpackPackage('containernetworking-plugins'), 'usr/lib/cni');
 }

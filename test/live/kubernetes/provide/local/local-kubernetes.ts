@@ -12,7 +12,7 @@ import type { Kubernetes } from '../kubernetes.ts';
 import { hasCgroupsV1 } from './cgroups.ts';
 import { startControlPlane } from './control-plane.ts';
 import { createCredentials } from './credentials.ts';
-import { installKubernetes, PATH } from './install.ts';
+import { installKubernetes } from './install.ts';
 import { inState, kubeconfig, nodeNumbers } from './layout.ts';
 import { type Machine, startMachine } from './machine.ts';
 import { connectMachines } from './network.ts';
@@ -57,7 +57,7 @@ export async function startLocalKubernetes(): Promise<Kubernetes> {
   return {
     prefix: ['nsenter', '--target', machines[0]!.pid, '--net'],
     // The volumes of pods are temporary files too.
-    env: { KUBECONFIG: kubeconfig, PATH, TMPDIR },
+    env: { KUBECONFIG: kubeconfig, TMPDIR },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }

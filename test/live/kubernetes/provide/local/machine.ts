@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ended, runCommand } from '../../../../../src/base/run-command.ts';
-import { PATH } from './install.ts';
 import { inState, kubeconfig } from './layout.ts';
 
 /** The kubelet would write these settings of the whole machine. It gets plain files instead, with the values that it wants. */
@@ -14,8 +13,6 @@ const sysctls = {
   'kernel/panic': 10,
   'kernel/panic_on_oops': 1,
 };
-
-const env = { PATH, KUBECONFIG: kubeconfig };
 
 export type Machine = Awaited<ReturnType<typeof startMachine>>;
 
@@ -35,6 +32,7 @@ export async function startMachine(number: number) {
   unshare.stdin.write('started');
   await Promise.race([once(unshare.stdout, 'data'), hasEnded]);
   const pid = readFileSync(`/proc/${unshare.pid}/task/${unshare.pid}/children`, 'utf8').trim();
+  const env = { PATH: process.env.PATH, KUBECONFIG: kubeconfig };
   const enter = ['--target', pid, ...namespaces];
 
   const machine = {

@@ -1,5 +1,4 @@
 import { runCommand } from '../../../../../src/base/run-command.ts';
-import { PATH } from './install.ts';
 import { getNodeAddress, getPodRange, serviceRange } from './layout.ts';
 import type { Machine } from './machine.ts';
 
@@ -25,4 +24,4 @@ export async function connectMachines(machines: readonly Machine[]): Promise<voi
 
 /** Enters only the network, so that `ip` can see the processes of the other machines. */
 const ip = ({ pid }: Machine, command: string) =>
-  runCommand('nsenter', ['--target', pid, '--net', 'ip', ...command.split(' ')], { env: { PATH } });
+  runCommand('nsenter', ['--target', pid, '--net', 'ip', ...command.split(' ')]);
