@@ -85,7 +85,7 @@ const nowhere = { server: 'https://127.0.0.1:1' };
 
 test('attach finds the twin by its disk, although another pod has the same cluster id, node id and ports', async () => {
   const output = await attach(createUser(), namespace, twin);
-  expect(output.match(/pod \S+-\S+/g)).toEqual(['pod twin-0']);
+  expect(output.match(/(?<=, )pod \S+/g)).toEqual(['pod twin-0']);
 });
 
 test('a context that no longer leads to this Kubernetes is refused', async () => {
@@ -114,7 +114,7 @@ test.each(['kafka-1', ...neighbours])(
 
 test('faults of node 0 leave the neighbours alone, and a new current context does not matter', async () => {
   const { user, output, changeKubeconfig } = await createAttachedUser();
-  expect(output.match(/pod \S+-\S+/g)).toEqual(kafka.pods.map((pod) => `pod ${pod}`));
+  expect(output.match(/(?<=, )pod \S+/g)).toEqual(kafka.pods.map((pod) => `pod ${pod}`));
   changeKubeconfig((config) => {
     config.clusters.push({ name: 'other', cluster: nowhere });
     config.contexts.push({ name: 'other', context: { ...config.contexts[0].context, cluster: 'other' } });
