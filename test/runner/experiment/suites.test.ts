@@ -7,6 +7,7 @@ const experiments = await loadAllExperiments();
 const nightly = experiments.filter(({ suites }) => suites.includes('nightly'));
 
 const notInNightly = {
+  kubernetes: 'its experiments need an existing cluster on Kubernetes',
   scale: 'its experiments test claims whose answer depends only on the Kafka version',
   upgrades: 'its experiments need several Kafka versions, and belong before an upgrade',
 };

@@ -121,9 +121,14 @@ describe('a plan', () => {
   );
 
   test('leaves out none of the experiments of the project for their own security', async () => {
-    const all = await loadAllExperiments();
+    const all = (await loadAllExperiments()).filter(({ suites }) => !suites.includes('kubernetes'));
     const planned = plan(all, asked, { useOwnModes: true });
     expect(new Set(planned.map(({ experiment }) => experiment)).size).toBe(all.length);
+  });
+
+  test('refuses an experiment on pods before it boots a cluster', async () => {
+    const onPods = (await loadAllExperiments()).filter(({ name }) => name === 'pod-deleted');
+    expect(() => plan(onPods, asked)).toThrow('it needs Kafka on Kubernetes');
   });
 
   test('uses only the requested modes if the experiment has one of them', () => {
