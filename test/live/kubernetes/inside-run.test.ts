@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { exitStatus } from '../../../src/base/errors.ts';
 import type { defineExperiment } from '../../../src/index.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
 import { deleteTopics, findOwnTopics } from '../../../src/kafka/own-resources.ts';
@@ -132,7 +133,7 @@ test('the pause of a Job that is killed ends by itself, and the next Job names t
 
   const { status, text } = await (await startExperiment([pause])).ended;
   expect(text).toContain(`already has a topic "${topics[0]}"`);
-  expect(status).toBe(2);
+  expect(status).toBe(exitStatus.usage);
   await using admin = openWitness();
   await deleteTopics(admin, topics);
 });
