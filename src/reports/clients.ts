@@ -40,10 +40,16 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
     ...runs.flatMap(({ clients }) => Object.values(clients).map((each) => each.produce.thresholdMs)),
   );
   const note = `Each value is the longest outage of a run, shown as the median of ${Math.min(...failures.map(([, each]) => each.length))} or more runs. "${none}" means no outage longer than ${formatDuration(resolutionMs)}. The "cluster" column is measured by the probe.`;
+  const hasClientDns = runs.some(({ faults }) => faults.some(({ kind }) => kind === 'client-dns'));
   return [
     {
       title: `Writes unavailable, ${cluster}`,
-      notes: [note],
+      notes: [
+        note,
+        ...(hasClientDns
+          ? ['The fault client-dns also affects the probe, so Kafka may have been available.']
+          : []),
+      ],
       heads: ['', 'cluster', ...writers],
       rows: failures.map(([failure, runs]) => [
         failure,

@@ -5,7 +5,7 @@
  * - *detection* and *election*: until the cluster declared a broker dead, and until the partition was served again.
  * - *cluster*: the partition was not served, and its leader stayed. The time before and between such outages is the client's own.
  * - *cut*: the fault had cut off this client alone.
- * - *dns*: the probe had an outage while DNS was broken for all clients, so the cluster may have been available.
+ * - *dns*: DNS was broken for all clients, including the probe, so the cluster may have been available.
  * - *session*, *rebalancing*: the group's coordinator logs when it waits for a lost member, and for the others.
  * - *metadata*: brokers answered the client that did not lead the partition any more. Only the brokers' request log shows it.
  * - *coordinator*: a broker died that did not lead the partition, and the group read nothing until the cluster had noticed it.
@@ -124,7 +124,10 @@ export function explainDelay(outages: ClientOutages, evidence: DelayEvidence): D
   const isCutOff = client === 'kafkajs' && does === 'reads';
   const cut = isCutOff && evidence.cuts.find((each) => each.fromNs < span.toNs && each.toNs > span.fromNs);
   const reachableNs = cut ? Math.min(cut.toNs, span.toNs) : span.fromNs;
-  const excused = unserved.map(({ fromNs, toNs }) => ({
+  const withoutDns = evidence.dnsFailures
+    .map((each) => ({ ...each, toNs: Math.min(each.toNs, span.toNs) }))
+    .filter((each) => each.toNs > Math.max(each.fromNs, span.fromNs));
+  const excused = merge([...unserved, ...withoutDns]).map(({ fromNs, toNs }) => ({
     fromNs: fromNs - span.fromNs < briefNs ? span.fromNs : fromNs,
     toNs,
   }));

@@ -93,7 +93,7 @@ describe('the outage of a client', () => {
     ]);
   });
 
-  test("does not blame the cluster for the probe's outage while DNS is broken for the clients", () => {
+  test('blames neither the cluster nor the client while DNS is broken for the clients', () => {
     const dns = { fault: 'client-dns', nodes: [], links: [], evidence: {} };
     const events: At[] = [
       [29, { kind: 'fault-injected', ...dns }],
@@ -103,6 +103,8 @@ describe('the outage of a client', () => {
       explain({ cluster: availability([from, from + 10]), outage: [from, from + 30] }, events)?.[0];
     expect(explainAt(30)).toEqual(['dns', 10, null]);
     expect(explainAt(50)).toEqual(['cluster', 10, null]);
+    // The probe had an open connection, and this client had none.
+    expect(explain({ cluster: availability(null), outage: [30, 41] }, events)).toBeUndefined();
   });
 
   describe('that begins before the outage of the cluster', () => {
