@@ -15,6 +15,8 @@ export default defineExperiment({
     { do: 'inject', fault: 'elect-preferred', target: { partition: 0 } },
     { do: 'wait', durationMs: 15_000 },
     { do: 'heal' },
+    // The ISR still looks complete, although the followers are not fetching yet.
+    { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
     { name: 'writes wait for DNS', measure: 'produce.longestMs', atLeast: 14_000 },
