@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { brokerTraces } from './sections/brokers.ts';
 import { clientTraces } from './sections/clients.ts';
+import { kubernetesTraces } from './sections/kubernetes.ts';
 import { operationTraces } from './sections/operations.ts';
 import { overviewTraces, traceReadme } from './sections/overview.ts';
 import { method, select } from './stored-runs.ts';
@@ -16,7 +17,13 @@ const readSections = (page: string) =>
   splitSections(readFileSync(join(import.meta.dirname, '../..', page), 'utf8'));
 
 const findings = readSections('docs/findings.md');
-const traces: Traces = { ...overviewTraces, ...brokerTraces, ...clientTraces, ...operationTraces };
+const traces: Traces = {
+  ...overviewTraces,
+  ...brokerTraces,
+  ...clientTraces,
+  ...operationTraces,
+  ...kubernetesTraces,
+};
 
 test.each([...new Set([...findings.keys(), ...Object.keys(traces)])])(
   'the section "%s" of the findings agrees with the stored runs',

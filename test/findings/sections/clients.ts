@@ -21,7 +21,7 @@ import {
 } from '../stored-runs.ts';
 import { figure, type Traces } from '../trace.ts';
 
-const libraries = ['kafkajs', 'platformatic', 'librdkafka', 'java'];
+export const libraries = ['kafkajs', 'platformatic', 'librdkafka', 'java'];
 
 export const lostBy =
   (client: string): Read =>
@@ -31,13 +31,13 @@ const duplicatedBy =
   (client: string): Read =>
   ({ clients }) =>
     clients[client]?.safety.duplicates;
-const writesOf =
+export const writesOf =
   (client: string): Read =>
   ({ clients }) =>
     clients[client]?.produce.longestMs;
 
 /** Writes that were still open at the end of the run have not failed. */
-const failedIn =
+export const failedIn =
   (client: string): Read =>
   ({ clients }) =>
     Object.entries(clients[client]!.errors).reduce(
@@ -52,7 +52,7 @@ function findEndMs({ partitions, longestMs }: Run['produce']): number {
 }
 
 /** How long after the probe could write again a client resumed. */
-const delayOf =
+export const delayOf =
   (read: (run: Run) => Run['produce']): Read =>
   (run) =>
     Math.max(0, findEndMs(read(run)) - findEndMs(run.produce));

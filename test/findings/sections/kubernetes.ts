@@ -1,0 +1,50 @@
+/** The numbers in the section about new addresses and DNS. */
+
+import type { Run } from '../../../src/results/run-json.ts';
+import { cells, groupWait, longest, method, type Read, select, total, writes } from '../stored-runs.ts';
+import { type Figure, figure, type Traces } from '../trace.ts';
+import { delayOf, failedIn, libraries, lostBy, writesOf } from './clients.ts';
+
+/** The rows of a table of libraries, as one figure, because the tables share their labels. */
+function traceTable(runs: Run[]): Figure {
+  const times = (read: (library: string) => Read) => cells(libraries, (each) => longest(runs, read(each)));
+  const counts = (read: (library: string) => Read) => cells(libraries, (each) => total(runs, read(each)));
+  const delayOfWrites = (library: string) => delayOf(({ clients }) => clients[library]!.produce);
+  return figure`| writes unavailable | ${times(writesOf)} |
+    | writes resumed after the probe | ${times(delayOfWrites)} |
+    | consumer group waited | ${times(groupWait)} |
+    | writes that failed after the last retry | ${counts(failedIn)} |
+    | acknowledged, but lost | ${counts(lostBy)} |`;
+}
+
+const sessionWait: Read = ({ delays }) =>
+  delays
+    .find(({ client, does }) => client === 'platformatic' && does === 'reads')
+    ?.parts.find(({ cause }) => cause === 'session')?.ms;
+
+export const kubernetesTraces: Traces = {
+  'New addresses and DNS'() {
+    const deleted = select('kubernetes', 'all-pods-deleted');
+    const ofClients = select('kubernetes', 'dns-fails-for-clients');
+    const ofBrokers = select('kubernetes', 'dns-fails-for-brokers');
+    const failing = select('kubernetes', 'dns-fails-at-start');
+    const slow = select('kubernetes', 'dns-slow-at-start');
+    return {
+      figures: [
+        figure`The probe could not write for ${longest(deleted, writes)}.`,
+        traceTable(deleted),
+        figure`${method(deleted)}`,
+        figure`waited ${longest(deleted, sessionWait)} for the session`,
+        traceTable(ofClients),
+        figure`${method(ofClients)}`,
+        figure`that partition were unavailable for ${longest(ofBrokers, writes)}`,
+        figure`${method(ofBrokers)}`,
+        figure`${longest(failing, writes)} when lookups timed out, and ${longest(slow, writes)} when`,
+        figure`${method(failing, slow)}`,
+      ],
+      versions: ['librdkafka is version 2.16'],
+      settings: ['a failed lookup for 10 s'],
+      parameters: ['came back 15 s after', 'with three nodes', 'failed for 20 s', 'each response took 1 s'],
+    };
+  },
+};
