@@ -1,6 +1,5 @@
 /** The abilities of a cluster that runs already: in containers or pods of somebody else, or on machines that commands reach. */
 import type Docker from 'dockerode';
-import { readClientConfig } from '../access/client-config.ts';
 import type { Abilities, AbilityName, Logs, Processes } from '../cluster/abilities.ts';
 import type { Access } from '../cluster/access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -10,15 +9,8 @@ import { missingForSecurity } from '../cluster/security.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { javaClients } from '../docker/java-clients.ts';
 import { controlRequests, controlToxics } from '../docker/link-control.ts';
-import {
-  type AttachedNode,
-  type ClusterFile,
-  findNode,
-  hasOwnNetwork,
-  listPlaces,
-  serversOf,
-  topologyOf,
-} from './cluster-file.ts';
+import { previewAccess } from './access.ts';
+import { type AttachedNode, type ClusterFile, findNode, hasOwnNetwork, topologyOf } from './cluster-file.ts';
 import { followCommand } from './commands.ts';
 import { type Engine, followWithTime, reachContainerNetworks } from './containers.ts';
 import { noJournal } from './damage-file.ts';
@@ -38,14 +30,7 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
   const docker = hasContainers
     ? await connectEngine({ install: false, say: () => {} }).catch(() => undefined)
     : undefined;
-  const login = { mechanism: 'PLAIN', username: '', password: '' } as const;
-  const bootstrapServers = serversOf(file);
-  // The kind of login decides about some faults. A run reports a file that cannot be read.
-  const security =
-    file.clientConfig === undefined
-      ? {}
-      : await readClientConfig(file.clientConfig, () => {}, bootstrapServers).catch(() => ({ login }));
-  const access = { bootstrapServers, ...security };
+  const access = await previewAccess(file);
   const temporary = docker && (await findTemporary(docker, file));
   await using pods = await previewPods(file);
   return createAttachedCluster('preview', file, access, engine, { journal: noJournal, temporary, pods });
@@ -54,7 +39,7 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
 async function previewPods(file: ClusterFile): Promise<ReachedPods | undefined> {
   if (file.kubernetes === undefined) return undefined;
   const kubectl = await connectKubernetes(file.kubernetes);
-  const limits = await findLimits(kubectl, file.kubernetes, [...listPlaces(file).values()]);
+  const limits = await findLimits(kubectl, file);
   return await reachPods(kubectl, file, limits, noJournal);
 }
 
