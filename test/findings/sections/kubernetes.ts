@@ -23,7 +23,7 @@ const sessionWait: Read = ({ delays }) =>
     ?.parts.find(({ cause }) => cause === 'session')?.ms;
 
 export const kubernetesTraces: Traces = {
-  'New addresses and DNS'() {
+  Kubernetes() {
     const deleted = select('kubernetes', 'all-pods-deleted');
     const ofClients = select('kubernetes', 'dns-fails-for-clients');
     const ofBrokers = select('kubernetes', 'dns-fails-for-brokers');
