@@ -1,4 +1,4 @@
-/** Images write times in many formats, or none, so each line of a log gets a time of ours. */
+/** Images write times in many formats, or none, so kafka-chaos adds its own timestamp to each log line. */
 
 /** As in the logs of booted nodes: `2026-01-31T12:00:00,000`. */
 export const timestamp = (date = new Date()): string => date.toISOString().replace('.', ',').replace('Z', '');
