@@ -132,6 +132,7 @@ export function createAttachedCluster(
       access.tokenLogin === undefined
         ? 'the clients do not authenticate'
         : 'kafka-chaos does not know which Kafka user its token stands for',
+    capacity: 'kafka-chaos can limit the network only of brokers that it has started',
     prometheus: 'Prometheus can scrape only nodes that kafka-chaos has started',
   };
   for (const [name, reason] of Object.entries(pods?.missing ?? {}) as [AbilityName, string | undefined][]) {

@@ -17,6 +17,7 @@ export interface Abilities {
   links: Links;
   toxics: Toxics;
   requests: Requests;
+  capacity: Capacity;
   packets: Packets;
   network: Network;
   dns: Dns;
@@ -145,6 +146,11 @@ export interface Requests {
     /** While it is on: a report for each proxy server. */
     readReports(): Promise<RequestReport[]>;
   };
+}
+
+export interface Capacity {
+  /** Limits what each broker can send over all its links together, and what it can receive. The limit stays, and is no fault. */
+  limit(bytesPerSecond: number): Promise<void>;
 }
 
 interface Packets {
@@ -283,6 +289,8 @@ export interface SlowDisks {
 /** Changes to a node. Missing fields stay the same. */
 export interface NodeChange {
   kafkaVersion?: string;
+  /** Broker settings, in addition to those of the cluster. */
+  brokerSettings?: Readonly<Record<string, string>>;
   coordinatedBy?: Coordination;
   /** The voters of the quorum or ensemble that the node knows from then on. */
   voters?: readonly Node[];

@@ -9,7 +9,7 @@ export const defaultDiskBytes = 512 * 1024 ** 2;
 export interface ClusterRequest {
   topology: Topology;
   settings: Settings;
-  /** The size of each node's data directory, which is then in memory and can fill up. Default: no limit. */
+  /** The size of each node's data directory, which is then in memory and can fill up. With Infinity, it is on the machine's disk. Both outlive the node's container. */
   diskBytes?: number | undefined;
   /** The names of the nodes whose disks can be slow. Their containers get the permission to mount file systems. */
   slowDisks?: readonly string[] | undefined;

@@ -3,6 +3,7 @@
 import { UsageError } from '../base/errors.ts';
 import { isReversible, migrationPhases } from '../cluster/migration.ts';
 import { defaultKafkaVersion } from '../cluster/mode.ts';
+import { parseSettings, rejectReservedSettings } from '../cluster/settings.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
 import { compareBeforeAfter } from '../reports/upgrade/before-after.ts';
 import { nameFileInErrors, readTextFile } from '../request/arguments.ts';
@@ -12,7 +13,11 @@ import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { StepInput } from '../runner/method.ts';
 import { readFaultIn } from '../runner/rehearsal/fault-in.ts';
 import { migrationExperiment } from '../runner/rehearsal/migration-experiment.ts';
-import { upgradeExperiment, upgradeParts } from '../runner/rehearsal/upgrade-experiment.ts';
+import {
+  addBrokerSettings,
+  upgradeExperiment,
+  upgradeParts,
+} from '../runner/rehearsal/upgrade-experiment.ts';
 import { rollbackPoints } from '../upgrade/plan.ts';
 import type { UpgradeRequest } from '../upgrade/report/request.ts';
 import { readTopics } from '../upgrade/topics-file.ts';
@@ -27,6 +32,8 @@ interface Rehearsal {
   experiment: Experiment;
   /** The user's topics, which are also in the experiment. */
   topics?: TopicSpec[] | undefined;
+  /** What the brokers get together with the new version. */
+  settingsAfter?: Record<string, string> | undefined;
 }
 
 /**
@@ -50,6 +57,7 @@ export function readUpgrade(flags: Request<'upgrade'>, brokerSettings?: Record<s
   const topics = flags.topics === undefined ? undefined : readTopicsFile(flags.topics, brokerSettings);
   const read = isMigration ? readMigration : readRollingUpgrade;
   const { request, experiment } = read(from, to, flags, { maxOutageMs, topics });
+  const settingsAfter = readSettingsAfter(flags.setAfter, request);
   const { maxReadOutage: maxReadOutageMs, maxGroupWait: maxGroupWaitMs } = flags;
   return {
     request: {
@@ -59,9 +67,28 @@ export function readUpgrade(flags: Request<'upgrade'>, brokerSettings?: Record<s
       ...(before !== undefined &&
         after !== undefined && { beforeAfter: compareBeforeAfter(before, after, request) }),
     },
-    experiment,
+    experiment:
+      settingsAfter === undefined ? experiment : addBrokerSettings(experiment, request.to, settingsAfter),
     topics,
+    settingsAfter,
   };
+}
+
+function readSettingsAfter(
+  texts: readonly string[] = [],
+  { mode, from, to }: UpgradeRequest,
+): Record<string, string> | undefined {
+  if (texts.length === 0) return undefined;
+  const wrong = texts.find((text) => !/^broker:[^=\s]+=/.test(text));
+  if (wrong !== undefined)
+    throw new UsageError(
+      `--set-after ${wrong} is not of the form broker:key=value, such as broker:num.io.threads=16`,
+    );
+  if (mode === 'zk-to-kraft' && from === to)
+    throw new UsageError('--set-after needs a new version; add --then, or remove the option');
+  const settings = parseSettings(texts);
+  rejectReservedSettings(settings);
+  return { ...settings.broker };
 }
 
 /** What both kinds of rehearsals need, checked. */
@@ -87,7 +114,12 @@ function readRollingUpgrade(
   const rollbackAfter = readRollback(flags.rollbackAfter, rollbackPoints, 'finalize');
   const request = { from, to, mode, rollbackAfter, maxOutageMs };
   const meanwhile = readFaults(flags.faultIn, upgradeParts);
-  const experiment = upgradeExperiment({ ...request, topics, meanwhile });
+  const experiment = upgradeExperiment({
+    ...request,
+    topics,
+    meanwhile,
+    mayKeepVersion: flags.load !== undefined,
+  });
   if (mode === 'zk-to-kraft') throw new UsageError(`--mode ${mode}: use --from zk --to kraft`);
   return { request: { ...request, mode }, experiment };
 }

@@ -14,7 +14,8 @@ import {
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
-import { seedTopics } from '../runner/rehearsal/upgrade-experiment.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { prepareComparison, seedTopics } from '../runner/rehearsal/upgrade-experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { shortenPath } from '../session/results-folder.ts';
 import { tryToWrite } from '../session/run-and-report.ts';
@@ -36,13 +37,14 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   const signal = handleSignals();
   const brokerConfig =
     flags.brokerConfig === undefined ? undefined : readBrokerConfigFile(flags.brokerConfig);
-  const { request, experiment, topics } = readUpgrade(flags, brokerConfig?.settings);
+  const { request, experiment, topics, settingsAfter } = readUpgrade(flags, brokerConfig?.settings);
   const { mode, from } = request;
   if (brokerConfig !== undefined && mode === 'zk-to-kraft') requireMigratable(brokerConfig);
   const cluster = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
   const security = brokerConfig?.security;
   if (security !== undefined) cluster.settings = mergeSettings({ cluster: { security } }, cluster.settings);
-  const changeWorkload = await readWorkloadFlags(flags);
+  const addClients = await readWorkloadFlags(flags);
+  const changeWorkload = (original: Experiment) => prepareComparison(addClients(original));
   const planned = plan([changeWorkload(experiment)], cluster);
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
   for (const difference of listDifferences(brokerConfig, request, cluster)) say(difference);
@@ -54,7 +56,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   await using session = await openSession(wanted, say, signal);
   const { folder } = session;
   const driver = await session.boot(cluster);
-  const user = { brokerConfig, topics, brokers: cluster.sizes.brokers };
+  const user = { brokerConfig, topics, settingsAfter, brokers: cluster.sizes.brokers };
   const checked = await checkConfiguration(request, user, driver, say);
   const checkedRequest = { ...request, configuration: checked.configuration };
   signal.throwIfAborted();

@@ -7,6 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { missingForSecurity } from '../cluster/security.ts';
 import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
+import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
 import { accessFiles, controlDisks } from './disk.ts';
@@ -120,6 +121,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...damage,
     ...(access.tls === undefined && { requests: controlRequests(proxies) }),
     links: { ...damage.links, damaged },
+    capacity: controlCapacity(topology, proxies),
     packets: { lose: losePackets },
     network: controlNetwork(hostOf),
     dns: { getResolver },

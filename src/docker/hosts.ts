@@ -91,6 +91,7 @@ async function createNetwork(docker: Docker, cluster: string, name: string) {
 /**
  * Creates the volume of a limited disk, which can become full: a tmpfs volume, because it returns the real
  * error (ENOSPC). The node's host must mount it too, because it loses its data when no container mounts it.
+ * @param bytes with Infinity, the volume is on the machine's disk instead
  * @returns its name
  */
 async function createDisk(docker: Docker, cluster: string, node: Node, bytes: number): Promise<string> {
@@ -101,7 +102,7 @@ async function createDisk(docker: Docker, cluster: string, node: Node, bytes: nu
     Driver: 'local',
     // Writable for every user, because the image chooses the user. Without the sticky bit, because that user
     // must be able to replace the first files, which belong to root.
-    DriverOpts: { type: 'tmpfs', device: 'tmpfs', o: `size=${bytes},mode=0777` },
+    DriverOpts: bytes === Infinity ? {} : { type: 'tmpfs', device: 'tmpfs', o: `size=${bytes},mode=0777` },
   });
   return name;
 }

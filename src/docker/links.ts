@@ -11,6 +11,9 @@ export const toxiproxyCommand: readonly string[] = ['-host=0.0.0.0'];
 /** The toxic that completes faults of requests. It does nothing without one, and stays on its link. */
 export const answersToxic = 'answers';
 
+/** The type of the toxics that limit the networks of brokers. They belong to the cluster, not to a fault. */
+export const capacityToxic = 'capacity';
+
 /** The program that runs on each node's host (compose/fault-tools/node-host/). */
 export const hostProgram = '/host';
 

@@ -6,6 +6,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import type { NodeChange, Replacement } from '../cluster/abilities.ts';
 import { listLogDirectories } from '../cluster/cluster-settings.ts';
 import { type Coordination, getInitialCoordination } from '../cluster/migration.ts';
+import { mergeSettings } from '../cluster/settings.ts';
 import { findNode, type Node } from '../cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { ConfigurationContext } from './configuration.ts';
@@ -66,8 +67,15 @@ export function createProcesses(
     const image = findImage(changes.get(node.name)?.kafkaVersion);
     const coordinatedBy = getCoordination(node);
     const [clientPorts, protection] = [await options.clientPorts, await options.protection];
-    const { voters } = changes.get(node.name) ?? {};
-    const context = { topology, settings, clientPorts, coordinatedBy, protection, voters };
+    const { voters, brokerSettings } = changes.get(node.name) ?? {};
+    const context = {
+      topology,
+      settings: mergeSettings(settings, { broker: brokerSettings ?? {} }),
+      clientPorts,
+      coordinatedBy,
+      protection,
+      voters,
+    };
     let data: ContainerFile[] = [];
     if (clusterId !== undefined) {
       const formatted = needsFormatting(node, coordinatedBy) ? await format(node, clusterId, context) : [];

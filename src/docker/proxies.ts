@@ -11,7 +11,14 @@ import { EnvironmentError } from '../base/errors.ts';
 import { clients, isBetweenZones, isClients, type Link, type Topology } from '../cluster/topology.ts';
 import { startContainer } from './container.ts';
 import type { Host } from './hosts.ts';
-import { answersToxic, apiPort, defineProxy, toxiproxyAliases, toxiproxyCommand } from './links.ts';
+import {
+  answersToxic,
+  apiPort,
+  capacityToxic,
+  defineProxy,
+  toxiproxyAliases,
+  toxiproxyCommand,
+} from './links.ts';
 
 export type Proxies = Awaited<ReturnType<typeof startProxies>>;
 export type ToxicBody = ICreateToxicBody<ToxicAttributeTypes>;
@@ -130,7 +137,9 @@ export async function startProxies(
         [
           ...(enabled ? [] : ['off']),
           ...toxics
-            .filter((toxic) => ![distance.name, answersToxic].includes(toxic.name))
+            .filter(
+              (toxic) => ![distance.name, answersToxic].includes(toxic.name) && toxic.type !== capacityToxic,
+            )
             .map((toxic) => toxic.type),
         ].join(', '),
       ]);

@@ -8,6 +8,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import type { AbilityName } from '../cluster/abilities.ts';
 import { type ClusterWith, withAbilities } from '../cluster/cluster.ts';
 import type { LinkTarget } from '../cluster/link-targets.ts';
+import type { LoadControl } from '../cluster/load-control.ts';
 import type { PipelineControl } from '../cluster/pipeline-control.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import type { Evidence } from '../history/entry.ts';
@@ -32,6 +33,7 @@ export interface FaultContext<Needs extends AbilityName = never> {
   /** The gate through which the running consumer connects, if there is a consumer. */
   consumerGate?: Pick<Gate, 'close' | 'open' | 'connections' | 'refused'>;
   pipeline?: PipelineControl | undefined;
+  load?: LoadControl | undefined;
   /** The names of the client libraries that write and read in the run. */
   libraries?: Record<'writers' | 'readers', readonly string[]>;
   /** Called when links are damaged, before it is proved. */

@@ -29,8 +29,15 @@ export const reassign = defineFault({
       .describe(
         'broker ids, preferred leader first (default: the current replicas, rotated by one position)',
       ),
+    of: z
+      .enum(['test', 'load'])
+      .default('test')
+      .describe("whose partition to move: the test topic's or the load's"),
+    wait: z.boolean().default(true).describe('whether the next step waits until the move has ended'),
   }),
-  async inject({ cluster, admin, topic, signal }, partition, parameters) {
+  async inject({ cluster, admin, load, signal, topic: testTopic }, partition, parameters) {
+    const topic = parameters.of === 'load' ? load?.topic : testTopic;
+    if (topic === undefined) throw new EnvironmentError('the run has no load; add --load');
     const { replicas: before } = await partitionState(admin, topic, partition);
     const { brokers } = await admin.topicState(topic);
     const after =
@@ -51,7 +58,10 @@ export const reassign = defineFault({
       timeoutMs,
       apply,
       async proveEffect() {
-        const proof = await proveReplicas({ admin, topic }, partition, after);
+        const isMoving = !parameters.wait && (await isReassigning(admin, topic, partition));
+        const proof = isMoving
+          ? { replicas: formatIds(after), reassigning: true }
+          : await proveReplicas({ admin, topic }, partition, after);
         return proof && { 'replicas before': formatIds(before), ...proof };
       },
       // Kafka refuses brokers that are down because of another fault. `proveHealed` requests the replicas

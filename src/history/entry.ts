@@ -1,5 +1,6 @@
 /** The entries of a history: operations of clients, and events. Times are nanoseconds since the run began. */
 import type { MigrationPhase } from '../cluster/migration.ts';
+import type { LoadEventBody } from './load-events.ts';
 
 export const outcomes = ['ok', 'fail', 'unknown'] as const;
 export type OperationOutcome = (typeof outcomes)[number];
@@ -293,6 +294,7 @@ export type EventBody =
       absent: number[];
       problems: string[] | null;
     }
+  | LoadEventBody
   /** The test machine stalled: this program could not run, so the time does not count against Kafka. */
   | { kind: 'harness-stall'; fromNs: number; toNs: number }
   /** The load of the test machine. `idle` and `stolen` are shares of the time of all processors, 0 to 1. */

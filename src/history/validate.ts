@@ -100,6 +100,10 @@ const eventFields: Record<EventBody['kind'], Fields> = {
   'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
   'pipeline-restarted': { instance: 'number', reason: 'string' },
   'pipeline-ended': { state: pipelineStates, absent: 'array' },
+  'load-began': { bytesPerSecond: 'number', recordBytes: 'number', brokers: 'number' },
+  load: { forMs: 'number', writtenBytes: 'number', latencies: 'array', errors: 'object' },
+  'load-replicas': { brokers: 'array' },
+  'load-cpus': { usedMs: 'array' },
   'harness-stall': { fromNs: 'number', toNs: 'number' },
   processors: { fromNs: 'number', toNs: 'number', idle: 'number', stolen: 'number' },
 };

@@ -4,6 +4,7 @@ import * as kafka from '@platformatic/kafka';
 import { electLeadersV2 } from './elect-leaders.ts';
 import { listGroupsV1, offsetFetchV3 } from './old-group-requests.ts';
 import { rawFetchV4, rawFetchV11, rawFetchV13 } from './raw-fetch.ts';
+import { rawProduceV3, rawProduceV7 } from './raw-produce.ts';
 
 /**
  * The versions that kafka-chaos speaks, the newest first. An older version takes the same arguments, and its response has a placeholder
@@ -12,6 +13,7 @@ import { rawFetchV4, rawFetchV11, rawFetchV13 } from './raw-fetch.ts';
 const apis = {
   // 7 allows topics with zstd.
   Produce: [kafka.produceV9, kafka.produceV7, kafka.produceV3],
+  ProduceBatch: [rawProduceV7, rawProduceV3],
   Fetch: [rawFetchV13, rawFetchV11, rawFetchV4],
   // 4 has leader epochs. From 5 on, a new leader says so while its high watermark is behind.
   ListOffsets: [kafka.listOffsetsV7, kafka.listOffsetsV5, kafka.listOffsetsV4, kafka.listOffsetsV2],
@@ -48,6 +50,8 @@ const apis = {
   DescribeUserScramCredentials: [kafka.describeUserScramCredentialsV0],
   AlterUserScramCredentials: [kafka.alterUserScramCredentialsV0],
 
+  // 4 has the free space.
+  DescribeLogDirs: [kafka.describeLogDirsV4, kafka.describeLogDirsV1],
   DescribeCluster: [kafka.describeClusterV0],
   // 2 has the addresses of the voters.
   DescribeQuorum: [kafka.describeQuorumV2, kafka.describeQuorumV0],

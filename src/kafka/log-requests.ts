@@ -73,7 +73,7 @@ const latestOffset = -1n;
 const consumerReplica = -1;
 const fetchBytes = 1_048_576;
 /** Short, because other requests on the connection wait as long. */
-const maxWaitMs = 100;
+const shortWaitMs = 100;
 
 export const canFetchFromFollowers = (offer: Offer): boolean =>
   (findVersion(offer, 'Fetch')?.version ?? 0) >= 11;
@@ -84,6 +84,7 @@ export async function fetchPage(
   { topic, topicId, partition }: Source,
   offset: number,
   isolation: Isolation,
+  maxWaitMs = shortWaitMs,
 ): Promise<FetchedPage> {
   const wanted = {
     partition,

@@ -91,6 +91,18 @@ export function readBatches(
   return { batches, unreadable: null };
 }
 
+/** @returns the offset after the last complete batch of a fetch response, without reading any record; undefined if it has none */
+export function findNextOffset(bytes: Buffer): number | undefined {
+  let next: number | undefined;
+  for (let begin = 0; begin + at.records <= bytes.length; ) {
+    const end = begin + at.leaderEpoch + bytes.readInt32BE(begin + at.length);
+    if (end > bytes.length || end < begin + at.records) break;
+    next = Number(bytes.readBigInt64BE(begin)) + bytes.readInt32BE(begin + at.lastOffsetDelta) + 1;
+    begin = end;
+  }
+  return next;
+}
+
 /** Searches a fetch response for the record with this offset. A `missing` record may be in a later response. */
 export function findRecord(bytes: Buffer, offset: number): 'found' | 'damaged' | 'missing' {
   // The newest record can be above the high watermark: Kafka reads the log after it.

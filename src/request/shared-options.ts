@@ -135,6 +135,18 @@ export const clients = {
     interval,
   ),
 };
+export const load = {
+  load: text('<rate>', 'keep the cluster busy with producers and consumers at this rate, such as 10MB/s'),
+  data: text('<size>', 'write this much data before the run, such as 1GB'),
+  recordSize: text('<size>', 'size of the records of the load (default: 1kB)'),
+  loadPartitions: text('<n>', "number of partitions of the load's topic (default: two for each broker)"),
+  loadConsumers: text('<n>', 'number of consumers that each read the whole load (default: 1)'),
+  capacity: text(
+    '<rate>',
+    "limit each broker's network to this rate in each direction, such as 10MB/s, so that the cluster is a scale model of a larger one",
+  ),
+};
+export type LoadFlags = FlagsOf<typeof load>;
 export const application = {
   app: text(
     '<command>',
@@ -192,7 +204,7 @@ export const pipeline = {
     'do not write an aborted transaction to the input topic; by default, exactly-once tests write such a transaction to check that the pipeline ignores aborted records',
   ),
 };
-export type WorkloadFlags = FlagsOf<typeof clients & typeof application & typeof pipeline>;
+export type WorkloadFlags = FlagsOf<typeof clients & typeof load & typeof application & typeof pipeline>;
 
 /** For people at a terminal, or for pull requests and CI servers. */
 export const readFormat = oneOf(['text', 'markdown']);

@@ -8,6 +8,7 @@ import { isPath } from '../runner/experiment/data-file.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { loadRecord } from '../runner/experiment/pipeline-record.ts';
 import { type Workload, withApplications, workloadSchema } from '../runner/experiment/workload.ts';
+import { readLoadFlags } from './load.ts';
 import { readPipelineFlags } from './pipeline.ts';
 import type { WorkloadFlags } from './shared-options.ts';
 import { oneOf } from './values.ts';
@@ -21,25 +22,27 @@ export async function readWorkloadFlags(
   const app = readApp(flags);
   const changePipeline = readPipelineFlags(flags);
   if (flags.record !== undefined) await loadRecord(flags.record);
-  return (experiment) => ({
-    ...experiment,
-    // A cluster that runs already has its own settings.
-    ...((app ?? flags.input) !== undefined &&
-      flags.cluster === undefined && {
-        settings: {
-          ...experiment.settings,
-          broker: { ...replicateTopics(experiment.sizes.brokers), ...experiment.settings.broker },
-        },
-      }),
-    topic: { ...experiment.topic, ...(partitions !== undefined && { partitions }) },
-    workload: {
-      ...withApplications(experiment.workload, applications),
-      ...(probeIntervalMs !== undefined && { intervalMs: probeIntervalMs }),
-      ...(acks !== undefined && { acks }),
-      ...(app !== undefined && { app }),
-      ...changePipeline(experiment.workload.pipeline),
-    },
-  });
+  const changeLoad = readLoadFlags(flags);
+  return (experiment) =>
+    changeLoad({
+      ...experiment,
+      // A cluster that runs already has its own settings.
+      ...((app ?? flags.input) !== undefined &&
+        flags.cluster === undefined && {
+          settings: {
+            ...experiment.settings,
+            broker: { ...replicateTopics(experiment.sizes.brokers), ...experiment.settings.broker },
+          },
+        }),
+      topic: { ...experiment.topic, ...(partitions !== undefined && { partitions }) },
+      workload: {
+        ...withApplications(experiment.workload, applications),
+        ...(probeIntervalMs !== undefined && { intervalMs: probeIntervalMs }),
+        ...(acks !== undefined && { acks }),
+        ...(app !== undefined && { app }),
+        ...changePipeline(experiment.workload.pipeline),
+      },
+    });
 }
 
 /** The clients of `watch`, where an application may run already. */

@@ -49,10 +49,10 @@ export async function evaluate(historyPath: string): Promise<Run> {
     return { ...run, outcome: outcomeOfVerdict[decision.verdict], expectations: [], decision };
   }
   const { noiseBeforeFault, troubles, notes } = run.harness;
-  const isNoisy = noiseBeforeFault.length > 0;
-  const isDisturbed = isNoisy || !isComplete || notes.some(({ disturbs }) => disturbs);
+  const isTooSlow = noiseBeforeFault.length > 0 || run.load?.machineLimit != null;
+  const isDisturbed = isTooSlow || !isComplete || notes.some(({ disturbs }) => disturbs);
   const judged = judgeExpectations(expectations, run, { isDisturbed });
-  const ofMachine = isNoisy || troubles.length > 0 ? 'inconclusive' : 'passed';
+  const ofMachine = isTooSlow || troubles.length > 0 ? 'inconclusive' : 'passed';
   return {
     ...run,
     outcome: worstOutcome([...judged.map((each) => each.outcome), ofMachine]),

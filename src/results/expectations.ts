@@ -95,7 +95,11 @@ function widenToThreshold(expectation: Expectation, run: MeasuredRun): Expectati
 
 /** Whether a measure counts records, of all clients, of one application, or of one zone. */
 function isAboutRecords(measure: Measure): boolean {
-  return /^((clients|zones)\.[^.]+\.)?safety\./.test(measure) || measure === 'pipeline.violations';
+  return (
+    /^((clients|zones)\.[^.]+\.)?safety\./.test(measure) ||
+    measure === 'pipeline.violations' ||
+    measure === 'load.lost'
+  );
 }
 
 /** @param least the smallest possible value, and `most` the largest */

@@ -121,6 +121,7 @@ export function getValue(run: MeasuredRun, measure: Measure): number | null {
   if (measure in computed) return computed[measure as keyof typeof computed].compute(run);
   const value = read(run, measure);
   if (typeof value === 'number') return value;
+  if (measure.startsWith('load.errors.')) return run.load && 0;
   const error = /^(?:clients\.(?<client>[\w-]+)\.)?errors\./.exec(measure);
   if (error === null) return null;
   const client = error.groups!.client;
@@ -142,11 +143,12 @@ export function getComparableValue(run: MeasuredRun, measure: Measure, threshold
 }
 
 /** Whether null means that the event never came. */
-export function isNeverWhenNull({ admin }: Pick<Run, 'admin'>, measure: Measure): boolean {
+export function isNeverWhenNull({ admin, load }: Pick<Run, 'admin' | 'load'>, measure: Measure): boolean {
   return (
     measure.startsWith('recovery.') ||
     // Not every client library tells which broker answered, so clientMs may be unknown.
     /^clients\.[\w-]+\.recovery\.(firstAck|steady)Ms$/.test(measure) ||
+    (/^load\..*(catchUp|caughtUp)Ms$/.test(measure) && load !== null) ||
     measure === 'controllers.electedMs' ||
     (measure === 'controllers.servesMs' && admin !== null)
   );

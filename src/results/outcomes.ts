@@ -2,6 +2,7 @@
 
 import { explainReads, explainWrites } from '../compatibility/names.ts';
 import type { Outcome } from '../history/checkers/checker.ts';
+import { describeMachineLimit } from '../history/measures/load/samples.ts';
 import { merge, toSpan } from '../history/measures/time.ts';
 import type { Window } from '../history/measures/windows.ts';
 import { formatBound, formatMeasure, isDuration } from '../text/quantity.ts';
@@ -78,6 +79,10 @@ export function sortWorstFirst(results: readonly Result[]): Result[] {
 export const isOverloaded = ({ harness }: { harness: Pick<Run['harness'], 'processors'> }) =>
   (harness.processors.busy ?? 0) >= 0.97;
 
+/** Empty unless the test machine could not hold the load. */
+export const explainMachineLimit = ({ load }: Pick<Run, 'load'>): string[] =>
+  load?.machineLimit == null ? [] : [describeMachineLimit(load.requested.bytesPerSecond, load.machineLimit)];
+
 /** Why a run did not pass, the reasons for its outcome first; empty if it passed. */
 export function listReasons({
   outcome,
@@ -86,7 +91,8 @@ export function listReasons({
   harness,
   decision,
   pipeline,
-}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness' | 'decision' | 'pipeline'>): {
+  load,
+}: Pick<Run, 'outcome' | 'expectations' | 'errors' | 'harness' | 'decision' | 'pipeline' | 'load'>): {
   outcome: Outcome;
   reason: string;
 }[] {
@@ -99,11 +105,13 @@ export function listReasons({
       ? 'the CPUs of the test machine were saturated'
       : 'the measurement is not precise enough to decide whether the limit was met');
   // What broke the run off explains all that was not measured.
-  const isBrokenOff = troubles.some(({ task }) => task === 'environment');
+  const machineLimit = explainMachineLimit({ load });
+  const isBrokenOff = troubles.some(({ task }) => task === 'environment') || machineLimit.length > 0;
   const notPassed = expectations.filter(
     ({ outcome }) => outcome === 'failed' || (outcome === 'inconclusive' && !isBrokenOff),
   );
   const reasons = [
+    ...machineLimit.map((reason) => ({ outcome: 'inconclusive' as const, reason })),
     ...troubles.map(({ what }) => ({ outcome: 'inconclusive' as const, reason: what })),
     ...(noiseBeforeFault.length === 0
       ? []

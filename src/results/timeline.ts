@@ -9,6 +9,7 @@ import { readHeader, readHistory } from '../history/reader.ts';
 import { parseRunFacts } from './run-facts.ts';
 import { buildScatter, countErrorsOverTime, keepHeaviest, measureLagOverTime } from './timeline/charts.ts';
 import { buildLanes } from './timeline/lanes.ts';
+import { trackLoad } from './timeline/load.ts';
 import { trackPipeline } from './timeline/pipeline.ts';
 import { type Lane, type LeadershipStep, type Timeline, timelineVersion } from './timeline/timeline-json.ts';
 
@@ -30,6 +31,7 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     marks: collectMarks(),
     stalls: stalls(),
     pipeline: trackPipeline(),
+    load: trackLoad(),
   });
   let lastNs = 0;
   for await (const entry of sortByTime(readHistory(historyPath))) {
@@ -61,6 +63,7 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     lag: found.lag,
     metrics: marks.metrics,
     ...(found.pipeline !== null && { pipeline: found.pipeline }),
+    ...(found.load !== null && { load: found.load }),
     ...kept,
     leftOut: Object.fromEntries(
       Object.entries(kept)

@@ -10,6 +10,7 @@ import { findNodes, type Topology } from '../cluster/topology.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import type { ClusterFlags } from '../request/shared-options.ts';
+import { describeLoad } from '../runner/experiment/background-load.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/experiment/fits.ts';
 import { describeUse } from '../runner/fault-use.ts';
@@ -115,6 +116,9 @@ export async function requireConsent(
     say('- all connections to the nodes are reset at the start and at the end of each run');
   const needs = experiments.flatMap(({ method }) => listFaultNeeds(method));
   for (const each of listSideEffects?.(needs) ?? []) say(wrapText(`- ${each}`, 80).join('\n  '));
+  const loads = new Set(experiments.flatMap(({ workload: { load } }) => (load ? describeLoad(load) : [])));
+  if (loads.size > 0) say('Each run will also do this, and delete the topic afterwards:');
+  for (const each of loads) say(wrapText(`- ${each}`, 80).join('\n  '));
   if (yes) return;
   if (!process.stdin.isTTY)
     throw new UsageError('cannot ask for confirmation without a terminal; add --yes to confirm');

@@ -26,6 +26,8 @@ export interface BrokerConfigFile extends BrokerFile, Pick<BrokerConfig, 'securi
 }
 
 interface UserConfiguration {
+  /** What the brokers get together with the new version. */
+  settingsAfter?: Record<string, string> | undefined;
   brokerConfig?: BrokerConfigFile | undefined;
   topics?: readonly TopicSpec[] | undefined;
   /** How many brokers the test cluster has. */
@@ -68,7 +70,7 @@ function selectSettings(
  */
 export async function checkConfiguration(
   { from, to, mode }: UpgradeRequest,
-  { brokerConfig, topics = [], brokers }: UserConfiguration,
+  { brokerConfig, topics = [], brokers, settingsAfter = {} }: UserConfiguration,
   { docker, image }: DockerDriver,
   say: Say,
 ): Promise<{
@@ -83,6 +85,9 @@ export async function checkConfiguration(
     after: await readDocumentedSettings(docker, newImage, of),
   });
   const ofNodes = await readBoth('nodes');
+  const unknown = Object.keys(settingsAfter).find((key) => !ofNodes.after.has(key));
+  // A broker would ignore it, and the rehearsal would seem to have tested it.
+  if (unknown !== undefined) throw new UsageError(`--set-after: Kafka ${to} has no setting "${unknown}"`);
   const ofTopics = topics.length === 0 ? { before: new Map(), after: new Map() } : await readBoth('topics');
   const { kept, security, ...others } = selectSettings(brokerConfig, ofNodes.before, brokers);
   const selected = selectTopicSettings(topics, ofTopics.before);
@@ -121,6 +126,6 @@ export async function checkConfiguration(
       newDefaults,
       preparations: findPreparations(written, { from, to, mode }, brokerConfig !== undefined),
     },
-    refused: findRefused('after'),
+    refused: [...findRefused('after'), ...findRefusedValues(settingsAfter, ofNodes.after)],
   };
 }

@@ -1,4 +1,5 @@
 /** Measured values and their bounds with the unit that follows from the name of their measure. */
+import { formatRate } from './bytes.ts';
 import { formatDuration } from './words.ts';
 
 /** Whether the numbers of a measure are milliseconds. */
@@ -9,6 +10,7 @@ export function isDuration(measure = ''): boolean {
 /** "12.1 s", "67.1 MB", "4,812"; without a known measure, a number without a unit. */
 export function formatMeasure(measure: string | undefined, value: number): string {
   if (isDuration(measure)) return formatDuration(value);
+  if (measure?.endsWith('bytesPerSecond')) return formatRate(value);
   if (measure?.endsWith('Bytes')) return `${grouped(value / 1e6)} MB`;
   return grouped(value);
 }

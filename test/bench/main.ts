@@ -5,6 +5,7 @@ import { benchBoot } from './boot.ts';
 import { benchCalibrate } from './calibrate.ts';
 import { benchCheck } from './check.ts';
 import { benchLargeCluster } from './large-cluster.ts';
+import { benchLoad } from './load.ts';
 import { benchProbe } from './probe.ts';
 import { benchWatch } from './watch.ts';
 
@@ -13,6 +14,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   calibrate: benchCalibrate,
   check: benchCheck,
   'large-cluster': benchLargeCluster,
+  load: benchLoad,
   probe: benchProbe,
   watch: benchWatch,
 };

@@ -1,4 +1,4 @@
-// Toxiproxy's server with two more toxics, which understand Kafka's protocol: "request" and "answers".
+// Toxiproxy's server with three more toxics: "request" and "answers", which understand Kafka's protocol, and "capacity".
 package main
 
 import (
@@ -37,6 +37,7 @@ func main() {
 	rand.Seed(time.Now().UnixNano())
 	toxics.Register("request", new(requestToxic))
 	toxics.Register("answers", new(responseToxic))
+	toxics.Register("capacity", new(capacityToxic))
 	logger := zerolog.New(os.Stdout).With().Timestamp().Logger()
 	if level, err := zerolog.ParseLevel(os.Getenv("LOG_LEVEL")); err == nil && level != zerolog.NoLevel {
 		logger = logger.Level(level)

@@ -7,6 +7,7 @@
  */
 
 import { findFaultDurationMs } from '../../results/fault-duration.ts';
+import { nameLoad } from '../../results/load-name.ts';
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -57,9 +58,10 @@ export function cellName({ experiment, mode, variant }: Cell): string {
 /** @param sides the results of one experiment and mode in BASE and in HEAD */
 function groupIntoCells(sides: readonly (readonly Result[])[]) {
   const readSettings = ({ set = [] }: Result) => set.toSorted().join(' ') || '(no settings)';
+  const readLoad = ({ run }: Result) => `load ${nameLoad(run!) ?? 'none'}`;
   // A longer fault causes a longer outage, which is no regression.
   const hasOtherDurations = new Set(sides.flat().map(findFaultDurationMs)).size > 1;
-  const properties = [({ kafkaVersion }: Result) => kafkaVersion, readSettings].filter(
+  const properties = [({ kafkaVersion }: Result) => kafkaVersion, readSettings, readLoad].filter(
     (read) =>
       sides.some((side) => new Set(side.map(read)).size > 1) || (read === readSettings && hasOtherDurations),
   );
@@ -115,7 +117,7 @@ function readFacts(runs: readonly Run[], set: readonly string[]): Map<string, st
   );
 }
 
-function listFacts({ kafkaVersion, harness, client, workload, cluster }: Run): [string, string][] {
+function listFacts({ kafkaVersion, harness, client, workload, cluster, load }: Run): [string, string][] {
   const roles = Map.groupBy(
     cluster.nodes.flatMap((node) => node.roles),
     (role) => role,
@@ -132,6 +134,7 @@ function listFacts({ kafkaVersion, harness, client, workload, cluster }: Run): [
     ['probe interval', `${workload.intervalMs} ms`],
     ['partitions', String(workload.partitions)],
     ['applications', workload.applications.map((each) => each.client).join(', ') || 'none'],
+    ['load', nameLoad({ load }) ?? 'none'],
     ['pipeline', workload.pipeline?.known ?? workload.pipeline?.command ?? 'none'],
     ...[...roles].map(([role, nodes]): [string, string] => [`${role} nodes`, String(nodes.length)]),
     ...settings.map(([key, value]): [string, string] => [key, value ?? '(not set)']),

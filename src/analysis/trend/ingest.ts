@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
 import { UsageError } from '../../base/errors.ts';
+import { nameLoad } from '../../results/load-name.ts';
 import { getEarliestMs, isOutageOngoing, listValues } from '../../results/measures.ts';
 import { findSuiteFile, readResultList, readRun } from '../../results/read-results.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../results/repeats.ts';
@@ -174,7 +175,8 @@ function keyOf({ n, set = [] }: Result, run: Run): Record<(typeof key)[number], 
     experiment: run.experiment,
     mode: run.mode,
     kafka_version: run.kafkaVersion,
-    settings: set.join(' '),
+    // Runs with different loads belong to different series.
+    settings: [...set, ...(run.load === null ? [] : [`load=${nameLoad(run)}`])].join(' '),
     seed: run.seed,
     repeat: n,
   };

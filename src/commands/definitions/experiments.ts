@@ -7,6 +7,7 @@ import {
   bothModes,
   clients,
   image,
+  load,
   newFolder,
   oneMode,
   ownCluster,
@@ -58,6 +59,7 @@ export const experimentCommands = {
       'Cluster:': { ...bothModes, ...testCluster },
       'Your own cluster:': ownCluster,
       'Clients:': clients,
+      'Load:': load,
       'Your application:': {
         ...application,
         maxOutage: option(
@@ -83,6 +85,7 @@ export const experimentCommands = {
       'run kill-leader',
       'run kill-leader --mode kraft --kafka 4.3.1 --repeat 3',
       'run pause-leader --fault-for 20s',
+      'run kill-leader --load 10MB/s',
       'run --suite smoke --out results/smoke',
     ],
   },
@@ -122,6 +125,7 @@ export const experimentCommands = {
         ...image,
       },
       'Clients:': clients,
+      'Load:': load,
       'Output:': {
         out: text(
           '<dir>',
@@ -152,6 +156,7 @@ export const experimentCommands = {
       'Cluster:': { ...oneMode, ...testCluster },
       'Your own cluster:': ownCluster,
       'Clients:': clients,
+      'Load:': load,
       'Your application:': application,
     },
     examples: ['explore', 'explore --for 2h --mode zk', 'explore --set topic:min.insync.replicas=1'],
@@ -187,6 +192,7 @@ export const experimentCommands = {
         ...settings,
       },
       'Clients:': clients,
+      'Load:': load,
     },
     examples: [
       'bisect kill-leader --good 3.9.2 --bad 4.4.0',
@@ -207,6 +213,7 @@ export const experimentCommands = {
       repeat: runOptions.repeat,
       ...bothModes,
       ...settings,
+      ...load,
       retry: runOptions.retry,
       out: newFolder,
       dryRun: runOptions.dryRun,
@@ -221,6 +228,7 @@ export const experimentCommands = {
     options: {
       suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, oneOf(suites)),
       ...bothModes,
+      ...load,
       gate: yes('exit with status 1 if writes are unavailable for 10 s or more and no alert fires'),
       out: newFolder,
       dryRun: runOptions.dryRun,
@@ -267,6 +275,10 @@ export const experimentCommands = {
           'report No-go if a consumer group receives nothing for longer than this time while records are waiting (default: no limit)',
           duration,
         ),
+        setAfter: list(
+          '<broker:key=value>',
+          'a broker setting that each broker gets together with the new version. Can be repeated',
+        ),
         brokerConfig: text(
           '<file>',
           "your brokers' server.properties, or Strimzi's Kafka resource; the test cluster uses these settings, and kafka-chaos checks them against the new Kafka version",
@@ -299,6 +311,7 @@ export const experimentCommands = {
       },
       'Cluster:': { ...sizeOptions, ...zones, ...settings, ...security },
       'Clients:': clients,
+      'Load:': load,
       [pipelineHeading]: {
         app: text(
           '<command>',
@@ -316,6 +329,7 @@ export const experimentCommands = {
     examples: [
       'upgrade --from 3.9.2 --to 4.3.1',
       'upgrade --from 3.9.2 --to 4.3.1 --rollback-after brokers',
+      'upgrade --from 3.9.2 --to 4.4.0 --load 10MB/s',
       'upgrade --from zk --to kraft --then 4.3.1 --dry-run',
     ],
   },

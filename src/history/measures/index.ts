@@ -10,6 +10,7 @@ import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
 import { combineFolds, type Fold } from './fold.ts';
+import { load, measureLoad } from './load/index.ts';
 import { ensemble, heap, measureEnsemble, measureHeap, measureProcesses, processes } from './nodes.ts';
 import { measureOtherTopics, otherTopics } from './other-topics.ts';
 import {
@@ -37,6 +38,7 @@ export const parts = {
   alerts: part(alerts, measureAlerts),
   pipeline: part(pipeline, checkPipeline),
   otherTopics: part(otherTopics, measureOtherTopics),
+  load: part(load, measureLoad),
 };
 
 function part<Schema extends z.ZodType>(schema: Schema, measure: () => Fold<z.output<Schema>>) {

@@ -19,6 +19,7 @@ import { describeDifferences, explainLongestOutage, introduceChange } from './ch
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
 import { listFaultRows } from './fault-rows.ts';
+import { summarizeLoad } from './load.ts';
 import { findingNames, nameRecords, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
 import { summarizePipeline } from './pipeline.ts';
@@ -55,6 +56,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...labelRows('Client delays', listDelays({ ...run, delays })),
     ...labelRows('Client crashed', describeCrashes(run)),
     [nameRecords([run]), describeRecords(run)],
+    ...summarizeLoad(run),
     ...describeOtherTopics(run),
     ...(change === null ? [] : describeDifferences(run, change)),
     ...labelRows('Alerts', describeAlerts(run)),

@@ -101,7 +101,8 @@ function blame(run: MeasuredRun, reasons: readonly string[]): Pick<Check, 'failu
   return isDisturbed(run) ? { doubts: reasons } : { failures: reasons };
 }
 
-export const isDisturbed = ({ harness }: MeasuredRun) => harness.noiseBeforeFault.length > 0;
+export const isDisturbed = ({ harness, load }: MeasuredRun) =>
+  harness.noiseBeforeFault.length > 0 || load?.machineLimit != null;
 
 /** Much of their waiting depends on their library, so they decide only if the user has set a limit. */
 export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged): Check {

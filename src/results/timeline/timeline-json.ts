@@ -73,6 +73,25 @@ export interface PipelineOverTime {
   duplicated: InputCluster[];
 }
 
+/** The background load in a period of a second or more. */
+export interface LoadPoint {
+  fromMs: number;
+  toMs: number;
+  /** Acknowledged. */
+  bytesPerSecond: number;
+  /** Of the writes that were acknowledged in the period; null if there were none. */
+  p99Ms: number | null;
+  /** What producers, consumers and the replicas of online brokers have to catch up on. */
+  backlogBytes: number;
+  lagBytes: number;
+  missingBytes: number;
+}
+
+export interface LoadOverTime {
+  requestedBytesPerSecond: number;
+  points: LoadPoint[];
+}
+
 export interface Timeline {
   schema: typeof timelineVersion;
   durationMs: number;
@@ -92,6 +111,8 @@ export interface Timeline {
   metrics?: MetricOverTime[];
   /** Missing without a pipeline, and in older timelines. */
   pipeline?: PipelineOverTime;
+  /** Missing without a load. */
+  load?: LoadOverTime;
   /** The number of items that were cut from each list; missing for complete lists. */
   leftOut: Partial<Record<'lanes' | 'leadership' | 'controller' | 'signs' | 'group' | 'stalls', number>>;
 }

@@ -15,7 +15,8 @@ import { createTopology, listZones, type Topology } from '../../cluster/topology
 import { zonesSchema } from '../../cluster/zones.ts';
 import { checkExpectation } from '../../results/expectations.ts';
 import { parseData } from '../../text/parse-data.ts';
-import { listVersions, stepSchema, validateMethod } from '../method.ts';
+import { listFaultNeeds, listVersions, stepSchema, validateMethod } from '../method.ts';
+import { expectOfLoad } from './background-load.ts';
 import { kebabCase, milliseconds } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';
 import { expectGuarantee } from './pipeline.ts';
@@ -135,6 +136,8 @@ export function validateMode(
   if (lost !== undefined) {
     return `the client ${lost.client} runs in zone ${lost.zone}, which the cluster does not have; use --zones 3`;
   }
+  if (workload.load !== undefined && listFaultNeeds(method).includes('disks'))
+    return 'it fills a small disk, which has no room for a load; remove --load';
   return validatePipelineUse(method, workload.pipeline) ?? validateMethod(method, topology, topic.partitions);
 }
 
@@ -144,10 +147,14 @@ export function listOtherVersions({ method, workload }: Experiment, ofCluster: s
   return [...listVersions(method), ...ofClients];
 }
 
-/** Those that are written, and that of its pipeline. */
+/** Those that are written, and those of its pipeline and its load. */
 export function listExpectations({
   expectations,
-  workload: { pipeline },
+  workload: { pipeline, load },
 }: Experiment): Experiment['expectations'] {
-  return pipeline === undefined ? expectations : [...expectations, expectGuarantee(pipeline)];
+  return [
+    ...expectations,
+    ...(pipeline === undefined ? [] : [expectGuarantee(pipeline)]),
+    ...(load === undefined ? [] : expectOfLoad(expectations)),
+  ];
 }

@@ -43,6 +43,8 @@ function explainIncapable(
   const [setting] = formatSettings(settings);
   if (setting !== undefined) return `it needs nodes with the setting ${setting}`;
   if (workload.requestLog) return 'it changes the logging configuration of all brokers';
+  if (workload.load?.replicationThrottle !== undefined)
+    return 'it sets a replication throttle on all brokers';
   const changesBrokers = listFaults(method).some(({ fault, with: parameters }) =>
     findFault(fault).reconfiguresBrokers?.(parameters),
   );
@@ -50,6 +52,7 @@ function explainIncapable(
   const needs = [
     ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
     ...listFaultNeeds(method),
+    ...(workload.load?.capacity === undefined ? [] : ['capacity' as const]),
     ...(listLibraries(workload).some(({ javaVersion }) => javaVersion) ? ['javaClients' as const] : []),
   ];
   return explainMissing(cluster, needs);

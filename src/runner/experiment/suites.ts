@@ -14,6 +14,7 @@ export const suitePurposes = {
   zones: 'Failures of a whole availability zone, with good and bad placement of replicas and controllers.',
   disks: 'Slow and stalled disks on brokers, controllers and ZooKeeper servers.',
   replacements: 'Permanently replaces a failed broker, controller or ZooKeeper server with a new machine.',
+  load: 'Failures in a busy cluster whose networks are limited: lost capacity, catch-up, replication throttles, reassignments and rolling restarts.',
   kubernetes:
     'Failures that are typical of Kubernetes: deleted and evicted pods, a drained node, rolling restarts, and DNS. Use it with --cluster.',
 } as const;

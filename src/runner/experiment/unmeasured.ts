@@ -7,6 +7,7 @@ export function findMissingClient(measure: Measure, workload: Workload): string 
   const [part, name] = measure.split('.');
   if (part === 'app') return workload.app === undefined ? '--app' : undefined;
   if (part === 'pipeline') return workload.pipeline === undefined ? '--pipeline or --input' : undefined;
+  if (part === 'load') return workload.load === undefined ? '--load' : undefined;
   if (part === 'admin') return workload.administer === undefined ? 'workload.administer' : undefined;
   if (part === 'newClients') return workload.newClients === undefined ? 'workload.newClients' : undefined;
   // The run's own consumer group is over kafkajs.

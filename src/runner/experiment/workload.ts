@@ -7,6 +7,7 @@ import type { ClientLibrary, ClientRole, ClientSettings } from '../../clients/li
 import type { Settings } from '../../cluster/settings.ts';
 import { findNodes, type Topology } from '../../cluster/topology.ts';
 import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
+import { loadSchema } from './background-load.ts';
 import { milliseconds } from './data-file.ts';
 import { pipelineSchema } from './pipeline.ts';
 
@@ -105,6 +106,8 @@ export const workloadSchema = z.strictObject({
     .optional(),
   /** An application that reads one topic and writes another (docs/guides/pipelines.md). */
   pipeline: pipelineSchema.optional(),
+  /** Producers and consumers that keep the cluster busy (docs/guides/load.md). */
+  load: loadSchema.optional(),
   /** Record the brokers' request log, which explains more of what clients felt. It costs the brokers processor time. */
   requestLog: z.boolean().optional(),
   /** Isolation level of the consumer and of the final read. */

@@ -32,10 +32,13 @@ export function requestCluster(
     topology,
     settings,
     // A disk of limited size can fill up, and it outlives the container of the node.
-    ...((fillsDisks || replacesProcesses(method)) && { diskBytes: defaultDiskBytes }),
+    ...((fillsDisks || replacesProcesses(method)) && {
+      diskBytes: fillsDisks || workload.load === undefined ? defaultDiskBytes : Infinity,
+    }),
     ...(needsProxies(method) && { needsProxies: true }),
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
-    // The user's application can leave anything in the cluster.
-    ...(!leavesTraces && (workload.app ?? workload.pipeline) === undefined && { sharedAs: name }),
+    // The user's application can leave anything in the cluster, and a load leaves gigabytes.
+    ...(!leavesTraces &&
+      (workload.app ?? workload.pipeline ?? workload.load) === undefined && { sharedAs: name }),
   };
 }

@@ -3,6 +3,7 @@ import { monitoring } from '../alerts/monitoring.ts';
 import { adminProbe } from './admin-probe.ts';
 import { app } from './app.ts';
 import { clientLibraries } from './client-libraries.ts';
+import { load } from './load.ts';
 import { newClients } from './new-clients.ts';
 import type { ParticipantKind } from './participant.ts';
 import { pipeline } from './pipeline.ts';
@@ -11,6 +12,7 @@ import { zoneProbes } from './zone-probes.ts';
 
 /** They start in this order, and are disposed in the reverse order. */
 export const participantKinds: readonly ParticipantKind[] = [
+  load,
   pipeline,
   monitoring,
   clientLibraries,

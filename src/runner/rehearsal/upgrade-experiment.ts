@@ -22,6 +22,8 @@ export interface UpgradeOptions {
   maxOutageMs: number;
   /** Topics to create before the upgrade, and to compare after it. */
   topics?: TopicSpec[] | undefined;
+  /** With a load, a rehearsal with the same version shows the noise, or the effect of new settings. */
+  mayKeepVersion?: boolean;
   /** Steps to execute during a part of the final upgrade. */
   meanwhile?: Partial<Record<UpgradePart, StepInput[]>>;
 }
@@ -72,6 +74,34 @@ export function seedTopics(experiment: Experiment, topics: TopicSpec[]): Experim
   return { ...experiment, method };
 }
 
+/** Gives the brokers further settings when they get this version. */
+export function addBrokerSettings(
+  experiment: Experiment,
+  version: string,
+  brokerSettings: Record<string, string>,
+): Experiment {
+  const method = experiment.method.map((step) =>
+    step.do === 'roll' && step.role === 'broker' && step.kafka === version
+      ? { ...step, brokerSettings }
+      : step,
+  );
+  return { ...experiment, method };
+}
+
+/** Long enough for six slices of three seconds (history/measures/load/phase.ts). */
+const comparedMs = 21_000;
+
+/** Makes the speed under load comparable: both periods are long enough, and the same brokers lead in them. */
+export function prepareComparison(experiment: Experiment): Experiment {
+  if (experiment.workload.load === undefined) return experiment;
+  const method: Experiment['method'] = [
+    ...experiment.method,
+    { do: 'await-load', atMostMs: experiment.healAtMostMs, electPreferred: true },
+    { do: 'wait', durationMs: 3_000 },
+  ];
+  return { ...experiment, method, steadyMs: comparedMs, recoveryMs: comparedMs };
+}
+
 /** What every upgrade and migration has to fulfil. */
 export function upgradeExpectations(maxOutageMs: number, crashes = 0): ExperimentInput['expectations'] {
   return [
@@ -94,10 +124,17 @@ export function upgradeExpectations(maxOutageMs: number, crashes = 0): Experimen
   ];
 }
 
-function refuseUnsupported({ from, to, mode, rollbackAfter, meanwhile }: UpgradeOptions): void {
+function refuseUnsupported({
+  from,
+  to,
+  mode,
+  rollbackAfter,
+  meanwhile,
+  mayKeepVersion,
+}: UpgradeOptions): void {
   const reason = explainUnsupported('kraft', from) ?? explainUnsupported('kraft', to);
   if (reason !== undefined) throw new UsageError(reason);
-  if (from === to)
+  if (from === to && (!mayKeepVersion || rollbackAfter !== undefined))
     throw new UsageError(
       `--from ${from} --to ${to}: the two versions are the same; specify a newer version with --to`,
     );

@@ -8,7 +8,8 @@ export const awaitInSync = defineStep({
   summary: 'waits until every replica is in sync',
   schema: z.strictObject({ do: z.literal('await-in-sync'), atMostMs: milliseconds }),
   describe: ({ atMostMs }) => `wait until every replica is in sync, at most ${atMostMs / 1000} s`,
-  async execute({ atMostMs }, { admin, topic, signal }) {
-    await waitForFullIsr(admin, topic, atMostMs, signal);
+  async execute({ atMostMs }, { admin, topic, load, signal }) {
+    const topics = load === undefined ? [topic] : [topic, load.topic];
+    await Promise.all(topics.map((each) => waitForFullIsr(admin, each, atMostMs, signal)));
   },
 });

@@ -1,6 +1,7 @@
 /** All kinds of steps. A new one is a file beside this one, and a line here. */
 
 export { awaitInSync } from './await-in-sync.ts';
+export { awaitLoad } from './await-load.ts';
 export { awaitOutput } from './await-output.ts';
 export { awaitWritable } from './await-writable.ts';
 export { churnTopics } from './churn-topics.ts';

@@ -19,12 +19,16 @@ export const roll = defineStep({
       .string()
       .regex(/^\d+\.\d+\.\d+$/, 'is not a Kafka version such as 4.3.1')
       .describe('the Kafka version to restart the nodes with'),
+    brokerSettings: z
+      .record(z.string(), z.string())
+      .optional()
+      .describe('broker settings that the nodes get with this restart, until their next one'),
   }),
   nested: 'meanwhile',
   needs: upgradeNeeds,
-  describe({ role, kafka }, topology) {
+  describe({ role, kafka, brokerSettings }, topology) {
     const names = findNodes(topology, role).map(({ name }) => name);
-    return `restart ${names.join(', ')} with Kafka ${kafka}, one at a time`;
+    return `restart ${names.join(', ')} with ${describeVersion(kafka, brokerSettings)}, one at a time`;
   },
   validate({ role, kafka }, topology) {
     const { mode } = topology;
@@ -35,14 +39,22 @@ export const roll = defineStep({
   kafkaVersion: ({ kafka }) => kafka,
   replacesProcesses: true,
   phase: 'fault',
-  async execute({ role, kafka }, context, meanwhile) {
+  async execute({ role, kafka, brokerSettings = {} }, context, meanwhile) {
     const upgrade = upgradeContext(context);
     await meanwhile.start();
     const nodes = findNodes(context.cluster.topology, role);
-    const result = `runs Kafka ${kafka}`;
-    await restartOneByOne(upgrade, nodes, { kafkaVersion: kafka }, { what: 'roll', kafka, result });
+    const result = `runs ${describeVersion(kafka, brokerSettings)}`;
+    await restartOneByOne(
+      upgrade,
+      nodes,
+      { kafkaVersion: kafka, brokerSettings },
+      { what: 'roll', kafka, result },
+    );
   },
 });
+
+const describeVersion = (kafka: string, settings: Readonly<Record<string, string>> = {}) =>
+  [`Kafka ${kafka}`, ...Object.entries(settings).map((setting) => setting.join('='))].join(' and ');
 
 /** What the steps of an upgrade act on. Each action is reported with the time since the one before. */
 export function upgradeContext(context: StepContext<(typeof upgradeNeeds)[number]>): UpgradeContext {

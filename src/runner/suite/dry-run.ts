@@ -9,6 +9,7 @@ import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { explainReads } from '../../compatibility/names.ts';
 import { boundOf, formatBound } from '../../text/quantity.ts';
 import { pluralize, wrapText } from '../../text/words.ts';
+import { describeLoad } from '../experiment/background-load.ts';
 import { isExpected, type WrittenExpectation } from '../experiment/expectation.ts';
 import { listExpectations } from '../experiment/experiment.ts';
 import { changeFaultDuration, describeUnchecked } from '../experiment/fault-duration.ts';
@@ -108,9 +109,11 @@ function describeClients({
   newClients,
   app,
   pipeline,
+  load,
 }: Workload): string[] {
   const settings = Object.entries(clientSettings).map((setting) => setting.join('='));
   return [
+    ...(load === undefined ? [] : describeLoad(load)),
     ...applications.map(
       (choice) => `run an application with ${choice.client}, which ${describeTasks(choice).join(' and ')}`,
     ),

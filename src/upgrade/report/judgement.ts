@@ -18,6 +18,7 @@ import {
   checkLatency,
   checkRecords,
 } from '../../results/checks/cluster.ts';
+import { listLoadChecks } from '../../results/checks/load.ts';
 import { listPipelineChecks } from '../../results/checks/pipeline.ts';
 import { checkTopics } from '../../results/checks/topics.ts';
 import { findLongestOutage, formatWindow } from '../../results/checks/unavailability.ts';
@@ -91,7 +92,8 @@ export function listChecks(execution: Execution, rollbacks: readonly RollbackOpt
     checkReads(judged),
     checkGroups(judged),
     checkRollback(execution, rollbacks),
-    checkLatency(run),
+    // Under load, the load's own writes are the better measure.
+    ...(run.load === null ? [checkLatency(run)] : listLoadChecks(run)),
   ];
 }
 
@@ -122,6 +124,7 @@ function describeSuccess({ run, request }: Execution): string[] {
           `a ${worst.client} consumer group received no records for up to ${formatDuration(worst.longest.atMostMs)}`,
         ]
       : []),
+    ...listLoadChecks(run).flatMap(({ claims = [] }) => claims),
     ...(request.configuration?.preparations ?? []).map((phrase) => `first ${phrase}`),
   ];
 }

@@ -24,17 +24,13 @@ export function observeTestMachine(clock: RunClock, emit: (event: Event) => void
   }, tickMs);
 
   let fromNs = clock.now();
-  let before = readProcessorTimes();
+  const readShares = trackProcessors();
   const samples = setInterval(() => {
     const toNs = clock.now();
-    const now = readProcessorTimes();
-    const total = now.total - before.total;
-    if (total <= 0) return;
-    const idle = (now.idle - before.idle) / total;
-    const stolen = (now.stolen - before.stolen) / total;
-    emit({ type: 'event', timeNs: toNs, kind: 'processors', fromNs, toNs, idle, stolen });
+    const shares = readShares();
+    if (shares === undefined) return;
+    emit({ type: 'event', timeNs: toNs, kind: 'processors', fromNs, toNs, ...shares });
     fromNs = toNs;
-    before = now;
   }, samplePeriodMs);
 
   signal.addEventListener(
@@ -45,6 +41,19 @@ export function observeTestMachine(clock: RunClock, emit: (event: Event) => void
     },
     { once: true },
   );
+}
+
+/** @returns a function that says which shares of the processor time were idle and stolen since its last result */
+export function trackProcessors(): () => { idle: number; stolen: number } | undefined {
+  let before = readProcessorTimes();
+  return () => {
+    const now = readProcessorTimes();
+    const total = now.total - before.total;
+    if (total <= 0) return undefined;
+    const shares = { idle: (now.idle - before.idle) / total, stolen: (now.stolen - before.stolen) / total };
+    before = now;
+    return shares;
+  };
 }
 
 /** Processor time since the machine started, of all processors together; in any unit, the same for all three. */

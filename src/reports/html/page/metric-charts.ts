@@ -139,7 +139,7 @@ function wrapErrorName(name: string): string {
   return (lines.length > 3 ? [...lines.slice(0, 2), '…'] : lines).join('\n');
 }
 
-const dashes = [[], [6, 3], [2, 2], [9, 3, 2, 3], [4, 2], [1, 3]];
+export const dashes = [[], [6, 3], [2, 2], [9, 3, 2, 3], [4, 2], [1, 3]];
 
 /** The number of in-sync replicas of each partition. */
 export function isrChart({ leadership, lanes, durationMs }: Timeline): Chart | null {

@@ -23,6 +23,7 @@ import {
   stateNames,
   steadyMs,
 } from './event-rows.ts';
+import { loadCharts } from './load-charts.ts';
 import {
   errorChart,
   isrChart,
@@ -87,6 +88,7 @@ export function timelineCharts(
     errorChart(timeline),
     isrChart(timeline),
     lagChart(timeline, scales),
+    ...loadCharts(timeline),
     ...(timeline.metrics ?? []).map((metric) => prometheusChart(metric, scales)),
   ];
   const charts = parts

@@ -1,0 +1,17 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'broker-dies-at-50-percent',
+  shows:
+    'Kills a broker for 25 s while the load takes 50 % of the network capacity. The others carry the load, and the broker catches up in about the time that it was away.',
+  suites: ['load'],
+  workload: { load: { rate: '5MB/s', capacity: '10MB/s' } },
+  steadyMs: 8_000,
+  method: [
+    { do: 'inject', fault: 'kill', target: { leaderOf: 0 } },
+    { do: 'wait', durationMs: 25_000 },
+    { do: 'heal' },
+  ],
+  recoveryMs: 8_000,
+  expectations: [{ name: 'the broker catches up', measure: 'load.catchUpMs', atMost: 60_000 }, ...intact],
+});

@@ -1,0 +1,15 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+import halfLoaded from './broker-dies-at-50-percent.ts';
+
+export default defineExperiment({
+  ...halfLoaded,
+  name: 'broker-dies-at-65-percent',
+  shows:
+    'Kills a broker for 25 s while the load takes 65 % of the network capacity. Almost nothing is spare, so the catch-up takes its bandwidth from the producers.',
+  workload: { load: { rate: '6.5MB/s', capacity: '10MB/s' } },
+  healAtMostMs: 60_000,
+  expectations: [
+    { name: 'something is still behind a minute later', measure: 'load.stillBehind', atLeast: 1 },
+    ...intact,
+  ],
+});

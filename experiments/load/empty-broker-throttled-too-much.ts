@@ -1,0 +1,16 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+import unthrottled from './empty-broker-unthrottled.ts';
+
+export default defineExperiment({
+  ...unthrottled,
+  name: 'empty-broker-throttled-too-much',
+  shows:
+    'A broker returns with an empty disk, with a replication throttle below the rate of writes. It never catches up, and clients notice nothing.',
+  workload: { load: { rate: '3MB/s', data: '100MB', capacity: '10MB/s', replicationThrottle: '2MB/s' } },
+  healAtMostMs: 40_000,
+  expectations: [
+    { name: 'only the broker is still behind at the end', measure: 'load.stillBehind', equals: 1 },
+    { name: 'the producers catch up', measure: 'load.producers.caughtUpMs', atMost: 30_000 },
+    ...intact,
+  ],
+});

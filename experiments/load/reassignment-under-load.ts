@@ -1,0 +1,17 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'reassignment-under-load',
+  shows:
+    'Moves a replica of 100 MB from broker 1 to broker 4 and back, without a replication throttle. Shows how much slower writes are meanwhile.',
+  suites: ['load'],
+  sizes: { brokers: 4 },
+  workload: { load: { rate: '4MB/s', data: '400MB', partitions: 4, capacity: '10MB/s' } },
+  steadyMs: 8_000,
+  method: [{ do: 'inject', fault: 'reassign', target: { partition: 0 }, with: { of: 'load' } }],
+  recoveryMs: 8_000,
+  expectations: [
+    { name: 'the new replica has data to copy', measure: 'load.catchUpMs', atLeast: 5_000 },
+    ...intact,
+  ],
+});

@@ -1,0 +1,63 @@
+/** The events of the background load. A history has no entry for its records, only totals. Rates are in bytes per second. */
+
+export interface LoadShape {
+  /** Of the values of all records. */
+  bytesPerSecond: number;
+  recordBytes: number;
+  partitions: number;
+  replicationFactor: number;
+  brokers: number;
+  /** Each of them reads all records. */
+  consumers: number;
+  /** Written before the run. */
+  dataBytes: number;
+  /** What each broker can send, and what it can receive. */
+  capacity: number | null;
+  replicationThrottle: number | null;
+}
+
+/** What the load generator did in the last `forMs`, about a second, and its state at the end of that time. */
+export interface LoadTotals {
+  forMs: number;
+  /** Acknowledged. */
+  writtenBytes: number;
+  lostRecords: number;
+  /** From the time at which the records were due. */
+  latencies: [ms: number, records: number][];
+  /** Failed produce requests, by Kafka's name of the error. */
+  errors: Record<string, number>;
+  /** Due, and not acknowledged yet. */
+  backlogBytes: number;
+  /** The age of the oldest record of the backlog. */
+  waitMs: number;
+  /** The longest time for which a partition has not accepted its batch. */
+  silentMs: number;
+  /** Acknowledged, and not read yet by the slowest consumer. */
+  lagBytes: number;
+  /** The share of the time in which the generator's only thread was working. */
+  generatorBusy: number;
+}
+
+export interface LoadSample extends LoadTotals {
+  /** The same for all processors of the test machine. */
+  machineBusy: number;
+}
+
+/** A broker's replicas of the load's topic. The sizes are null if the broker did not report them. */
+export interface BrokerReplicas {
+  id: number;
+  /** Whether it is in the cluster's metadata. */
+  isOnline: boolean;
+  /** How many of its replicas are not in the ISR. */
+  outOfSync: number;
+  bytes: number | null;
+  /** What these replicas still have to copy. */
+  missingBytes: number | null;
+}
+
+export type LoadEventBody =
+  | ({ kind: 'load-began'; processors: number } & LoadShape)
+  | ({ kind: 'load' } & LoadSample)
+  | { kind: 'load-replicas'; brokers: BrokerReplicas[] }
+  /** The processor time that each broker has used since it started. */
+  | { kind: 'load-cpus'; usedMs: number[] };

@@ -1,0 +1,139 @@
+/** How long brokers needed to copy what they had missed of the load. */
+import { z } from 'zod';
+import type { EventOf } from '../../entry.ts';
+import type { BrokerReplicas, LoadShape } from '../../load-events.ts';
+import { countOrNull, ms, msOrNull } from '../schema.ts';
+import { nsPerMs } from '../time.ts';
+import { getShareOfBroker, isMachineSaturated } from './samples.ts';
+
+export const catchUp = z.object({
+  broker: z.int().describe('Id of the broker'),
+  fromMs: ms('When the broker returned, or got new replicas, counted from the start of the run'),
+  forMs: ms('How long its replicas were out of sync from then on'),
+  isFinished: z
+    .boolean()
+    .describe('false if the broker left again, or was still out of sync when the run ended'),
+  behindBytes: countOrNull(
+    'How far it was behind at first, in bytes; null if the broker did not report sizes',
+  ),
+  remainingBytes: countOrNull(
+    'How far it was behind at last, in bytes; null if the broker did not report sizes',
+  ),
+  predictedMs: msOrNull(
+    'The backlog divided by the spare capacity; null without a known capacity, or if none is spare',
+  ),
+  wasMachineSaturated: z.boolean().describe("Whether the test machine's CPUs limited the speed"),
+});
+export type CatchUp = z.output<typeof catchUp>;
+
+interface Episode {
+  broker: number;
+  fromNs: number;
+  toNs: number;
+  /** Whether the broker was offline before. */
+  hasReturned: boolean;
+  isFinished: boolean;
+  behindBytes: number | null;
+  remainingBytes: number | null;
+}
+
+/** @param healingsNs when the healing of faults began */
+export function listCatchUps(
+  shape: LoadShape,
+  replicas: readonly EventOf<'load-replicas'>[],
+  samples: readonly EventOf<'load'>[],
+  healingsNs: readonly number[],
+): CatchUp[] {
+  const ids = new Set(replicas.flatMap(({ brokers }) => brokers.map(({ id }) => id)));
+  const episodes = [...ids].flatMap((id) => listEpisodes(id, replicas, healingsNs));
+  const spare = getSpareCapacity(shape) ?? 0;
+  return episodes
+    .sort((a, b) => a.fromNs - b.fromNs)
+    .map(({ fromNs, toNs, hasReturned: _, ...episode }) => {
+      const meanwhile = samples.filter(({ timeNs }) => timeNs > fromNs && timeNs <= toNs);
+      // What the producers still have to write reaches the broker, too.
+      const backlogBytes =
+        (episode.behindBytes ?? Number.NaN) + (meanwhile[0]?.backlogBytes ?? 0) * getShareOfBroker(shape);
+      return {
+        ...episode,
+        fromMs: Math.round(fromNs / nsPerMs),
+        forMs: Math.round((toNs - fromNs) / nsPerMs),
+        predictedMs: spare > 0 && backlogBytes >= 0 ? Math.round((backlogBytes / spare) * 1_000) : null,
+        wasMachineSaturated: isMachineSaturated(meanwhile),
+      };
+    });
+}
+
+/**
+ * By how many bytes per second a returning broker can gain on the others. It has to receive its share of the load besides the backlog.
+ * And the other brokers, which lead all partitions meanwhile, have to send the load to all followers and consumers.
+ * @returns null without a known capacity
+ */
+export function getSpareCapacity(shape: LoadShape): number | null {
+  const { capacity, replicationThrottle, bytesPerSecond, brokers, replicationFactor, consumers } = shape;
+  if (capacity === null) return null;
+  const receiving =
+    Math.min(capacity, replicationThrottle ?? Infinity) - bytesPerSecond * getShareOfBroker(shape);
+  const sending = (brokers - 1) * capacity - bytesPerSecond * (replicationFactor - 1 + consumers);
+  return Math.min(receiving, sending);
+}
+
+/** A broker that shuts down leaves the ISR a moment before it leaves the cluster. That is no catch-up. */
+const longestShutdownNs = 10_000 * nsPerMs;
+
+function listEpisodes(
+  broker: number,
+  replicas: readonly EventOf<'load-replicas'>[],
+  healingsNs: readonly number[],
+): Episode[] {
+  const episodes: Episode[] = [];
+  let open: Episode | undefined;
+  let previous: { timeNs: number; isOnline: boolean } | undefined;
+  /** What it had when it last answered. */
+  let lastBytes: number | null = null;
+  for (const { timeNs, brokers } of replicas) {
+    const state = brokers.find(({ id }) => id === broker) ?? withoutReplicas;
+    const fromNs = previous?.timeNs ?? timeNs;
+    const hasReturned = previous?.isOnline === false && state.isOnline;
+    if (open !== undefined) {
+      const isLeaving = !state.isOnline && !open.hasReturned && timeNs - open.fromNs < longestShutdownNs;
+      // While a fault keeps the broker from copying, the catch-up has not begun.
+      const wasBlocked = !open.hasReturned && (open.remainingBytes ?? 0) >= (open.behindBytes ?? 0);
+      if (isLeaving || (wasBlocked && healingsNs.some((ns) => ns > fromNs && ns <= timeNs))) episodes.pop();
+      if (!state.isOnline || episodes.at(-1) !== open) open = undefined;
+    }
+    if (open === undefined && state.isOnline && (hasReturned || state.outOfSync > 0)) {
+      open = {
+        broker,
+        fromNs,
+        toNs: timeNs,
+        isFinished: false,
+        behindBytes: null,
+        remainingBytes: null,
+        hasReturned,
+      };
+      episodes.push(open);
+    }
+    if (open !== undefined) {
+      if (state.bytes !== null && state.missingBytes !== null) {
+        // It begins to copy before it is seen in the metadata.
+        const copiedBytes = open.hasReturned ? Math.max(0, state.bytes - (lastBytes ?? state.bytes)) : 0;
+        open.behindBytes ??= state.missingBytes + copiedBytes;
+        open.remainingBytes = state.missingBytes;
+      }
+      open.toNs = timeNs;
+      open.isFinished = state.outOfSync === 0;
+      if (open.isFinished) open = undefined;
+    }
+    previous = { timeNs, isOnline: state.isOnline };
+    lastBytes = state.bytes ?? lastBytes;
+  }
+  return episodes;
+}
+
+const withoutReplicas: Omit<BrokerReplicas, 'id'> = {
+  isOnline: true,
+  outOfSync: 0,
+  bytes: 0,
+  missingBytes: 0,
+};

@@ -1,0 +1,76 @@
+/** Whether the cluster carried the load of an upgrade, and whether it is as fast as before. */
+import type { LoadPhase } from '../../history/measures/load/phase.ts';
+import { formatRate } from '../../text/bytes.ts';
+import { formatDuration, pluralize } from '../../text/words.ts';
+import type { MeasuredRun } from '../measures.ts';
+import { explainMachineLimit } from '../outcomes.ts';
+import type { Check } from './check.ts';
+
+type Phase = NonNullable<LoadPhase>;
+
+/** Two clusters of the same version differ by less than this factor, and so do the slices of one of them. */
+const slowerFrom = 1.5;
+const leastSlices = 4;
+/** A larger change in what other programs use of the test machine can explain a difference, or hide one. */
+const mostOtherCpusChange = 0.2;
+
+const compared = [
+  { measure: 'p50Ms', name: 'median latency', format: formatDuration },
+  { measure: 'cpuMsPerMb', name: 'CPU time for each MB', format: formatDuration },
+] as const;
+
+export function listLoadChecks({ load }: MeasuredRun): Check[] {
+  if (load === null) return [];
+  const rate = formatRate(load.requested.bytesPerSecond);
+  const failures = [
+    ...(load.lost > 0 ? [`${pluralize(load.lost, 'acknowledged record')} of the load lost`] : []),
+    ...(load.stillBehind > 0 && load.machineLimit === null
+      ? [`the cluster did not catch up with a load of ${rate}`]
+      : []),
+  ];
+  const carried: Check = {
+    title: `The cluster caught up with a load of ${rate}, and lost none of it`,
+    passed: load.lost + load.stillBehind === 0,
+    finding: failures.join('; ') || `producers were up to ${formatDuration(load.producers.behindMs)} behind`,
+    failures,
+    doubts: explainMachineLimit({ load }),
+  };
+  return [carried, checkSpeed(load.before, load.after, rate)];
+}
+
+export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): Check {
+  const title = `No slower than before at ${rate}`;
+  const notChecked = (reason: string, figures = ''): Check => ({
+    title,
+    passed: null,
+    finding: `not checked: ${reason}${figures}`,
+    doubts: [`the speed under load could not be compared, because ${reason}`],
+  });
+  if (before === null || after === null || Math.min(before.slices.length, after.slices.length) < leastSlices)
+    return notChecked('the load was not steady for long enough');
+  const describe = ({ measure, name, format }: (typeof compared)[number]) =>
+    `${name} ${format(before[measure]!)} before, ${format(after[measure]!)} after`;
+  const finding = `${compared.map(describe).join('; ')}; p99 latency ${formatDuration(before.p99Ms!)} before, ${formatDuration(after.p99Ms!)} after`;
+  if (Math.abs(after.otherCpus! - before.otherCpus!) > mostOtherCpusChange)
+    return notChecked(
+      'other programs used the test machine much more in one of the two periods',
+      ` (${finding})`,
+    );
+
+  const worse = compared.filter(({ measure }) => after[measure]! >= slowerFrom * before[measure]!);
+  const proved = worse.filter(({ measure }) => isBeyondNoise(before, after, measure));
+  if (proved.length > 0) {
+    const failures = [`slower at ${rate}: ${proved.map(describe).join('; ')}`];
+    const advice =
+      'Compare the settings and the defaults of the two versions, and confirm the difference on your own hardware.';
+    return { title, passed: false, finding, failures, advice };
+  }
+  if (worse.length > 0) return notChecked('the measurements were too noisy', ` (${finding})`);
+  return { title, passed: true, finding, claims: [`at ${rate}: ${compared.map(describe).join('; ')}`] };
+}
+
+/** Whether the best slice after the upgrade is worse than all slices before it, except for one outlier. */
+function isBeyondNoise(before: Phase, after: Phase, measure: (typeof compared)[number]['measure']): boolean {
+  const sort = ({ slices }: Phase) => slices.map((each) => each[measure]).sort((a, b) => a - b);
+  return sort(after)[0]! > sort(before).at(-2)!;
+}

@@ -1,0 +1,39 @@
+/** Producers and consumers that keep the cluster busy. */
+import { findNodes } from '../../cluster/topology.ts';
+import { startLoad } from '../../workloads/load/load.ts';
+import { toShape } from '../experiment/background-load.ts';
+import type { Experiment } from '../experiment/experiment.ts';
+import { describeTopic } from '../experiment/topic.ts';
+import { allSteps } from '../method.ts';
+import type { ParticipantKind } from './participant.ts';
+
+export const load: ParticipantKind = {
+  // The probe has to find its interval in a cluster that is already busy.
+  starts: 'before-probe',
+  async start(scene, join) {
+    const { experiment, settings, cluster, report } = scene;
+    const wanted = experiment.workload.load;
+    if (wanted === undefined) return;
+    const { replicationFactor, config: topicConfig } = describeTopic(experiment.topic, settings);
+    const brokers = findNodes(cluster.topology, 'broker').filter(cluster.isMember).length;
+    const shape = toShape(wanted, brokers, replicationFactor);
+    const running = await startLoad(
+      { ...scene, progress: report.progress },
+      { shape, topicConfig, expectedMs: estimateDurationMs(experiment) },
+    );
+    join({
+      controls: { load: running },
+      collect: () => running.waitUntilCaughtUp(experiment.healAtMostMs, experiment.recoveryMs),
+      stopWriting: async () => await running[Symbol.asyncDispose](),
+      [Symbol.asyncDispose]: running[Symbol.asyncDispose],
+    });
+  },
+};
+
+/** For the warm-up, the outages and the recovery of most experiments. */
+const usualMs = 120_000;
+
+function estimateDurationMs({ steadyMs, recoveryMs, method }: Experiment): number {
+  const waitsMs = allSteps(method).reduce((sum, step) => sum + (step.do === 'wait' ? step.durationMs : 0), 0);
+  return usualMs + steadyMs + waitsMs + recoveryMs;
+}

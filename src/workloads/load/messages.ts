@@ -1,0 +1,22 @@
+/** What kafka-chaos and the load generator (program.ts) tell each other, as lines of JSON. */
+import type { Access } from '../../cluster/access.ts';
+import type { LoadShape, LoadTotals } from '../../history/load-events.ts';
+
+export interface LoadTask
+  extends Pick<LoadShape, 'bytesPerSecond' | 'recordBytes' | 'partitions' | 'consumers' | 'dataBytes'> {
+  topic: string;
+  access: Omit<Access, 'tokenLogin'>;
+  /** Present if the login needs tokens, which the generator gets from kafka-chaos. */
+  tokenExtensions?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The generator ends when its input is closed, so it cannot outlive kafka-chaos. */
+export type Order =
+  /** Write `dataBytes` as fast as possible. */
+  | { do: 'fill'; task: LoadTask }
+  /** Write and read at the requested rate. */
+  | { do: 'run' }
+  /** The answer to `needs-token`; null if there is no valid token. */
+  | { do: 'use-token'; token: string | null };
+
+export type Notice = { is: 'filled' } | { is: 'needs-token' } | { is: 'totals'; totals: LoadTotals };

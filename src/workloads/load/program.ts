@@ -1,0 +1,123 @@
+/** The load generator. It is a process of its own, so that it cannot delay the probe. messages.ts has its input and output. */
+import { performance } from 'node:perf_hooks';
+import { createInterface } from 'node:readline';
+import type { Access } from '../../cluster/access.ts';
+import type { TokenLogin } from '../../cluster/token-login.ts';
+import { createBatchEncoder } from '../../kafka/raw-produce.ts';
+import { consume } from './consumer.ts';
+import { shareMetadata } from './leader-client.ts';
+import type { LoadTask, Notice, Order } from './messages.ts';
+import { createPace } from './pace.ts';
+import { LoadProducer, type WriteCounts } from './producer.ts';
+
+const reportEveryMs = 1_000;
+/** With many partitions, each is written less often: requests cost the brokers more than bytes do. */
+const getIntervalMs = (partitions: number) => Math.max(100, partitions * 10);
+
+const tell = (notice: Notice) => process.stdout.write(`${JSON.stringify(notice)}\n`);
+const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
+let awaitedToken: PromiseWithResolvers<string> | undefined;
+
+function getAccess({ access, tokenExtensions: extensions }: LoadTask): Access {
+  if (extensions === undefined) return access;
+  const getToken = () => {
+    if (awaitedToken === undefined) tell({ is: 'needs-token' });
+    awaitedToken ??= Promise.withResolvers();
+    return awaitedToken.promise;
+  };
+  // Connections use nothing else of a login.
+  return { ...access, tokenLogin: { getToken, extensions } as TokenLogin };
+}
+
+function createLoad(task: LoadTask) {
+  const { topic, partitions, recordBytes } = task;
+  const connect = shareMetadata(getAccess(task), topic);
+  const encoder = createBatchEncoder(recordBytes);
+  const counts: WriteCounts = { records: 0, lostRecords: 0, latencies: [] };
+  let errors: Record<string, number> = {};
+  const countError = (name: string) => {
+    errors[name] = (errors[name] ?? 0) + 1;
+  };
+  const producers = Array.from(
+    { length: partitions },
+    (_, partition) => new LoadProducer(connect(partition, countError), encoder, counts),
+  );
+  /** For each consumer, its position in each partition. */
+  let positions: { offset: number }[][] = [];
+  let reportedMs = performance.now();
+  let utilization = performance.eventLoopUtilization();
+
+  const getLag = (own: readonly { offset: number }[]) =>
+    sum(own.map(({ offset }, partition) => Math.max(0, producers[partition]!.endOffset - offset)));
+  const report = () => {
+    const nowMs = performance.now();
+    const backlogs = producers.map((each) => each.describeBacklog(nowMs));
+    const totals = {
+      forMs: Math.round(nowMs - reportedMs),
+      writtenBytes: counts.records * recordBytes,
+      lostRecords: counts.lostRecords,
+      latencies: counts.latencies,
+      errors,
+      backlogBytes: sum(backlogs.map(({ records }) => records)) * recordBytes,
+      waitMs: Math.round(Math.max(...backlogs.map(({ waitMs }) => waitMs))),
+      silentMs: Math.round(Math.max(...backlogs.map(({ silentMs }) => silentMs))),
+      lagBytes: Math.max(0, ...positions.map(getLag)) * recordBytes,
+      generatorBusy: Number(performance.eventLoopUtilization(utilization).utilization.toFixed(2)),
+    };
+    tell({ is: 'totals', totals });
+    Object.assign(counts, { records: 0, lostRecords: 0, latencies: [] });
+    [errors, reportedMs, utilization] = [{}, nowMs, performance.eventLoopUtilization()];
+  };
+  const reports = setInterval(report, reportEveryMs);
+
+  return {
+    async fill() {
+      const records = Math.ceil(task.dataBytes / recordBytes / partitions);
+      await Promise.all(producers.map((each) => each.fill(records)));
+      report();
+      tell({ is: 'filled' });
+    },
+    run() {
+      reportedMs = performance.now();
+      reports.refresh();
+      const intervalMs = getIntervalMs(partitions);
+      const recordsPerSecond = task.bytesPerSecond / recordBytes / partitions;
+      positions = Array.from({ length: task.consumers }, () =>
+        producers.map(({ endOffset }) => ({ offset: endOffset })),
+      );
+      for (const [partition, producer] of producers.entries()) {
+        // The partitions take turns, so that the brokers get an even stream.
+        const startMs = reportedMs + (intervalMs * partition) / partitions;
+        void producer.run(createPace(startMs, recordsPerSecond, intervalMs));
+        for (const own of positions)
+          void consume(
+            connect(partition, () => {}),
+            own[partition]!,
+          );
+      }
+    },
+    end() {
+      for (const each of producers) each.giveUp(performance.now());
+      report();
+    },
+  };
+}
+
+// Ctrl-C reaches the whole process group, but kafka-chaos decides when the load ends.
+process.on('SIGINT', () => {});
+process.stdout.on('error', () => process.exit());
+let load: ReturnType<typeof createLoad> | undefined;
+for await (const line of createInterface({ input: process.stdin })) {
+  const order: Order = JSON.parse(line);
+  if (order.do === 'fill') {
+    load = createLoad(order.task);
+    void load.fill();
+  } else if (order.do === 'run') load!.run();
+  else {
+    if (order.token === null) awaitedToken?.reject(new Error('there is no valid token'));
+    else awaitedToken?.resolve(order.token);
+    awaitedToken = undefined;
+  }
+}
+load?.end();
+process.stdout.write('', () => process.exit());

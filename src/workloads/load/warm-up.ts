@@ -1,0 +1,38 @@
+/** Decides whether the cluster holds the rate of the load before any fault. */
+import type { LoadSample, LoadShape } from '../../history/load-events.ts';
+import {
+  areProducersBehind,
+  describeMachineLimit,
+  getRate,
+  isMachineSaturated,
+} from '../../history/measures/load/samples.ts';
+import { formatRate } from '../../text/bytes.ts';
+
+/** In seconds. New brokers are slow at first. */
+const steadyFor = 4;
+const judgedAfter = 15;
+const givenUpAfter = 45;
+const judgedOver = 8;
+
+/**
+ * @param samples one for each second since the load began
+ * @returns true if the cluster holds the rate, a sentence if it does not, and undefined if that is not known yet
+ */
+export function judgeWarmUp(samples: readonly LoadSample[], shape: LoadShape): true | string | undefined {
+  const isSteady = samples.length >= steadyFor && !samples.slice(-steadyFor).some(areProducersBehind);
+  if (isSteady) return true;
+  const recent = samples.slice(-judgedOver);
+  const reached = getRate(recent);
+  const isHopeless = samples.length >= judgedAfter && reached < shape.bytesPerSecond * 0.8;
+  if (!isHopeless && samples.length < givenUpAfter) return undefined;
+
+  const [wanted, achieved] = [formatRate(shape.bytesPerSecond), formatRate(reached)];
+  const [error] = recent.flatMap(({ errors }) => Object.keys(errors));
+  if (reached === 0 && error !== undefined) return `Kafka does not accept the records of the load (${error})`;
+  if (isMachineSaturated(recent)) return describeMachineLimit(shape.bytesPerSecond, reached);
+  const limit =
+    shape.capacity === null
+      ? 'the CPUs of the test machine were not saturated, so the limit is in the cluster, in the network or in a quota. Use a lower --load, or more --load-partitions'
+      : `each broker's network is limited to ${formatRate(shape.capacity)}. Use a lower --load, or a higher --capacity`;
+  return `the cluster accepted only ${achieved} of the requested ${wanted} before any fault; ${limit}`;
+}
