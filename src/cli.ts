@@ -17,7 +17,7 @@ function handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal {
       say(
         interruption.signal.aborted
           ? 'still cleaning up; please wait …'
-          : `${name}: healing faults and removing clusters …`,
+          : `${name}: healing faults and cleaning up …`,
       );
       interruption.abort(new Interruption(`interrupted by ${name}`));
     });

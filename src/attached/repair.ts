@@ -84,6 +84,9 @@ async function repair(
       );
     }
     if (each.do === 'uncordon') healed(`the Kubernetes node ${each.host}`);
+    // The pause of a pod ends by itself.
+    else if (each.do === 'resume' && pods !== undefined)
+      say(`${each.node}, which an interrupted run had paused, is running`);
     else if (each.do !== 'register') healed(each.node);
   }
   // The same address can have a new cluster by now.

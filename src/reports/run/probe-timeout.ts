@@ -45,9 +45,11 @@ function haveReadsTimedOut(run: Run): boolean {
 export function warnOfSilentLeader(runs: readonly Run[]): string {
   const timeouts = [...new Set(runs.map(({ workload }) => formatSeconds(workload.probeTimeoutMs)))];
   const hasClients = runs.every(({ clients }) => Object.keys(clients).length > 0);
+  // `watch` cannot run Java clients.
+  const client = runs.some(({ change }) => change !== null) ? 'kafkajs' : 'java';
   return [
     `Outages were measured with a ${timeouts.join(' or ')} client timeout.`,
-    `Clients with default settings can wait ${formatSeconds(defaultRequestTimeoutMs)} or more for a leader that does not respond.${hasClients ? '' : ' Measure their outage with --client java.'}`,
+    `Clients with default settings can wait ${formatSeconds(defaultRequestTimeoutMs)} or more for a leader that does not respond.${hasClients ? '' : ` Measure their outage with --client ${client}.`}`,
   ].join(' ');
 }
 

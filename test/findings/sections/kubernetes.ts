@@ -1,7 +1,17 @@
 /** The numbers in the section about new addresses and DNS. */
 
 import type { Run } from '../../../src/results/run-json.ts';
-import { cells, groupWait, longest, method, type Read, select, total, writes } from '../stored-runs.ts';
+import {
+  cells,
+  groupWait,
+  longest,
+  method,
+  type Read,
+  range,
+  select,
+  total,
+  writes,
+} from '../stored-runs.ts';
 import { type Figure, figure, type Traces } from '../trace.ts';
 import { delayOf, failedIn, libraries, lostBy, writesOf } from './clients.ts';
 
@@ -24,13 +34,19 @@ const sessionWait: Read = ({ delays }) =>
 
 export const kubernetesTraces: Traces = {
   Kubernetes() {
-    const deleted = select('kubernetes', 'all-pods-deleted');
+    const deleted = select('kubernetes/clients', 'all-pods-deleted');
     const ofClients = select('kubernetes', 'dns-fails-for-clients');
     const ofBrokers = select('kubernetes', 'dns-fails-for-brokers');
     const failing = select('kubernetes', 'dns-fails-at-start');
     const slow = select('kubernetes', 'dns-slow-at-start');
+    const [cached, uncached] = ['pods', 'short-dns-cache'].map((folder) =>
+      select(`kubernetes/${folder}`, 'roll-when-in-sync'),
+    ) as [Run[], Run[]];
     return {
       figures: [
+        figure`for the ISR, writes were unavailable for ${longest(cached, writes)}`,
+        figure`they were unavailable for ${range(uncached, writes)}`,
+        figure`${method(cached, uncached)}`,
         figure`The probe could not write for ${longest(deleted, writes)}.`,
         traceTable(deleted),
         figure`${method(deleted)}`,
@@ -43,7 +59,7 @@ export const kubernetesTraces: Traces = {
         figure`${method(failing, slow)}`,
       ],
       versions: ['librdkafka is version 2.16'],
-      settings: ['a failed lookup for 10 s'],
+      settings: ['for up to 30 s', 'a cache time of 1 s', 'a failed lookup for 10 s'],
       parameters: ['came back 15 s after', 'with three nodes', 'failed for 20 s', 'each response took 1 s'],
     };
   },
