@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { type Duplex, PassThrough } from 'node:stream';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../base/errors.ts';
+import { connectProgram, type RemoteProgram } from '../base/remote-program.ts';
 import { startContainer } from '../docker/container.ts';
 import { lookUpFrom, pingFrom } from '../docker/host-program.ts';
 import type { KafkaImage } from '../docker/images/kafka-image.ts';
@@ -12,7 +13,6 @@ import { holdRulesInContainers } from '../docker/packets.ts';
 import type { AttachedNode } from './cluster-file.ts';
 import { addTime } from './log-times.ts';
 import type { NodeNetworks } from './node-networks.ts';
-import { connectProgram, type RemoteProgram } from './remote-program.ts';
 
 export interface Engine {
   docker: Docker;

@@ -1,11 +1,12 @@
 /** The networks of nodes that run in containers or pods, and how their packets are damaged. */
+
+import type { RemoteProgram } from '../base/remote-program.ts';
 import type { Abilities, Direction, Lookup, Network } from '../cluster/abilities.ts';
 import type { PingOptions, PingResult } from '../cluster/ping.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import { controlPackets, type HoldRules, type PacketRules, rulesOfLink } from '../docker/packets.ts';
 import { controlResolver } from '../docker/resolver.ts';
 import { type Addresses, getProxyPort, matchLink } from './link-rules.ts';
-import type { RemoteProgram } from './remote-program.ts';
 
 export interface Ping {
   address: string;

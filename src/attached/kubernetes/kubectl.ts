@@ -3,9 +3,9 @@ import { spawn } from 'node:child_process';
 import { runAfterThisProcess } from '../../base/after-process.ts';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { signalGroup } from '../../base/process-group.ts';
+import { connectProgram, type RemoteProgram } from '../../base/remote-program.ts';
 import { findProgram } from '../../base/run-command.ts';
 import type { KubernetesSection } from '../cluster-file.ts';
-import { connectProgram, type RemoteProgram } from '../remote-program.ts';
 
 export interface Kubectl {
   /** Undefined inside a pod, where kubectl uses the service account. */

@@ -1,7 +1,8 @@
 /** What the abilities of pods share. */
+
+import type { RemoteProgram } from '../../base/remote-program.ts';
 import type { Topology } from '../../cluster/topology.ts';
 import type { PodContainer } from '../cluster-file.ts';
-import type { RemoteProgram } from '../remote-program.ts';
 import type { FollowedPods } from './follow-pods.ts';
 import type { HelperContainers } from './helper-containers.ts';
 import type { Kubectl } from './kubectl.ts';

@@ -1,7 +1,8 @@
 /** Freezes Kafka in a pod. The freeze lasts only as long as this process, and the program that holds it. */
+
+import type { RemoteProgram } from '../../base/remote-program.ts';
 import type { Pausing } from '../../cluster/abilities.ts';
 import type { Node } from '../../cluster/topology.ts';
-import type { RemoteProgram } from '../remote-program.ts';
 import { guardProgram, type PodContext } from './pod-context.ts';
 import { formatScript } from './scripts.ts';
 

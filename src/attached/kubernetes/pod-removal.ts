@@ -1,10 +1,10 @@
 /** Deletes and evicts the pods of nodes, and drains the Kubernetes nodes that they run on. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../base/errors.ts';
+import type { RemoteProgram } from '../../base/remote-program.ts';
 import type { Abilities, PodState } from '../../cluster/abilities.ts';
 import type { Journal } from '../../cluster/repairs.ts';
 import type { Node } from '../../cluster/topology.ts';
-import type { RemoteProgram } from '../remote-program.ts';
 import type { Kubectl, KubectlError } from './kubectl.ts';
 import { formatPodPath, isPodReady } from './pod.ts';
 import type { PodContext } from './pod-context.ts';

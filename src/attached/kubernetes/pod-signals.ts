@@ -1,7 +1,8 @@
 /** Sends signals to Kafka in a pod. */
+
+import type { RemoteProgram } from '../../base/remote-program.ts';
 import { RefusedError } from '../../cluster/abilities.ts';
 import type { PodContainer } from '../cluster-file.ts';
-import type { RemoteProgram } from '../remote-program.ts';
 import type { PodContext } from './pod-context.ts';
 import { formatScript } from './scripts.ts';
 

@@ -1,7 +1,7 @@
 /** A program that runs in a container, with lines as its input and output. It ends when its input is closed. */
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { EnvironmentError } from '../base/errors.ts';
+import { EnvironmentError } from './errors.ts';
 
 export interface RemoteProgram {
   send(line: string): void;
