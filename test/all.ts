@@ -43,6 +43,7 @@ const groups: Record<string, Step[]> = {
   ],
   live: [setUp, ['live tests', vitest('live')]],
   faults: [setUp, ['live tests of faults', vitest('faults')]],
+  load: [setUp, ['live tests under load', vitest('load')]],
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],
   'in-use': [setUp, ['live tests of watch on a cluster in use', vitest('in-use')]],

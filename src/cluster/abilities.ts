@@ -5,6 +5,7 @@
 import type { Header } from 'tar-stream';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Access, Login } from './access.ts';
+import type { LoadPods } from './load-control.ts';
 import type { Coordination } from './migration.ts';
 import type { PingOptions, PingResult } from './ping.ts';
 import type { RequestReport, RequestRule } from './requests.ts';
@@ -40,6 +41,7 @@ export interface Abilities {
   podDeletion: PodDeletion;
   evictions: Evictions;
   drains: Drains;
+  loadPods: LoadPods;
 }
 export type AbilityName = keyof Abilities;
 

@@ -61,6 +61,7 @@ export const podAbilities: readonly AbilityName[] = [
   'evictions',
   'drains',
   'clientDns',
+  'loadPods',
 ];
 
 /** @returns why the cluster does not have all of these abilities, as the end of a sentence; undefined if it has */

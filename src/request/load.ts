@@ -11,15 +11,26 @@ const optionNames = {
   consumers: '--load-consumers',
   data: '--data',
   capacity: '--capacity',
+  image: '--load-image',
 } as const;
 
 /** A rate or a percentile needs more time than the probe does. */
 const leastMeasuredMs = 10_000;
 
 /** @returns a function that adds the load to an experiment, or changes its load. It throws a UsageError for a wrong option. */
-export function readLoadFlags(flags: LoadFlags): (experiment: Experiment) => Experiment {
-  const { load: rate, recordSize, loadPartitions, loadConsumers, data, capacity } = flags;
-  const texts = { rate, recordSize, partitions: loadPartitions, consumers: loadConsumers, data, capacity };
+export function readLoadFlags(
+  flags: LoadFlags & { loadImage?: string | undefined; cluster?: string | undefined },
+): (experiment: Experiment) => Experiment {
+  const { load: rate, recordSize, loadPartitions, loadConsumers, data, capacity, loadImage: image } = flags;
+  const texts = {
+    rate,
+    recordSize,
+    partitions: loadPartitions,
+    consumers: loadConsumers,
+    data,
+    capacity,
+    image,
+  };
   const given = Object.entries(texts).filter((entry) => entry[1] !== undefined) as [
     keyof typeof texts,
     string,
@@ -30,6 +41,10 @@ export function readLoadFlags(flags: LoadFlags): (experiment: Experiment) => Exp
       field === 'partitions' || field === 'consumers' ? Number(text) : text,
     ]),
   );
+  if (image !== undefined && flags.cluster === undefined)
+    throw new UsageError(
+      '--load-image is for Kafka on Kubernetes; run "attach" with --namespace, and add --cluster',
+    );
   return (experiment) => {
     if (given.length === 0) return experiment;
     if (rate === undefined && experiment.workload.load === undefined)

@@ -111,6 +111,10 @@ export const ownCluster = {
     '<file>',
     'inject the faults into the existing cluster that this file describes, instead of starting a test cluster; "attach" writes the file',
   ),
+  loadImage: text(
+    '<image>',
+    'on Kubernetes, run --load in one pod of this kafka-chaos image for each broker, instead of on this machine',
+  ),
   yes: yes('do not ask for confirmation before injecting faults into the cluster given with --cluster'),
 };
 

@@ -19,7 +19,7 @@ import { followLog } from '../../src/docker/logs.ts';
 import { startNodeProcess } from '../../src/docker/node-process.ts';
 import { openAdmin } from '../../src/kafka/admin.ts';
 import { formatBytes, formatRate } from '../../src/text/bytes.ts';
-import { startGenerator } from '../../src/workloads/load/generator.ts';
+import { driveGenerators, spawnGenerator } from '../../src/workloads/load/generator.ts';
 
 const [topic, partitions, recordBytes] = ['load', 6, 1_000];
 const [warmUpSeconds, measuredSeconds] = [15, 10];
@@ -79,7 +79,7 @@ async function measureOurs({ docker, image, toxiproxyImage }: Environment, id: s
   await admin.createTopic({ name: topic, partitions, replicationFactor: 3, config: {} });
   const seconds: { writtenBytes: number; forMs: number }[] = [];
   const task = { topic, partitions, recordBytes, bytesPerSecond: 2e9, consumers: 0, dataBytes: 0 };
-  await using generator = startGenerator(access, task, {
+  await using generator = driveGenerators([spawnGenerator()], access, task, {
     onTotals: (totals) => seconds.push(totals),
     onExit: console.error,
   });

@@ -12,6 +12,7 @@ import { followPods } from './follow-pods.ts';
 import { type HelperKind, useHelperContainers } from './helper-containers.ts';
 import { type Kubectl, nameContext } from './kubectl.ts';
 import type { Limits } from './limits.ts';
+import { controlLoadPods } from './load-pods.ts';
 import { failOnOutsideDeletion, remarkOnUnchangedAddresses, watchNewPods } from './pod-changes.ts';
 import type { PodContext } from './pod-context.ts';
 import { followPodLog } from './pod-logs.ts';
@@ -81,6 +82,7 @@ export async function reachPods(
     abilities: {
       ...controlPodRemoval(context, journal),
       ...(typeof clientDns !== 'string' && { clientDns }),
+      loadPods: controlLoadPods(kubectl),
       helpers: {
         async watch(fail) {
           onFailure = fail;

@@ -41,6 +41,8 @@ export const loadSchema = z.strictObject({
   capacity: rate(1e6).optional(),
   /** The replication throttle of every broker, for the topic of the load. Only in clusters that kafka-chaos starts. */
   replicationThrottle: rate(10e3).optional(),
+  /** On Kubernetes, the image of kafka-chaos with which the load runs in one pod for each broker. */
+  image: z.string().min(1, { error: 'must name an image' }).optional(),
 });
 export type Load = z.output<typeof loadSchema>;
 
@@ -66,10 +68,12 @@ export function describeLoad({
   data,
   capacity,
   replicationThrottle,
+  image,
 }: Load): string[] {
   return [
     ...(data === 0 ? [] : [`write ${formatBytes(data)} to a new topic, as fast as the cluster accepts it`]),
     `write ${formatRate(rate)} (${formatBytes(rate * 60)} per minute, before replication) to ${data === 0 ? 'a new' : 'that'} topic in records of ${formatBytes(recordSize)}, and read it with ${pluralize(consumers, 'consumer')}`,
+    ...(image === undefined ? [] : [`run this load in a Job with one pod of ${image} for each broker`]),
     ...(capacity === undefined
       ? []
       : [`limit each broker's network to ${formatRate(capacity)} in each direction`]),

@@ -53,6 +53,7 @@ function explainIncapable(
     ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
     ...listFaultNeeds(method),
     ...(workload.load?.capacity === undefined ? [] : ['capacity' as const]),
+    ...(workload.load?.image === undefined ? [] : ['loadPods' as const]),
     ...(listLibraries(workload).some(({ javaVersion }) => javaVersion) ? ['javaClients' as const] : []),
   ];
   return explainMissing(cluster, needs);

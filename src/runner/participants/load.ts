@@ -19,7 +19,7 @@ export const load: ParticipantKind = {
     const shape = toShape(wanted, brokers, replicationFactor);
     const running = await startLoad(
       { ...scene, progress: report.progress },
-      { shape, topicConfig, expectedMs: estimateDurationMs(experiment) },
+      { shape, topicConfig, image: wanted.image, expectedMs: estimateDurationMs(experiment) },
     );
     join({
       controls: { load: running },

@@ -1,67 +1,107 @@
-/** Starts the load generator (program.ts), and talks to it. */
+/** Talks to the load generators (program.ts), and adds up their totals. */
 import { spawn } from 'node:child_process';
 import { extname, join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { waitUntil } from '../../base/promises.ts';
+import { connectProgram, type RemoteProgram } from '../../base/remote-program.ts';
+import { version } from '../../base/version.ts';
 import type { Access } from '../../cluster/access.ts';
 import type { LoadTotals } from '../../history/load-events.ts';
+import { addErrors, sum } from '../../history/measures/load/samples.ts';
 import type { LoadTask, Notice, Order } from './messages.ts';
 
 const program = join(import.meta.dirname, `program${extname(import.meta.filename)}`);
+const heartbeatMs = 2_000;
 const graceMs = 5_000;
 
-export interface Generator extends AsyncDisposable {
-  /** Whether `dataBytes` have been written. */
+export function spawnGenerator(): RemoteProgram {
+  const child = spawn(process.execPath, [program]);
+  const closed = new Promise((resolve) => child.once('close', resolve).once('error', resolve));
+  const end = async () => {
+    child.kill('SIGKILL');
+    await closed;
+  };
+  return connectProgram({ input: child.stdin, output: child.stdout, errors: child.stderr }, { closed, end });
+}
+
+export interface Generators extends AsyncDisposable {
+  /** How much of `dataBytes` has been written. */
+  getFilledBytes(): number;
   isFilled(): boolean;
   /** Starts to write and read at the requested rate. */
   run(): void;
 }
 
 interface Listener {
-  /** Called once a second, and for the last time when the generator is disposed. */
+  /** Called once a second after `run`, and for the last time when the generators are disposed. */
   onTotals(totals: LoadTotals): void;
-  /** The process has ended by itself. */
-  onExit(reason: string): void;
+  /** A generator has ended by itself. */
+  onExit(lastError: string): void;
 }
 
-/** It begins to fill the topic at once. */
-export function startGenerator(
+/** Divides the partitions among the programs. They begin to fill the topic at once. */
+export function driveGenerators(
+  programs: readonly RemoteProgram[],
   { tokenLogin, ...access }: Access,
-  task: Omit<LoadTask, 'access' | 'tokenExtensions'>,
+  task: Omit<LoadTask, 'access' | 'tokenExtensions' | 'ownPartitions' | 'version'>,
   { onTotals, onExit }: Listener,
-): Generator {
-  const child = spawn(process.execPath, [program]);
-  // It may have ended. `onExit` reports that.
-  child.stdin.on('error', () => {});
-  const send = (order: Order) => void child.stdin.write(`${JSON.stringify(order)}\n`);
-  let [isFilled, isStopping] = [false, false];
-  let error: string | undefined;
+): Generators {
+  const send = (to: readonly RemoteProgram[], order: Order) => {
+    for (const each of to) each.send(JSON.stringify(order));
+  };
+  const filling = programs.map(() => ({ bytes: 0, isDone: false }));
+  const waiting = programs.map((): LoadTotals[] => []);
+  let stopping: Promise<void> | undefined;
 
-  createInterface({ input: child.stderr }).on('line', (line) => {
-    if (/^\w*Error\b/.test(line)) error ??= line;
-  });
-  createInterface({ input: child.stdout }).on('line', async (line) => {
+  const handle = async (index: number, notice: Notice) => {
+    if (notice.is === 'filling') filling[index] = notice;
+    else if (notice.is === 'totals') {
+      waiting[index]!.push(notice.totals);
+      if (waiting.every(({ length }) => length > 0)) onTotals(addTotals(waiting.map((own) => own.shift()!)));
+    } else
+      send([programs[index]!], { do: 'use-token', token: await tokenLogin!.getToken().catch(() => null) });
+  };
+  const partitions = Array.from({ length: task.partitions }, (_, partition) => partition);
+  for (const [index, each] of programs.entries()) {
     // A process that is killed can leave half a line.
-    if (!line.endsWith('}')) return;
-    const notice: Notice = JSON.parse(line);
-    if (notice.is === 'totals') onTotals(notice.totals);
-    else if (notice.is === 'filled') isFilled = true;
-    else send({ do: 'use-token', token: await tokenLogin!.getToken().catch(() => null) });
-  });
-  const ended = new Promise<string>((resolve) => {
-    child.once('error', ({ message }) => resolve(message));
-    child.once('close', (code, signal) => resolve(error ?? signal ?? `exit code ${code}`));
-  }).then((reason) => isStopping || onExit(reason));
+    each.onLine((line) => line.endsWith('}') && handle(index, JSON.parse(line)));
+    void each.ended.then((lastError) => stopping ?? onExit(lastError));
+    const ownPartitions = partitions.filter((partition) => partition % programs.length === index);
+    send([each], {
+      do: 'fill',
+      task: { ...task, version, access, ownPartitions, tokenExtensions: tokenLogin?.extensions },
+    });
+  }
+  const heartbeat = setInterval(() => send(programs, { do: 'continue' }), heartbeatMs);
 
-  send({ do: 'fill', task: { ...task, access, tokenExtensions: tokenLogin?.extensions } });
+  const stop = async () => {
+    clearInterval(heartbeat);
+    send(programs, { do: 'end' });
+    await waitUntil(async () => programs.every((each) => each.hasEnded()), { atMostMs: graceMs });
+    await Promise.all(programs.map((each) => each.end()));
+    // One generator can have reported once more than the others.
+    const rest = waiting.flat();
+    if (rest.length > 0) onTotals({ ...addTotals(rest), forMs: 0 });
+  };
   return {
-    isFilled: () => isFilled,
-    run: () => send({ do: 'run' }),
-    async [Symbol.asyncDispose]() {
-      isStopping = true;
-      child.stdin.end();
-      const timer = setTimeout(() => child.kill('SIGKILL'), graceMs);
-      await ended;
-      clearTimeout(timer);
-    },
+    getFilledBytes: () => sum(filling.map(({ bytes }) => bytes)),
+    isFilled: () => filling.every(({ isDone }) => isDone),
+    run: () => send(programs, { do: 'run' }),
+    [Symbol.asyncDispose]: () => (stopping ??= stop()),
+  };
+}
+
+function addTotals(all: readonly LoadTotals[]): LoadTotals {
+  const list = (field: Exclude<keyof LoadTotals, 'latencies' | 'errors'>) => all.map((each) => each[field]);
+  return {
+    forMs: Math.round(sum(list('forMs')) / all.length),
+    writtenBytes: sum(list('writtenBytes')),
+    lostRecords: sum(list('lostRecords')),
+    latencies: all.flatMap(({ latencies }) => latencies),
+    errors: addErrors(all),
+    backlogBytes: sum(list('backlogBytes')),
+    waitMs: Math.max(...list('waitMs')),
+    silentMs: Math.max(...list('silentMs')),
+    lagBytes: sum(list('lagBytes')),
+    generatorBusy: Math.max(...list('generatorBusy')),
   };
 }

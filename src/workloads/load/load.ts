@@ -16,7 +16,7 @@ import type { Admin } from '../../kafka/admin.ts';
 import { formatBytes, formatRate } from '../../text/bytes.ts';
 import { trackProcessors } from '../observers/test-machine.ts';
 import { explainLackOfSpace } from './disk-space.ts';
-import { startGenerator } from './generator.ts';
+import { driveGenerators, spawnGenerator } from './generator.ts';
 import { observeBrokerCpus, observeReplicas } from './observe.ts';
 import { sampleReplicas } from './replicas.ts';
 import { createLoadTopic } from './topic.ts';
@@ -36,6 +36,8 @@ interface LoadContext {
 interface LoadRequest {
   shape: LoadShape;
   topicConfig: Readonly<Record<string, string>>;
+  /** If it is given, the generators run in pods of this image. */
+  image: string | undefined;
   /** For the check of the free disk space. */
   expectedMs: number;
 }
@@ -52,12 +54,20 @@ const fillStallsAfterMs = 60_000;
  */
 export async function startLoad(context: LoadContext, request: LoadRequest): Promise<RunningLoad> {
   const { cluster, admin, clock, emit, emitQuietly, progress, signal } = context;
-  const { shape, topicConfig } = request;
+  const { shape, topicConfig, image } = request;
   await using cleanUp = new AsyncDisposableStack();
   const topic = await createLoadTopic(admin, shape, topicConfig, signal);
   await requireSpace(context, topic, request);
 
-  const state = { filledBytes: 0, filledAtNs: clock.now(), behindAtNs: 0, isRunning: false };
+  if (image !== undefined) progress('starting the pods of the load');
+  const podCount = Math.min(shape.brokers, shape.partitions);
+  const pods = cleanUp.use(
+    image === undefined
+      ? undefined
+      : await withAbilities(cluster, 'loadPods').loadPods.start(image, podCount, signal),
+  );
+
+  const state = { behindAtNs: 0, isRunning: false };
   const samples: LoadSample[] = [];
   let failure: string | undefined;
   const fail = (what: string) => {
@@ -68,20 +78,21 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
   };
   const readProcessors = trackProcessors();
   const onTotals = (totals: LoadTotals) => {
-    const machineBusy = Number((1 - (readProcessors()?.idle ?? 1)).toFixed(2));
-    if (!generator.isFilled()) {
-      state.filledBytes += totals.writtenBytes;
-      if (totals.writtenBytes > 0) state.filledAtNs = clock.now();
-      return;
-    }
+    // Pods do not need the processors of this machine.
+    const machineBusy = pods ? 0 : Number((1 - (readProcessors()?.idle ?? 1)).toFixed(2));
     const sample = { ...totals, machineBusy };
     emitQuietly({ kind: 'load', ...sample });
     if (!state.isRunning) samples.push(sample);
     if (areProducersBehind(sample) || areConsumersBehind(sample, shape)) state.behindAtNs = clock.now();
   };
-  const onExit = (reason: string) => fail(`the load generator has exited (${reason})`);
+  const onExit = (lastError: string) => fail(`the load generator has exited${lastError && `: ${lastError}`}`);
   const generator = cleanUp.use(
-    startGenerator(cluster.clientAccess, { ...shape, topic }, { onTotals, onExit }),
+    driveGenerators(
+      pods?.programs ?? [spawnGenerator()],
+      cluster.clientAccess,
+      { ...shape, topic },
+      { onTotals, onExit },
+    ),
   );
 
   const end = new AbortController();
@@ -110,15 +121,19 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
     return await waitUntil(checkUnlessFailed, { atMostMs: Infinity, signal });
   };
   if (shape.dataBytes > 0) progress(`writing ${formatBytes(shape.dataBytes)} of data`);
+  let filled = { bytes: 0, atNs: clock.now() };
   await waitFor(() => {
-    if (clock.now() - state.filledAtNs > fillStallsAfterMs * 1e6)
-      fail(`Kafka accepts no more data after ${formatBytes(state.filledBytes)}`);
+    const bytes = generator.getFilledBytes();
+    if (bytes > filled.bytes) filled = { bytes, atNs: clock.now() };
+    if (clock.now() - filled.atNs > fillStallsAfterMs * 1e6)
+      fail(`Kafka accepts no more data after ${formatBytes(bytes)}`);
     return generator.isFilled();
   });
   if (shape.capacity !== null) await withAbilities(cluster, 'capacity').capacity.limit(shape.capacity);
 
   progress(`starting a load of ${formatRate(shape.bytesPerSecond)}`);
   emitQuietly({ kind: 'load-began', ...shape, processors: availableParallelism() });
+  readProcessors();
   generator.run();
   const verdict = await waitFor(() => judgeWarmUp(samples, shape));
   if (typeof verdict === 'string') throw new StartError(verdict);

@@ -1,8 +1,10 @@
 /** The load generator. It is a process of its own, so that it cannot delay the probe. messages.ts has its input and output. */
 import { performance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
+import { version } from '../../base/version.ts';
 import type { Access } from '../../cluster/access.ts';
 import type { TokenLogin } from '../../cluster/token-login.ts';
+import { sum } from '../../history/measures/load/samples.ts';
 import { createBatchEncoder } from '../../kafka/raw-produce.ts';
 import { consume } from './consumer.ts';
 import { shareMetadata } from './leader-client.ts';
@@ -11,11 +13,12 @@ import { createPace } from './pace.ts';
 import { LoadProducer, type WriteCounts } from './producer.ts';
 
 const reportEveryMs = 1_000;
+/** A pod does not notice that its connection to kafka-chaos is dead. The first line can take as long as the start of the other pods. */
+const silenceMs = { first: 300_000, later: 20_000 };
 /** With many partitions, each is written less often: requests cost the brokers more than bytes do. */
 const getIntervalMs = (partitions: number) => Math.max(100, partitions * 10);
 
 const tell = (notice: Notice) => process.stdout.write(`${JSON.stringify(notice)}\n`);
-const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
 let awaitedToken: PromiseWithResolvers<string> | undefined;
 
 function getAccess({ access, tokenExtensions: extensions }: LoadTask): Access {
@@ -30,7 +33,9 @@ function getAccess({ access, tokenExtensions: extensions }: LoadTask): Access {
 }
 
 function createLoad(task: LoadTask) {
-  const { topic, partitions, recordBytes } = task;
+  const { topic, partitions, ownPartitions, recordBytes } = task;
+  if (task.version !== version)
+    throw new Error(`it is of version ${version}, but kafka-chaos is ${task.version}`);
   const connect = shareMetadata(getAccess(task), topic);
   const encoder = createBatchEncoder(recordBytes);
   const counts: WriteCounts = { records: 0, lostRecords: 0, latencies: [] };
@@ -38,17 +43,17 @@ function createLoad(task: LoadTask) {
   const countError = (name: string) => {
     errors[name] = (errors[name] ?? 0) + 1;
   };
-  const producers = Array.from(
-    { length: partitions },
-    (_, partition) => new LoadProducer(connect(partition, countError), encoder, counts),
+  const producers = ownPartitions.map(
+    (partition) => new LoadProducer(connect(partition, countError), encoder, counts),
   );
   /** For each consumer, its position in each partition. */
   let positions: { offset: number }[][] = [];
+  let isRunning = false;
   let reportedMs = performance.now();
   let utilization = performance.eventLoopUtilization();
 
   const getLag = (own: readonly { offset: number }[]) =>
-    sum(own.map(({ offset }, partition) => Math.max(0, producers[partition]!.endOffset - offset)));
+    sum(own.map(({ offset }, index) => Math.max(0, producers[index]!.endOffset - offset)));
   const report = () => {
     const nowMs = performance.now();
     const backlogs = producers.map((each) => each.describeBacklog(nowMs));
@@ -68,35 +73,40 @@ function createLoad(task: LoadTask) {
     Object.assign(counts, { records: 0, lostRecords: 0, latencies: [] });
     [errors, reportedMs, utilization] = [{}, nowMs, performance.eventLoopUtilization()];
   };
-  const reports = setInterval(report, reportEveryMs);
 
   return {
     async fill() {
       const records = Math.ceil(task.dataBytes / recordBytes / partitions);
+      const tellProgress = (isDone: boolean) =>
+        tell({ is: 'filling', bytes: counts.records * recordBytes, isDone });
+      const progress = setInterval(tellProgress, reportEveryMs, false);
       await Promise.all(producers.map((each) => each.fill(records)));
-      report();
-      tell({ is: 'filled' });
+      clearInterval(progress);
+      tellProgress(true);
+      counts.records = 0;
     },
     run() {
+      isRunning = true;
       reportedMs = performance.now();
-      reports.refresh();
+      setInterval(report, reportEveryMs);
       const intervalMs = getIntervalMs(partitions);
       const recordsPerSecond = task.bytesPerSecond / recordBytes / partitions;
       positions = Array.from({ length: task.consumers }, () =>
         producers.map(({ endOffset }) => ({ offset: endOffset })),
       );
-      for (const [partition, producer] of producers.entries()) {
+      for (const [index, partition] of ownPartitions.entries()) {
         // The partitions take turns, so that the brokers get an even stream.
         const startMs = reportedMs + (intervalMs * partition) / partitions;
-        void producer.run(createPace(startMs, recordsPerSecond, intervalMs));
+        void producers[index]!.run(createPace(startMs, recordsPerSecond, intervalMs));
         for (const own of positions)
           void consume(
             connect(partition, () => {}),
-            own[partition]!,
+            own[index]!,
           );
       }
     },
     end() {
+      if (!isRunning) return;
       for (const each of producers) each.giveUp(performance.now());
       report();
     },
@@ -106,14 +116,23 @@ function createLoad(task: LoadTask) {
 // Ctrl-C reaches the whole process group, but kafka-chaos decides when the load ends.
 process.on('SIGINT', () => {});
 process.stdout.on('error', () => process.exit());
+process.on('uncaughtException', ({ message }) => {
+  console.error(message);
+  process.exit(1);
+});
 let load: ReturnType<typeof createLoad> | undefined;
+let silence = setTimeout(process.exit, silenceMs.first);
 for await (const line of createInterface({ input: process.stdin })) {
+  clearTimeout(silence);
+  silence = setTimeout(process.exit, silenceMs.later);
   const order: Order = JSON.parse(line);
+  if (order.do === 'end') break;
+  if (order.do === 'run') load!.run();
   if (order.do === 'fill') {
     load = createLoad(order.task);
     void load.fill();
-  } else if (order.do === 'run') load!.run();
-  else {
+  }
+  if (order.do === 'use-token') {
     if (order.token === null) awaitedToken?.reject(new Error('there is no valid token'));
     else awaitedToken?.resolve(order.token);
     awaitedToken = undefined;

@@ -14,7 +14,14 @@ import { nsPerMs } from '../time.ts';
 import { catchUp, listCatchUps } from './catch-up.ts';
 import { findOverload, overload } from './overload.ts';
 import { loadPhase, measurePhase } from './phase.ts';
-import { areConsumersBehind, areProducersBehind, getRate, isMachineSaturated, sum } from './samples.ts';
+import {
+  addErrors,
+  areConsumersBehind,
+  areProducersBehind,
+  getRate,
+  isMachineSaturated,
+  sum,
+} from './samples.ts';
 
 const caughtUp = (who: string) =>
   msOrNull(
@@ -114,10 +121,6 @@ export function measureLoad(): Fold<Load | null> {
     const overloaded = findOverload(samples, requested.bytesPerSecond);
     const last = samples.slice(-lastSeconds);
     const isHeldBack = afterNs === Infinity && recoveryNs < Infinity && isMachineSaturated(last);
-    const errors = Map.groupBy(
-      samples.flatMap((each) => Object.entries(each.errors)),
-      ([name]) => name,
-    );
     return {
       requested,
       before: measure(steadyNs, beganNs),
@@ -145,9 +148,7 @@ export function measureLoad(): Fold<Load | null> {
           : null,
       acknowledged: sum(all.map(({ writtenBytes }) => writtenBytes)) / requested.recordBytes,
       lost: sum(all.map(({ lostRecords }) => lostRecords)),
-      errors: Object.fromEntries(
-        Array.from(errors, ([name, counts]) => [name, sum(counts.map(([, times]) => times))]),
-      ),
+      errors: addErrors(samples),
     };
   });
 }

@@ -6,6 +6,16 @@ export const sum = (values: readonly number[]): number => values.reduce((a, b) =
 export const getDurationMs = (samples: readonly LoadSample[]): number =>
   sum(samples.map(({ forMs }) => forMs));
 
+export function addErrors(samples: readonly Pick<LoadSample, 'errors'>[]): Record<string, number> {
+  const byName = Map.groupBy(
+    samples.flatMap(({ errors }) => Object.entries(errors)),
+    ([name]) => name,
+  );
+  return Object.fromEntries(
+    Array.from(byName, ([name, counts]) => [name, sum(counts.map(([, times]) => times))]),
+  );
+}
+
 /** Acknowledged bytes per second. */
 export const getRate = (samples: readonly LoadSample[]): number =>
   Math.round(

@@ -1,0 +1,57 @@
+/** The numbers of a run under load, against witnesses that kafka-chaos does not control. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { executeIn } from '../../../src/docker/execute.ts';
+import { runSchema } from '../../../src/results/run-json.ts';
+import { docker } from '../engine.ts';
+import { startIndependentProducer } from '../independent-producer.ts';
+import { execute, resultsFolder, start } from '../program.ts';
+
+/** The size of the load's log segments on each broker, from the file system. */
+async function measureLogs(): Promise<number[]> {
+  const containers = await docker.listContainers();
+  const brokers = containers.filter(({ Names }) => /-broker-\d$/.test(Names[0]!));
+  const script = 'du --bytes --total /var/lib/kafka/data/kafka-chaos-load-*/*.log | tail -1';
+  const outputs = await Promise.all(
+    brokers.map(({ Id }) => executeIn(docker.getContainer(Id), ['sh', '-c', script])),
+  );
+  return outputs.map(({ stdout }) => Number.parseInt(stdout, 10));
+}
+
+test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow by what was reported", async () => {
+  const out = resultsFolder();
+  const program = start(['run', 'kill-leader', '--load', '10MB/s', '--keep', '--out', out]);
+  onTestFinished(async () => void (await execute(['down'])));
+  await program.says(/starting a load/);
+  const producer = await startIndependentProducer();
+  await program.says(/probing each partition/);
+  const first = { sizes: await measureLogs(), atMs: performance.now() };
+  await program.says(/reading all records/);
+  const last = { sizes: await measureLogs(), atMs: performance.now() };
+  const { status, stdout, stderr } = await program.ended;
+  const acknowledged = await producer.end();
+  console.log(stdout);
+  expect(status, stderr).toBe(0);
+  const run = runSchema.parse(
+    JSON.parse(readFileSync(join(out, 'kill-leader/kraft-4.4.0-1/run.json'), 'utf8')),
+  );
+
+  const gapMs = Math.max(...acknowledged.slice(1).map((at, index) => at - acknowledged[index]!));
+  const outageMs = run.produce.longestMs!;
+  console.log(`outage: kafka-chaos ${outageMs} ms, VerifiableProducer ${gapMs} ms`);
+  expect.soft(Math.abs(outageMs - gapMs)).toBeLessThanOrEqual(Math.max(300, gapMs * 0.05));
+
+  const phases = [run.load!.before!, run.load!.during!, run.load!.after!];
+  const reported =
+    phases.reduce((sum, each) => sum + each.bytesPerSecond * each.forMs, 0) /
+    phases.reduce((sum, each) => sum + each.forMs, 0);
+  const grown = last.sizes.map((size, broker) =>
+    Math.round(((size - first.sizes[broker]!) * 1_000) / (last.atMs - first.atMs)),
+  );
+  console.log(
+    `rate: kafka-chaos ${Math.round(reported)} B/s, the logs of the brokers ${grown.join(', ')} B/s`,
+  );
+  expect(grown).toHaveLength(3);
+  for (const rate of grown) expect(Math.abs(reported / rate - 1)).toBeLessThan(0.05);
+});

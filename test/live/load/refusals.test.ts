@@ -1,0 +1,58 @@
+/** A load that is not possible, or that is interrupted, ends with one sentence and leaves nothing behind. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { listResources } from '../engine.ts';
+import { execute, resultsFolder, start } from '../program.ts';
+
+const startRun = (...options: string[]) =>
+  start(['run', 'kill-leader', '--mode', 'kraft-combined', '--out', resultsFolder(), ...options]);
+
+async function expectRefusal(sentence: RegExp, ...options: string[]): Promise<void> {
+  const { status, stdout, stderr } = await startRun(...options).ended;
+  console.log(stdout);
+  expect(status, stderr).toBe(2);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(sentence);
+  expect(await listResources()).toEqual([]);
+}
+
+test('a rate that the machine cannot hold', async () => {
+  // The brokers check every record, so tiny ones saturate any machine without needing much disk space.
+  const options = ['--load', '100MB/s', '--record-size', '10B', '--set', 'topic:compression.type=gzip'];
+  await expectRefusal(
+    /the test machine, not Kafka, was the limit.* Use --load [\d.]+MB\/s or less/,
+    ...options,
+  );
+});
+
+test('a disk that is too small', async () => {
+  await expectRefusal(
+    /the disk of brokers 1, 2, 3 has .* free, but the load needs 30 TB/,
+    '--load',
+    '1MB/s',
+    '--data',
+    '10TB',
+  );
+});
+
+test.each(['SIGINT', 'SIGKILL'] as const)('%s', async (signal) => {
+  const program = startRun('--load', '10MB/s');
+  await program.says(/probing each partition/);
+  const { pid } = program.process;
+  const readCommand = (child: string) => {
+    try {
+      return readFileSync(`/proc/${child}/cmdline`, 'utf8');
+    } catch {
+      return '';
+    }
+  };
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ');
+  const generator = children.find((child) => readCommand(child).includes('load/program'))!;
+  expect(generator).toBeDefined();
+  program.process.kill(signal);
+  const { status, stderr } = await program.ended;
+  console.log(stderr);
+  expect(status).toBe(signal === 'SIGINT' ? 2 : null);
+  await expect.poll(() => readCommand(generator), { timeout: 10_000 }).toBe('');
+  if (signal === 'SIGKILL') await execute(['clean']);
+  expect(await listResources()).toEqual([]);
+});
