@@ -38,7 +38,8 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals })
   const mode = requireOneMode(cluster, 'explore works with one mode at a time');
   if (flags.app === undefined) rejectUnusedDefaults(topicSchema.parse({}), settings);
   const changeWorkload = await readWorkloadFlags(flags);
-  const testOf = (use: CheckedUse) => createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]);
+  const testOf = (use: CheckedUse) =>
+    changeWorkload(createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]));
   const hasTls = settings.cluster?.security?.includes('SSL') === true;
   const topology = running?.topology ?? createTopology(mode, mergeSizes(cluster.sizes));
   const choices = listChoices(topology, { hasTls }).filter(

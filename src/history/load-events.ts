@@ -24,7 +24,7 @@ export interface LoadTotals {
   lostRecords: number;
   /** From the time at which the records were due. */
   latencies: [ms: number, records: number][];
-  /** Failed produce requests, by Kafka's name of the error. */
+  /** Failed requests, by Kafka's name of the error. For fetch requests, the name begins with `FETCH_`. */
   errors: Record<string, number>;
   /** Due, and not acknowledged yet. */
   backlogBytes: number;

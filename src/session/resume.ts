@@ -1,11 +1,13 @@
 /** Resumes a suite that was interrupted: its folder has the results so far. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../base/errors.ts';
 import { createTopology } from '../cluster/topology.ts';
 import { readResults } from '../results/read-results.ts';
 import type { Result, Results } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
+import { toShape } from '../runner/experiment/background-load.ts';
 import { hasSameSettings, type Planned } from '../runner/suite/plan.ts';
 
 export const readEarlierResults = (folder: string | undefined): Results | undefined =>
@@ -36,11 +38,14 @@ const isResultOf = (planned: Planned | undefined, result: Result) =>
   (result.run === undefined || isAsPlanned(result.run, planned));
 
 /** Whether a run had the planned load and nodes. Otherwise it cannot be compared with the remaining runs. */
-function isAsPlanned({ workload, cluster }: Run, { experiment, mode, sizes }: Planned): boolean {
+function isAsPlanned({ workload, cluster, load }: Run, { experiment, mode, sizes }: Planned): boolean {
   const { acks, intervalMs = workload.intervalMs, applications } = experiment.workload;
   const clientsOf = (items: readonly { client: string }[]) => items.map(({ client }) => client).join();
   const namesOf = (items: readonly { name: string }[]) => items.map(({ name }) => name).join();
+  const wanted = experiment.workload.load;
+  const { brokers = 0, replicationFactor = 0 } = load?.requested ?? {};
   return (
+    isDeepStrictEqual(load?.requested, wanted && toShape(wanted, brokers, replicationFactor)) &&
     (workload.topicPartitions ?? workload.partitions) === experiment.topic.partitions &&
     workload.acks === acks &&
     workload.intervalMs === intervalMs &&

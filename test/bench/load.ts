@@ -81,7 +81,7 @@ async function measureOurs({ docker, image, toxiproxyImage }: Environment, id: s
   const task = { topic, partitions, recordBytes, bytesPerSecond: 2e9, consumers: 0, dataBytes: 0 };
   await using generator = driveGenerators([spawnGenerator()], access, task, {
     onTotals: (totals) => seconds.push(totals),
-    onExit: console.error,
+    onFailure: console.error,
   });
   generator.run();
   await sleep((warmUpSeconds + measuredSeconds) * 1_000);

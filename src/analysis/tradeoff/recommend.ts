@@ -101,10 +101,10 @@ function haveAllSame(results: Results['results'], read: (run: Run) => string | n
   );
 }
 
-function describeLoad({ workload, cluster }: Run): string {
+function describeLoad({ workload, cluster, load }: Run): string {
   const { partitions, acks, applications } = workload;
   const [clients, nodes] = [applications.map(({ client }) => client), cluster.nodes.map(({ name }) => name)];
-  return JSON.stringify([partitions, acks, clients, nodes]);
+  return JSON.stringify([partitions, acks, clients, nodes, load?.requested]);
 }
 
 export function analyzeTradeoff(results: Results, sweep: Sweep, limits: Limits = {}) {

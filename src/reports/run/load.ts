@@ -61,8 +61,10 @@ function describeOverload({ overload, requested }: Load): string[] {
   // If the test machine was the limit, the reason for the outcome says so.
   if (overload === null || overload.wasMachineSaturated) return [];
   const rates = `${formatRate(overload.bytesPerSecond)} of ${formatRate(requested.bytesPerSecond)}`;
+  // Without a known capacity, the limit can also be on the way to the brokers.
+  const who = requested.capacity === null ? 'the brokers, or the network to them,' : 'the brokers';
   return [
-    `the brokers could not carry the load: for ${formatDuration(overload.forMs)}, they accepted only ${rates}`,
+    `${who} could not carry the load: for ${formatDuration(overload.forMs)}, they accepted only ${rates}`,
   ];
 }
 

@@ -8,23 +8,27 @@ import type { Check } from './check.ts';
 
 type Phase = NonNullable<LoadPhase>;
 
-/** Two clusters of the same version differ by less than this factor, and so do the slices of one of them. */
+/** A restart alone changes the speed of a broker, but by less than this factor. */
 const slowerFrom = 1.5;
+/** The timers of the load generator are exact to a millisecond. */
+const leastDifferenceMs = 3;
 const leastSlices = 4;
 /** A larger change in what other programs use of the test machine can explain a difference, or hide one. */
 const mostOtherCpusChange = 0.2;
 
 const compared = [
-  { measure: 'p50Ms', name: 'median latency', format: formatDuration },
-  { measure: 'cpuMsPerMb', name: 'CPU time for each MB', format: formatDuration },
+  { measure: 'p50Ms', name: 'median latency' },
+  { measure: 'cpuMsPerMb', name: 'CPU time for each MB' },
 ] as const;
 
-export function listLoadChecks({ load }: MeasuredRun): Check[] {
+export function listLoadChecks({ load, harness }: MeasuredRun): Check[] {
   if (load === null) return [];
   const rate = formatRate(load.requested.bytesPerSecond);
+  // A load that has been stopped, for example because the disk is nearly full, cannot catch up.
+  const wasStopped = harness.troubles.some(({ task }) => task === 'environment');
   const failures = [
     ...(load.lost > 0 ? [`${pluralize(load.lost, 'acknowledged record')} of the load lost`] : []),
-    ...(load.stillBehind > 0 && load.machineLimit === null
+    ...(load.stillBehind > 0 && load.machineLimit === null && !wasStopped
       ? [`the cluster did not catch up with a load of ${rate}`]
       : []),
   ];
@@ -39,7 +43,7 @@ export function listLoadChecks({ load }: MeasuredRun): Check[] {
 }
 
 export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): Check {
-  const title = `No slower than before at ${rate}`;
+  const title = `Median latency and CPU time at ${rate} have not grown by half`;
   const notChecked = (reason: string, figures = ''): Check => ({
     title,
     passed: null,
@@ -48,8 +52,8 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): C
   });
   if (before === null || after === null || Math.min(before.slices.length, after.slices.length) < leastSlices)
     return notChecked('the load was not steady for long enough');
-  const describe = ({ measure, name, format }: (typeof compared)[number]) =>
-    `${name} ${format(before[measure]!)} before, ${format(after[measure]!)} after`;
+  const describe = ({ measure, name }: (typeof compared)[number]) =>
+    `${name} ${formatDuration(before[measure]!)} before, ${formatDuration(after[measure]!)} after`;
   const finding = `${compared.map(describe).join('; ')}; p99 latency ${formatDuration(before.p99Ms!)} before, ${formatDuration(after.p99Ms!)} after`;
   if (Math.abs(after.otherCpus! - before.otherCpus!) > mostOtherCpusChange)
     return notChecked(
@@ -57,7 +61,10 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): C
       ` (${finding})`,
     );
 
-  const worse = compared.filter(({ measure }) => after[measure]! >= slowerFrom * before[measure]!);
+  const worse = compared.filter(
+    ({ measure }) =>
+      after[measure]! >= Math.max(slowerFrom * before[measure]!, before[measure]! + leastDifferenceMs),
+  );
   const proved = worse.filter(({ measure }) => isBeyondNoise(before, after, measure));
   if (proved.length > 0) {
     const failures = [`slower at ${rate}: ${proved.map(describe).join('; ')}`];
@@ -66,7 +73,7 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): C
     return { title, passed: false, finding, failures, advice };
   }
   if (worse.length > 0) return notChecked('the measurements were too noisy', ` (${finding})`);
-  return { title, passed: true, finding, claims: [`at ${rate}: ${compared.map(describe).join('; ')}`] };
+  return { title, passed: true, finding, claims: [`at ${rate}, ${finding}`] };
 }
 
 /** Whether the best slice after the upgrade is worse than all slices before it, except for one outlier. */

@@ -2,11 +2,12 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { compareVersions, explainUnsupported, type Mode } from '../../cluster/mode.ts';
+import { comparedMs } from '../../history/measures/load/phase.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
 import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../../upgrade/plan.ts';
 import { intact, type WrittenExpectation } from '../experiment/expectation.ts';
 import { checkExperiment, type Experiment, type ExperimentInput } from '../experiment/experiment.ts';
-import type { StepInput } from '../method.ts';
+import type { Step, StepInput } from '../method.ts';
 import { createMethod } from './rehearsal-method.ts';
 
 export const upgradeParts = [...rollbackPoints, 'features'] as const;
@@ -88,16 +89,18 @@ export function addBrokerSettings(
   return { ...experiment, method };
 }
 
-/** Long enough for six slices of three seconds (history/measures/load/phase.ts). */
-const comparedMs = 21_000;
+const settleMs = 3_000;
 
 /** Makes the speed under load comparable: both periods are long enough, and the same brokers lead in them. */
 export function prepareComparison(experiment: Experiment): Experiment {
   if (experiment.workload.load === undefined) return experiment;
-  const method: Experiment['method'] = [
-    ...experiment.method,
+  const method: Step[] = [
+    // The seeded topics cost CPU time, so they must be there in both periods.
+    ...experiment.method.flatMap((step): Step[] =>
+      step.do === 'seed' ? [step, { do: 'wait', durationMs: settleMs + comparedMs }] : step,
+    ),
     { do: 'await-load', atMostMs: experiment.healAtMostMs, electPreferred: true },
-    { do: 'wait', durationMs: 3_000 },
+    { do: 'wait', durationMs: settleMs },
   ];
   return { ...experiment, method, steadyMs: comparedMs, recoveryMs: comparedMs };
 }

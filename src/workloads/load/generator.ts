@@ -11,6 +11,7 @@ import type { LoadTask, Notice, Order } from './messages.ts';
 
 const program = join(import.meta.dirname, `program${extname(import.meta.filename)}`);
 const heartbeatMs = 2_000;
+const longestSilenceMs = 30_000;
 const graceMs = 5_000;
 
 export function spawnGenerator(): RemoteProgram {
@@ -34,8 +35,8 @@ export interface Generators extends AsyncDisposable {
 interface Listener {
   /** Called once a second after `run`, and for the last time when the generators are disposed. */
   onTotals(totals: LoadTotals): void;
-  /** A generator has ended by itself. */
-  onExit(lastError: string): void;
+  /** A generator has ended by itself, or has stopped reporting. */
+  onFailure(what: string): void;
 }
 
 /** Divides the partitions among the programs. They begin to fill the topic at once. */
@@ -43,16 +44,18 @@ export function driveGenerators(
   programs: readonly RemoteProgram[],
   { tokenLogin, ...access }: Access,
   task: Omit<LoadTask, 'access' | 'tokenExtensions' | 'ownPartitions' | 'version'>,
-  { onTotals, onExit }: Listener,
+  { onTotals, onFailure }: Listener,
 ): Generators {
   const send = (to: readonly RemoteProgram[], order: Order) => {
     for (const each of to) each.send(JSON.stringify(order));
   };
   const filling = programs.map(() => ({ bytes: 0, isDone: false }));
   const waiting = programs.map((): LoadTotals[] => []);
+  const silentMs = programs.map(() => 0);
   let stopping: Promise<void> | undefined;
 
   const handle = async (index: number, notice: Notice) => {
+    silentMs[index] = 0;
     if (notice.is === 'filling') filling[index] = notice;
     else if (notice.is === 'totals') {
       waiting[index]!.push(notice.totals);
@@ -64,14 +67,21 @@ export function driveGenerators(
   for (const [index, each] of programs.entries()) {
     // A process that is killed can leave half a line.
     each.onLine((line) => line.endsWith('}') && handle(index, JSON.parse(line)));
-    void each.ended.then((lastError) => stopping ?? onExit(lastError));
+    void each.ended.then(
+      (lastError) => stopping ?? onFailure(`the load generator has exited${lastError && `: ${lastError}`}`),
+    );
     const ownPartitions = partitions.filter((partition) => partition % programs.length === index);
     send([each], {
       do: 'fill',
       task: { ...task, version, access, ownPartitions, tokenExtensions: tokenLogin?.extensions },
     });
   }
-  const heartbeat = setInterval(() => send(programs, { do: 'continue' }), heartbeatMs);
+  const heartbeat = setInterval(() => {
+    send(programs, { do: 'continue' });
+    for (const index of programs.keys()) silentMs[index]! += heartbeatMs;
+    if (Math.max(...silentMs) > longestSilenceMs)
+      onFailure(`a load generator has not reported for ${longestSilenceMs / 1_000} s`);
+  }, heartbeatMs);
 
   const stop = async () => {
     clearInterval(heartbeat);

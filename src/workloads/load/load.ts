@@ -7,11 +7,7 @@ import { type Cluster, withAbilities } from '../../cluster/cluster.ts';
 import type { LoadControl } from '../../cluster/load-control.ts';
 import type { Emit, RunClock } from '../../history/clock.ts';
 import type { LoadSample, LoadShape, LoadTotals } from '../../history/load-events.ts';
-import {
-  areConsumersBehind,
-  areProducersBehind,
-  getShareOfBroker,
-} from '../../history/measures/load/samples.ts';
+import { areConsumersBehind, areProducersBehind } from '../../history/measures/load/samples.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import { formatBytes, formatRate } from '../../text/bytes.ts';
 import { trackProcessors } from '../observers/test-machine.ts';
@@ -47,6 +43,9 @@ export interface RunningLoad extends LoadControl, AsyncDisposable {}
 /** While the load runs, the disks must have room for this many more seconds of it. */
 const spaceForSeconds = 10;
 const fillStallsAfterMs = 60_000;
+
+/** Only a cluster that outlives the run has a journal. */
+const isAttached = ({ journal }: Cluster) => journal !== undefined;
 
 /**
  * Returns when the topic is filled, and the cluster holds the rate.
@@ -85,13 +84,12 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
     if (!state.isRunning) samples.push(sample);
     if (areProducersBehind(sample) || areConsumersBehind(sample, shape)) state.behindAtNs = clock.now();
   };
-  const onExit = (lastError: string) => fail(`the load generator has exited${lastError && `: ${lastError}`}`);
   const generator = cleanUp.use(
     driveGenerators(
       pods?.programs ?? [spawnGenerator()],
       cluster.clientAccess,
       { ...shape, topic },
-      { onTotals, onExit },
+      { onTotals, onFailure: fail },
     ),
   );
 
@@ -101,10 +99,7 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
     observeBrokerCpus(cluster, observation),
     observeReplicas(cluster, topic, observation, ({ brokers, disks }) => {
       if (brokers.some(({ outOfSync }) => outOfSync > 0)) state.behindAtNs = clock.now();
-      const lack = explainLackOfSpace(
-        disks,
-        spaceForSeconds * shape.bytesPerSecond * getShareOfBroker(shape),
-      );
+      const lack = explainLackOfSpace(disks, spaceForSeconds * shape.bytesPerSecond, isAttached(cluster));
       if (lack !== undefined) fail(`the load was stopped, because ${lack}`);
     }),
   ];
@@ -151,7 +146,7 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
 }
 
 async function requireSpace(
-  { admin, emit }: LoadContext,
+  { cluster, admin, emit }: LoadContext,
   topic: string,
   { shape, expectedMs }: LoadRequest,
 ): Promise<void> {
@@ -162,7 +157,7 @@ async function requireSpace(
     return emit({ kind: 'note', what });
   }
   const bytes = shape.dataBytes + (shape.bytesPerSecond * expectedMs) / 1_000;
-  const lack = explainLackOfSpace(disks, bytes * getShareOfBroker(shape));
+  const lack = explainLackOfSpace(disks, bytes, isAttached(cluster));
   if (lack !== undefined)
     throw new StartError(`${lack}; use a lower --load${shape.dataBytes > 0 ? ', or less --data' : ''}`);
 }

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sendRequest } from '../../kafka/apis.ts';
 import type { BatchEncoder } from '../../kafka/raw-produce.ts';
+import { errorNamesOf } from '../../kafka/request.ts';
 import { requestTimeoutMs, type SendToLeader } from './leader-client.ts';
 import { listWaits, type Pace } from './pace.ts';
 
@@ -67,12 +68,20 @@ export class LoadProducer {
 
   /** @returns how many of the records were in the batch */
   async #write(wanted: number): Promise<number> {
-    const records = Math.min(wanted, this.#encoder.maxRecords);
-    const batch = this.#encoder.encode(records);
+    let records = 0;
     this.#requestBeganMs = performance.now();
-    const { responses } = await this.#send((connection, { topic, partition }) =>
-      sendRequest(connection, 'ProduceBatch', topic, partition, batch, requestTimeoutMs),
-    );
+    const { responses } = await this.#send(async (connection, { topic, partition }) => {
+      records = Math.min(wanted, this.#encoder.maxRecords);
+      const batch = this.#encoder.encode(records);
+      try {
+        return await sendRequest(connection, 'ProduceBatch', topic, partition, batch, requestTimeoutMs);
+      } catch (error) {
+        // The topic can have a lower limit than Kafka's default. The Java client splits its batches, too.
+        if (errorNamesOf(error).includes('MESSAGE_TOO_LARGE'))
+          this.#encoder.maxRecords = Math.ceil(records / 2);
+        throw error;
+      }
+    });
     this.#requestBeganMs = undefined;
     const offset = Number(responses[0]!.partitionResponses[0]!.baseOffset);
     // Nobody else writes to the partition. If Kafka assigns an acknowledged offset again, it has cut records off.

@@ -100,7 +100,7 @@ function createLoad(task: LoadTask) {
         void producers[index]!.run(createPace(startMs, recordsPerSecond, intervalMs));
         for (const own of positions)
           void consume(
-            connect(partition, () => {}),
+            connect(partition, (name) => countError(`FETCH_${name}`)),
             own[index]!,
           );
       }

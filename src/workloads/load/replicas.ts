@@ -21,10 +21,12 @@ export async function sampleReplicas(admin: Admin, topic: string): Promise<Repli
       return [id, directories] as const;
     }),
   );
+  const getShare = (broker: number) =>
+    partitions.filter(({ replicas }) => replicas.includes(broker)).length / partitions.length;
   return {
     brokers: describeBrokers(partitions, new Map(answers)),
     disks: answers.flatMap(([broker, directories]) =>
-      (directories?.disks ?? []).map((disk) => ({ broker, ...disk })),
+      (directories?.disks ?? []).map((disk) => ({ broker, share: getShare(broker), ...disk })),
     ),
   };
 }

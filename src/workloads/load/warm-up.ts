@@ -1,6 +1,7 @@
 /** Decides whether the cluster holds the rate of the load before any fault. */
 import type { LoadSample, LoadShape } from '../../history/load-events.ts';
 import {
+  areConsumersBehind,
   areProducersBehind,
   describeMachineLimit,
   getRate,
@@ -10,6 +11,7 @@ import { formatRate } from '../../text/bytes.ts';
 
 /** In seconds. New brokers are slow at first. */
 const steadyFor = 4;
+const steadyShare = 0.97;
 const judgedAfter = 15;
 const givenUpAfter = 45;
 const judgedOver = 8;
@@ -19,8 +21,13 @@ const judgedOver = 8;
  * @returns true if the cluster holds the rate, a sentence if it does not, and undefined if that is not known yet
  */
 export function judgeWarmUp(samples: readonly LoadSample[], shape: LoadShape): true | string | undefined {
-  const isSteady = samples.length >= steadyFor && !samples.slice(-steadyFor).some(areProducersBehind);
-  if (isSteady) return true;
+  const last = samples.slice(-steadyFor);
+  // With large records at a low rate, one batch is a noticeable part of these seconds.
+  const slack = (shape.partitions * shape.recordBytes) / steadyFor;
+  const isWritten =
+    !last.some(areProducersBehind) && getRate(last) + slack >= shape.bytesPerSecond * steadyShare;
+  const isRead = !last.some((each) => areConsumersBehind(each, shape));
+  if (samples.length > steadyFor && isWritten && isRead) return true;
   const recent = samples.slice(-judgedOver);
   const reached = getRate(recent);
   const isHopeless = samples.length >= judgedAfter && reached < shape.bytesPerSecond * 0.8;
@@ -34,5 +41,8 @@ export function judgeWarmUp(samples: readonly LoadSample[], shape: LoadShape): t
     shape.capacity === null
       ? 'the CPUs of the test machine were not saturated, so the limit is in the cluster, in the network or in a quota. Use a lower --load, or more --load-partitions'
       : `each broker's network is limited to ${formatRate(shape.capacity)}. Use a lower --load, or a higher --capacity`;
-  return `the cluster accepted only ${achieved} of the requested ${wanted} before any fault; ${limit}`;
+  const problem = isWritten
+    ? `the consumers could not read ${wanted}${error === undefined ? '' : ` (${error})`}`
+    : `the cluster accepted only ${achieved} of the requested ${wanted}`;
+  return `${problem} before any fault; ${limit}`;
 }

@@ -18,10 +18,7 @@ async function expectRefusal(sentence: RegExp, ...options: string[]): Promise<vo
 test('a rate that the machine cannot hold', async () => {
   // The brokers check every record, so tiny ones saturate any machine without needing much disk space.
   const options = ['--load', '100MB/s', '--record-size', '10B', '--set', 'topic:compression.type=gzip'];
-  await expectRefusal(
-    /the test machine, not Kafka, was the limit.* Use --load [\d.]+MB\/s or less/,
-    ...options,
-  );
+  await expectRefusal(/the test machine was the limit.* Use --load [\d.]+MB\/s or less/, ...options);
 });
 
 test('a disk that is too small', async () => {

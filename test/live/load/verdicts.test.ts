@@ -14,10 +14,8 @@ test('a broker catches up in the predicted time', async () => {
     out,
   ]);
   expect(status, stdout).toBe(0);
-  const [{ forMs, predictedMs }] = readResults(out).results.at(-1)!.run!.load!.catchUps as [
-    { forMs: number; predictedMs: number },
-  ];
-  expect(Math.abs(forMs / predictedMs - 1)).toBeLessThan(0.2);
+  const { forMs, predictedMs } = readResults(out).results.at(-1)!.run!.load!.catchUps[0]!;
+  expect(Math.abs(forMs / predictedMs! - 1)).toBeLessThan(0.2);
 });
 
 test('the summary says if two brokers cannot carry the load', async () => {

@@ -1,5 +1,7 @@
+import { ResponseError } from '@platformatic/kafka';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import { sendRequest } from '../../../src/kafka/apis.ts';
 import { createBatchEncoder } from '../../../src/kafka/raw-produce.ts';
 import { findNextOffset, readBatches } from '../../../src/kafka/record-batches.ts';
 import { explainLackOfSpace } from '../../../src/workloads/load/disk-space.ts';
@@ -10,6 +12,8 @@ import { describeBrokers } from '../../../src/workloads/load/replicas.ts';
 import { spreadReplicas } from '../../../src/workloads/load/topic.ts';
 import { judgeWarmUp } from '../../../src/workloads/load/warm-up.ts';
 import { calm, shape } from '../../history/measures/load-history.ts';
+
+vi.mock('../../../src/kafka/apis.ts', () => ({ sendRequest: vi.fn() }));
 
 describe('the pace', () => {
   test('makes every record due exactly once, at any rate', () => {
@@ -51,14 +55,33 @@ test.each([10, 1_000, 900_000])(
   },
 );
 
-test('a producer counts records as lost if their offsets are assigned again, but not after a duplicate', async () => {
-  const offsets = [0n, 20n, 23n];
-  const send = async () => ({ responses: [{ partitionResponses: [{ baseOffset: offsets.shift() }] }] });
-  const counts = { records: 0, lostRecords: 0, latencies: [] };
-  await new LoadProducer(send as SendToLeader, { maxRecords: 10, encode: () => Buffer.of() }, counts).fill(
-    30,
-  );
-  expect(counts).toMatchObject({ records: 30, lostRecords: 7 });
+describe('a producer', () => {
+  const fill = async (records: number, answer: (batch: Buffer) => bigint) => {
+    vi.mocked(sendRequest).mockImplementation(async (...args: unknown[]) => {
+      return { responses: [{ partitionResponses: [{ baseOffset: answer(args[4] as Buffer) }] }] } as never;
+    });
+    const send: SendToLeader = (request) => request(null!, {} as never).catch(() => send(request));
+    const counts = { records: 0, lostRecords: 0, latencies: [] };
+    await new LoadProducer(send, { maxRecords: 10, encode: (count) => Buffer.alloc(count) }, counts).fill(
+      records,
+    );
+    return counts;
+  };
+
+  test('counts records as lost if their offsets are assigned again, but not after a duplicate', async () => {
+    const offsets = [0n, 20n, 23n];
+    expect(await fill(30, () => offsets.shift()!)).toMatchObject({ records: 30, lostRecords: 7 });
+  });
+
+  test('splits a batch that is too large for the topic', async () => {
+    const sizes: number[] = [];
+    await fill(7, ({ length }) => {
+      sizes.push(length);
+      if (length > 3) throw new ResponseError(0, 7, { '/': [10, null] }, undefined);
+      return 100n * BigInt(sizes.length);
+    });
+    expect(sizes).toEqual([7, 4, 2, 2, 2, 1]);
+  });
 });
 
 test('the partitions of a dead broker go to all others', () => {
@@ -97,12 +120,12 @@ test('a broker misses the bytes of the replicas that are not in the ISR', () => 
 
 test('brokers that seem to share a disk need the space together', () => {
   const disks = (...free: number[]) =>
-    free.map((freeBytes, broker) => ({ broker, sizeBytes: 20e9, freeBytes }));
-  expect(explainLackOfSpace(disks(10e9, 11e9, 12e9), 3e9)).toBeUndefined();
-  expect(explainLackOfSpace(disks(10e9, 10e9, 10e9), 3e9)).toMatch(
+    free.map((freeBytes, broker) => ({ broker, share: 1, sizeBytes: 20e9, freeBytes }));
+  expect(explainLackOfSpace(disks(10e9, 11e9, 12e9), 3e9, false)).toBeUndefined();
+  expect(explainLackOfSpace(disks(10e9, 10e9, 10e9), 3e9, false)).toMatch(
     /^the disk of brokers 0, 1, 2 has 10 GB free, but the load needs 9 GB/,
   );
-  expect(explainLackOfSpace(disks(10e9, 4e9), 3e9)).toMatch(/^the disk of broker 1 /);
+  expect(explainLackOfSpace(disks(10e9, 4e9), 3e9, false)).toMatch(/^the disk of broker 1 /);
 });
 
 describe('the warm-up', () => {
@@ -115,8 +138,18 @@ describe('the warm-up', () => {
     expect(judgeWarmUp([...repeat(10, slow), ...repeat(4, {})], shape)).toBe(true);
   });
 
+  test('does not accept a rate that is slowly falling behind', () => {
+    expect(judgeWarmUp(repeat(5, { writtenBytes: 4.3e6, waitMs: 600 }), shape)).toBeUndefined();
+  });
+
+  test('names consumers that cannot keep up', () => {
+    expect(judgeWarmUp(repeat(45, { lagBytes: 50e6 }), shape)).toMatch(
+      /^the consumers could not read 5 MB\/s before/,
+    );
+  });
+
   test.each([
-    [{ machineBusy: 1 }, {}, /^the test machine, not Kafka, .* at 3 MB\/s, .* Use --load 1.5MB\/s or less/],
+    [{ machineBusy: 1 }, {}, /^the test machine was the limit.* at 3 MB\/s, .* Use --load 1.5MB\/s or less/],
     [{}, {}, /only 3 MB\/s of the requested 5 MB\/s .* a higher --capacity/],
     [{}, { capacity: null }, /the limit is in the cluster/],
     [{ writtenBytes: 0, errors: { MESSAGE_TOO_LARGE: 9 } }, {}, /does not accept .*MESSAGE_TOO_LARGE/],

@@ -37,7 +37,7 @@ interface Episode {
   remainingBytes: number | null;
 }
 
-/** @param healingsNs when the healing of faults began */
+/** @param healingsNs when the healing of faults began or ended */
 export function listCatchUps(
   shape: LoadShape,
   replicas: readonly EventOf<'load-replicas'>[],
@@ -78,9 +78,6 @@ export function getSpareCapacity(shape: LoadShape): number | null {
   return Math.min(receiving, sending);
 }
 
-/** A broker that shuts down leaves the ISR a moment before it leaves the cluster. That is no catch-up. */
-const longestShutdownNs = 10_000 * nsPerMs;
-
 function listEpisodes(
   broker: number,
   replicas: readonly EventOf<'load-replicas'>[],
@@ -96,10 +93,10 @@ function listEpisodes(
     const fromNs = previous?.timeNs ?? timeNs;
     const hasReturned = previous?.isOnline === false && state.isOnline;
     if (open !== undefined) {
-      const isLeaving = !state.isOnline && !open.hasReturned && timeNs - open.fromNs < longestShutdownNs;
-      // While a fault keeps the broker from copying, the catch-up has not begun.
+      // While a shutdown or a fault keeps the broker from copying, the catch-up has not begun.
       const wasBlocked = !open.hasReturned && (open.remainingBytes ?? 0) >= (open.behindBytes ?? 0);
-      if (isLeaving || (wasBlocked && healingsNs.some((ns) => ns > fromNs && ns <= timeNs))) episodes.pop();
+      const isHealed = healingsNs.some((ns) => ns > fromNs && ns <= timeNs);
+      if (wasBlocked && (isHealed || !state.isOnline)) episodes.pop();
       if (!state.isOnline || episodes.at(-1) !== open) open = undefined;
     }
     if (open === undefined && state.isOnline && (hasReturned || state.outOfSync > 0)) {

@@ -13,7 +13,7 @@ import { count, countOrNull, ms, msOrNull } from '../schema.ts';
 import { nsPerMs } from '../time.ts';
 import { catchUp, listCatchUps } from './catch-up.ts';
 import { findOverload, overload } from './overload.ts';
-import { loadPhase, measurePhase } from './phase.ts';
+import { comparedMs, loadPhase, measurePhase } from './phase.ts';
 import {
   addErrors,
   areConsumersBehind,
@@ -60,7 +60,9 @@ export const load = z
       caughtUpMs: caughtUp("the load's consumers"),
     }),
     catchUps: z.array(catchUp).describe('Every time that a broker had to catch up, in order'),
-    catchUpMs: msOrNull('Longest time that a broker needed to catch up; null if a broker did not finish'),
+    catchUpMs: msOrNull(
+      'Longest time that a broker needed to catch up; null if a replica was still out of sync at the end',
+    ),
     stillBehind: count(
       'How many of the three (producers, consumers and replicas) had not caught up when the run ended',
     ),
@@ -70,7 +72,10 @@ export const load = z
     ),
     acknowledged: count('Acknowledged records of the load, without those of the data'),
     lost: count('Acknowledged records of the load whose offsets Kafka assigned again'),
-    errors: z.record(z.string(), count('Failed produce requests of the load, by the name of the error')),
+    errors: z.record(
+      z.string(),
+      count('Failed requests of the load, by the name of the error; FETCH_ marks those of consumers'),
+    ),
   })
   .nullable()
   .describe('The background load; null if the run had none');
@@ -88,6 +93,8 @@ export function measureLoad(): Fold<Load | null> {
     cpus: listEvents('load-cpus'),
     phases: listEvents('phase'),
     injection: trackInjection(),
+    actions: listEvents('action'),
+    healings: listEvents('fault-healed'),
   });
   return mapResult(events, ({ began: [began], samples: all, cpus, phases, injection, ...found }) => {
     if (began === undefined) return null;
@@ -96,7 +103,10 @@ export function measureLoad(): Fold<Load | null> {
       phases.filter((each) => each.name === name).map(({ timeNs }) => timeNs);
     const [steadyNs = Infinity] = listPhases('steady');
     const [recoveryNs = Infinity] = listPhases('recovery');
-    const beganNs = injection.beganNs ?? recoveryNs;
+    // Steps such as `seed` only prepare the cluster. What counts as "before" is the time that follows them.
+    const effectNs = Math.min(injection.tookEffectNs ?? Infinity, found.actions[0]?.timeNs ?? Infinity);
+    const beganNs = listPhases('fault').findLast((ns) => ns <= effectNs) ?? injection.beganNs ?? recoveryNs;
+    const isPrepared = beganNs > (injection.beganNs ?? Infinity) + comparedMs * nsPerMs;
     const samples = all.filter(({ timeNs }) => timeNs > steadyNs);
     const replicas = found.replicas.filter(({ timeNs }) => timeNs > steadyNs);
 
@@ -117,13 +127,16 @@ export function measureLoad(): Fold<Load | null> {
     const getMost = (read: (sample: Sample) => number) =>
       samples.reduce((most, each) => Math.max(most, read(each)), 0);
 
-    const catchUps = listCatchUps(requested, replicas, samples, listPhases('healing'));
+    const catchUps = listCatchUps(requested, replicas, samples, [
+      ...listPhases('healing'),
+      ...found.healings.map(({ timeNs }) => timeNs),
+    ]);
     const overloaded = findOverload(samples, requested.bytesPerSecond);
     const last = samples.slice(-lastSeconds);
     const isHeldBack = afterNs === Infinity && recoveryNs < Infinity && isMachineSaturated(last);
     return {
       requested,
-      before: measure(steadyNs, beganNs),
+      before: measure(isPrepared ? beganNs - comparedMs * nsPerMs : steadyNs, beganNs),
       during: measure(beganNs, afterNs),
       after: measure(afterNs, Infinity),
       producers: {
@@ -136,9 +149,8 @@ export function measureLoad(): Fold<Load | null> {
         caughtUpMs: sinceFault(behindUntilNs.consumers),
       },
       catchUps,
-      catchUpMs: catchUps.every(({ isFinished }) => isFinished)
-        ? Math.max(0, ...catchUps.map(({ forMs }) => forMs))
-        : null,
+      catchUpMs:
+        behindUntilNs.replicas === Infinity ? null : Math.max(0, ...catchUps.map(({ forMs }) => forMs)),
       stillBehind: Object.values(behindUntilNs).filter((ns) => ns === Infinity).length,
       overload: overloaded,
       machineLimit: overloaded?.wasMachineSaturated

@@ -5,6 +5,9 @@ import { count, ms, msOrNull } from '../schema.ts';
 import { nsPerMs } from '../time.ts';
 import { getDurationMs, getPercentile, getRate, sum } from './samples.ts';
 
+/** How long an upgrade measures the load before and after its restarts: long enough for six slices. */
+export const comparedMs = 21_000;
+
 const latency = (what: string) =>
   msOrNull(`${what} of the load's writes, measured from the time at which they were due`);
 

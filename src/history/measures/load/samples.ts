@@ -44,7 +44,7 @@ export const isMachineSaturated = (samples: readonly LoadSample[]): boolean =>
 /** After a fault, the backlog and a returning broker need as much again as the load itself. */
 export function describeMachineLimit(requested: number, reached: number): string {
   const advised = formatRate(Number((Math.min(requested, reached) / 2).toPrecision(2))).replace(' ', '');
-  return `the test machine, not Kafka, was the limit: its CPUs were saturated at ${formatRate(reached)}, with a load of ${formatRate(requested)} requested. Use --load ${advised} or less, which leaves room to catch up after a fault`;
+  return `the test machine was the limit: its CPUs were saturated at ${formatRate(reached)}, with a load of ${formatRate(requested)} requested. Use --load ${advised} or less, which leaves room to catch up after a fault`;
 }
 
 /** @returns the latency that this share of the records did not exceed; null without records */
