@@ -10,7 +10,7 @@ export function isDuration(measure = ''): boolean {
 /** "12.1 s", "67.1 MB", "4,812"; without a known measure, a number without a unit. */
 export function formatMeasure(measure: string | undefined, value: number): string {
   if (isDuration(measure)) return formatDuration(value);
-  if (measure?.endsWith('bytesPerSecond')) return formatRate(value);
+  if (/bytesPerSecond$/i.test(measure ?? '')) return formatRate(value);
   if (measure?.endsWith('Bytes')) return `${grouped(value / 1e6)} MB`;
   return grouped(value);
 }

@@ -1,5 +1,5 @@
 /** What happened to the background load, as rows of a summary. */
-import { type CatchUp, getSpareCapacity } from '../../history/measures/load/catch-up.ts';
+import type { CatchUp } from '../../history/measures/load/catch-up.ts';
 import type { Load } from '../../history/measures/load/index.ts';
 import type { LoadPhase } from '../../history/measures/load/phase.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -68,14 +68,14 @@ function describeOverload({ overload, requested }: Load): string[] {
   ];
 }
 
-function describeCatchUp(catchUp: CatchUp, { requested }: Load): string {
+function describeCatchUp(catchUp: CatchUp, { spareBytesPerSecond }: Load): string {
   const { forMs, isFinished, behindBytes, remainingBytes, predictedMs, wasMachineSaturated } = catchUp;
   const behind = behindBytes === null ? '' : `was ${formatBytes(behindBytes)} behind, and `;
   const remaining = remainingBytes === null ? 'out of sync' : `${formatBytes(remainingBytes)} behind`;
   const result = isFinished ? 'caught up in' : `was still ${remaining} after`;
   const remarks = [
     ...(predictedMs === null ? [] : [`predicted: ${formatDuration(predictedMs)}`]),
-    ...((getSpareCapacity(requested) ?? Infinity) > 0 ? [] : ['the load leaves no capacity for catching up']),
+    ...((spareBytesPerSecond ?? Infinity) > 0 ? [] : ['the load leaves no capacity for catching up']),
     ...(wasMachineSaturated ? ["limited by the test machine's CPUs"] : []),
   ];
   return `${behind}${result} ${formatDuration(forMs)}${remarks.length === 0 ? '' : ` (${remarks.join('; ')})`}`;

@@ -97,7 +97,7 @@ export function prepareComparison(experiment: Experiment): Experiment {
   const method: Step[] = [
     // The seeded topics cost CPU time, so they must be there in both periods.
     ...experiment.method.flatMap((step): Step[] =>
-      step.do === 'seed' ? [step, { do: 'wait', durationMs: settleMs + comparedMs }] : step,
+      step.do === 'seed' ? [step, { do: 'wait', durationMs: settleMs + comparedMs }] : [step],
     ),
     { do: 'await-load', atMostMs: experiment.healAtMostMs, electPreferred: true },
     { do: 'wait', durationMs: settleMs },

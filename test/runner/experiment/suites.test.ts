@@ -8,6 +8,7 @@ const nightly = experiments.filter(({ suites }) => suites.includes('nightly'));
 
 const notInNightly = {
   kubernetes: 'its experiments need an existing cluster on Kubernetes',
+  load: 'a load needs a machine of its own',
   scale: 'its experiments test claims whose answer depends only on the Kafka version',
   upgrades: 'its experiments need several Kafka versions, and belong before an upgrade',
 };

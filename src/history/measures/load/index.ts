@@ -11,7 +11,7 @@ import { trackInjection } from '../faults.ts';
 import { combineFolds, type Fold, listEvents, mapResult } from '../fold.ts';
 import { count, countOrNull, ms, msOrNull } from '../schema.ts';
 import { nsPerMs } from '../time.ts';
-import { catchUp, listCatchUps } from './catch-up.ts';
+import { catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
 import {
@@ -59,6 +59,12 @@ export const load = z
       lagBytes: count("Largest lag of the load's consumers, in bytes"),
       caughtUpMs: caughtUp("the load's consumers"),
     }),
+    spareBytesPerSecond: z
+      .number()
+      .nullable()
+      .describe(
+        'By how many bytes per second a returning broker can gain on the others, calculated from the capacity; null without one',
+      ),
     catchUps: z.array(catchUp).describe('Every time that a broker had to catch up, in order'),
     catchUpMs: msOrNull(
       'Longest time that a broker needed to catch up; null if a replica was still out of sync at the end',
@@ -148,6 +154,7 @@ export function measureLoad(): Fold<Load | null> {
         lagBytes: getMost(({ lagBytes }) => lagBytes),
         caughtUpMs: sinceFault(behindUntilNs.consumers),
       },
+      spareBytesPerSecond: getSpareCapacity(requested),
       catchUps,
       catchUpMs:
         behindUntilNs.replicas === Infinity ? null : Math.max(0, ...catchUps.map(({ forMs }) => forMs)),

@@ -29,7 +29,7 @@ export const loadPhase = z
         'Share of the CPU time of the test machine that other programs than the brokers used; null if unknown',
       ),
     slices: z
-      .array(z.object({ p50Ms: z.number(), cpuMsPerMb: z.number() }))
+      .array(z.object({ p50Ms: ms('Median latency'), cpuMsPerMb: ms('CPU time of the brokers for each MB') }))
       .describe('The same measures for every three seconds, which shows their noise'),
   })
   .nullable();
