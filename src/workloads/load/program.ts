@@ -16,7 +16,7 @@ const reportEveryMs = 1_000;
 /** A pod does not notice that its connection to kafka-chaos is dead. The first line can take as long as the start of the other pods. */
 const silenceMs = { first: 300_000, later: 20_000 };
 /** With many partitions, each is written less often: requests cost the brokers more than bytes do. */
-const getIntervalMs = (partitions: number) => Math.max(100, partitions * 10);
+const getIntervalMs = (partitions: number) => Math.max(200, partitions * 10);
 
 const tell = (notice: Notice) => process.stdout.write(`${JSON.stringify(notice)}\n`);
 let awaitedToken: PromiseWithResolvers<string> | undefined;

@@ -19,7 +19,7 @@ test('a broker catches up in the predicted time', async () => {
 });
 
 test('the summary says if two brokers cannot carry the load', async () => {
-  const { status, stdout } = await execute(['run', 'broker-dies-at-80-percent', '--out', resultsFolder()]);
+  const { status, stdout } = await execute(['run', 'broker-dies-at-80-percent', '--mode', 'kraft', '--out', resultsFolder()]);
   expect(status, stdout).toBe(0);
   expect(stdout).toContain('the brokers could not carry the load');
 });
