@@ -9,6 +9,7 @@ import { labelRows, type Row } from '../rows.ts';
 import { brokerName } from './names.ts';
 
 const mostCatchUps = 3;
+const limitedByMachine = "limited by the test machine's CPUs";
 
 export function summarizeLoad(run: Run): Row[] {
   const { load } = run;
@@ -36,6 +37,16 @@ export function summarizeLoad(run: Run): Row[] {
     ['Load records', `${formatCount(load.acknowledged)} acknowledged, ${formatCount(load.lost)} lost`],
   ];
 }
+
+/** What a table of several runs does not say (load-table.ts). */
+export const summarizeLoadBesideTable = ({ load }: Run): Row[] =>
+  load === null
+    ? []
+    : [
+        ['Load', describeRequest(load)],
+        ...labelRows('Overloaded', describeOverload(load)),
+        ...labelRows('Catch-up', load.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ? limitedByMachine : []),
+      ];
 
 const formatLatency = (ms: number | null) => (ms === null ? 'unknown' : formatDuration(ms));
 
@@ -76,7 +87,7 @@ function describeCatchUp(catchUp: CatchUp, { spareBytesPerSecond }: Load): strin
   const remarks = [
     ...(predictedMs === null ? [] : [`predicted: ${formatDuration(predictedMs)}`]),
     ...((spareBytesPerSecond ?? Infinity) > 0 ? [] : ['the load leaves no capacity for catching up']),
-    ...(wasMachineSaturated ? ["limited by the test machine's CPUs"] : []),
+    ...(wasMachineSaturated ? [limitedByMachine] : []),
   ];
   return `${behind}${result} ${formatDuration(forMs)}${remarks.length === 0 ? '' : ` (${remarks.join('; ')})`}`;
 }

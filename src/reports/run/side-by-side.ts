@@ -17,6 +17,7 @@ import {
   sortAppFirst,
 } from '../tables.ts';
 import { isOfKafkajsGroup } from './delays.ts';
+import { listLoadRows } from './load-table.ts';
 import { nameCluster, nameRecords, outageLabels } from './names.ts';
 import { summarizeBesideTable } from './summary.ts';
 
@@ -31,6 +32,7 @@ export function compareRuns(runs: readonly Run[]): string {
   const row = (name: string, format: (column: Run[]) => string) => [name, ...columns.map(format)];
   // The group of a single fault is an event. As a length, its waiting would seem to be a part of the outage.
   const hasOneFault = runs.every(({ faults }) => faults.length === 1);
+  const loadRows = listLoadRows(runs).map(([name, format]) => row(`  ${name}`, format));
   const rows = [
     ...(runs.every(({ outcome }) => outcome === 'passed') ? [] : [row('Result', formatResult)]),
     ...listPipelineColumns(runs).map(([name, format]) => row(name, format)),
@@ -43,6 +45,7 @@ export function compareRuns(runs: readonly Run[]): string {
       const times = tabulateEvents(columns, events);
       return times.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...times];
     }),
+    ...(loadRows.length === 0 ? [] : [row('', () => ''), row('Load', () => ''), ...loadRows]),
   ];
   return dividedTable({ heads: row('', ([first]) => nameCluster(first!)), rows });
 }

@@ -19,7 +19,7 @@ import { describeDifferences, explainLongestOutage, introduceChange } from './ch
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
 import { listFaultRows } from './fault-rows.ts';
-import { summarizeLoad } from './load.ts';
+import { summarizeLoad, summarizeLoadBesideTable } from './load.ts';
 import { findingNames, nameRecords, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
 import { summarizePipeline } from './pipeline.ts';
@@ -86,6 +86,7 @@ export function summarizeBesideTable(run: Run): Row[] {
   const known = new Set<string>([
     ...listServices([run], hasAppTotal ? ['the application'] : []).map((service) => outageLabels[service]),
     'Recovery',
+    ...summarizeLoad(run).map(([label]) => label),
     ...(isIntact ? [nameRecords([run])] : []),
     ...(isAsPredicted ? ['Expected'] : []),
   ]);
@@ -98,12 +99,13 @@ export function summarizeBesideTable(run: Run): Row[] {
     ...labelRows('Write outage', produce.longestMs ? partitions : []),
   ];
   let label = '';
-  return summarizeRun(run, summarizeDelays).flatMap((row) => {
+  const rows = summarizeRun(run, summarizeDelays).flatMap((row) => {
     // A row without a label continues the one before it.
     label = row[0] || label;
     if (row[0] === outageLabels.writes) return reasons;
     return known.has(label) ? [] : [row];
   });
+  return [...rows, ...summarizeLoadBesideTable(run)];
 }
 
 /** "java-share 14.7 s, 3 records redelivered": the groups of applications. */

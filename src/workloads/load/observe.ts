@@ -29,10 +29,12 @@ export async function observeReplicas(
 export async function observeBrokerCpus(cluster: Cluster, { emit, signal }: Observation): Promise<void> {
   const { cpus } = cluster;
   while (cpus !== undefined && !signal.aborted) {
+    // Docker can take a second to answer.
+    const nextTurn = pause(cpusEveryMs, signal);
     const readings = listMembers(cluster, 'broker').map((node) => cpus.getUsedMs(node));
     // A broker that is being replaced has no container.
     const usedMs = await Promise.all(readings).catch(() => undefined);
     if (usedMs !== undefined && !signal.aborted) emit({ kind: 'load-cpus', usedMs });
-    await pause(cpusEveryMs, signal);
+    await nextTurn;
   }
 }
