@@ -15,6 +15,7 @@ import { combineFolds, type Fold, mapResult } from '../history/measures/fold.ts'
 import { measureGroup } from '../history/measures/group.ts';
 import { measureParts } from '../history/measures/index.ts';
 import { measureLag } from '../history/measures/lag.ts';
+import type { Load } from '../history/measures/load/index.ts';
 import { countOperations } from '../history/measures/outcomes.ts';
 import type { NamedNode } from '../history/measures/recovery.ts';
 import { collectRemarks } from '../history/measures/run-events.ts';
@@ -120,7 +121,7 @@ export async function measureHistory(
     delays: explainDelays(felt, timeouts, measured.delayEvidence),
     errors: probe.errors,
     latencyMs: probe.latencyMs,
-    recovery: probe.recovery,
+    recovery: includeLoad(probe.recovery, measured.parts.load),
     ...(measured.faultRecoveries && { faultRecoveries: measured.faultRecoveries }),
     controllers: measured.controllers,
     safety: {
@@ -141,6 +142,13 @@ export async function measureHistory(
       ),
     },
   };
+}
+
+/** The test topic is in sync long before the topic of a load, and "full ISR" has to mean both. */
+function includeLoad<Steps extends { fullIsrMs: number | null }>(recovery: Steps, load: Load | null): Steps {
+  if (load === null || recovery.fullIsrMs === null) return recovery;
+  const { caughtUpMs } = load.replicas;
+  return { ...recovery, fullIsrMs: caughtUpMs === null ? null : Math.max(recovery.fullIsrMs, caughtUpMs) };
 }
 
 /** Measures the clients besides the probe: applications with a client library, their consumer groups, and the clients in zones. */

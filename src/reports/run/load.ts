@@ -24,7 +24,7 @@ export function summarizeLoad(run: Run): Row[] {
       describeRequest(load),
       `achieved ${describePhases(load, ({ bytesPerSecond }) => formatRate(bytesPerSecond))}`,
     ]),
-    ...labelRows('Overloaded', describeOverload(load)),
+    ...labelRows('Overloaded', describeOverload(run, load)),
     ...labelRows('Load latency', [
       `median ${describePhases(load, ({ p50Ms }) => formatLatency(p50Ms))}`,
       `p99 ${describePhases(load, ({ p99Ms }) => formatLatency(p99Ms))}`,
@@ -39,13 +39,13 @@ export function summarizeLoad(run: Run): Row[] {
 }
 
 /** What a table of several runs does not say (load-table.ts). */
-export const summarizeLoadBesideTable = ({ load }: Run): Row[] =>
-  load === null
+export const summarizeLoadBesideTable = (run: Run): Row[] =>
+  run.load === null
     ? []
     : [
-        ['Load', describeRequest(load)],
-        ...labelRows('Overloaded', describeOverload(load)),
-        ...labelRows('Catch-up', load.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ? limitedByMachine : []),
+        ['Load', describeRequest(run.load)],
+        ...labelRows('Overloaded', describeOverload(run, run.load)),
+        ...labelRows('Catch-up', run.load.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ? limitedByMachine : []),
       ];
 
 const formatLatency = (ms: number | null) => (ms === null ? 'unknown' : formatDuration(ms));
@@ -68,14 +68,15 @@ function describePhases(load: Load, describe: (phase: NonNullable<LoadPhase>) =>
     .join(', ');
 }
 
-function describeOverload({ overload, requested }: Load): string[] {
+function describeOverload({ expectations }: Run, { overload, requested }: Load): string[] {
   // If the test machine was the limit, the reason for the outcome says so.
   if (overload === null || overload.wasMachineSaturated) return [];
   const rates = `${formatRate(overload.bytesPerSecond)} of ${formatRate(requested.bytesPerSecond)}`;
+  const isExpected = expectations.some(({ measure, bound }) => measure === 'load.overload.forMs' && bound.startsWith('≥'));
   // Without a known capacity, the limit can also be on the way to the brokers.
   const who = requested.capacity === null ? 'the brokers, or the network to them,' : 'the brokers';
   return [
-    `${who} could not carry the load: for ${formatDuration(overload.forMs)}, they accepted only ${rates}`,
+    `${who} could not carry the load: for ${formatDuration(overload.forMs)}, they accepted only ${rates}${isExpected ? ' (expected)' : ''}`,
   ];
 }
 

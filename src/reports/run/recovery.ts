@@ -14,7 +14,9 @@ export function describeRecovery(run: Run, hasDetails = false): string[] {
   if (run.faults.length === 1) return [describeOnlyFault(run, hasDetails)];
   const numbers = hasDetails ? run.faults.map((_, index) => index + 1) : selectFaults(run);
   return numbers.flatMap((number) => {
-    const steps = formatSteps(getRecoveryAfter(run, number));
+    // The recovery from one of several faults is that of the test topic, which is in sync long before a load.
+    const { fullIsrMs, ...others } = getRecoveryAfter(run, number);
+    const steps = formatSteps({ ...others, ...(run.load === null && fullIsrMs !== undefined && { fullIsrMs }) });
     return steps === '' ? [] : `after fault ${number}: ${steps}`;
   });
 }

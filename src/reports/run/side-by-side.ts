@@ -88,9 +88,11 @@ function listSections(runs: readonly Run[]): [title: string, events: RunEvent[]]
     return [['After the fault', listEvents(runs.filter(isBroken))]];
   }
   const numbers = [...new Set(runs.flatMap(selectFaults))].sort((a, b) => a - b);
+  // The recovery from one of several faults is that of the test topic, which is in sync long before a load.
+  const steps = stepNames.filter(([, step]) => step !== 'fullIsrMs' || runs.every(({ load }) => load === null));
   return numbers.map((number) => [
     `After fault ${number}`,
-    stepNames.map(([name, step]) => [
+    steps.map(([name, step]) => [
       name,
       (run) => {
         const ms = number > run.faults.length ? undefined : getRecoveryAfter(run, number)[step];

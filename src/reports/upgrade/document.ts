@@ -4,6 +4,7 @@ import type { Check } from '../../results/checks/check.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import type { Table } from '../../text/table.ts';
+import { formatRate } from '../../text/bytes.ts';
 import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
 import type { Rehearsal } from '../../upgrade/report/rehearsal.ts';
 import { verdictWords } from '../run/verdict-word.ts';
@@ -71,7 +72,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
     ],
     sections: [
       writeImpact(report, request),
-      writeRollbacks(report, request),
+      ...(report.rollbacks.length === 0 ? [] : [writeRollbacks(report, request)]),
       writeChecklist(report.checklist),
     ],
     details: [
@@ -99,11 +100,11 @@ function writeChecklist(checks: readonly Check[]): Table {
   return { title: 'Checklist', heads: ['', 'check', 'result'], rows, notes };
 }
 
-function describeRun({ startedAt, durationMs, cluster, workload, harness, seed }: Run): string {
+function describeRun({ startedAt, durationMs, cluster, workload, harness, seed, load }: Run): string {
   const byRoles = Map.groupBy(cluster.nodes, ({ roles }) => roles.join(' and '));
   const nodes = [...byRoles].map(([roles, { length }]) =>
     pluralize(length, roles === 'zookeeper' ? 'ZooKeeper node' : roles),
   );
   const perSecond = Math.round((1_000 / workload.intervalMs) * workload.partitions);
-  return `Rehearsed on ${formatUtc(startedAt)} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The test client wrote ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer read them (kafka-chaos ${harness.version}, seed ${seed}).`;
+  return `Rehearsed on ${formatUtc(startedAt)} for ${formatLongDuration(durationMs)} on a test cluster of ${nodes.join(', ')} in containers. The test client wrote ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}, and one consumer read them${load === null ? '' : `, beside a load of ${formatRate(load.requested.bytesPerSecond)}`} (kafka-chaos ${harness.version}, seed ${seed}).`;
 }

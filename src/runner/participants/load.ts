@@ -23,7 +23,10 @@ export const load: ParticipantKind = {
     );
     join({
       controls: { load: running },
-      collect: () => running.waitUntilCaughtUp(experiment.healAtMostMs, experiment.recoveryMs),
+      async collect() {
+        report.progress('waiting until everything has caught up with the load');
+        await running.waitUntilCaughtUp(experiment.healAtMostMs, experiment.recoveryMs);
+      },
       stopWriting: async () => await running[Symbol.asyncDispose](),
       [Symbol.asyncDispose]: running[Symbol.asyncDispose],
     });

@@ -40,11 +40,12 @@ const restartTargets: Partial<Record<MigrationPhase, string>> = {
 };
 
 /** "broker-2 to 4.3.1", "feature upgrade", "broker-2 into migration mode", "metadata copied", "broker-2 back to ZooKeeper". */
-export function nameStep(step: PlannedStep, { from }: Pick<UpgradeRequest, 'from'>): string {
+export function nameStep(step: PlannedStep, { from, to }: Pick<UpgradeRequest, 'from' | 'to'>): string {
   switch (step.what) {
     case 'finalize':
       return 'feature upgrade';
     case 'roll':
+      if (from === to) return `restart of ${step.node}`;
       return `${step.node} ${step.kafka === from ? 'back to' : 'to'} ${step.kafka}`;
     case 'migrate':
       if (step.node === undefined) return phaseResults[step.phase];

@@ -59,6 +59,7 @@ export const load = z
       lagBytes: count("Largest lag of the load's consumers, in bytes"),
       caughtUpMs: caughtUp("the load's consumers"),
     }),
+    replicas: z.object({ caughtUpMs: caughtUp("the load's replicas") }),
     spareBytesPerSecond: z
       .number()
       .nullable()
@@ -154,6 +155,7 @@ export function measureLoad(): Fold<Load | null> {
         lagBytes: getMost(({ lagBytes }) => lagBytes),
         caughtUpMs: sinceFault(behindUntilNs.consumers),
       },
+      replicas: { caughtUpMs: sinceFault(behindUntilNs.replicas) },
       spareBytesPerSecond: getSpareCapacity(requested),
       catchUps,
       catchUpMs:

@@ -102,6 +102,7 @@ export const originMs = ({ faults, change }: PageRun): number =>
  * asks one broker, and the ISR can shrink again. The later time counts, so that the page gives one answer.
  */
 export function findHealthyMs(run: PageRun): number | null {
+  if (run.load?.stillBehind) return null;
   return run.healed && Math.max(run.healed.atMs, originMs(run) + (run.recovery.fullIsrMs ?? 0));
 }
 
