@@ -24,13 +24,21 @@ const median = (read: Read, format: (value: number) => string) => (runs: readonl
 const phases = ['before', 'during', 'after'] as const;
 
 const rows: readonly LoadRow[] = [
-  ...phases.map((name): LoadRow => [`rate ${name} the fault`, median((load) => load[name]?.bytesPerSecond, formatRate)]),
+  ...phases.map(
+    (name): LoadRow => [`rate ${name} the fault`, median((load) => load[name]?.bytesPerSecond, formatRate)],
+  ),
   ...phases.map((name): LoadRow => [`p99 latency ${name}`, time((load) => load[name]?.p99Ms)]),
   ['broker was behind by', median((load) => findLongestCatchUp(load)?.behindBytes, formatBytes)],
   ['its catch-up took', time((load) => findLongestCatchUp(load) && (load.catchUpMs ?? Infinity))],
   ['predicted catch-up', time((load) => findLongestCatchUp(load)?.predictedMs)],
   ['producers caught up', time(({ producers }) => producers.caughtUpMs ?? Infinity, 'no delay')],
-  ['consumers caught up', time(({ consumers, requested }) => (requested.consumers === 0 ? null : (consumers.caughtUpMs ?? Infinity)), 'no delay')],
+  [
+    'consumers caught up',
+    time(
+      ({ consumers, requested }) => (requested.consumers === 0 ? null : (consumers.caughtUpMs ?? Infinity)),
+      'no delay',
+    ),
+  ],
   ['records lost', (runs) => formatCount(runs.reduce((sum, { load }) => sum + (load?.lost ?? 0), 0))],
 ];
 
@@ -38,4 +46,6 @@ const findLongestCatchUp = ({ catchUps }: Load) => catchUps.toSorted((a, b) => b
 
 /** The rows that any of the runs has a value for; none without a load. */
 export const listLoadRows = (runs: readonly Run[]): LoadRow[] =>
-  runs.every(({ load }) => load === null) ? [] : rows.filter(([, format]) => runs.some((run) => format([run]) !== '–'));
+  runs.every(({ load }) => load === null)
+    ? []
+    : rows.filter(([, format]) => runs.some((run) => format([run]) !== '–'));

@@ -45,7 +45,10 @@ export const summarizeLoadBesideTable = (run: Run): Row[] =>
     : [
         ['Load', describeRequest(run.load)],
         ...labelRows('Overloaded', describeOverload(run, run.load)),
-        ...labelRows('Catch-up', run.load.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ? limitedByMachine : []),
+        ...labelRows(
+          'Catch-up',
+          run.load.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ? limitedByMachine : [],
+        ),
       ];
 
 const formatLatency = (ms: number | null) => (ms === null ? 'unknown' : formatDuration(ms));
@@ -72,7 +75,9 @@ function describeOverload({ expectations }: Run, { overload, requested }: Load):
   // If the test machine was the limit, the reason for the outcome says so.
   if (overload === null || overload.wasMachineSaturated) return [];
   const rates = `${formatRate(overload.bytesPerSecond)} of ${formatRate(requested.bytesPerSecond)}`;
-  const isExpected = expectations.some(({ measure, bound }) => measure === 'load.overload.forMs' && bound.startsWith('≥'));
+  const isExpected = expectations.some(
+    ({ measure, bound }) => measure === 'load.overload.forMs' && bound.startsWith('≥'),
+  );
   // Without a known capacity, the limit can also be on the way to the brokers.
   const who = requested.capacity === null ? 'the brokers, or the network to them,' : 'the brokers';
   return [

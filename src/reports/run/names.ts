@@ -20,7 +20,9 @@ export const outageLabels: Record<Service, string> = {
 
 /** Beside the user's own records or outages, or a load, those of kafka-chaos must not be mistaken for them. */
 export const nameRecords = (runs: readonly Pick<Run, 'change' | 'pipeline' | 'app' | 'load'>[]): string =>
-  runs.some(({ change, pipeline, app, load }) => change ?? pipeline ?? app ?? load) ? 'Test records' : 'Records';
+  runs.some(({ change, pipeline, app, load }) => change ?? pipeline ?? app ?? load)
+    ? 'Test records'
+    : 'Records';
 
 /** "broker-1, broker-2", "clients->broker-3", "4 links of broker-3"; empty for a fault of the whole cluster. */
 export function nameTargets({ nodes, links }: Pick<Run['faults'][number], 'nodes' | 'links'>): string {

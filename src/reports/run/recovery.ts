@@ -16,7 +16,10 @@ export function describeRecovery(run: Run, hasDetails = false): string[] {
   return numbers.flatMap((number) => {
     // The recovery from one of several faults is that of the test topic, which is in sync long before a load.
     const { fullIsrMs, ...others } = getRecoveryAfter(run, number);
-    const steps = formatSteps({ ...others, ...(run.load === null && fullIsrMs !== undefined && { fullIsrMs }) });
+    const steps = formatSteps({
+      ...others,
+      ...(run.load === null && fullIsrMs !== undefined && { fullIsrMs }),
+    });
     return steps === '' ? [] : `after fault ${number}: ${steps}`;
   });
 }

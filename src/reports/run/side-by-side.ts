@@ -89,7 +89,9 @@ function listSections(runs: readonly Run[]): [title: string, events: RunEvent[]]
   }
   const numbers = [...new Set(runs.flatMap(selectFaults))].sort((a, b) => a - b);
   // The recovery from one of several faults is that of the test topic, which is in sync long before a load.
-  const steps = stepNames.filter(([, step]) => step !== 'fullIsrMs' || runs.every(({ load }) => load === null));
+  const steps = stepNames.filter(
+    ([, step]) => step !== 'fullIsrMs' || runs.every(({ load }) => load === null),
+  );
   return numbers.map((number) => [
     `After fault ${number}`,
     steps.map(([name, step]) => [

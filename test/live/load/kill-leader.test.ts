@@ -21,7 +21,17 @@ async function measureLogs(): Promise<number[]> {
 
 test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow by what was reported", async () => {
   const out = resultsFolder();
-  const program = start(['run', 'kill-leader', '--mode', 'kraft', '--load', '10MB/s', '--keep', '--out', out]);
+  const program = start([
+    'run',
+    'kill-leader',
+    '--mode',
+    'kraft',
+    '--load',
+    '10MB/s',
+    '--keep',
+    '--out',
+    out,
+  ]);
   onTestFinished(async () => void (await execute(['down'])));
   await program.says(/starting a load/);
   const producer = await startIndependentProducer();

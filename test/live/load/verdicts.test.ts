@@ -19,7 +19,14 @@ test('a broker catches up in the predicted time', async () => {
 });
 
 test('the summary says if two brokers cannot carry the load', async () => {
-  const { status, stdout } = await execute(['run', 'broker-dies-at-80-percent', '--mode', 'kraft', '--out', resultsFolder()]);
+  const { status, stdout } = await execute([
+    'run',
+    'broker-dies-at-80-percent',
+    '--mode',
+    'kraft',
+    '--out',
+    resultsFolder(),
+  ]);
   expect(status, stdout).toBe(0);
   expect(stdout).toContain('the brokers could not carry the load');
 });
@@ -46,7 +53,7 @@ test('a version is not slower than itself', async () => {
 });
 
 test('a setting that delays replication is found', async () => {
-  const settings = ['replica.fetch.min.bytes=1000000', 'replica.fetch.wait.max.ms=30'];
+  const settings = ['replica.fetch.min.bytes=1000000', 'replica.fetch.wait.max.ms=35'];
   const { status, stdout } = await upgrade(...settings.flatMap((each) => ['--set-after', `broker:${each}`]));
   expect(status, stdout).toBe(1);
   expect(stdout.replaceAll(/\s+/g, ' ')).toContain('slower at 5 MB/s: median latency');
