@@ -72,7 +72,15 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): C
       'Compare the settings and the defaults of the two versions, and confirm the difference on your own hardware.';
     return { title, passed: false, finding, failures, advice };
   }
-  if (worse.length > 0) return notChecked('the measurements were too noisy', ` (${finding})`);
+  if (worse.length > 0)
+    return {
+      title,
+      passed: null,
+      finding: `too noisy to decide: ${finding}`,
+      doubts: [
+        `possibly slower at ${rate} (${worse.map(describe).join('; ')}), but the measurements were too noisy to prove it. Repeat the run with a lower --load, or on a quieter machine`,
+      ],
+    };
   return { title, passed: true, finding, claims: [`at ${rate}, ${finding}`] };
 }
 
