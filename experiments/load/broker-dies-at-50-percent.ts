@@ -5,7 +5,7 @@ export default defineExperiment({
   shows:
     'Kills a broker for 25 s while the load takes 50 % of the network capacity. The others carry the load, and the broker catches up in about the time that it was away.',
   suites: ['load'],
-  workload: { load: { rate: '5MB/s', capacity: '10MB/s' } },
+  workload: { load: { rate: '2.5MB/s', capacity: '5MB/s' } },
   steadyMs: 8_000,
   method: [
     { do: 'inject', fault: 'kill', target: { leaderOf: 0 } },

@@ -6,7 +6,7 @@ export default defineExperiment({
   name: 'broker-dies-at-65-percent',
   shows:
     'Kills a broker for 25 s while the load takes 65 % of the network capacity. Almost nothing is spare, so the catch-up takes its bandwidth from the producers.',
-  workload: { load: { rate: '6.5MB/s', capacity: '10MB/s' } },
+  workload: { load: { rate: '3.25MB/s', capacity: '5MB/s' } },
   healAtMostMs: 60_000,
   expectations: [
     { name: 'something is still behind a minute later', measure: 'load.stillBehind', atLeast: 1 },

@@ -6,7 +6,7 @@ export default defineExperiment({
   name: 'empty-broker-throttled-too-much',
   shows:
     'A broker returns with an empty disk, with a replication throttle below the rate of writes. It never catches up, and clients notice nothing.',
-  workload: { load: { rate: '3MB/s', data: '100MB', capacity: '10MB/s', replicationThrottle: '2MB/s' } },
+  workload: { load: { rate: '1.5MB/s', data: '50MB', capacity: '5MB/s', replicationThrottle: '1MB/s' } },
   healAtMostMs: 40_000,
   expectations: [
     { name: 'only the broker is still behind at the end', measure: 'load.stillBehind', equals: 1 },

@@ -5,7 +5,7 @@ export default defineExperiment({
   shows:
     'A broker returns with an empty disk, and copies all data without a replication throttle. It takes all the bandwidth that it can get, and writes are slow meanwhile.',
   suites: ['load'],
-  workload: { load: { rate: '3MB/s', data: '100MB', capacity: '10MB/s' } },
+  workload: { load: { rate: '1.5MB/s', data: '50MB', capacity: '5MB/s' } },
   steadyMs: 8_000,
   method: [{ do: 'inject', fault: 'wipe', target: { leaderOf: 0 } }, { do: 'heal' }],
   recoveryMs: 8_000,

@@ -7,7 +7,7 @@ export default defineExperiment({
   suites: ['load'],
   // The nodes have other names in kraft-combined.
   modes: ['zk', 'kraft'],
-  workload: { load: { rate: '5MB/s', capacity: '10MB/s' } },
+  workload: { load: { rate: '2.5MB/s', capacity: '5MB/s' } },
   steadyMs: 8_000,
   method: ['broker-1', 'broker-2'].flatMap((node) => [
     { do: 'inject', fault: 'stop', target: { node } },

@@ -21,7 +21,7 @@ import {
   type Measure,
   type MeasuredRun,
 } from './measures.ts';
-import { isOverloaded } from './outcomes.ts';
+import { isCatchUpLimited, isOverloaded } from './outcomes.ts';
 import type { Run } from './run-json.ts';
 
 /** Bounds of a measure. At least one is given, and the measure has to keep all of them. */
@@ -70,7 +70,9 @@ export function judgeExpectations(
     const maximum = getMaximum(bounds);
     const hasDamagedRecords = isAboutRecords(measure) && least > maximum;
     const isCausedByStalls = least > maximum && getLowerBound(run, measure, least) <= maximum;
-    const isExcusable = isDisturbed || isCausedByStalls || isCausedByLoad(run, measure, least, maximum);
+    const isCausedByCatchUp = least > maximum && dependsOnCatchUp(measure) && isCatchUpLimited(run);
+    const isExcusable =
+      isDisturbed || isCausedByStalls || isCausedByCatchUp || isCausedByLoad(run, measure, least, maximum);
     const isCertain = outcome !== 'failed' || hasDamagedRecords || !isExcusable;
     return {
       name,
@@ -85,6 +87,9 @@ export function judgeExpectations(
 /** Everything takes longer then, up to twice as long. */
 const isCausedByLoad = (run: MeasuredRun, measure: Measure, least: number, maximum: number) =>
   isDuration(measure) && isOverloaded(run) && least > maximum && least <= 2 * maximum;
+
+const dependsOnCatchUp = (measure: Measure): boolean =>
+  isDuration(measure) && (measure.startsWith('load.') || measure === 'recovery.fullIsrMs');
 
 /** Raises `atMost` to the shortest outage that the run can notice. */
 function widenToThreshold(expectation: Expectation, run: MeasuredRun): Expectation {

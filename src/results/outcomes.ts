@@ -79,6 +79,10 @@ export function sortWorstFirst(results: readonly Result[]): Result[] {
 export const isOverloaded = ({ harness }: { harness: Pick<Run['harness'], 'processors'> }) =>
   (harness.processors.busy ?? 0) >= 0.97;
 
+/** Whether a broker could have copied its backlog of the load faster on another machine. */
+export const isCatchUpLimited = ({ load }: Pick<Run, 'load'>): boolean =>
+  load?.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ?? false;
+
 /** Empty unless the test machine could not hold the load. */
 export const explainMachineLimit = ({ load }: Pick<Run, 'load'>): string[] =>
   load?.machineLimit == null ? [] : [describeMachineLimit(load.requested.bytesPerSecond, load.machineLimit)];
@@ -101,7 +105,7 @@ export function listReasons({
   const { troubles, noiseBeforeFault, notes } = harness;
   const disturbance =
     notes.find(({ disturbs }) => disturbs)?.what ??
-    (isOverloaded({ harness })
+    (isOverloaded({ harness }) || isCatchUpLimited({ load })
       ? 'the CPUs of the test machine were saturated'
       : 'the measurement is not precise enough to decide whether the limit was met');
   // What broke the run off explains all that was not measured.
