@@ -15,8 +15,9 @@ type capacityToxic struct {
 	BytesPerSecond int64  `json:"bytesPerSecond"`
 }
 
-// A wire that was idle may catch up on this much time, because a busy machine wakes up late.
-const wireSlack = 20 * time.Millisecond
+// A wire that was idle may catch up on this much time. A follower receives nothing while it appends what it has fetched, and a
+// busy machine wakes up late. Without the slack, those pauses would make the rate depend on the test machine.
+const wireSlack = 250 * time.Millisecond
 
 // A wire carries chunks in the order of their arrival. Each connection has one chunk waiting, so all get an equal share.
 type wire struct {
