@@ -42,10 +42,11 @@ test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow 
   const { status, stdout, stderr } = await program.ended;
   const acknowledged = await producer.end();
   console.log(stdout);
-  expect(status, stderr).toBe(0);
   const run = runSchema.parse(
     JSON.parse(readFileSync(join(out, 'kill-leader/kraft-4.4.0-1/run.json'), 'utf8')),
   );
+  // A machine that cannot hold the load makes the run inconclusive, but its numbers must be right all the same.
+  expect(status, stderr).toBe(run.load!.machineLimit === null ? 0 : 2);
 
   const gapMs = Math.max(...acknowledged.slice(1).map((at, index) => at - acknowledged[index]!));
   const outageMs = run.produce.longestMs!;
