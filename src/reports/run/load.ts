@@ -2,6 +2,7 @@
 import type { CatchUp } from '../../history/measures/load/catch-up.ts';
 import type { Load } from '../../history/measures/load/index.ts';
 import type { LoadPhase } from '../../history/measures/load/phase.ts';
+import { findLongerLoadOutage } from '../../results/load-outage.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatBytes, formatRate } from '../../text/bytes.ts';
 import { formatCount, formatDuration } from '../../text/words.ts';
@@ -69,6 +70,13 @@ function describePhases(load: Load, describe: (phase: NonNullable<LoadPhase>) =>
   return (['before', 'during', 'after'] as const)
     .flatMap((name) => (load[name] === null ? [] : `${describe(load[name])} ${name}`))
     .join(', ');
+}
+
+export function describeLoadOutage(run: Run): string[] {
+  const outageMs = findLongerLoadOutage(run);
+  return outageMs === undefined
+    ? []
+    : [`a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`];
 }
 
 function describeOverload({ expectations }: Run, { overload, requested }: Load): string[] {

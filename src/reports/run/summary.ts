@@ -19,7 +19,7 @@ import { describeDifferences, explainLongestOutage, introduceChange } from './ch
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
 import { listFaultRows } from './fault-rows.ts';
-import { summarizeLoad, summarizeLoadBesideTable } from './load.ts';
+import { describeLoadOutage, summarizeLoad, summarizeLoadBesideTable } from './load.ts';
 import { findingNames, nameRecords, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
 import { summarizePipeline } from './pipeline.ts';
@@ -48,6 +48,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...listServices([run], ['the application'])
       .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
       .flatMap((service) => labelRows(outageLabels[service], describeOutages(run, service))),
+    ...labelRows('Load unavailable', describeLoadOutage(run)),
     ...labelRows('Throttled', describeThrottling(run)),
     ...summarizeProbeTimeout(run),
     ...labelRows('Groups waited', describeGroups(run)),

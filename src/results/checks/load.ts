@@ -2,8 +2,10 @@
 import type { LoadPhase } from '../../history/measures/load/phase.ts';
 import { formatRate } from '../../text/bytes.ts';
 import { formatDuration, pluralize } from '../../text/words.ts';
+import { findLongerLoadOutage } from '../load-outage.ts';
 import type { MeasuredRun } from '../measures.ts';
-import { explainMachineLimit } from '../outcomes.ts';
+import { explainMachineLimit, isCatchUpLimited } from '../outcomes.ts';
+import { isDisturbed } from './availability.ts';
 import type { Check } from './check.ts';
 
 type Phase = NonNullable<LoadPhase>;
@@ -21,7 +23,8 @@ const compared = [
   { measure: 'cpuMsPerMb', name: 'CPU time for each MB' },
 ] as const;
 
-export function listLoadChecks({ load, harness }: MeasuredRun): Check[] {
+export function listLoadChecks(run: MeasuredRun, maxOutageMs: number): Check[] {
+  const { load, harness } = run;
   if (load === null) return [];
   const rate = formatRate(load.requested.bytesPerSecond);
   // A load that has been stopped, for example because the disk is nearly full, cannot catch up.
@@ -39,7 +42,31 @@ export function listLoadChecks({ load, harness }: MeasuredRun): Check[] {
     failures,
     doubts: explainMachineLimit({ load }),
   };
-  return [carried, checkSpeed(load.before, load.after, rate)];
+  return [carried, checkLoadWrites(run, maxOutageMs), checkSpeed(load.before, load.after, rate)];
+}
+
+function checkLoadWrites(run: MeasuredRun, maxOutageMs: number): Check {
+  const title = 'Writes of the load available throughout';
+  const outageMs = findLongerLoadOutage(run);
+  if (outageMs === undefined)
+    return { title, passed: true, finding: 'no longer outage than that of the probe' };
+  const finding = `a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`;
+  if (outageMs <= maxOutageMs) return { title, passed: true, finding, claims: [finding] };
+  const reasons = [`${finding} (limit ${formatDuration(maxOutageMs)})`];
+  if (isDisturbed(run) || isCatchUpLimited(run))
+    return {
+      title,
+      passed: null,
+      finding,
+      doubts: [`${reasons[0]}, but the test machine was too busy to rule it out as the cause`],
+    };
+  return {
+    title,
+    passed: false,
+    finding,
+    failures: reasons,
+    advice: 'To accept such outages, raise --max-outage.',
+  };
 }
 
 export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): Check {

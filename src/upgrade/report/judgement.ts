@@ -93,7 +93,7 @@ export function listChecks(execution: Execution, rollbacks: readonly RollbackOpt
     checkGroups(judged),
     checkRollback(execution, rollbacks),
     // Under load, the load's own writes are the better measure.
-    ...(run.load === null ? [checkLatency(run)] : listLoadChecks(run)),
+    ...(run.load === null ? [checkLatency(run)] : listLoadChecks(run, execution.request.maxOutageMs)),
   ];
 }
 
@@ -124,7 +124,7 @@ function describeSuccess({ run, request }: Execution): string[] {
           `a ${worst.client} consumer group received no records for up to ${formatDuration(worst.longest.atMostMs)}`,
         ]
       : []),
-    ...listLoadChecks(run).flatMap(({ claims = [] }) => claims),
+    ...listLoadChecks(run, request.maxOutageMs).flatMap(({ claims = [] }) => claims),
     ...(request.configuration?.preparations ?? []).map((phrase) => `first ${phrase}`),
   ];
 }

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { getSpareCapacity } from '../../../src/history/measures/load/catch-up.ts';
 import { measureLoad } from '../../../src/history/measures/load/index.ts';
-import { checkSpeed } from '../../../src/results/checks/load.ts';
+import { checkSpeed, listLoadChecks } from '../../../src/results/checks/load.ts';
+import { judgeExpectations } from '../../../src/results/expectations.ts';
+import { literalRun } from '../../results/literal-results.ts';
 import { shape, writeHistory } from './load-history.ts';
 
 const offline = { broker: { isOnline: false, outOfSync: 6, bytes: null, missingBytes: null } };
@@ -31,9 +33,26 @@ test('the period after a fault begins when everything has caught up', () => {
   expect(load.before).toMatchObject({ forMs: 10_000, bytesPerSecond: 5e6, p99Ms: 10 });
   expect(load.during).toMatchObject({ forMs: 15_000, p50Ms: 9_000 });
   expect(load.after).toMatchObject({ forMs: 10_000, maxMs: 10 });
-  expect(load.producers).toEqual({ backlogBytes: 45e6, behindMs: 9_000, caughtUpMs: 10_000 });
+  expect(load.producers).toEqual({
+    backlogBytes: 45e6,
+    behindMs: 9_000,
+    outageMs: 9_000,
+    caughtUpMs: 10_000,
+  });
   expect(load.consumers).toEqual({ lagBytes: 20e6, caughtUpMs: 15_000 });
   expect(load).toMatchObject({ stillBehind: 0, overload: null, machineLimit: null });
+});
+
+test('an upgrade is judged by an outage of the load that the probe did not have', () => {
+  const check = (seconds: number, probeMs: number) => {
+    const load = untilFault().pass(seconds, outage).enter('recovery').pass(21).measure();
+    return listLoadChecks({ ...literalRun({}, probeMs), load }, 5_000)[1]!;
+  };
+  expect(check(19, 1_000).failures).toEqual([
+    'a partition of the load accepted no writes for at least 19.0 s (limit 5.0 s)',
+  ]);
+  expect(check(4, 1_000)).toMatchObject({ passed: true, claims: [expect.stringContaining('4.0 s')] });
+  expect(check(4, 3_500).claims).toBeUndefined();
 });
 
 describe('a broker', () => {
@@ -75,6 +94,23 @@ describe('a broker', () => {
     expect(load).toMatchObject({ catchUpMs: null, after: null, stillBehind: 1, machineLimit: null });
     expect(load.catchUps).toMatchObject([{ isFinished: false, remainingBytes: 54e6 }]);
   });
+
+  test.each([
+    [0.5, 'failed'],
+    [1, 'inconclusive'],
+  ])(
+    'that is too slow, while the test machine is busy for a share of %d, has the outcome %s',
+    (machineBusy, outcome) => {
+      const load = untilFault()
+        .pass(5, () => offline)
+        .pass(30, (second) => ({ ...behind(30e6 - second * 1e6), machineBusy }))
+        .enter('recovery')
+        .pass(5)
+        .measure();
+      const expectation = { name: 'quick', measure: 'load.catchUpMs', atMost: 10_000 } as const;
+      expect(judgeExpectations([expectation], { ...literalRun(), load })).toMatchObject([{ outcome }]);
+    },
+  );
 
   test.each([
     ['what it can receive', { bytesPerSecond: 2e6 }, 8e6],

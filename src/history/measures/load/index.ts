@@ -53,6 +53,9 @@ export const load = z
     producers: z.object({
       backlogBytes: count('Largest amount of data that was due and not acknowledged, in bytes'),
       behindMs: ms('Longest time for which a record was due and not acknowledged'),
+      outageMs: ms(
+        'Longest time in which a partition acknowledged no write of the load; up to 1 s too short',
+      ),
       caughtUpMs: caughtUp("the load's producers"),
     }),
     consumers: z.object({
@@ -149,6 +152,7 @@ export function measureLoad(): Fold<Load | null> {
       producers: {
         backlogBytes: getMost(({ backlogBytes }) => backlogBytes),
         behindMs: getMost(({ waitMs }) => waitMs),
+        outageMs: getMost(({ silentMs }) => silentMs),
         caughtUpMs: sinceFault(behindUntilNs.producers),
       },
       consumers: {
