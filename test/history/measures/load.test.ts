@@ -112,6 +112,17 @@ describe('a broker', () => {
     },
   );
 
+  test('that is throttled below the rate of writes is not held back by a busy test machine', () => {
+    const load = writeHistory({ replicationThrottle: 2e6 })
+      .pass(10)
+      .enter('fault')
+      .pass(5, () => offline)
+      .enter('recovery')
+      .pass(30, (second) => ({ ...behind(25e6 + second * 3e6), machineBusy: 1 }))
+      .measure();
+    expect(load).toMatchObject({ machineLimit: null, catchUps: [{ wasMachineSaturated: false }] });
+  });
+
   test.each([
     ['what it can receive', { bytesPerSecond: 2e6 }, 8e6],
     ['what the leaders can send', { bytesPerSecond: 6e6 }, 2e6],

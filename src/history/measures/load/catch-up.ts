@@ -59,7 +59,7 @@ export function listCatchUps(
         fromMs: Math.round(fromNs / nsPerMs),
         forMs: Math.round((toNs - fromNs) / nsPerMs),
         predictedMs: spare > 0 && backlogBytes >= 0 ? Math.round((backlogBytes / spare) * 1_000) : null,
-        wasMachineSaturated: isMachineSaturated(meanwhile),
+        wasMachineSaturated: canCatchUp(shape) && isMachineSaturated(meanwhile),
       };
     });
 }
@@ -77,6 +77,9 @@ export function getSpareCapacity(shape: LoadShape): number | null {
   const sending = (brokers - 1) * capacity - bytesPerSecond * (replicationFactor - 1 + consumers);
   return Math.min(receiving, sending);
 }
+
+/** False if the capacity or the throttle leaves nothing to spare, so that a faster test machine would not help. */
+export const canCatchUp = (shape: LoadShape): boolean => (getSpareCapacity(shape) ?? Infinity) > 0;
 
 function listEpisodes(
   broker: number,

@@ -11,7 +11,7 @@ import { trackInjection } from '../faults.ts';
 import { combineFolds, type Fold, listEvents, mapResult } from '../fold.ts';
 import { count, countOrNull, ms, msOrNull } from '../schema.ts';
 import { nsPerMs } from '../time.ts';
-import { catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
+import { canCatchUp, catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
 import {
@@ -143,7 +143,8 @@ export function measureLoad(): Fold<Load | null> {
     ]);
     const overloaded = findOverload(samples, requested.bytesPerSecond);
     const last = samples.slice(-lastSeconds);
-    const isHeldBack = afterNs === Infinity && recoveryNs < Infinity && isMachineSaturated(last);
+    const isHeldBack =
+      afterNs === Infinity && recoveryNs < Infinity && canCatchUp(requested) && isMachineSaturated(last);
     return {
       requested,
       before: measure(isPrepared ? beganNs - comparedMs * nsPerMs : steadyNs, beganNs),
