@@ -20,7 +20,7 @@ export const catchUp = z.object({
     'How far it was behind at last, in bytes; null if the broker did not report sizes',
   ),
   predictedMs: msOrNull(
-    'The backlog divided by the spare capacity; null without a known capacity, or if none is spare',
+    'The backlog divided by the spare capacity; null without a known capacity, if none is spare, or if only single replicas are copied',
   ),
   wasMachineSaturated: z.boolean().describe("Whether the test machine's CPUs limited the speed"),
 });
@@ -32,6 +32,8 @@ interface Episode {
   toNs: number;
   /** Whether the broker was offline before. */
   hasReturned: boolean;
+  /** How many of its replicas were out of sync at first. */
+  replicas: number;
   isFinished: boolean;
   behindBytes: number | null;
   remainingBytes: number | null;
@@ -49,16 +51,18 @@ export function listCatchUps(
   const spare = getSpareCapacity(shape) ?? 0;
   return episodes
     .sort((a, b) => a.fromNs - b.fromNs)
-    .map(({ fromNs, toNs, hasReturned: _, ...episode }) => {
+    .map(({ fromNs, toNs, hasReturned: _, replicas, ...episode }) => {
       const meanwhile = samples.filter(({ timeNs }) => timeNs > fromNs && timeNs <= toNs);
       // What the producers still have to write reaches the broker, too.
       const backlogBytes =
         (episode.behindBytes ?? Number.NaN) + (meanwhile[0]?.backlogBytes ?? 0) * getShareOfBroker(shape);
+      // The rule assumes that all other brokers send. A single replica is copied from a single leader.
+      const isPredictable = spare > 0 && backlogBytes >= 0 && replicas >= shape.brokers - 1;
       return {
         ...episode,
         fromMs: Math.round(fromNs / nsPerMs),
         forMs: Math.round((toNs - fromNs) / nsPerMs),
-        predictedMs: spare > 0 && backlogBytes >= 0 ? Math.round((backlogBytes / spare) * 1_000) : null,
+        predictedMs: isPredictable ? Math.round((backlogBytes / spare) * 1_000) : null,
         wasMachineSaturated: canCatchUp(shape) && isMachineSaturated(meanwhile),
       };
     });
@@ -111,6 +115,7 @@ function listEpisodes(
         behindBytes: null,
         remainingBytes: null,
         hasReturned,
+        replicas: state.outOfSync,
       };
       episodes.push(open);
     }
