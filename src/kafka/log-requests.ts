@@ -73,25 +73,26 @@ const latestOffset = -1n;
 const consumerReplica = -1;
 const fetchBytes = 1_048_576;
 /** Short, because other requests on the connection wait as long. */
-const shortWaitMs = 100;
+export const shortWaitMs = 100;
 
 export const canFetchFromFollowers = (offer: Offer): boolean =>
   (findVersion(offer, 'Fetch')?.version ?? 0) >= 11;
 
-/** Fetches up to 1 MiB of batches from an offset on; the first batch may begin before it. */
+/** Fetches up to `maxBytes` of batches from an offset on, and at least one batch. The first batch may begin before the offset. */
 export async function fetchPage(
   connection: Connection,
   { topic, topicId, partition }: Source,
   offset: number,
   isolation: Isolation,
   maxWaitMs = shortWaitMs,
+  maxBytes = fetchBytes,
 ): Promise<FetchedPage> {
   const wanted = {
     partition,
     currentLeaderEpoch: -1,
     fetchOffset: BigInt(offset),
     lastFetchedEpoch: -1,
-    partitionMaxBytes: fetchBytes,
+    partitionMaxBytes: maxBytes,
   };
   const api = await chooseVersion(
     connection,

@@ -5,7 +5,7 @@
 import type { Connection } from '@platformatic/kafka';
 import type { Attempt, Producer } from './attempt.ts';
 import { connectToLeaders, type LeaderOptions } from './leaders.ts';
-import { fetchEnd, fetchPage, type Isolation, type Source } from './log-requests.ts';
+import { fetchEnd, fetchPage, type Isolation, type Source, shortWaitMs } from './log-requests.ts';
 import { findRecord } from './record-batches.ts';
 
 interface ReaderOptions extends LeaderOptions {
@@ -13,6 +13,12 @@ interface ReaderOptions extends LeaderOptions {
   /** The offset of the newest acknowledged record; undefined while it is not known. */
   newestOffset(partition: number): number | undefined;
 }
+
+/**
+ * If writes time out but are still appended, the newest acknowledged record falls behind the end of the log. Fetching everything after it,
+ * many times per second, would take the bandwidth that a busy broker needs to recover.
+ */
+const readBytes = 1_024;
 
 /**
  * Has the shape of a producer, so that reads have the same schedule as writes (workloads/probe.ts).
@@ -34,7 +40,7 @@ export async function rawReader({ isolation, newestOffset, ...options }: ReaderO
     const offset = wanted ?? (await fetchEnd(connection, leader, isolation)) - 1;
     if (offset < 0) return { outcome: 'ok', server };
     while (performance.now() < deadline) {
-      const page = await fetchPage(connection, leader, offset, isolation);
+      const page = await fetchPage(connection, leader, offset, isolation, shortWaitMs, readBytes);
       const found = findRecord(page.bytes, offset);
       if (found === 'damaged') return { outcome: 'fail', server, error: { name: 'CORRUPT_MESSAGE' } };
       if (found === 'found') return { outcome: 'ok', server, offset };
