@@ -8,6 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { brokerTraces } from './sections/brokers.ts';
 import { clientTraces } from './sections/clients.ts';
 import { kubernetesTraces } from './sections/kubernetes.ts';
+import { loadTraces } from './sections/load.ts';
 import { operationTraces } from './sections/operations.ts';
 import { overviewTraces, traceReadme } from './sections/overview.ts';
 import { method, select } from './stored-runs.ts';
@@ -23,6 +24,7 @@ const traces: Traces = {
   ...clientTraces,
   ...operationTraces,
   ...kubernetesTraces,
+  ...loadTraces,
 };
 
 test.each([...new Set([...findings.keys(), ...Object.keys(traces)])])(
