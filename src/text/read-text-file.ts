@@ -107,10 +107,19 @@ function unzip(bytes: Buffer, maxBytes: number, refuse: (reason: string) => Usag
 }
 
 /** Shorter runs of NUL bytes occur in UTF-16. */
-const removeHoles = (bytes: Buffer): Buffer =>
-  bytes.includes('\0\0\0\0')
-    ? Buffer.from(bytes.toString('latin1').replaceAll(/\0\0\0\0+/g, '\n'), 'latin1')
-    : bytes;
+const holeStart = '\0\0\0\0';
+
+/** Replaces each hole with a line break. A regular expression can overflow the stack on a hole of megabytes. */
+function removeHoles(bytes: Buffer): Buffer {
+  const parts: Buffer[] = [];
+  let from = 0;
+  for (let hole = bytes.indexOf(holeStart); hole !== -1; hole = bytes.indexOf(holeStart, from)) {
+    parts.push(bytes.subarray(from, hole), Buffer.from('\n'));
+    from = hole;
+    while (bytes[from] === 0) from++;
+  }
+  return parts.length === 0 ? bytes : Buffer.concat([...parts, bytes.subarray(from)]);
+}
 
 /** @param start the first bytes, one character for each */
 function decodeText(bytes: Buffer, start: string, allowLatin1: boolean): string | undefined {
