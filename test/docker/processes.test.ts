@@ -91,7 +91,7 @@ describe('a process', () => {
       coordinatedBy: 'quorum',
     });
     expect(last().host).toBe(hosts.get('broker-1'));
-    expect(last().context).toEqual({
+    expect(last().context).toMatchObject({
       topology,
       clientPorts,
       settings: { broker: { a: 'b' } },

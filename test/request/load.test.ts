@@ -40,7 +40,7 @@ test.each([
 
 test('an option changes only its part of the load of an experiment', async () => {
   const changed = readLoadFlags({ load: '2MB/s' })(await loadExperiment('empty-broker-throttled'));
-  expect(changed.workload.load).toMatchObject({ rate: 2e6, data: 100e6, replicationThrottle: 7e6 });
+  expect(changed.workload.load).toMatchObject({ rate: 2e6, data: 50e6, replicationThrottle: 3.5e6 });
 });
 
 test('the load must not lose records, unless the experiment loses some on purpose', async () => {

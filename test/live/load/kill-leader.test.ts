@@ -28,6 +28,8 @@ test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow 
     'kraft',
     '--load',
     '10MB/s',
+    // A follower that asks a new leader too early pauses for this long, which hits each partition by chance.
+    ...['--set', 'broker:replica.fetch.backoff.ms=100'],
     '--keep',
     '--out',
     out,
