@@ -1,9 +1,7 @@
 /** The numbers of a run under load, against witnesses that kafka-chaos does not control. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { executeIn } from '../../../src/docker/execute.ts';
-import { runSchema } from '../../../src/results/run-json.ts';
+import { readResults } from '../../../src/results/read-results.ts';
 import { docker } from '../engine.ts';
 import { startIndependentProducer } from '../independent-producer.ts';
 import { execute, resultsFolder, start } from '../program.ts';
@@ -44,9 +42,7 @@ test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow 
   const { status, stdout, stderr } = await program.ended;
   const acknowledged = await producer.end();
   console.log(stdout);
-  const run = runSchema.parse(
-    JSON.parse(readFileSync(join(out, 'kill-leader/kraft-4.4.0-1/run.json'), 'utf8')),
-  );
+  const run = readResults(out).results.at(-1)!.run!;
   // A machine that cannot hold the load makes the run inconclusive, but its numbers must be right all the same.
   expect(status, stderr).toBe(run.load!.machineLimit === null ? 0 : 2);
 
