@@ -20,7 +20,7 @@ export const loadTraces: Traces = {
         readAll(runs, (run) => took(run)! / predicted(run)!),
         (ratio) => ratio.toFixed(2),
       );
-    const [tight, over] = [65, 80].map((share) => select('load/experiments', `broker-dies-at-${share}-percent`)) as [Run[], Run[]];
+    const [tight, over] = [65, 80].map((share) => select('load/overload', `broker-dies-at-${share}-percent`)) as [Run[], Run[]];
     const unthrottled = select('load/experiments', 'empty-broker-unthrottled');
     const throttled = select('load/throttled', 'empty-broker-throttled');
     const emptied = [unthrottled, throttled];
