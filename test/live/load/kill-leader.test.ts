@@ -34,7 +34,8 @@ test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow 
   ]);
   onTestFinished(async () => void (await execute(['down'])));
   await program.says(/starting a load/);
-  const producer = await startIndependentProducer();
+  // Under load, partitions recover at different times, so the witness writes to as many of them as the probe.
+  const producer = await startIndependentProducer(3);
   await program.says(/probing each partition/);
   const first = { sizes: await measureLogs(), atMs: performance.now() };
   await program.says(/reading all records/);
@@ -46,7 +47,8 @@ test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow 
   // A machine that cannot hold the load makes the run inconclusive, but its numbers must be right all the same.
   expect(status, stderr).toBeOneOf([0, 2]);
 
-  const gapMs = Math.max(...acknowledged.slice(1).map((at, index) => at - acknowledged[index]!));
+  expect(acknowledged).toHaveLength(3);
+  const gapMs = Math.max(...acknowledged.flatMap((own) => own.slice(1).map((at, index) => at - own[index]!)));
   const outageMs = run.produce.longestMs!;
   console.log(`outage: kafka-chaos ${outageMs} ms, VerifiableProducer ${gapMs} ms`);
   expect.soft(Math.abs(outageMs - gapMs)).toBeLessThanOrEqual(Math.max(300, gapMs * 0.05));

@@ -5,12 +5,7 @@ import { execute, resultsFolder } from '../program.ts';
 
 test('a broker catches up in the predicted time', async () => {
   const out = resultsFolder();
-  const { status, stdout } = await execute([
-    'run',
-    'broker-dies-at-50-percent',
-    '--out',
-    out,
-  ]);
+  const { status, stdout } = await execute(['run', 'broker-dies-at-50-percent', '--out', out]);
   expect(status, stdout).toBe(0);
   const { forMs, predictedMs } = readResults(out).results.at(-1)!.run!.load!.catchUps[0]!;
   expect(Math.abs(forMs / predictedMs! - 1)).toBeLessThan(0.2);
