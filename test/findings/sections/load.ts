@@ -1,7 +1,18 @@
 /** The numbers in the section about failures under load. */
 import type { Run } from '../../../src/results/run-json.ts';
 import { formatBytes, formatRate } from '../../../src/text/bytes.ts';
-import { cells, common, formatSpan, longest, method, type Read, range, readAll, select, writes } from '../stored-runs.ts';
+import {
+  cells,
+  common,
+  formatSpan,
+  longest,
+  method,
+  type Read,
+  range,
+  readAll,
+  select,
+  writes,
+} from '../stored-runs.ts';
 import { figure, type Traces } from '../trace.ts';
 
 const getCatchUp = ({ load }: Run) => load!.catchUps[0]!;
@@ -20,10 +31,15 @@ export const loadTraces: Traces = {
         readAll(runs, (run) => took(run)! / predicted(run)!),
         (ratio) => ratio.toFixed(2),
       );
-    const [tight, over] = [65, 80].map((share) => select('load/overload', `broker-dies-at-${share}-percent`)) as [Run[], Run[]];
+    const [tight, over] = [65, 80].map((share) =>
+      select('load/overload', `broker-dies-at-${share}-percent`),
+    ) as [Run[], Run[]];
     const unthrottled = select('load/experiments', 'empty-broker-unthrottled');
     const throttled = select('load/throttled', 'empty-broker-throttled');
-    const emptied = [unthrottled, throttled];
+    const shortLag = select('load/short-lag-time', 'empty-broker-throttled', {
+      set: ['broker:replica.lag.time.max.ms=10000'],
+    });
+    const emptied = [unthrottled, throttled, shortLag];
     return {
       figures: [
         figure`| load | ${cells(loads, requested)} |`,
@@ -47,6 +63,7 @@ export const loadTraces: Traces = {
         'At 65 % of',
         'At 80 %,',
         'a load of 1.5 MB/s',
+        'a lag time of 10 s',
         'throttled to 3.5 MB/s',
       ],
     };
