@@ -11,17 +11,17 @@ const recordsPerSecond = 50;
 export const resolutionMs = 1_000 / recordsPerSecond + 1_000;
 
 export interface IndependentProducer {
-  /** Stops the producer. Returns for each partition when its records were acknowledged, in ms by its own clock. */
-  end(): Promise<number[][]>;
+  /** Stops the producer. Returns when each record was acknowledged, in ms by its own clock. */
+  end(): Promise<number[]>;
 }
 
 /** Starts the producer on the only running cluster. */
-export async function startIndependentProducer(partitions = 1): Promise<IndependentProducer> {
+export async function startIndependentProducer(): Promise<IndependentProducer> {
   const servers = await bootstrapServers();
   const admin = openAdmin({ bootstrapServers: servers }, 'independent-admin');
   await admin.createTopic({
     name: topic,
-    partitions,
+    partitions: 1,
     replicationFactor: 3,
     config: { 'min.insync.replicas': '2' },
   });
@@ -49,22 +49,20 @@ async function startProducer(servers: readonly string[]): Promise<IndependentPro
     Cmd: [
       ...['-cp', '/opt/kafka/libs/*', 'org.apache.kafka.tools.VerifiableProducer'],
       ...['--bootstrap-server', servers.join(','), '--topic', topic],
-      ...['--throughput', String(recordsPerSecond), '--acks', '-1', '--repeating-keys', '30'],
+      ...['--throughput', String(recordsPerSecond), '--acks', '-1'],
     ],
     Labels: ownerLabels('independent'),
     HostConfig: { NetworkMode: 'host', CpuShares: 8192 },
   });
   await container.start();
   return {
-    async end(): Promise<number[][]> {
+    async end(): Promise<number[]> {
       const raw = (await container.logs({ stdout: true, stderr: false, follow: false })) as unknown as Buffer;
       await container.remove({ force: true, v: true });
-      const acknowledged = textOf(raw)
+      return textOf(raw)
         .split('\n')
         .filter((line) => line.includes('producer_send_success'))
-        .map((line) => JSON.parse(line));
-      const byPartition = Map.groupBy(acknowledged, ({ partition }) => partition);
-      return Array.from(byPartition.values(), (own) => own.map(({ timestamp }) => timestamp));
+        .map((line) => JSON.parse(line).timestamp);
     },
   };
 }

@@ -19,7 +19,7 @@ test('kill-leader: writes are unavailable for seconds in both modes, and no reco
   await program.says(/kraft 3\.9\.2\n[\s\S]*warming up/);
   const producer = await startIndependentProducer();
   const { status, stdout, stderr } = await program.ended;
-  const [acknowledged = []] = await producer.end();
+  const acknowledged = await producer.end();
   expect(status, stderr + stdout).toBe(0);
   const [zk, kraft] = [readRun(out, 'zk'), readRun(out, 'kraft')];
 

@@ -3,7 +3,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { executeIn } from '../../../src/docker/execute.ts';
 import { readResults } from '../../../src/results/read-results.ts';
 import { docker } from '../engine.ts';
-import { startIndependentProducer } from '../independent-producer.ts';
+import { bootstrapServers } from '../independent-producer.ts';
+import { measureOutage } from '../kubernetes/measure-outage.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 
 /** The size of the load's log segments on each broker, from the file system. */
@@ -17,7 +18,7 @@ async function measureLogs(): Promise<number[]> {
   return outputs.map(({ stdout }) => Number.parseInt(stdout, 10));
 }
 
-test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow by what was reported", async () => {
+test('at 10 MB/s, the outage is that of an independent client, and the logs grow by what was reported', async () => {
   const out = resultsFolder();
   const program = start([
     'run',
@@ -34,23 +35,27 @@ test("at 10 MB/s, the outage is that of Kafka's own producer, and the logs grow 
   ]);
   onTestFinished(async () => void (await execute(['down'])));
   await program.says(/starting a load/);
-  // Under load, partitions recover at different times, so the witness writes to as many of them as the probe.
-  const producer = await startIndependentProducer(3);
-  await program.says(/probing each partition/);
-  const first = { sizes: await measureLogs(), atMs: performance.now() };
-  await program.says(/reading all records/);
-  const last = { sizes: await measureLogs(), atMs: performance.now() };
-  const { status, stdout, stderr } = await program.ended;
-  const acknowledged = await producer.end();
+  // The gaps of Kafka's Java producer include its own backoff, which grows to a second. This client retries at once.
+  const { result, truth } = await measureOutage(
+    { bootstrapServers: await bootstrapServers() },
+    async (startCounting) => {
+      await program.says(/probing each partition/);
+      startCounting();
+      const first = { sizes: await measureLogs(), atMs: performance.now() };
+      await program.says(/reading all records/);
+      const last = { sizes: await measureLogs(), atMs: performance.now() };
+      return { first, last, ...(await program.ended) };
+    },
+  );
+  const { first, last, status, stdout, stderr } = result;
   console.log(stdout);
   const run = readResults(out).results.at(-1)!.run!;
   // A machine that cannot hold the load makes the run inconclusive, but its numbers must be right all the same.
   expect(status, stderr).toBeOneOf([0, 2]);
 
-  expect(acknowledged).toHaveLength(3);
-  const gapMs = Math.max(...acknowledged.flatMap((own) => own.slice(1).map((at, index) => at - own[index]!)));
+  const { gapMs } = truth;
   const outageMs = run.produce.longestMs!;
-  console.log(`outage: kafka-chaos ${outageMs} ms, VerifiableProducer ${gapMs} ms`);
+  console.log(`outage: kafka-chaos ${outageMs} ms, the independent client ${gapMs} ms`);
   expect.soft(Math.abs(outageMs - gapMs)).toBeLessThanOrEqual(Math.max(300, gapMs * 0.05));
 
   const phases = [run.load!.before!, run.load!.during!, run.load!.after!];
