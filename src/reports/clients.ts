@@ -74,6 +74,7 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
         [
           ['lost', ({ clients }, name) => clients[name]?.safety.lost],
           ['written twice', ({ clients }, name) => clients[name]?.safety.duplicates],
+          ['out of order', ({ clients }, name) => clients[name]?.safety.reordered ?? undefined],
           ['failed writes', ({ clients }, name) => clients[name] && countFailed(clients[name])],
           ['not delivered', ({ groups }, name) => groups[name]?.safety?.undelivered],
           ['delivered twice', ({ groups }, name) => groups[name]?.safety?.redelivered],

@@ -15,7 +15,7 @@ function resultOf(experiment: string, n: number, javaMs: number): Result {
     latencyMs: run.latencyMs,
     longestSendMs: 1,
     recovery: { clientMs: null, firstAckMs: 1, steadyMs: 1 },
-    safety: { lost: 0, duplicates: 3 },
+    safety: { lost: 0, duplicates: 3, reordered: 0 },
   });
   const safety = { undelivered: 0, skipped: null, redelivered: 7 };
   return {
@@ -49,6 +49,7 @@ test('shows the median of each client in each failure', () => {
   expect(records!.rows).toEqual([
     ['lost', '0', '0', ''],
     ['written twice', '9', '9', ''],
+    ['out of order', '0', '0', ''],
     ['failed writes', '6', '6', ''],
     ['not delivered', '', '', '0'],
     ['delivered twice', '', '', '21'],

@@ -9,6 +9,7 @@ import { latencies, measureLatency } from './latency.ts';
 import { countErrors, errorCounts } from './outcomes.ts';
 import { measureRecovery, type NamedNode, recovery } from './recovery.ts';
 import { findings, msOrNull } from './schema.ts';
+import { countReorderedSends } from './send-order.ts';
 import { measureSteadyService } from './steady.ts';
 import { ceilMs } from './time.ts';
 import { ignoreWarmUp } from './warm-up.ts';
@@ -28,6 +29,9 @@ export const client = z.object({
   safety: z.object({
     lost: findings("This client's acknowledged records that are not in the log"),
     duplicates: findings("Extra copies of this client's records in the log"),
+    reordered: findings(
+      "This client's acknowledged records that are in the log behind a record that the client was given later",
+    ).default(null),
   }),
 });
 
@@ -79,14 +83,22 @@ export function measureClient(options: ClientOptions, ledger: WriteLedger): Fold
     writes: ignoreWarmUp(measureWrites(options)),
     // Records of the warm-up must not get lost either.
     verdicts: filterEntries(
-      combineFolds({ lost: checkers.lost(ledger), duplicates: checkers.duplicates(ledger) }),
+      combineFolds({
+        lost: checkers.lost(ledger),
+        duplicates: checkers.duplicates(ledger),
+        reordered: countReorderedSends(ledger),
+      }),
       (entry) => entry.type === 'event' || isRecordOf(options.name, entry.value),
     ),
   });
   return mapResult(folds, ({ writes: { steady: _, recovery, ...writes }, verdicts }) => ({
     ...writes,
     recovery: { clientMs: recovery.clientMs, firstAckMs: recovery.firstAckMs, steadyMs: recovery.steadyMs },
-    safety: { lost: verdicts.lost.count, duplicates: verdicts.duplicates.count },
+    safety: {
+      lost: verdicts.lost.count,
+      duplicates: verdicts.duplicates.count,
+      reordered: verdicts.reordered,
+    },
   }));
 }
 

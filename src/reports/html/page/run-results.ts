@@ -185,6 +185,10 @@ export function clientTable(run: PageRun): Child {
       'test records duplicated',
       (each) => (each.safety === undefined ? '–' : findingText(each.safety.duplicates)),
     ],
+    [
+      'test records out of order',
+      (each) => (each.safety === undefined ? '–' : findingText(each.safety.reordered)),
+    ],
   ];
   const rows: ClientRow[] = [
     ['how it sends', ({ sends }) => sends],
