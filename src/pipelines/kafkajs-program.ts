@@ -1,18 +1,47 @@
 /** The pipelines over kafkajs: `kafkajs-program.ts plain|transactions`. After an error it ends, and is started again. */
-import { type EachBatchPayload, Kafka, logLevel, Partitioners, type Producer } from 'kafkajs';
+import {
+  type ConsumerConfig,
+  type EachBatchPayload,
+  Kafka,
+  logLevel,
+  Partitioners,
+  type Producer,
+} from 'kafkajs';
 import { readEnvironmentAccess } from '../access/client-files.ts';
+import {
+  kafkajsConsumerSettings,
+  kafkajsProducerSettings,
+  kafkajsSettings,
+} from '../clients/kafkajs-settings.ts';
+import { toOwnNames } from '../clients/library-settings.ts';
 import { kafkajsAccess } from '../kafka/security.ts';
 
 const { KAFKA_CHAOS_INPUT: input = '', KAFKA_CHAOS_OUTPUT: output = '' } = process.env;
 const hasTransactions = process.argv[2] === 'transactions';
 const groupId = `pipeline-${input}`;
 const access = readEnvironmentAccess(process.env);
-const kafka = new Kafka({ clientId: 'pipeline', logLevel: logLevel.WARN, ...kafkajsAccess(access) });
-const consumer = kafka.consumer({
+
+/** Each role has a client of its own, because kafkajs keeps the timeouts of connections there. */
+function createClient(settings = '{}'): { kafka: Kafka; own: Partial<ConsumerConfig> } {
+  const names = { settings: { producer: kafkajsProducerSettings, consumer: kafkajsConsumerSettings } };
+  const { client, own } = kafkajsSettings(toOwnNames(names, JSON.parse(settings)));
+  const kafka = new Kafka({
+    clientId: 'pipeline',
+    logLevel: logLevel.WARN,
+    ...kafkajsAccess(access),
+    ...client,
+  });
+  return { kafka, own };
+}
+
+const reading = createClient(process.env.KAFKA_CHAOS_CONSUMER_SETTINGS);
+const writing = createClient(process.env.KAFKA_CHAOS_PRODUCER_SETTINGS);
+const consumer = reading.kafka.consumer({
   groupId,
   sessionTimeout: 10_000,
   maxWaitTimeInMs: 500,
-  retry: { restartOnFailure: async () => false },
+  ...reading.own,
+  retry: { ...reading.own.retry, restartOnFailure: async () => false },
 });
 
 /** kafkajs does not know KIP-447, so only a transactional id for each input partition fences an old instance. */
@@ -25,7 +54,8 @@ async function getProducer(partition: number): Promise<Producer> {
   };
   let producer = producers.get(partition);
   if (producer === undefined) {
-    producer = kafka.producer({
+    producer = writing.kafka.producer({
+      ...writing.own,
       createPartitioner: Partitioners.DefaultPartitioner,
       ...(hasTransactions && transactional),
     });

@@ -8,6 +8,8 @@ export interface KnownPipeline<Name extends string = string> {
   /** One line for `kafka-chaos list pipelines`. */
   summary: string;
   promises: Guarantee;
+  /** The client library that it uses, which decides the settings that it accepts. */
+  client: 'java' | 'kafkajs';
   /** Builds it, if that is needed. Its topics have new names. */
   prepare(say: Say): Promise<{ command: string; input: string[]; output: string }>;
 }

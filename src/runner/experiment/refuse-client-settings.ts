@@ -2,16 +2,31 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { checkClientSettings } from '../../clients/check-settings.ts';
+import { findLibrary } from '../../clients/index.ts';
 import { kafkajs } from '../../clients/kafkajs.ts';
+import type { ClientLibrary } from '../../clients/library.ts';
 import { hasSetting } from '../../clients/library-settings.ts';
+import { programLibrary } from '../../clients/program.ts';
 import type { Driver } from '../../cluster/driver.ts';
 import type { Settings } from '../../cluster/settings.ts';
+import { findPipeline } from '../../pipelines/index.ts';
 import type { Experiment } from './experiment.ts';
-import { listLibraries } from './workload.ts';
+import { listLibraries, type Workload } from './workload.ts';
 
 interface Request {
   experiment: Experiment;
   settings: Settings;
+}
+
+/** The libraries of the applications, and that of the pipeline. */
+function listSettingUsers(workload: Workload): ClientLibrary[] {
+  const { known, command } = workload.pipeline ?? {};
+  const libraries = listLibraries(workload);
+  if (known !== undefined) return [...new Set([...libraries, findLibrary(findPipeline(known))!])];
+  if (command === undefined) return libraries;
+  // Like a client program, the user's application decides itself which settings it uses.
+  const { requireInstalled: _, ...application } = programLibrary('pipeline', command);
+  return [...libraries, application];
 }
 
 /**
@@ -19,7 +34,7 @@ interface Request {
  * @throws UsageError if a client library is not installed, or none knows a setting
  */
 export function refuseWrongClients({ experiment, settings }: Request): void {
-  const libraries = listLibraries(experiment.workload);
+  const libraries = listSettingUsers(experiment.workload);
   for (const { requireInstalled } of libraries) requireInstalled?.();
   checkClientSettings(settings, libraries, kafkajs);
 }
@@ -35,7 +50,7 @@ export async function refuseUnknownClientSettings(
   refuseWrongClients(request);
   const { experiment, settings } = request;
   const { kafkaVersion } = driver;
-  const libraries = listLibraries(experiment.workload);
+  const libraries = listSettingUsers(experiment.workload);
   for (const role of ['producer', 'consumer'] as const) {
     const does = role === 'producer' ? 'write' : 'read';
     const users = role === 'producer' ? libraries : [kafkajs, ...libraries];

@@ -1,3 +1,4 @@
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.utils.Utils;
@@ -38,7 +39,7 @@ public final class Connect {
     else runMirrorMaker(access);
   }
 
-  private static void runMirrorMaker(Map<String, String> access) {
+  private static void runMirrorMaker(Map<String, String> access) throws IOException {
     var settings = new HashMap<>(MIRRORING);
     settings.put("clusters", SOURCE + "," + TARGET);
     settings.put(SOURCE + "->" + TARGET + ".enabled", "true");
@@ -48,12 +49,14 @@ public final class Connect {
     putAll(settings, SOURCE + ".", access);
     putAll(settings, TARGET + ".", access);
     putAll(settings, TARGET + ".", WORKER);
+    putAll(settings, SOURCE + ".consumer.", Settings.ofConsumer());
+    putAll(settings, TARGET + ".producer.", Settings.ofProducer());
     var mirrorMaker = new MirrorMaker(settings);
     mirrorMaker.start();
     mirrorMaker.awaitStop();
   }
 
-  private static void runWorker(Map<String, String> access) {
+  private static void runWorker(Map<String, String> access) throws IOException {
     var settings = new HashMap<>(WORKER);
     for (var client : new String[] {"", "producer.", "consumer.", "admin."}) putAll(settings, client, access);
     settings.put("key.converter", BYTES);
@@ -61,6 +64,7 @@ public final class Connect {
     settings.put("listeners", "http://127.0.0.1:0");
     settings.put("exactly.once.source.support", "enabled");
     settings.put("producer.transaction.timeout.ms", Settings.TIMEOUT_MS);
+    putAll(settings, "producer.", Settings.ofProducer());
     var worker = new ConnectDistributed().startConnect(settings);
 
     var connector = new HashMap<>(MIRRORING);
@@ -69,6 +73,7 @@ public final class Connect {
     connector.put("source.cluster.alias", SOURCE);
     connector.put("target.cluster.alias", TARGET);
     connector.put("source.consumer.isolation.level", "read_committed");
+    putAll(connector, "source.consumer.", Settings.ofConsumer());
     putAll(connector, "source.cluster.", access);
     putAll(connector, "target.cluster.", access);
     // It fails for a worker that comes later, and finds the connector there.

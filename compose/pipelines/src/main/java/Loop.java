@@ -1,10 +1,14 @@
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Future;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -16,15 +20,19 @@ public final class Loop {
     var hasTransactions = args[0].equals("transactions");
     var reading = Settings.access();
     reading.put("group.id", Settings.GROUP);
-    reading.put("session.timeout.ms", Settings.TIMEOUT_MS);
     reading.put("auto.offset.reset", "earliest");
     reading.put("enable.auto.commit", "false");
     reading.put("isolation.level", "read_committed");
+    reading.putAll(Settings.ofConsumer());
+    // With the protocol of KIP-848, the broker decides the session timeout, and the consumer rejects this setting.
+    var isClassic = reading.getProperty("group.protocol", "classic").equalsIgnoreCase("classic");
+    if (isClassic) reading.putIfAbsent("session.timeout.ms", Settings.TIMEOUT_MS);
     var writing = Settings.access();
     if (hasTransactions) {
       writing.put("transactional.id", Settings.GROUP + "-" + Settings.INSTANCE);
       writing.put("transaction.timeout.ms", Settings.TIMEOUT_MS);
     }
+    writing.putAll(Settings.ofProducer());
     var main = Thread.currentThread();
     main.setUncaughtExceptionHandler((thread, error) -> {
       error.printStackTrace();
@@ -35,7 +43,7 @@ public final class Loop {
     var consumer = new KafkaConsumer<>(reading, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     var producer = new KafkaProducer<>(writing, new ByteArraySerializer(), new ByteArraySerializer());
     if (hasTransactions) producer.initTransactions();
-    consumer.subscribe(List.of(Settings.INPUT));
+    consumer.subscribe(List.of(Settings.INPUT), new CommitWhenRevoked(consumer, hasTransactions));
     while (!isStopped) {
       var records = consumer.poll(Duration.ofMillis(100));
       if (records.isEmpty()) continue;
@@ -47,11 +55,33 @@ public final class Loop {
         producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
         producer.commitTransaction();
       } else {
-        consumer.commitSync();
+        commitIfPossible(consumer);
       }
     }
     consumer.close();
     producer.close();
+  }
+
+  /** With a cooperative assignor, poll() returns records during a rebalance, but a commit has to wait for its end. */
+  private static void commitIfPossible(KafkaConsumer<?, ?> consumer) {
+    try {
+      consumer.commitSync();
+    } catch (RebalanceInProgressException error) {
+      System.err.println("the commit is postponed until the rebalance has ended");
+    }
+  }
+
+  private record CommitWhenRevoked(KafkaConsumer<?, ?> consumer, boolean hasTransactions) implements ConsumerRebalanceListener {
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+      if (!hasTransactions) commitIfPossible(consumer);
+    }
+
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
+
+    @Override
+    public void onPartitionsLost(Collection<TopicPartition> partitions) {}
   }
 
   private static void stop(Thread main) {

@@ -1,5 +1,8 @@
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.FileReader;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Properties;
 
 /** What kafka-chaos tells every application, and the settings that all known pipelines have. */
@@ -23,5 +26,21 @@ final class Settings {
       }
     }
     return settings;
+  }
+
+  /** The values of --set consumer:…. Every instance needs its own id as a static member, so its number is appended. */
+  static Map<String, String> ofConsumer() throws IOException {
+    var settings = read("KAFKA_CHAOS_CONSUMER_SETTINGS");
+    settings.computeIfPresent("group.instance.id", (key, id) -> id + "-" + INSTANCE);
+    return settings;
+  }
+
+  /** The values of --set producer:…. */
+  static Map<String, String> ofProducer() throws IOException {
+    return read("KAFKA_CHAOS_PRODUCER_SETTINGS");
+  }
+
+  private static Map<String, String> read(String variable) throws IOException {
+    return new ObjectMapper().readValue(System.getenv().getOrDefault(variable, "{}"), new TypeReference<>() {});
   }
 }

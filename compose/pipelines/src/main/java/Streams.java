@@ -13,6 +13,8 @@ public final class Streams {
     settings.put("session.timeout.ms", Settings.TIMEOUT_MS);
     // The default without transactions is 30 s, longer than most faults.
     if (args[0].equals("at_least_once")) settings.put("commit.interval.ms", "5000");
+    Settings.ofConsumer().forEach((name, value) -> settings.put("main.consumer." + name, value));
+    Settings.ofProducer().forEach((name, value) -> settings.put("producer." + name, value));
     var bytes = Serdes.ByteArray();
     var builder = new StreamsBuilder();
     builder.stream(Settings.INPUT, Consumed.with(bytes, bytes)).to(Settings.OUTPUT, Produced.with(bytes, bytes));
