@@ -12,6 +12,10 @@ export interface AppInstance {
 }
 
 export interface PipelineControl {
+  input: readonly string[];
+  output: string;
+  /** Its consumer group; undefined if it has none, or if that is unknown. */
+  group: string | undefined;
   /** None for an application that kafka-chaos has not started. */
   instances: readonly AppInstance[];
   /** Starts an instance. If others share the work with it, this returns when it has joined them. */

@@ -16,6 +16,7 @@ import { readWorkloadFlags } from '../request/workload.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../results/fault-duration.ts';
 import type { Result } from '../results/results.ts';
 import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
+import { missedApplication, missesApplication } from '../runner/experiment/application-reach.ts';
 import { appOutage } from '../runner/experiment/expectation.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import {
@@ -127,13 +128,14 @@ function printUnchecked(runs: readonly Planned[], kafkaVersion: string, stream: 
  * @throws UsageError if that leaves none
  */
 function skipUnsuitable(experiments: readonly Experiment[], request: Request<'run'>, say: Say): Experiment[] {
-  const { suite, app, input, partitions = 0 } = request;
+  const { suite, app, pipeline, input, partitions = 0 } = request;
   const explain = (experiment: Experiment) => {
-    if (experiment.workload.pipeline !== undefined && suite !== 'pipelines') {
+    if (experiment.workload.pipeline !== undefined && suite !== 'pipelines' && suite !== 'applications') {
       if (app !== undefined && input === undefined)
         return 'pipeline experiments need --input and --output in addition to --app';
       if (partitions > maxPartitions) return `a pipeline can have at most ${maxPartitions} partitions`;
     }
+    if ((app ?? pipeline) !== undefined && missesApplication(experiment.method)) return missedApplication;
     const reason = findFaultDurationMs(request) === undefined ? undefined : explainFixedDuration(experiment);
     return reason && `--fault-for does not apply (${reason})`;
   };

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import type { AppInstance } from '../cluster/pipeline-control.ts';
+import type { AppInstance, PipelineControl } from '../cluster/pipeline-control.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
 
@@ -17,6 +17,12 @@ const parameters = z.strictObject({
 /** Outputs that were on their way. */
 const lastOutputsMs = 500;
 const silenceMs = 1_500;
+
+/** Whether new inputs have stopped coming out. */
+export async function hasFallenSilent(pipeline: PipelineControl): Promise<boolean> {
+  await sleep(lastOutputsMs);
+  return !(await pipeline.untilFlowing(silenceMs));
+}
 
 export function appFault<const Kind extends string>(options: {
   kind: Kind;
@@ -52,8 +58,7 @@ export function appFault<const Kind extends string>(options: {
           if (pid === undefined) return undefined;
           // A signal does not reach a container, or the child of a daemon. With several instances, the output cannot tell.
           if (pipeline.instances.length > 1) return { instance: number, pid };
-          await sleep(lastOutputsMs);
-          return (await pipeline.untilFlowing(silenceMs)) ? undefined : { instance: number, pid };
+          return (await hasFallenSilent(pipeline)) ? { instance: number, pid } : undefined;
         },
         explainMiss: () =>
           pid === undefined

@@ -14,6 +14,7 @@ export const electPreferred = defineFault({
   summary: 'elects the preferred replica as leader of the partition; nothing to heal',
   target: 'partition',
   needs: [],
+  sparesApplication: () => true,
   parameters: z.strictObject({}),
   async inject({ admin, topic, signal }, partition) {
     const before = await partitionState(admin, topic, partition);

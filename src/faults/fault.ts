@@ -33,6 +33,8 @@ export interface FaultContext<Needs extends AbilityName = never> {
   /** The gate through which the running consumer connects, if there is a consumer. */
   consumerGate?: Pick<Gate, 'close' | 'open' | 'connections' | 'refused'>;
   pipeline?: PipelineControl | undefined;
+  /** Lists the topics of the user's application, if the run has one that is no pipeline. Empty if they are unknown. */
+  listAppTopics?(): Promise<string[]>;
   load?: LoadControl | undefined;
   /** The names of the client libraries that write and read in the run. */
   libraries?: Record<'writers' | 'readers', readonly string[]>;
@@ -61,6 +63,8 @@ export interface Fault<
   needsFor?(parameters: z.output<Parameters>): readonly AbilityName[];
   /** Whether it damages an instance of the run's pipeline. The parameter and the evidence `instance` have its number. */
   needsPipeline?: true;
+  /** Whether it affects only the topics and clients of kafka-chaos, and so cannot reach the user's application. */
+  sparesApplication?(parameters: z.output<Parameters>): boolean;
   /** Whether it changes the configuration of all brokers, which is not allowed in an attached cluster. */
   reconfiguresBrokers?(parameters: z.output<Parameters>): boolean;
   /** The parameters that an experiment can set. Each has a description with its unit. */

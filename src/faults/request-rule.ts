@@ -105,6 +105,10 @@ function findContradiction({ api, do: action, ...others }: RequestParameters): s
   return `do: 'error' works only for these requests: ${refusableApis.join(', ')}`;
 }
 
+/** Whether the parameter `client` can only mean clients that kafka-chaos starts. */
+export const isClientOfRun = (client: string | undefined): boolean =>
+  client === eachLibrary || client === 'probe' || client === 'transactions';
+
 /** The connections with which kafka-chaos itself observes and administers. */
 const spared = '^kafka-chaos(-.*observer|-access|-attach)?$';
 

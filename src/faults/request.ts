@@ -6,7 +6,7 @@ import { UsageError } from '../base/errors.ts';
 import { nameApi, type RequestReport } from '../cluster/requests.ts';
 import { applyDamage, type Facts } from './damage.ts';
 import { defineFault, NoEffectError } from './fault.ts';
-import { createRule, requestParameters } from './request-rule.ts';
+import { createRule, isClientOfRun, requestParameters } from './request-rule.ts';
 
 /** Consumers commit only every five seconds, and clients pause after errors. */
 const hitWithinMs = 30_000;
@@ -17,6 +17,7 @@ const fault = defineFault({
   target: 'links',
   needs: ['requests'],
   parameters: requestParameters,
+  sparesApplication: ({ client }) => isClientOfRun(client),
   async inject(context, allLinks, parameters) {
     const { cluster, signal, onDamage } = context;
     const { api, do: action, times, delayMs = 0, waits = action !== 'old-answer' } = parameters;
@@ -56,7 +57,8 @@ const fault = defineFault({
         onDamage?.(allLinks);
       },
       async proveEffect() {
-        const facts = { request: what, ...(parameters.client === 'pipeline' && { of: 'pipeline' }) };
+        const ofPipeline = { of: 'pipeline', api: [api].flat().join() };
+        const facts = { request: what, ...(parameters.client === 'pipeline' && ofPipeline) };
         if (!waits) return facts;
         await read();
         return tallies.every(isHit) ? { ...facts, ...describe(tallies) } : undefined;

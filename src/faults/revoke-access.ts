@@ -2,15 +2,18 @@
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { accessThrough } from '../cluster/access.ts';
+import type { KafkaRepair } from '../cluster/repairs.ts';
 import { createAcls, isAclKnown, listAllowed } from '../kafka/acls.ts';
 import { denial } from '../kafka/repair.ts';
+import { hasFallenSilent } from './app-damage.ts';
 import { applyDamage } from './damage.ts';
-import { defineFault } from './fault.ts';
+import { defineFault, type FaultContext, NoEffectError } from './fault.ts';
 import { storedChange } from './stored-change.ts';
 
 export const revokeAccess = defineFault({
   kind: 'revoke-access',
-  summary: 'denies the clients access to the topic under test; healed by removing the deny ACL',
+  summary:
+    'denies the clients access to the test topic and to the topics of your application; healed by removing the deny ACL',
   leavesTraces: true,
   target: 'cluster',
   needs: ['acls'],
@@ -20,11 +23,16 @@ export const revokeAccess = defineFault({
       .default('ALL')
       .describe('the ACL operation to deny: READ, WRITE or ALL'),
   }),
-  async inject({ cluster, admin, topic, signal }, _, { operation }) {
+  async inject(context, _, { operation }) {
+    const { cluster, admin, topic, pipeline, signal } = context;
     const { clientAccess, acls } = cluster;
     const { user } = acls;
-    const repair = { do: 'allow', user, operation, topic } as const;
-    const rule = denial(repair);
+    const ofApplication = await listDenials(operation, context);
+    // Brokers apply ACLs in order, so the test topic comes last, and shows that they have all of them.
+    const repairs = [...ofApplication, { operation, topic }].map(
+      (each) => ({ do: 'allow', user, ...each }) as const,
+    );
+    const rules = repairs.map(denial);
     const refuse = (reason: string) => new UsageError(`not possible in this cluster: ${reason}`);
     const forbidden = operation === 'ALL' ? (['READ', 'WRITE'] as const) : ([operation] as const);
     /** How many brokers answer, and how many of them allow everything. */
@@ -41,23 +49,31 @@ export const revokeAccess = defineFault({
       };
     };
     return applyDamage(signal, {
-      effect: `${user} is denied the operation ${operation} on the topic`,
-      ...storedChange({ cluster, admin }, [repair], async () => {
-        if (!(await createAcls(admin, [rule])))
+      effect: `${user} is denied the operation ${operation} on ${repairs.map((each) => each.topic).join(', ')}`,
+      ...storedChange({ cluster, admin }, repairs, async () => {
+        if (!(await createAcls(admin, rules)))
           throw refuse('no authorizer is configured, so ACLs have no effect');
       }),
       async proveEffect() {
         // Brokers do not tell the value of super.users.
-        const isKnown = await isAclKnown(admin, rule);
+        const isKnown = await isAclKnown(admin, rules.at(-1)!);
         const { answering, allowing } = await ask();
         if (isKnown && answering > 0 && allowing === answering) {
           throw refuse(
             `${user} is a super user, so ACLs do not apply to it; use a login that gets its permissions from ACLs`,
           );
         }
-        return answering > 0 && allowing === 0
-          ? { user, operation, 'brokers that refuse': answering }
-          : undefined;
+        if (answering === 0 || allowing > 0) return undefined;
+        if (pipeline !== undefined && !(await hasFallenSilent(pipeline)))
+          throw new NoEffectError(
+            `it did not reach the pipeline, which still produces output; the pipeline must log in as ${user}`,
+          );
+        return {
+          user,
+          operation,
+          'brokers that refuse': answering,
+          'topics of the application': ofApplication.map((each) => each.topic).join(', ') || undefined,
+        };
       },
       async proveHealed() {
         const { answering, allowing } = await ask();
@@ -66,3 +82,26 @@ export const revokeAccess = defineFault({
     });
   },
 });
+
+type Denial = Pick<Extract<KafkaRepair, { do: 'allow' }>, 'operation' | 'topic'>;
+
+/** @throws NoEffectError if the run has an application whose topics are unknown */
+async function listDenials(
+  operation: Denial['operation'],
+  { pipeline, listAppTopics }: Pick<FaultContext, 'pipeline' | 'listAppTopics'>,
+): Promise<Denial[]> {
+  if (pipeline !== undefined) {
+    // kafka-chaos may have the same login, and must go on writing the input and reading the output.
+    const needed: Denial[] = [
+      ...pipeline.input.map((topic) => ({ operation: 'READ', topic }) as const),
+      { operation: 'WRITE', topic: pipeline.output },
+    ];
+    return needed.filter((each) => operation === 'ALL' || operation === each.operation);
+  }
+  const topics = await listAppTopics?.();
+  if (topics?.length === 0)
+    throw new NoEffectError(
+      'it would not reach your application, whose topics are unknown; name them with --input and --output',
+    );
+  return (topics ?? []).map((topic) => ({ operation, topic }));
+}

@@ -1,6 +1,7 @@
 /** The entries of a history: operations of clients, and events. Times are nanoseconds since the run began. */
 import type { MigrationPhase } from '../cluster/migration.ts';
 import type { LoadEventBody } from './load-events.ts';
+import type { PipelineEventBody } from './pipeline-events.ts';
 
 export const outcomes = ['ok', 'fail', 'unknown'] as const;
 export type OperationOutcome = (typeof outcomes)[number];
@@ -294,6 +295,7 @@ export type EventBody =
       absent: number[];
       problems: string[] | null;
     }
+  | PipelineEventBody
   | LoadEventBody
   /** The test machine stalled: this program could not run, so the time does not count against Kafka. */
   | { kind: 'harness-stall'; fromNs: number; toNs: number }

@@ -1,5 +1,6 @@
 /** Joins the inputs of a pipeline with their outputs, by number. An output can come before the acknowledgement of its input. */
 import type { EventOf } from './entry.ts';
+import type { Span } from './measures/time.ts';
 
 type Input = EventOf<'input'>;
 type Output = EventOf<'output'>;
@@ -10,6 +11,8 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   /** How often it came out. */
   copies: number;
   first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key'>;
+  /** When it came out for the second time. */
+  secondNs?: number;
   /** Of an output that names it, and is no copy of it. */
   defect?: Output['defect'];
 }
@@ -37,6 +40,7 @@ export function createPipelineLedger() {
           continue;
         }
         row.copies++;
+        if (row.copies === 2) row.secondNs = timeNs;
         row.first ??= { timeNs, partition, offset, key };
       }
     },
@@ -65,4 +69,17 @@ export function createPipelineLedger() {
       return aborted.length === 0 ? null : aborted.filter(({ copies }) => copies > 0).length;
     },
   };
+}
+
+/** The time between two outputs for the input partition `source`. */
+export interface Gap extends Span {
+  source: string;
+}
+
+/** @param openUntilNs until when inputs that are missing were waited for */
+export function listGaps(inputs: readonly JudgedInput[], openUntilNs: number | undefined): Gap[] {
+  return [...Map.groupBy(inputs, ({ source }) => source)].flatMap(([source, own]) => {
+    const timesNs = own.flatMap(({ first }) => first?.timeNs ?? openUntilNs ?? []).sort((a, b) => a - b);
+    return timesNs.map((toNs, index) => ({ source, fromNs: timesNs[index - 1] ?? own[0]!.sentNs, toNs }));
+  });
 }

@@ -13,6 +13,7 @@ import {
   pipelineStates,
   statementNames,
 } from './entry.ts';
+import { instanceSignals } from './pipeline-events.ts';
 
 /** The type of a field, or its allowed values. A time is a finite number, negative if it was before the run. */
 type Type =
@@ -100,6 +101,9 @@ const eventFields: Record<EventBody['kind'], Fields> = {
   'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
   'pipeline-restarted': { instance: 'number', reason: 'string' },
   'pipeline-ended': { state: pipelineStates, absent: 'array' },
+  'pipeline-group': { group: 'string', isStable: 'boolean', members: 'array' },
+  'pipeline-committed': { source: 'string', offset: 'number' },
+  'pipeline-interrupted': { instance: 'number', signal: instanceSignals, signalledNs: 'time' },
   'load-began': { bytesPerSecond: 'number', recordBytes: 'number', brokers: 'number' },
   load: { forMs: 'number', writtenBytes: 'number', latencies: 'array', errors: 'object' },
   'load-replicas': { brokers: 'array' },

@@ -26,6 +26,7 @@ const apis = {
   FindCoordinator: [kafka.findCoordinatorV4, kafka.findCoordinatorV1],
   ListGroups: [kafka.listGroupsV4, listGroupsV1],
   DescribeGroups: [kafka.describeGroupsV5, kafka.describeGroupsV1],
+  ConsumerGroupDescribe: [kafka.consumerGroupDescribeV0],
   DeleteGroups: [kafka.deleteGroupsV2, kafka.deleteGroupsV0],
   // 1 takes only one member.
   LeaveGroup: [kafka.leaveGroupV5, kafka.leaveGroupV1],

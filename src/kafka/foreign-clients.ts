@@ -1,28 +1,22 @@
-/** The consumer groups and transactional ids of other programs. Brokers that do not answer are left out. */
+/** The topics, consumer groups and transactional ids of other programs. Brokers that do not answer are left out. */
 import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { sendRequest } from './apis.ts';
+import { describeGroups, type GroupMembers } from './group-members.ts';
 import { listGroups } from './group-offsets.ts';
 import { isOwn } from './own-resources.ts';
+import { fetchMetadata } from './request.ts';
 
-interface ForeignGroup {
-  id: string;
-  /** The ids of its members; none during a rebalance. */
-  members: string[];
+/** @throws Error if no broker answers */
+export async function listForeignTopics({ connections }: Admin): Promise<string[]> {
+  const { topics } = await connections.sendToAny((connection) => fetchMetadata(connection, null));
+  return topics.flatMap(({ name, isInternal }) => (!name || isInternal || isOwn(name) ? [] : name));
 }
 
-export function listForeignGroups(admin: Admin): Promise<ForeignGroup[]> {
+export function listForeignGroups(admin: Admin): Promise<GroupMembers[]> {
   return askEachBroker(admin, async (connection) => {
     const ids = (await listGroups(connection)).filter((id) => !isOwn(id));
-    const { groups } = await sendRequest(connection, 'DescribeGroups', ids, false).catch(() => ({
-      groups: [],
-    }));
-    // This request does not describe groups of KIP-848.
-    const stable = groups.filter(({ groupState }) => groupState === 'Stable');
-    return ids.map((id) => ({
-      id,
-      members: stable.find(({ groupId }) => groupId === id)?.members.map(({ memberId }) => memberId) ?? [],
-    }));
+    return await describeGroups(connection, ids);
   });
 }
 

@@ -146,7 +146,9 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
     const injection = injectFault(where, kind, target, parameters);
     injecting.add(injection);
     try {
-      return await injection;
+      const fault = await injection;
+      for (const pipeline of pipelines) pipeline.recordFault(kind, fault.evidence);
+      return fault;
     } finally {
       injecting.delete(injection);
     }

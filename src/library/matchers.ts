@@ -1,5 +1,6 @@
 /** The verdicts of the matchers for test runners, with the messages of their failures. */
 
+import { explainCause } from '../results/pipeline-causes.ts';
 import { formatDuration } from '../text/words.ts';
 import type { TopicRecord } from './cluster.ts';
 import type { PipelineResult } from './pipeline.ts';
@@ -104,7 +105,15 @@ function listErrors(errors: WatchResult['errors']): string {
  * Whether a pipeline has kept a guarantee.
  * @throws Error if that is inconclusive, so that a test with `not` fails, too
  */
-export function describeGuarantee({ violations, lostByKafka, answer }: PipelineResult): MatcherResult {
+export function describeGuarantee({
+  violations,
+  lostByKafka,
+  answer,
+  causes,
+}: PipelineResult): MatcherResult {
   if (violations === null) throw new Error(`inconclusive: ${answer}`);
-  return { pass: violations + lostByKafka === 0, message: () => answer };
+  const explanations = causes
+    .map(explainCause)
+    .flatMap(({ evidence, advice }) => [`Cause: ${evidence}`, `What to do: ${advice}`]);
+  return { pass: violations + lostByKafka === 0, message: () => [answer, ...explanations].join('\n') };
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { FaultKind, ParametersOf } from '../faults/index.ts';
 import { checkPipeline, type MeasuredPipeline } from '../history/checkers/pipeline.ts';
 import { startClock } from '../history/clock.ts';
-import type { Entry, EventBody, Guarantee } from '../history/entry.ts';
+import type { Entry, EventBody, Evidence, Guarantee } from '../history/entry.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
 import { describePipeline } from '../results/checks/pipeline.ts';
 import { pipelineFields } from '../runner/experiment/pipeline.ts';
@@ -61,6 +61,7 @@ export interface PipelineTest extends AsyncDisposable {
 
 export interface FaultAwarePipeline extends PipelineTest {
   faultBegins(): void;
+  recordFault(kind: FaultKind, evidence: Evidence): void;
   faultsEnd(): void;
 }
 
@@ -96,6 +97,7 @@ export async function startPipelineTest(
   const own: InjectedFault[] = [];
   return {
     faultBegins: () => emit({ kind: 'phase', name: 'fault' }),
+    recordFault: (fault, evidence) => emit({ kind: 'fault-injected', fault, nodes: [], links: [], evidence }),
     faultsEnd: () => emit({ kind: 'fault-healed', fault: 'all', evidence: {} }),
     async inject(kind, parameters) {
       own.push(await inject({ ...scene, pipeline }, kind, ['cluster', parameters]));

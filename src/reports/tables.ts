@@ -1,6 +1,6 @@
 /** The cells of tables about runs, and the clients of one run side by side. */
 
-import { formatNoOutage, formatOutage, getLongestOutage } from '../results/outages.ts';
+import { formatNoOutage, formatOutage, getLongestOutage, type MeasuredTime } from '../results/outages.ts';
 import { countOutcomes, filterConclusive } from '../results/outcomes.ts';
 import {
   computeSpread,
@@ -48,7 +48,7 @@ export function formatTotal(runs: readonly Run[], finding: 'acknowledged' | 'los
 
 type Column = readonly [head: string, format: (runs: readonly Run[]) => string];
 
-/** What happened to the inputs of pipelines, as totals; empty if none of the runs has a pipeline. */
+/** What happened to the inputs of pipelines: totals, and the median of the longest stall. Empty if none of the runs has a pipeline. */
 export function listPipelineColumns(all: readonly Run[]): Column[] {
   if (all.every(({ pipeline }) => pipeline === null)) return [];
   const total =
@@ -65,8 +65,15 @@ export function listPipelineColumns(all: readonly Run[]): Column[] {
       total(({ lost, lostByKafka }) => (lostByKafka > 0 ? (lost ?? 0) + lostByKafka : lost)),
     ],
     ['Pipeline inputs duplicated', total(({ duplicated }) => duplicated)],
+    [
+      'Longest pipeline stall',
+      (runs) => formatSpread(computeSpread(selectMeasured(runs).map(getLongestStall))),
+    ],
   ];
 }
+
+const getLongestStall = ({ pipeline }: Run): MeasuredTime | null =>
+  pipeline && { ms: pipeline.silenceMs, ongoing: pipeline.state === 'stuck' };
 
 export const sortAppFirst = (services: readonly Service[]): Service[] =>
   services.toSorted((a, b) => Number(b === 'the application') - Number(a === 'the application'));
@@ -105,6 +112,7 @@ export function compareClients(run: Run): string {
         `${formatFound(safety?.lost)}${safety?.lost && isLossExpected(run) ? ' (expected)' : ''}`,
     ],
     ['Duplicated', ({ safety }) => formatFound(safety?.duplicates)],
+    ['Out of order', ({ safety }) => formatFound(safety?.reordered)],
   ];
   return dividedTable(tabulateClients(clients, rows));
 }

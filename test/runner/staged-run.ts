@@ -324,6 +324,9 @@ function replaceWorkloads(
   vi.mocked(startNewClients).mockImplementation(() => startAtOnce('new clients'));
   vi.mocked(startApp).mockImplementation((clock, { record }) => startBusy('app', 'call', clock, record));
   vi.mocked(startPipeline).mockImplementation(async () => ({
+    input: [],
+    output: '',
+    group: undefined,
     instances: [],
     join: async () => {},
     untilFlowing: () => step('wait for output').then(() => true),

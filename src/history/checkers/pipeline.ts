@@ -3,9 +3,19 @@ import { z } from 'zod';
 import { type EventOf, guarantees, outputDefects, pipelineStates } from '../entry.ts';
 import { trackInjection } from '../measures/faults.ts';
 import type { Fold } from '../measures/fold.ts';
+import { cause, findCauses, trackOtherFaults } from '../measures/pipeline/causes.ts';
+import { trackGroupHistory } from '../measures/pipeline/group-history.ts';
+import {
+  getLongestMs,
+  isStall,
+  measureGroup,
+  measureStalls,
+  partitionStalls,
+  pipelineGroup,
+} from '../measures/pipeline/stalls.ts';
 import { count, countOrNull, ms, msOrNull } from '../measures/schema.ts';
 import { ceilMs } from '../measures/time.ts';
-import { createPipelineLedger, type JudgedInput } from '../pipeline-ledger.ts';
+import { createPipelineLedger, type JudgedInput, listGaps } from '../pipeline-ledger.ts';
 
 const latency = (when: string) =>
   z.object({
@@ -63,6 +73,20 @@ export const pipeline = z
     silenceMs: ms(
       'The longest time in which the pipeline produced no output for one of its input partitions',
     ),
+    partitions: z
+      .array(partitionStalls)
+      .default([])
+      .describe('The times without output from the first fault on, for each input partition'),
+    group: pipelineGroup
+      .nullable()
+      .default(null)
+      .describe(
+        "The pipeline's consumer group; null if it has none, or if kafka-chaos could not identify it",
+      ),
+    causes: z
+      .array(cause)
+      .default([])
+      .describe('Why records were lost or duplicated, or why the output stalled; empty without evidence'),
     before: latency('before the first fault'),
     during: latency('during the faults'),
     after: latency('after the last fault was healed'),
@@ -75,6 +99,8 @@ export type MeasuredPipeline = NonNullable<z.output<typeof pipeline>>;
 export function checkPipeline(): Fold<MeasuredPipeline | null> {
   const ledger = createPipelineLedger();
   const injection = trackInjection();
+  const group = trackGroupHistory();
+  const otherFaults = trackOtherFaults();
   let began: EventOf<'pipeline-began'> | undefined;
   let ended: EventOf<'pipeline-ended'> | undefined;
   let restarts = 0;
@@ -84,6 +110,8 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
   return {
     add(entry) {
       injection.add(entry);
+      otherFaults.add(entry);
+      if (began !== undefined && ended === undefined) group.add(entry);
       if (entry.type !== 'event') return;
       if (entry.kind === 'pipeline-began') began = entry;
       if (entry.kind === 'pipeline-ended') ended = entry;
@@ -127,6 +155,17 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
       const { beganNs = Infinity, lastDoneNs = Infinity } = injection.result();
       const sentIn = (fromNs: number, toNs: number) =>
         measureLatency(named.filter(({ sentNs }) => sentNs >= fromNs && sentNs < toNs));
+      const gaps = listGaps(named, isCaughtUp ? undefined : lastNs);
+      // An application that has only just started can still be slow. Without a fault, all gaps count.
+      const sinceFault = gaps.filter(({ toNs }) => toNs > beganNs || beganNs === Infinity);
+      const history = group.result();
+      const evidence = {
+        ...history,
+        inputs: named,
+        lost: isCaughtUp ? missing : [],
+        stalls: gaps.filter(isStall),
+        isStuck: state === 'stuck',
+      };
       return {
         ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
         inputs: inputs.length,
@@ -135,9 +174,10 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
         lostSent: found.lost
           ? { fromMs: ceilMs(missing[0]!.sentNs), toMs: ceilMs(missing.at(-1)!.sentNs) }
           : null,
-        silenceMs: ceilMs(
-          problems === null ? findSilenceNs(named, isCaughtUp ? undefined : lastNs) : anyOutput.silenceNs,
-        ),
+        silenceMs: problems === null ? getLongestMs(gaps) : ceilMs(anyOutput.silenceNs),
+        partitions: measureStalls(sinceFault),
+        group: problems === null ? measureGroup(sinceFault, history) : null,
+        causes: findCauses(evidence, otherFaults.result(), expect === 'exactly-once'),
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),
         after: sentIn(lastDoneNs, Infinity),
@@ -164,19 +204,6 @@ function countReordered(inputs: readonly JudgedInput[]): number | null {
     }
   }
   return reordered;
-}
-
-/** @param openUntilNs until when inputs that are missing were waited for */
-function findSilenceNs(inputs: readonly JudgedInput[], openUntilNs: number | undefined): number {
-  let longestNs = 0;
-  for (const own of Map.groupBy(inputs, ({ source }) => source).values()) {
-    const times = own.flatMap(({ first }) => first?.timeNs ?? openUntilNs ?? []).sort((a, b) => a - b);
-    times.reduce((beforeNs, timeNs) => {
-      longestNs = Math.max(longestNs, timeNs - beforeNs);
-      return timeNs;
-    }, own[0]!.sentNs);
-  }
-  return longestNs;
 }
 
 function measureLatency(inputs: readonly JudgedInput[]): MeasuredPipeline['before'] {

@@ -35,6 +35,8 @@ const faultVerbs: Record<string, string> = {
   reformat: 'reformatted all nodes',
   reset: 'reset',
   restart: 'restarted',
+  'revoke-access': 'revoked the permissions of the clients',
+  'revoke-login': 'changed the password of the clients',
   'roll-pods': 'replaced, one at a time, the pods of',
   'slow-disk': 'slowed the disk of',
   stop: 'shut down',

@@ -1,13 +1,12 @@
 /** When a pipeline paused, and when the inputs were sent that it lost or duplicated. The counts add up to those of run.json. */
 import type { EventOf } from '../../history/entry.ts';
 import type { Fold } from '../../history/measures/fold.ts';
-import { ceilMs, floorMs, merge, nsPerMs, type Span } from '../../history/measures/time.ts';
-import { createPipelineLedger, type JudgedInput } from '../../history/pipeline-ledger.ts';
+import { isStall } from '../../history/measures/pipeline/stalls.ts';
+import { ceilMs, floorMs, merge, type Span } from '../../history/measures/time.ts';
+import { createPipelineLedger, type JudgedInput, listGaps } from '../../history/pipeline-ledger.ts';
 import { keepHeaviest } from './charts.ts';
 import type { InputCluster, PipelineOverTime } from './timeline-json.ts';
 
-/** A healthy pipeline has shorter gaps, between its batches. */
-const minPauseNs = 1_000 * nsPerMs;
 const maxItems = 100;
 
 /** null if no input was judged. */
@@ -32,15 +31,11 @@ export function trackPipeline(): Fold<PipelineOverTime | null> {
       const [fromNs, lastSentNs] = [inputs[0]!.sentNs, inputs.at(-1)!.sentNs];
       // If the user's function judges the outputs, they do not say which input they belong to.
       const named = problems === null ? inputs : [];
-      const waitedUntilNs = state === 'caught-up' ? [] : [lastNs];
-      const timesNs =
+      const gaps =
         problems === null
-          ? Array.from(Map.groupBy(named, ({ source }) => source).values(), (own) => [
-              own[0]!.sentNs,
-              ...own.flatMap(({ first }) => first?.timeNs ?? waitedUntilNs),
-            ])
-          : [[fromNs, ...outputsNs.filter((ns) => ns > fromNs && ns < lastSentNs), lastSentNs]];
-      const pauses = merge(timesNs.flatMap(findPauses));
+          ? listGaps(named, state === 'caught-up' ? undefined : lastNs)
+          : listBetween([fromNs, ...outputsNs.filter((ns) => ns > fromNs && ns < lastSentNs), lastSentNs]);
+      const pauses = merge(gaps.filter(isStall));
       const absentOutputs = named.filter(({ copies }) => copies === 0);
       return {
         fromMs: floorMs(fromNs),
@@ -57,11 +52,9 @@ export function trackPipeline(): Fold<PipelineOverTime | null> {
   };
 }
 
-function findPauses(timesNs: readonly number[]): Span[] {
+function listBetween(timesNs: readonly number[]): Span[] {
   const sorted = timesNs.toSorted((a, b) => a - b);
-  return sorted
-    .slice(1)
-    .flatMap((toNs, i) => (toNs - sorted[i]! > minPauseNs ? { fromNs: sorted[i]!, toNs } : []));
+  return sorted.slice(1).map((toNs, i) => ({ fromNs: sorted[i]!, toNs }));
 }
 
 /** Joins inputs that were sent at most `gapMs` apart, with a larger gap if there would be too many clusters. */

@@ -10,6 +10,8 @@ export const suitePurposes = {
   requests: 'Drops, delays, repeats or rejects individual requests and responses, to test how clients retry.',
   pipelines:
     'Tests whether an application that reads one topic and writes another loses or duplicates records. The default pipeline needs a JDK and Maven.',
+  applications:
+    'Failures that start in an application that reads one topic and writes another: deployments, a crash, a slow handler, and a wrong permission or password. The default pipeline needs a JDK and Maven.',
   clients: 'Failures that client libraries handle differently. The "clients" command runs this suite.',
   zones: 'Failures of a whole availability zone, with good and bad placement of replicas and controllers.',
   disks: 'Slow and stalled disks on brokers, controllers and ZooKeeper servers.',

@@ -1,5 +1,6 @@
 /** The user's own application. */
 import { join as joinPath } from 'node:path';
+import { listForeignTopics } from '../../kafka/foreign-clients.ts';
 import { startApp } from '../../workloads/app.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
@@ -20,6 +21,11 @@ export const app: ParticipantKind = {
     });
     join({
       ...asWriter(running),
+      controls: {
+        // In a cluster that others use, nothing tells their topics from those of the application.
+        listAppTopics: async () =>
+          cluster.journal === undefined ? await listForeignTopics(scene.admin) : [],
+      },
       isServed,
       checkRecovery() {
         const what = 'your application is still unavailable one minute after the cluster recovered';

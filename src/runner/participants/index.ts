@@ -7,6 +7,7 @@ import { load } from './load.ts';
 import { newClients } from './new-clients.ts';
 import type { ParticipantKind } from './participant.ts';
 import { pipeline } from './pipeline.ts';
+import { sparedApplication } from './spared-application.ts';
 import { transactions } from './transactions.ts';
 import { zoneProbes } from './zone-probes.ts';
 
@@ -21,4 +22,5 @@ export const participantKinds: readonly ParticipantKind[] = [
   adminProbe,
   newClients,
   app,
+  sparedApplication,
 ];

@@ -22,7 +22,7 @@ export type Join = (participant: Participant) => void;
 /** It is disposed however the run ends. The other members are used in this order, until the run ends. */
 export interface Participant extends AsyncDisposable {
   /** 6: how faults and steps can reach it. */
-  controls?: Pick<FaultContext, 'consumerGate' | 'pipeline' | 'load'>;
+  controls?: Pick<FaultContext, 'consumerGate' | 'pipeline' | 'listAppTopics' | 'load'>;
   /** 7: the run waits up to a minute until this is true for all participants. */
   isServed?(): boolean;
   /** 7: reports trouble if it has not recovered by then. Only in a cluster that has recovered. */

@@ -2,6 +2,7 @@
 import { join as joinPath } from 'node:path';
 import { type PipelineOptions, startPipeline } from '../../workloads/pipeline-harness/pipeline.ts';
 import { preparePipeline } from '../experiment/pipeline.ts';
+import { mergeClientSettings } from '../experiment/workload.ts';
 import type { ParticipantKind } from './participant.ts';
 
 export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
@@ -13,7 +14,8 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
     const { report, emit, signal } = scene;
     report.progress('starting the pipeline');
     const logFileOf = (instance: number) => joinPath(scene.logFolder, `pipeline-${instance}.log`);
-    const running = await startPipeline({ ...scene, logFileOf, say: report.say }, wanted);
+    const clientSettings = mergeClientSettings(scene.experiment.workload, scene.settings);
+    const running = await startPipeline({ ...scene, clientSettings, logFileOf, say: report.say }, wanted);
     join({
       controls: { pipeline: running },
       async catchUp() {

@@ -39,7 +39,15 @@ export async function injectFault(
   const { topology } = cluster;
   const damaged = faults.damaged();
   try {
-    const resolved = await resolve(use, { topology, view, random, damaged, careful: optional });
+    const pipelineGroup = context.pipeline?.group;
+    const resolved = await resolve(use, {
+      topology,
+      view,
+      random,
+      damaged,
+      pipelineGroup,
+      careful: optional,
+    });
     const roles = await findRoles(resolved.nodes, view, context);
     context.enter('fault');
     await faults.inject(use, context, { ...resolved, facts: { ...resolved.facts, ...roles } });

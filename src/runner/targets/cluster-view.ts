@@ -54,13 +54,17 @@ export function createClusterView(
     activeController: (timeoutMs?: number) => poll(controller, timeoutMs),
     coordinator: (kind: 'group' | 'transaction', timeoutMs?: number) =>
       poll(async () => withId(kafkaNodes, await coordinator(admin, kind, names[kind])), timeoutMs),
-    pipelineCoordinator: () =>
+    /** @param knownGroup the pipeline's group; by default the largest group of others */
+    pipelineCoordinator: (knownGroup?: string) =>
       poll(async () => {
         const [transactionalId] = await listForeignTransactionalIds(admin);
         if (transactionalId !== undefined)
           return withId(kafkaNodes, await coordinator(admin, 'transaction', transactionalId));
-        const [group] = (await listForeignGroups(admin)).sort((a, b) => b.members.length - a.members.length);
-        return group && withId(kafkaNodes, await coordinator(admin, 'group', group.id));
+        const [largest] = (await listForeignGroups(admin)).sort(
+          (a, b) => b.members.length - a.members.length,
+        );
+        const group = knownGroup ?? largest?.id;
+        return group === undefined ? undefined : withId(kafkaNodes, await coordinator(admin, 'group', group));
       }),
     zookeeperLeader: () => poll(async () => (await findZooKeeperLeader(cluster))?.node),
   };

@@ -41,6 +41,8 @@ export class NoTargetError extends EnvironmentError {}
 export interface TargetContext {
   topology: Topology;
   view: ClusterView;
+  /** The consumer group of the run's pipeline, if it is known. */
+  pipelineGroup?: string | undefined;
   random: Random;
   damaged: Damaged;
   /** Whether a fault of links avoids damaged links, and links to damaged nodes. */
@@ -98,7 +100,7 @@ async function resolveNodes(target: NodeTarget, context: TargetContext): Promise
     case 'transaction-coordinator':
       return found([await view.coordinator('transaction')]);
     case 'pipeline-coordinator':
-      return found([await view.pipelineCoordinator()]);
+      return found([await view.pipelineCoordinator(context.pipelineGroup)]);
   }
   if ('leaderOf' in target) {
     const { leader } = await view.partition(target.leaderOf);

@@ -4,8 +4,10 @@ import { StartError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../cluster/access.ts';
 import type { AppInstance, PipelineControl } from '../../cluster/pipeline-control.ts';
+import type { Emit, RunClock } from '../../history/clock.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import { listForeignGroups } from '../../kafka/foreign-clients.ts';
+import type { GroupMembers } from '../../kafka/group-members.ts';
 import { explainFailedStart } from '../start-failure.ts';
 import { type Supervised, supervise } from '../supervise.ts';
 
@@ -17,8 +19,8 @@ interface InstancesOptions {
   environment: Readonly<Record<string, string>>;
   /** Without it, their output is not kept. */
   logFileOf?: ((instance: number) => string) | undefined;
-  onRestart(instance: number, reason: string): void;
-  note(what: string): void;
+  clock: RunClock;
+  emit: Emit;
   signal: AbortSignal;
 }
 
@@ -38,7 +40,7 @@ const joinWithinMs = 60_000;
 
 /** Starts the first instance. */
 export function startInstances(options: InstancesOptions): Instances {
-  const { command, count, access, admin, logFileOf, onRestart, note, signal } = options;
+  const { command, count, access, admin, logFileOf, clock, emit, signal } = options;
   const files = writeClientFiles(access);
   const instances: Supervised[] = [];
   const endings: string[] = [];
@@ -51,22 +53,26 @@ export function startInstances(options: InstancesOptions): Instances {
     };
     const onExit = (reason: string) => {
       if (endings.length < maxStarts) endings.push(reason);
-      onRestart(number, reason);
+      emit({ kind: 'pipeline-restarted', instance: number, reason });
       return true;
     };
-    instances.push(supervise({ command, environment, logFile: logFileOf?.(number), onExit }));
+    const instance = supervise({ command, environment, logFile: logFileOf?.(number), onExit });
+    instances.push(recordSignals(instance, number, { clock, emit }));
   };
-  const listMembers = async () => (await listForeignGroups(admin)).flatMap(({ members }) => members);
+  const listMembers = (groups: readonly GroupMembers[]) =>
+    groups.flatMap(({ members }) => members.map(({ id }) => id));
   /** A fault of an instance that has no work would prove nothing. */
   const join = async (start: () => void) => {
     if (count === 1 || signal.aborted) return start();
-    const before = new Set(await listMembers());
+    const before = new Set(listMembers(await listForeignGroups(admin)));
     start();
-    const hasJoined = async () => signal.aborted || (await listMembers()).some((id) => !before.has(id));
-    if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 })))
-      note(
-        'no consumer group gained a member when an instance of the application started, so that instance may have been idle',
-      );
+    const hasJoined = async () => {
+      const stable = (await listForeignGroups(admin)).filter(({ isStable }) => isStable);
+      return signal.aborted || listMembers(stable).some((id) => !before.has(id));
+    };
+    const what =
+      'no consumer group gained a member when an instance of the application started, so that instance may have been idle';
+    if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 }))) emit({ kind: 'note', what });
   };
   const explain = (problem: string) =>
     explainFailedStart({ problem, output: instances[0]!.lastOutput(), logFile: logFileOf?.(1), access });
@@ -87,6 +93,29 @@ export function startInstances(options: InstancesOptions): Instances {
     async close() {
       await Promise.all(instances.map((instance) => instance.close()));
       files[Symbol.dispose]();
+    },
+  };
+}
+
+/** The event of a fault comes only with its proof, which can take seconds. */
+function recordSignals(
+  supervised: Supervised,
+  instance: number,
+  { clock, emit }: Pick<InstancesOptions, 'clock' | 'emit'>,
+): Supervised {
+  return {
+    ...supervised,
+    async end(signal, graceMs) {
+      const signalledNs = clock.now();
+      const wasRunning = await supervised.end(signal, graceMs);
+      if (wasRunning) emit({ kind: 'pipeline-interrupted', instance, signal, signalledNs });
+      return wasRunning;
+    },
+    signal(signal) {
+      const isRunning = supervised.signal(signal);
+      if (isRunning && signal === 'SIGSTOP')
+        emit({ kind: 'pipeline-interrupted', instance, signal, signalledNs: clock.now() });
+      return isRunning;
     },
   };
 }

@@ -2,6 +2,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
+import type { ClientRole, ClientSettings } from '../../clients/library.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { PipelineControl } from '../../cluster/pipeline-control.ts';
 import { createEmit, type RunClock } from '../../history/clock.ts';
@@ -9,6 +10,7 @@ import type { Entry, Guarantee } from '../../history/entry.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
 import { catchUp, catchUpWithCheck } from './catch-up.ts';
+import { expectGroup, observeGroup } from './group.ts';
 import { openInputs } from './inputs.ts';
 import { startInstances } from './instances.ts';
 import { followOutputs } from './outputs.ts';
@@ -39,6 +41,8 @@ interface PipelineScene {
   /** For topics that do not exist. Without it, they have to. */
   shape?: Omit<TopicSpec, 'name'> | undefined;
   logFileOf?: ((instance: number) => string) | undefined;
+  /** The application gets them in its environment. */
+  clientSettings?: Record<ClientRole, ClientSettings>;
   record(entry: Entry): void;
   /** Gets what the user should know before any fault. */
   say: Say;
@@ -98,17 +102,22 @@ export async function startPipeline(
     },
   });
   cleanUp.defer(inputs.close);
+  // The members of an application that runs already cannot be told from those of others.
+  const findGroup = command === undefined ? undefined : await expectGroup(admin, input);
   const app =
     command === undefined
       ? undefined
       : startInstances({
-          ...{ command, admin, signal },
+          ...{ command, admin, clock, emit, signal },
           count: options.instances,
           access: cluster.clientAccess,
-          environment: { KAFKA_CHAOS_INPUT: input.join(','), KAFKA_CHAOS_OUTPUT: output },
+          environment: {
+            KAFKA_CHAOS_INPUT: input.join(','),
+            KAFKA_CHAOS_OUTPUT: output,
+            KAFKA_CHAOS_CONSUMER_SETTINGS: JSON.stringify(scene.clientSettings?.consumer ?? {}),
+            KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(scene.clientSettings?.producer ?? {}),
+          },
           logFileOf: scene.logFileOf,
-          onRestart: (instance, reason) => emit({ kind: 'pipeline-restarted', instance, reason }),
-          note: (what) => emit({ kind: 'note', what }),
         });
   cleanUp.defer(async () => await app?.close());
 
@@ -123,10 +132,15 @@ export async function startPipeline(
   const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
   if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
   if (fanOut) scene.say(fanOut);
+  const group = await findGroup?.();
   emit({ kind: 'pipeline-began', input: [...input], output, expect, anyOrder });
+  if (group !== undefined) cleanUp.use(observeGroup(admin, group, input, emit));
 
   const running = cleanUp.move();
   return {
+    input,
+    output,
+    group,
     instances: app?.instances ?? [],
     join: async (instance) => await app?.join(instance),
     untilFlowing: (atMostMs) => untilFlowing(parts, atMostMs),

@@ -42,6 +42,7 @@ const latency = { medianMs: null, maxMs: null };
 const pipeline = {
   ...{ expect: 'exactly-once', state: 'caught-up', problems: null, silenceMs: 9_000, restarts: 0 },
   ...{ inputs: 2_627, lost: 232, lostByKafka: 0, duplicated: 5, maxCopies: 2, late: 0, reordered: 0 },
+  ...{ causes: [] as object[], group: null },
   ...{ lostSent: { fromMs: 1, toMs: 2 }, before: latency, during: latency, after: latency },
 } as Run['pipeline'];
 

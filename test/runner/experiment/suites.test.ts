@@ -7,6 +7,7 @@ const experiments = await loadAllExperiments();
 const nightly = experiments.filter(({ suites }) => suites.includes('nightly'));
 
 const notInNightly = {
+  applications: 'its experiments need a JDK and Maven, or an application of the user',
   kubernetes: 'its experiments need an existing cluster on Kubernetes',
   load: 'a load needs a machine of its own',
   scale: 'its experiments test claims whose answer depends only on the Kafka version',

@@ -1,0 +1,18 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-crashes',
+  shows:
+    'Kills one of two pipeline instances, and keeps it down until the other has taken over. Its partitions wait for the session timeout.',
+  suites: ['applications'],
+  topic: { partitions: 4 },
+  workload: { consumer: false, pipeline: { known: 'java-loop', instances: 2 } },
+  method: [
+    { do: 'inject', fault: 'kill-app' },
+    { do: 'await-output', atMostMs: 120_000 },
+    { do: 'wait', durationMs: 2_000 },
+    { do: 'heal' },
+    { do: 'await-output', atMostMs: 120_000 },
+  ],
+  expectations: intact,
+});

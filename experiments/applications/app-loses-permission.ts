@@ -1,0 +1,16 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-loses-permission',
+  shows:
+    'Denies a pipeline the permission to read its input for 10 s, as a wrong ACL change would. It must resume afterwards, by itself or through a restart.',
+  suites: ['applications'],
+  settings: { cluster: { security: 'SASL_PLAINTEXT:SCRAM-SHA-512' } },
+  workload: { consumer: false, pipeline: { known: 'java-loop' } },
+  method: [
+    { do: 'inject', fault: 'revoke-access', with: { operation: 'READ' } },
+    { do: 'wait', durationMs: 10_000 },
+    { do: 'heal' },
+  ],
+  expectations: intact,
+});

@@ -1,0 +1,15 @@
+import { defineExperiment } from '../../src/index.ts';
+import rollingDeploy from './app-rolling-deploy.ts';
+
+export default defineExperiment({
+  ...rollingDeploy,
+  name: 'app-rolling-deploy-forced',
+  shows:
+    'Replaces four instances of a pipeline one by one, each with SIGKILL, as happens if SIGTERM does not reach the application.',
+  method: [1, 2, 3, 4].flatMap((instance) => [
+    { do: 'inject', fault: 'kill-app', with: { instance } },
+    { do: 'heal' },
+    { do: 'await-output', atMostMs: 120_000 },
+    { do: 'wait', durationMs: 2_000 },
+  ]),
+});

@@ -1,0 +1,25 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-slow-handler',
+  shows:
+    "Delays the responses to a pipeline's writes by 10 s, for 25 s. A handler that waits for them becomes slow, and its consumer leaves the group if a batch takes longer than max.poll.interval.ms.",
+  suites: ['applications'],
+  workload: {
+    consumer: false,
+    pipeline: { known: 'java-loop' },
+    // The default of five minutes would only make the run longer.
+    clientSettings: { 'consumer.max.poll.interval.ms': '7000' },
+  },
+  method: [
+    {
+      do: 'inject',
+      fault: 'request',
+      with: { api: 'Produce', do: 'delay-answer', delayMs: 10_000, client: 'pipeline' },
+    },
+    { do: 'wait', durationMs: 25_000 },
+    { do: 'heal' },
+    { do: 'await-output', atMostMs: 120_000 },
+  ],
+  expectations: intact,
+});

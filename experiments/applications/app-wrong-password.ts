@@ -1,0 +1,18 @@
+import { defineExperiment, intact } from '../../src/index.ts';
+
+export default defineExperiment({
+  name: 'app-wrong-password',
+  shows:
+    "Changes a pipeline's password on the brokers and closes its connections, so that its logins fail for 10 s. It must resume afterwards, by itself or through a restart.",
+  suites: ['applications'],
+  settings: { cluster: { security: 'SASL_PLAINTEXT:SCRAM-SHA-512' } },
+  workload: { consumer: false, pipeline: { known: 'java-loop' } },
+  method: [
+    { do: 'inject', fault: 'revoke-login' },
+    { do: 'inject', fault: 'cut', target: { from: 'clients', to: { allOf: 'broker' } } },
+    { do: 'heal', only: 'cut' },
+    { do: 'wait', durationMs: 10_000 },
+    { do: 'heal' },
+  ],
+  expectations: intact,
+});

@@ -1,0 +1,17 @@
+import { findFault } from '../../faults/index.ts';
+import { actionNames } from '../../history/entry.ts';
+import { allSteps, listFaults, type Step } from '../method.ts';
+
+/** Whether a method has faults, and nothing in it can affect the user's application. */
+export function missesApplication(method: readonly Step[]): boolean {
+  const faults = listFaults(method);
+  const changesCluster = allSteps(method).some((step) => actionNames.some((name) => name === step.do));
+  return (
+    faults.length > 0 &&
+    !changesCluster &&
+    faults.every(({ fault, with: parameters }) => findFault(fault).sparesApplication?.(parameters))
+  );
+}
+
+export const missedApplication =
+  'the faults cannot reach your application (they affect only the test topic or the clients of kafka-chaos)';

@@ -1,0 +1,76 @@
+/** Services with one planted mistake each, beside the same services after the printed advice was followed. They share one cluster. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { startCluster } from '../../../src/index.ts';
+import { javaProgram } from '../../../src/pipelines/java-program.ts';
+import { explainCause } from '../../../src/results/pipeline-causes.ts';
+
+const fixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));
+const inJava = (...words: string[]) => javaProgram(fixture('Service.java'), ...words)(() => {});
+const inNode = (...words: string[]) => [process.execPath, fixture('service.ts'), ...words];
+
+let cluster: Awaited<ReturnType<typeof startCluster>>;
+beforeAll(async () => {
+  cluster = await startCluster({ mode: 'kraft-combined' });
+});
+afterEach(() => cluster.reset());
+afterAll(() => cluster[Symbol.asyncDispose]());
+
+let started = 0;
+/** Starts the service with the mistake, and the corrected service. */
+const startBoth = (...commands: [string[], string[]]) =>
+  Promise.all(
+    commands.map((words) => {
+      const name = `service-${++started}`;
+      const start = `exec ${words.map((word) => `'${word}'`).join(' ')}`;
+      const options = { start, rate: 20, abortedInput: false, patienceMs: 40_000 };
+      return cluster.pipeline({ input: `${name}-in`, output: `${name}-out`, ...options });
+    }),
+  );
+
+async function judge(services: Awaited<ReturnType<typeof startBoth>>) {
+  await cluster.heal();
+  const results = await Promise.all(services.map((each) => each.result('at-least-once')));
+  for (const { answer, causes } of results)
+    console.log(answer, ...causes.map((cause) => `\n${explainCause(cause).evidence}`));
+  return results.map((result) => ({ ...result, causes: result.causes.map(({ kind }) => kind) }));
+}
+
+const ofOutputs = { api: 'Produce', client: 'pipeline' } as const;
+
+test('automatic commits with an asynchronous producer, in Java', async () => {
+  const services = await startBoth(await inJava('never', 'enable.auto.commit=true'), await inJava('batch'));
+  await cluster.inject('request', 'cluster', { ...ofOutputs, do: 'lose-request', connection: 'hangs' });
+  await sleep(6_000);
+  await Promise.all(services.map((each) => each.inject('kill-app')));
+  expect(await judge(services)).toMatchObject([{ causes: ['early-commit'] }, { causes: [], lost: 0 }]);
+});
+
+test('a slow handler, in Java', async () => {
+  const limit = 'max.poll.interval.ms=7000';
+  const services = await startBoth(
+    await inJava('each', limit),
+    await inJava('each', limit, 'max.poll.records=2'),
+  );
+  await cluster.inject('request', 'cluster', { ...ofOutputs, do: 'delay-answer', delayMs: 1_000 });
+  await sleep(15_000);
+  expect(await judge(services)).toMatchObject([{ causes: ['slow-handler'] }, { causes: [], duplicated: 0 }]);
+});
+
+test('no commit on shutdown, in TypeScript', async () => {
+  const services = await startBoth(inNode('10000'), inNode('10000', 'commit-on-shutdown'));
+  await Promise.all(services.map((each) => each.inject('stop-app')));
+  expect(await judge(services)).toMatchObject([
+    { causes: ['no-commit-on-shutdown'] },
+    { causes: [], duplicated: 0 },
+  ]);
+});
+
+test('a long session timeout, in TypeScript', async () => {
+  const services = await startBoth(inNode('30000'), inNode('10000'));
+  await Promise.all(services.map((each) => each.inject('kill-app')));
+  const [long, short] = await judge(services);
+  expect([long!.causes, short!.causes]).toEqual([['long-session'], []]);
+  expect(short!.silenceMs).toBeLessThan(long!.silenceMs / 2);
+});
