@@ -1,0 +1,30 @@
+package example;
+
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+
+/** Writes an invoice for each order, at least once, with Spring Kafka. See docs/guides/pipelines.md. */
+@SpringBootApplication
+public class Invoices {
+  private final KafkaTemplate<String, String> template;
+  private final String output;
+
+  Invoices(KafkaTemplate<String, String> template, @Value("${KAFKA_CHAOS_OUTPUT}") String output) {
+    this.template = template;
+    this.output = output;
+  }
+
+  /** Spring commits the offset after this method has returned, so the method waits until Kafka has the invoice. */
+  @KafkaListener(topics = "${KAFKA_CHAOS_INPUT}")
+  void writeInvoice(ConsumerRecord<String, String> order) {
+    template.send(output, order.key(), "{\"invoice\":" + order.value() + "}").join();
+  }
+
+  public static void main(String[] args) {
+    SpringApplication.run(Invoices.class, args);
+  }
+}
