@@ -88,10 +88,7 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): C
       ` (${finding})`,
     );
 
-  const worse = compared.filter(
-    ({ measure }) =>
-      after[measure]! >= Math.max(slowerFrom * before[measure]!, before[measure]! + leastDifferenceMs),
-  );
+  const worse = compared.filter(({ measure }) => hasGrown(before[measure]!, after[measure]!));
   const proved = worse.filter(({ measure }) => isBeyondNoise(before, after, measure));
   if (proved.length > 0) {
     const failures = [`slower at ${rate}: ${proved.map(describe).join('; ')}`];
@@ -108,11 +105,23 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): C
         `possibly slower at ${rate} (${worse.map(describe).join('; ')}), but the measurements were too noisy to prove it. Repeat the run with a lower --load, or on a quieter machine`,
       ],
     };
+  if (compared.some(({ measure }) => couldHideGrowth(before, after, measure)))
+    return notChecked('the period before the upgrade was too noisy', ` (${finding})`);
   return { title, passed: true, finding, claims: [`at ${rate}, ${finding}`] };
 }
 
+type Compared = (typeof compared)[number]['measure'];
+
+const hasGrown = (beforeMs: number, afterMs: number): boolean =>
+  afterMs >= Math.max(slowerFrom * beforeMs, beforeMs + leastDifferenceMs);
+
+const sortSlices = ({ slices }: Phase, measure: Compared): number[] =>
+  slices.map((each) => each[measure]).sort((a, b) => a - b);
+
 /** Whether the best slice after the upgrade is worse than all slices before it, except for one outlier. */
-function isBeyondNoise(before: Phase, after: Phase, measure: (typeof compared)[number]['measure']): boolean {
-  const sort = ({ slices }: Phase) => slices.map((each) => each[measure]).sort((a, b) => a - b);
-  return sort(after)[0]! > sort(before).at(-2)!;
-}
+const isBeyondNoise = (before: Phase, after: Phase, measure: Compared): boolean =>
+  sortSlices(after, measure)[0]! > sortSlices(before, measure).at(-2)!;
+
+/** Noise only makes a slice worse. So if even the best slice after the upgrade is much worse than two before it, noise may have raised the baseline. */
+const couldHideGrowth = (before: Phase, after: Phase, measure: Compared): boolean =>
+  hasGrown(sortSlices(before, measure)[1]!, sortSlices(after, measure)[0]!);

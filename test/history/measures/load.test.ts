@@ -171,6 +171,19 @@ describe('the speed after an upgrade', () => {
     expect(compare(() => took(13)).passed).toBe(true);
   });
 
+  test('is unknown if noise before the upgrade hides a slower cluster', () => {
+    const { before, after } = writeHistory()
+      .pass(21, (second) => took(second < 9 ? 35 : 80))
+      .enter('fault')
+      .pass(3)
+      .enter('recovery')
+      .pass(21, () => took(86))
+      .measure();
+    expect(checkSpeed(before, after, '5 MB/s').doubts).toEqual([
+      expect.stringContaining('before the upgrade was too noisy'),
+    ]);
+  });
+
   test('is slower with three times the latency, or twice the CPU time', () => {
     expect(compare(() => took(30)).failures).toEqual([
       'slower at 5 MB/s: median latency 10 ms before, 30 ms after',
