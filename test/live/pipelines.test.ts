@@ -31,7 +31,8 @@ const start = (name: string, options: Partial<PipelineTestOptions> = {}) =>
     input: `${name}-in`,
     output: `${name}-out`,
     start: commandOf(name),
-    rate: 20,
+    // Six pipelines at a higher rate saturate two CPUs, and their consumers then miss their heartbeats.
+    rate: 10,
     patienceMs: 30_000,
     ...options,
   });
@@ -43,7 +44,7 @@ test('each planted error is found, and a correct pipeline raises no alarm', asyn
     start('commits-first'),
     start('outside-transaction'),
     start('reads-aborted'),
-    start('parallel'),
+    start('parallel', { rate: 20 }),
     start('counts', { record: { check: checkCounts }, patienceMs: 20_000 }),
   ]);
   const hang = { do: 'lose-request', connection: 'hangs', client: 'pipeline' } as const;

@@ -4,11 +4,11 @@ import type { Emit } from '../../history/clock.ts';
 import type { Admin } from '../../kafka/admin.ts';
 import { listForeignGroups } from '../../kafka/foreign-clients.ts';
 import { describeGroups, type GroupMembers } from '../../kafka/group-members.ts';
-import { fetchOffsets, sendToCoordinator } from '../../kafka/group-offsets.ts';
+import { fetchOffsets, findCoordinator } from '../../kafka/group-offsets.ts';
 import { getTopic, namePartition } from '../../kafka/partitions.ts';
 import { pause } from '../observers/observation.ts';
 
-const pollMs = 200;
+const pollMs = 250;
 
 /**
  * Call it before the application starts, because other applications may read the same topics.
@@ -42,8 +42,10 @@ export function observeGroup(
   const stop = new AbortController();
   const committed = new Map<string, number>();
   let previous: GroupMembers | undefined;
-  const poll = () =>
-    sendToCoordinator(connections, group, async (coordinator) => {
+  let server: string | undefined;
+  const poll = async () => {
+    server ??= (await findCoordinator(connections, 'group', group)).server;
+    await connections.send(server, async (coordinator) => {
       const [described] = await describeGroups(coordinator, [group]);
       const current = described && selectInput(described, input);
       if (current !== undefined && !isDeepStrictEqual(current, previous)) {
@@ -57,10 +59,13 @@ export function observeGroup(
         emit({ kind: 'pipeline-committed', source, offset });
       }
     });
+  };
   const observing = (async () => {
     while (!stop.signal.aborted) {
       // A fault can take the coordinator away.
-      await poll().catch(() => {});
+      await poll().catch(() => {
+        server = undefined;
+      });
       await pause(pollMs, stop.signal);
     }
   })();
