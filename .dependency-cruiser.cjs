@@ -23,7 +23,7 @@ const mayImport = {
   kafka: ['cluster', 'history', 'text'],
   clients: [...running, 'access', 'text'],
   workloads: [...running, 'clients', 'access', 'text'],
-  pipelines: [...running, 'access', 'docker'],
+  pipelines: [...running, 'access', 'clients', 'docker'],
   faults: running,
   upgrade: [...running, 'faults', 'results', 'text'],
   runner: [

@@ -7,6 +7,8 @@ import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
 import { isOpen, stopReauthenticationOnClose, waitForReauthentication } from './reauthentication.ts';
 import { platformaticSecurity } from './security.ts';
 
+export type { Connection };
+
 export interface BrokerConnections {
   /** Sends a request to one broker, by its address `host:port`. */
   send<T>(server: string, request: (connection: Connection) => Promise<T>): Promise<T>;

@@ -1,5 +1,5 @@
 /** What the evidence about a pipeline shows, and what usually fixes it. */
-import type { Cause } from '../history/measures/pipeline/causes.ts';
+import type { Cause } from '../history/measures/pipeline/cause.ts';
 import { formatCount, formatDuration } from '../text/words.ts';
 
 export interface Explanation {

@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { type EventOf, guarantees, outputDefects, pipelineStates } from '../entry.ts';
 import { trackInjection } from '../measures/faults.ts';
 import type { Fold } from '../measures/fold.ts';
-import { cause, findCauses, trackOtherFaults } from '../measures/pipeline/causes.ts';
+import { cause } from '../measures/pipeline/cause.ts';
+import { findCauses, trackOtherFaults } from '../measures/pipeline/find-causes.ts';
 import { trackGroupHistory } from '../measures/pipeline/group-history.ts';
 import {
   getLongestMs,

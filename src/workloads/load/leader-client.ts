@@ -1,9 +1,8 @@
 /** A client of the load generator: a connection of its own to the leader of one partition. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Connection } from '@platformatic/kafka';
 import type { Access } from '../../cluster/access.ts';
 import { openAdmin, type TopicState } from '../../kafka/admin.ts';
-import { brokerConnections } from '../../kafka/broker-connections.ts';
+import { brokerConnections, type Connection } from '../../kafka/broker-connections.ts';
 import { platformaticError } from '../../kafka/client-errors.ts';
 import { findServer, type Source } from '../../kafka/log-requests.ts';
 

@@ -1,6 +1,6 @@
 /** Causes that the members of the group show: one stayed for too long, or one left although nothing had happened to its instance. */
 import { ceilMs, nsPerMs } from '../time.ts';
-import type { Cause, CauseEvidence } from './causes.ts';
+import type { Cause, CauseEvidence } from './cause.ts';
 import { type GroupState, observationLagNs } from './group-history.ts';
 
 /** A session timeout of 10 s, which is a common choice, stays well below this. */

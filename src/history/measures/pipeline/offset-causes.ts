@@ -1,6 +1,6 @@
 /** Causes that the committed offsets show: they were ahead of the output, or behind it when a partition changed hands. */
 import type { JudgedInput } from '../../pipeline-ledger.ts';
-import type { Cause, CauseEvidence } from './causes.ts';
+import type { Cause, CauseEvidence } from './cause.ts';
 import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from './group-history.ts';
 
 const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedInput[]][] => [

@@ -1,32 +1,9 @@
 /** Why a pipeline lost records, duplicated them, or stalled. A cause is named only if the history of its consumer group shows it. */
-import { z } from 'zod';
 import type { Entry } from '../../entry.ts';
-import type { Gap, JudgedInput } from '../../pipeline-ledger.ts';
 import type { Fold } from '../fold.ts';
-import type { GroupHistory } from './group-history.ts';
+import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
 import { findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
 import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';
-
-export const causeKinds = [
-  'early-commit',
-  'no-commit-on-shutdown',
-  'no-commit-on-rebalance',
-  'crash-before-commit',
-  'slow-handler',
-  'consumer-stopped',
-  'long-session',
-  'no-leave',
-] as const;
-
-export const cause = z.object({
-  kind: z.enum(causeKinds).describe('What the evidence shows; docs/guides/pipelines.md explains each kind'),
-  source: z.string().optional().describe('The input partition that shows it most clearly'),
-  committedOffset: z.int().optional().describe('The committed offset of that partition at that time'),
-  outputOffset: z.int().optional().describe('The offset after the last input that had been output by then'),
-  instance: z.int().optional().describe('The instance that was shut down, killed or frozen'),
-  waitedMs: z.number().optional().describe('How long its member stayed in the group afterwards, in ms'),
-});
-export type Cause = z.output<typeof cause>;
 
 /** The faults of a run, by what they can explain besides a mistake of the application. */
 export interface OtherFaults {
@@ -48,14 +25,6 @@ export function trackOtherFaults(): Fold<OtherFaults> {
     },
     result: () => found,
   };
-}
-
-export interface CauseEvidence extends GroupHistory {
-  /** In the order in which they were sent. */
-  inputs: readonly JudgedInput[];
-  lost: readonly JudgedInput[];
-  stalls: readonly Gap[];
-  isStuck: boolean;
 }
 
 /** @returns at most one cause of each kind, the most harmful first */
