@@ -8,6 +8,7 @@ import {
   isMachineSaturated,
 } from '../../history/measures/load/samples.ts';
 import { formatRate } from '../../text/bytes.ts';
+import { formatDuration } from '../../text/words.ts';
 
 /** In seconds. New brokers are slow at first. */
 const steadyFor = 4;
@@ -36,6 +37,9 @@ export function judgeWarmUp(samples: readonly LoadSample[], shape: LoadShape): t
   const [wanted, achieved] = [formatRate(shape.bytesPerSecond), formatRate(reached)];
   const [error] = recent.flatMap(({ errors }) => Object.keys(errors));
   if (reached === 0 && error !== undefined) return `Kafka does not accept the records of the load (${error})`;
+  const { silentMs } = recent.at(-1)!;
+  if (silentMs > judgedOver * 1_000)
+    return `before any fault, a partition of the load accepted no writes for ${formatDuration(silentMs)}${error === undefined ? '' : ` (${error})`}`;
   if (isMachineSaturated(recent)) return describeMachineLimit(shape.bytesPerSecond, reached);
   const limit =
     shape.capacity === null

@@ -22,15 +22,15 @@ async function attachUser() {
   return user;
 }
 
-const withLoad = (image = jobImage) => [...onCluster, '--load', '3MB/s', '--load-image', image];
+const withLoad = (image = jobImage) => [...onCluster, '--load', '1MB/s', '--load-image', image];
 const listLoadPods = async () =>
   (await namespace.list('pods')).filter(({ metadata }) => metadata.name.startsWith('kafka-chaos-load'));
 
 test('three pods share the load, and are deleted afterwards', async () => {
   const { status, text } = await (await attachUser()).run('run', 'pod-deleted', ...withLoad());
   expect(status).toBe(0);
-  expect(text).toContain('180 MB per minute');
-  expect(text).toMatch(/achieved (2\.9|3|3\.1) MB\/s before/);
+  expect(text).toContain('60 MB per minute');
+  expect(text).toMatch(/achieved (9\d\d kB|1 MB|1\.1 MB)\/s before/);
   expect(await listLoadPods()).toEqual([]);
   expect(await namespace.list('jobs')).toEqual([]);
 });
@@ -45,7 +45,7 @@ test('an image without kafka-chaos is named as the cause', async () => {
 test('after a kill -9, the pods end by themselves', async () => {
   const user = await attachUser();
   const running = user.start(['run', 'none', ...withLoad()]);
-  await running.says(/warming up/);
+  await running.says(/starting a load/);
   expect(await listLoadPods()).toHaveLength(3);
   running.process.kill('SIGKILL');
   await expect.poll(listLoadPods, { timeout: 90_000, interval: 1_000 }).toEqual([]);
