@@ -22,7 +22,7 @@ export const app: ParticipantKind = {
     join({
       ...asWriter(running),
       controls: {
-        // In a cluster that others use, nothing tells their topics from those of the application.
+        // On an attached cluster, the application's topics cannot be distinguished from other teams' topics.
         listAppTopics: async () =>
           cluster.journal === undefined ? await listForeignTopics(scene.admin) : [],
       },

@@ -102,7 +102,7 @@ export async function startPipeline(
     },
   });
   cleanUp.defer(inputs.close);
-  // The members of an application that runs already cannot be told from those of others.
+  // If the application is already running, its consumer group cannot be distinguished from other groups.
   const findGroup = command === undefined ? undefined : await expectGroup(admin, input);
   const app =
     command === undefined
