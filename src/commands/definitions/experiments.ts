@@ -126,6 +126,8 @@ export const experimentCommands = {
       },
       'Clients:': clients,
       'Load:': load,
+      'Your application:': application,
+      [pipelineHeading]: pipeline,
       'Output:': {
         out: text(
           '<dir>',
@@ -137,6 +139,7 @@ export const experimentCommands = {
       'sweep --study zookeeper-session-timeout --out timeouts',
       'sweep --study broker-session-timeout --dry-run',
       'sweep kill-leader --against leader-pauses --set controller:broker.session.timeout.ms=4000,9000',
+      'sweep app-crashes --measure pipeline.silenceMs --set consumer:session.timeout.ms=10000,45000',
     ],
   },
   explore: {
