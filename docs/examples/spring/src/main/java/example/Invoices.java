@@ -2,14 +2,15 @@ package example;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.annotation.Profile;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
 
 /** Writes an invoice for each order, at least once, with Spring Kafka. See docs/guides/pipelines.md. */
-@SpringBootApplication
-public class Invoices {
+@Component
+@Profile("!produce & !consume")
+class Invoices {
   private final KafkaTemplate<String, String> template;
   private final String output;
 
@@ -22,9 +23,5 @@ public class Invoices {
   @KafkaListener(topics = "${KAFKA_CHAOS_INPUT}")
   void writeInvoice(ConsumerRecord<String, String> order) {
     template.send(output, order.key(), "{\"invoice\":" + order.value() + "}").join();
-  }
-
-  public static void main(String[] args) {
-    SpringApplication.run(Invoices.class, args);
   }
 }
