@@ -11,6 +11,8 @@ import { goModules } from '../src/docker/images/toxiproxy-image.ts';
 const tools = definitionFolder('fault-tools');
 /** A fixture of the live tests: one file, without a module. */
 const fixture = join(import.meta.dirname, 'live/connect.go');
+/** They need a newer Go than the tools do, so `go vet` checks them in the live test that builds them. */
+const examples = join(import.meta.dirname, '../docs/examples/go');
 
 /** Uses the settings of the image build, so that both share Go's cache, and no C compiler is needed. */
 function go(args: string[], module = '.', GOOS = process.env.GOOS): boolean {
@@ -21,7 +23,7 @@ function go(args: string[], module = '.', GOOS = process.env.GOOS): boolean {
 const checks: Record<string, () => boolean[]> = {
   format() {
     // gofmt exits with 0 even if it lists files.
-    const { status, stdout, stderr, error } = spawnSync('gofmt', ['-l', tools, fixture], {
+    const { status, stdout, stderr, error } = spawnSync('gofmt', ['-l', tools, fixture, examples], {
       encoding: 'utf8',
     });
     if (stdout) console.error(`These files are not formatted. Run gofmt -w on them:\n${stdout}`);

@@ -57,8 +57,8 @@ export function readTimeouts(
 
 /** Whether a library has the setting, by either name. Only Kafka itself can tell for its Java clients: they may have any. */
 export function hasSetting(library: ClientLibrary, role: ClientRole, name: string): boolean {
-  const { javaVersion, takesAnySetting, listSettings } = library;
-  if (javaVersion !== undefined || takesAnySetting) return true;
+  const { javaVersion, isProgram, listSettings } = library;
+  if (javaVersion !== undefined || isProgram) return true;
   return isTranslated(library, role, name) || listSettings?.(role).has(name) === true;
 }
 

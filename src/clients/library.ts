@@ -21,7 +21,7 @@ export interface ClientLibrary {
   summary: string;
   /** The settings that it shares with the Java client, by their names there. A program gets all, and decides itself. */
   settings: Readonly<Record<ClientRole, LibrarySettings>>;
-  takesAnySetting?: true;
+  isProgram?: true;
   /** Names in `settings` that the library gives to another setting. */
   homonyms?: readonly string[];
   /** Its further settings, which it takes as they are. */

@@ -47,6 +47,27 @@ const signs: readonly (Pick<LoggedWait, 'cause' | 'isAhead' | 'setting'> & { lin
     isAhead: false,
     setting: 'request_timeout_ms',
   },
+  // franz-go. It logs a fetch that timed out at the level Info, and other requests only at the level Debug.
+  {
+    line: /(load during source backoff: |read from broker errored, killing connection.*)read tcp .*i\/o timeout/,
+    cause: 'answer',
+    isAhead: false,
+    setting: 'RequestTimeoutOverhead',
+  },
+  // sarama
+  {
+    line: /(state change to \[closing\] because|error processing FetchRequest:|Failed to read ApiVersionsResponse .*:) read tcp .*i\/o timeout/,
+    cause: 'answer',
+    isAhead: false,
+    setting: 'Net.ReadTimeout',
+  },
+  // kafka-go
+  {
+    line: /error writing messages to .*\.Produce: (read tcp .*i\/o timeout|context deadline exceeded)/,
+    cause: 'answer',
+    isAhead: false,
+    setting: 'WriteTimeout',
+  },
 ];
 
 const toNumber = (text: string | undefined) => (text === undefined ? null : Number(text));

@@ -26,7 +26,7 @@ export function programLibrary(name: string, path: string): ClientLibrary {
     name,
     summary: `the program ${path}`,
     settings: { producer: {}, consumer: {} },
-    takesAnySetting: true,
+    isProgram: true,
     requireInstalled: () => requireProgram(path),
     write: async (options) => options.drive(await openProducer(path, options)),
     read: (options) => readInGroup(path, options),

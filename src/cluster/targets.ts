@@ -58,7 +58,7 @@ export const nodeTargetForms = [
   },
   {
     form: "'group-coordinator'",
-    summary: 'the coordinator of the consumer group that kafka-chaos uses',
+    summary: "the coordinator of the pipeline's consumer group, or else of the group that kafka-chaos uses",
     schema: z.literal('group-coordinator'),
   },
   {

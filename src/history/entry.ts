@@ -204,9 +204,12 @@ export type EventBody =
       /** Older histories do not have them. */
       names?: Record<string, string>;
     }
-  /** A client library in the user's application logged that it waits, or has waited; clients/logged-waits.ts explains the fields. */
+  /** A client library in a program of the user logged that it waits, or has waited; clients/logged-waits.ts explains the fields. */
   | {
       kind: 'app-wait';
+      /** The client program and its task. Both are missing for the application. */
+      client?: string;
+      does?: 'writes' | 'reads';
       cause: 'answer' | 'retries';
       ms: number | null;
       isAhead: boolean;

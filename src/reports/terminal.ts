@@ -136,16 +136,24 @@ function formatHeader({
   attempt = 1,
   ...cluster
 }: Header): string {
-  const details = [
-    nameCluster(cluster),
-    ...(n > 1 ? [`run ${n}`] : []),
-    ...set,
-    ...(attempt > 1 ? ['retry'] : []),
-  ];
   const time = tookMs < 99_500 ? `${Math.round(tookMs / 1_000)} s` : formatLongDuration(tookMs);
-  const text = `${experiment}   ${details.join(', ')}`;
-  const padding = ' '.repeat(Math.max(3, headerWidth - 2 - text.length - time.length));
-  return `${signs[outcome]} ${styleText('bold', experiment)}${text.slice(experiment.length)}${padding}${time}`;
+  const describe = (settings: readonly string[]) => {
+    const details = [
+      nameCluster(cluster),
+      ...(n > 1 ? [`run ${n}`] : []),
+      ...settings,
+      ...(attempt > 1 ? ['retry'] : []),
+    ];
+    return `   ${details.join(', ')}`;
+  };
+  const getRoom = (details: string) => headerWidth - 2 - experiment.length - details.length - time.length;
+  const hasRoomForSettings = getRoom(describe(set)) >= 0;
+  const details = describe(hasRoomForSettings ? set : []);
+  const padding = ' '.repeat(Math.max(3, getRoom(details)));
+  return [
+    `${signs[outcome]} ${styleText('bold', experiment)}${details}${padding}${time}`,
+    ...(hasRoomForSettings ? [] : set.map((setting) => `  ${setting}`)),
+  ].join('\n');
 }
 
 /** An event of a run while it happens. Its evidence is in run.json. */

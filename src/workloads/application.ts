@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import type { ClientLibrary, WriteOptions } from '../clients/library.ts';
 import { toOwnNames } from '../clients/library-settings.ts';
+import { readLoggedWaits } from '../clients/logged-waits.ts';
 import { createEmit, type RunClock } from '../history/clock.ts';
 import type { Entry } from '../history/entry.ts';
 import { nameGroup, type RunningGroup, startGroup } from './consumer.ts';
@@ -89,6 +90,8 @@ function openClientLog(
   const write = (line: string) => {
     log.write(line);
     if (library.timeoutInLog?.test(line)) emit({ kind: 'request-timeout', client: library.name, does });
+    if (!library.isProgram) return;
+    for (const wait of readLoggedWaits(line)) emit({ kind: 'app-wait', client: library.name, does, ...wait });
   };
   const onCrash = (error: Error): void => {
     log.write(error.stack ?? String(error));

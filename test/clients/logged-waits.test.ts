@@ -27,12 +27,40 @@ test.each([
     'WARNING:kafka.client:<BrokerConnection node_id=2 host=127.0.0.1:33151 <connected>> timed out after 15000 ms. Closing connection.',
     { cause: 'answer', ms: 15_000, isAhead: false, setting: 'request_timeout_ms', value: 15_000 },
   ],
+  ...[
+    [
+      'franz-go',
+      '[INFO] metadata update triggered; why: load during source backoff: read tcp 127.0.0.1:48860->127.0.0.1:32804: i/o timeout',
+      'RequestTimeoutOverhead',
+    ],
+    [
+      'the consumer of sarama',
+      'consumer/broker/3 disconnecting due to error processing FetchRequest: read tcp 127.0.0.1:48840->127.0.0.1:32804: i/o timeout',
+      'Net.ReadTimeout',
+    ],
+    [
+      'the producer of sarama',
+      'producer/broker/3 state change to [closing] because read tcp 127.0.0.1:34098->127.0.0.1:32804: i/o timeout',
+      'Net.ReadTimeout',
+    ],
+    [
+      'kafka-go',
+      'error writing messages to orders (partition 0, attempt 1): kafka.(*Client).Produce: read tcp 127.0.0.1:58708->127.0.0.1:32804: i/o timeout',
+      'WriteTimeout',
+    ],
+  ].map(([library, line, setting]): [string, string, object] => [
+    library!,
+    line!,
+    { cause: 'answer', ms: null, isAhead: false, setting, value: null },
+  ]),
 ])('reads how long %s', (_, line, wait) => {
   expect(readLoggedWaits(line)).toEqual([wait]);
 });
 
 test.each([
   'GET /orders 200 30000ms',
+  'cannot query the database: read tcp 10.0.0.5:48860->10.0.0.9:5432: i/o timeout',
+  'producer/broker/3 state change to [closing] because read tcp 127.0.0.1:34098->127.0.0.1:32804: use of closed network connection',
   'Cancelled in-flight FETCH request with correlation id 9 due to node 2 being disconnected (elapsed time since creation: 12ms, elapsed time since send: 12ms, throttle time: 0ms, request timeout: 30000ms)',
 ])('ignores %s', (line) => {
   expect(readLoggedWaits(line)).toEqual([]);

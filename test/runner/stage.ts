@@ -24,6 +24,7 @@ export function stageOf(mode: Mode, roles: { controller?: string; coordinator?: 
     activeController: () => find(roles.controller),
     coordinator: () => find(roles.coordinator),
     zookeeperLeader: async () => undefined,
+    coordinatorOf: async () => undefined,
     pipelineCoordinator: async () => undefined,
     isMember: () => true,
   };

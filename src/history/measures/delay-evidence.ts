@@ -26,8 +26,9 @@ export interface DelayEvidence {
   hanging: Span[];
   /** When a paused node ran again. */
   resumedNs: number[];
-  /** What the client library of the application logged about its own waiting. */
-  waits: (Span & Pick<EventOf<'app-wait'>, 'cause' | 'setting' | 'value'>)[];
+  /** What the library of the application, or of a client program, logged about its own waiting. */
+  waits: (Span &
+    Pick<EventOf<'app-wait'>, 'cause' | 'setting' | 'value'> & { client: string; does: string })[];
   /** When clients that kafka-chaos did not start sent requests, without pauses. */
   requests: Span[];
   /** The default timeouts of the library of each client that kafka-chaos did not start, by its client id. */
@@ -85,12 +86,12 @@ function addEvent(evidence: DelayEvidence, event: Event): void {
     if (event.kind === 'fault-injected') spans.push({ fromNs: timeNs, toNs: Infinity });
     else for (const span of spans) span.toNs = Math.min(span.toNs, timeNs);
   } else if (event.kind === 'app-wait') {
-    const { cause, setting, value, isAhead } = event;
+    const { cause, setting, value, isAhead, client = 'app', does = 'serves' } = event;
     const waitNs = (event.ms ?? Infinity) * nsPerMs;
     const span = isAhead
       ? { fromNs: timeNs, toNs: timeNs + waitNs }
       : { fromNs: timeNs - waitNs, toNs: timeNs };
-    evidence.waits.push({ ...span, cause, setting, value });
+    evidence.waits.push({ ...span, cause, setting, value, client, does });
   } else if (event.kind === 'foreign-requests') {
     evidence.requests.push(event);
   } else if (event.kind === 'foreign-client') {

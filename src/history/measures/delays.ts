@@ -1,5 +1,5 @@
 /**
- * Whose seconds were these? Divides the longest outage of each client that lasted noticeably longer than the cluster's, and names the
+ * Why was a client slower than Kafka? Divides the longest outage of each client that lasted noticeably longer than the cluster's, and names the
  * setting that made a part of it so long. Time without sufficient evidence remains unexplained.
  *
  * - *detection* and *election*: until the cluster declared a broker dead, and until the partition was served again.
@@ -11,7 +11,7 @@
  * - *coordinator*: a broker died that did not lead the partition, and the group read nothing until the cluster had noticed it.
  * - *answer*: the client logged that a broker did not answer in time. If it does not log that: it was silent for as long.
  *   Or it came back together with a paused broker, before its timeout.
- * - An application logs what its client library waits for, and with which setting. *silence*: no request of it reached a broker.
+ * - An application or a client program logs what its client library waits for, and with which setting. *silence*: no request of it reached a broker.
  * - *idle-fetch*: kafkajs asks a new leader only when its fetches to all brokers have ended, and read on just when an empty one did.
  * - *retries*: after a timeout, a pause that is no longer than the longest one between retries; otherwise at most two seconds.
  */
@@ -56,7 +56,7 @@ const part = z.object({
     .literal(true)
     .optional()
     .describe(
-      "True if this part of the outage is explained by the application's own log, which showed the setting or the waiting time; otherwise missing",
+      'True if this part of the outage is explained by the log of the application or of the client program, which showed the setting or the waiting time; otherwise missing',
     ),
 });
 export type DelayPart = z.output<typeof part>;
@@ -194,6 +194,7 @@ function divide(
     atNs = endNs;
   };
 
+  const loggedWaits = evidence.waits.filter((each) => each.client === client && each.does === does);
   const changes = evidence.leaders.filter((each) => isConcerned(each.partition));
   const pending = [...clusterOutages];
   /** Adds the cluster's outages that begin before `beforeNs`. `addOwn` gets the end of the client's own time before each of them. */
@@ -251,7 +252,7 @@ function divide(
     const lastRequestNs = Math.max(
       ...evidence.requests.map((each) => each.toNs).filter((ns) => ns < toNs - noticeableNs),
     );
-    return evidence.waits.find(
+    return loggedWaits.find(
       (wait) =>
         wait.cause === 'retries' &&
         wait.toNs > outage.fromNs &&
@@ -298,12 +299,12 @@ function divide(
   };
   const addSilence = (toNs: number) => {
     if (toNs <= atNs) return;
-    if (does === 'serves') {
-      for (const { fromNs, toNs: untilNs, cause, setting, value } of evidence.waits) {
-        if (untilNs <= atNs || fromNs >= toNs) continue;
-        addPause(fromNs);
-        addPart(Math.min(untilNs, toNs), cause, { setting, value, isLogged: true });
-      }
+    for (const { fromNs, toNs: untilNs, cause, setting, value } of loggedWaits) {
+      if (untilNs <= atNs || fromNs >= toNs) continue;
+      // A wait of unknown length that ended after the outage may have begun after it, too.
+      if (fromNs === -Infinity && untilNs > outage.toNs + briefNs) continue;
+      addPause(fromNs);
+      addPart(Math.min(untilNs, toNs), cause, { setting, value, isLogged: true });
     }
     for (const contact of outdated) {
       if (contact.toNs <= atNs || contact.fromNs >= toNs) continue;

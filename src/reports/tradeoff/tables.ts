@@ -48,20 +48,24 @@ export function tradeoffTable(tradeoff: Tradeoff, output: 'terminal' | 'markdown
       return [
         formatKnown(outage, ({ median }) => formatTime(median), '–'),
         formatKnown(falseFailovers, ({ value }) => formatRate(value), '–'),
-        `${state}${point.isDefault ? ', default' : ''}`,
+        [state, point.isDefault && 'default'].filter(Boolean).join(', '),
       ];
     }
     return [
       outage === null ? '–' : `${formatOutageInterval(outage)}${experiment}`,
       formatKnown(falseFailovers, formatRateInterval, '–'),
       `${runs.conclusive}${unused === '' ? '' : ` (and ${unused})`}`,
-      `${state}${point.isDefault ? "; Kafka's default" : ''}`,
+      [state, point.isDefault && "Kafka's default"].filter(Boolean).join('; '),
     ];
   };
   const failovers = `${failoverNoun(sweep)}s`;
   const heads = isBrief ? ['outage', failovers, ''] : ['outage', `${failovers} per round`, 'runs', ''];
   const points = sortBestFirst(tradeoff);
-  const table = createTable(tradeoff, points, heads, (point) => [cellsOf(point)]);
+  const hasStates = points.some((point) => cellsOf(point).at(-1) !== '');
+  /** Leaves out the states and the false failovers if no point has any. */
+  const omitEmpty = (cells: string[]) =>
+    cells.slice(0, hasStates ? undefined : -1).toSpliced(1, sweep.steadiness.length === 0 ? 1 : 0);
+  const table = createTable(tradeoff, points, omitEmpty(heads), (point) => [omitEmpty(cellsOf(point))]);
   if (output === 'page') return table;
   const rows = table.rows.map((row, i) => [looks[stateOf(points[i]!, tradeoff)].sign, ...row]);
   return { ...table, heads: ['', ...table.heads], rows };
@@ -163,7 +167,8 @@ function describeMissingRuns({ runs, speed, steadiness }: SweepPoint): string {
     ...steadiness.filter(({ falseFailovers }) => falseFailovers.length === 0),
   ].map(({ experiment }) => experiment);
   if (missing.length > 0) return `no conclusive run of ${missing.join(', ')}`;
-  return speed.length === 0 ? 'only false failovers measured' : 'only outages measured';
+  // The sentence below the table says that a sweep has measured only outages.
+  return speed.length === 0 ? 'only false failovers measured' : '';
 }
 
 interface HeatCell {

@@ -54,6 +54,8 @@ export function createClusterView(
     activeController: (timeoutMs?: number) => poll(controller, timeoutMs),
     coordinator: (kind: 'group' | 'transaction', timeoutMs?: number) =>
       poll(async () => withId(kafkaNodes, await coordinator(admin, kind, names[kind])), timeoutMs),
+    coordinatorOf: (group: string) =>
+      poll(async () => withId(kafkaNodes, await coordinator(admin, 'group', group))),
     /** @param knownGroup the pipeline's group; by default the largest group of others */
     pipelineCoordinator: (knownGroup?: string) =>
       poll(async () => {

@@ -95,8 +95,10 @@ async function resolveNodes(target: NodeTarget, context: TargetContext): Promise
       return found([await view.zookeeperLeader()]);
     case 'zookeeper-follower':
       return anyOf(without(findNodes(topology, 'zookeeper'), await view.zookeeperLeader()));
-    case 'group-coordinator':
-      return found([await view.coordinator('group')]);
+    case 'group-coordinator': {
+      const group = context.pipelineGroup;
+      return found([await (group === undefined ? view.coordinator('group') : view.coordinatorOf(group))]);
+    }
     case 'transaction-coordinator':
       return found([await view.coordinator('transaction')]);
     case 'pipeline-coordinator':

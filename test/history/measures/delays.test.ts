@@ -204,10 +204,40 @@ describe('the outage of a client', () => {
       setting: 'initialRetryTime',
       value: null,
     } as const;
-    expect(explain({ does: 'serves', outage: [10, 29] }, [[19, wait]])).toEqual([
+    expect(explain({ client: 'app', does: 'serves', outage: [10, 29] }, [[19, wait]])).toEqual([
       ...ofCluster,
       ['retries', 9, 'initialRetryTime'],
     ]);
+  });
+
+  describe('of a client program', () => {
+    const timeout = {
+      kind: 'app-wait',
+      cause: 'answer',
+      ms: null,
+      isAhead: false,
+      setting: 'Net.ReadTimeout',
+      value: null,
+    } as const;
+    const explainSarama = (seconds: number, client: string, does: 'writes' | 'reads') =>
+      explain({ client: 'sarama', timeouts: {}, logsTimeouts: false, outage: [10, 40] }, [
+        [seconds, { ...timeout, client, does }],
+      ]);
+
+    test('lasts until the timeout that the program has logged', () => {
+      expect(explainSarama(40, 'sarama', 'writes')).toEqual([
+        ...ofCluster,
+        ['answer', 20, 'Net.ReadTimeout'],
+      ]);
+    });
+
+    test.each([
+      ['another program', 40, 'kafka_go', 'writes'],
+      ['the consumer of the same program', 40, 'sarama', 'reads'],
+      ['a later outage', 90, 'sarama', 'writes'],
+    ] as const)('is not explained by a timeout of %s', (_, seconds, client, does) => {
+      expect(explainSarama(seconds, client, does)).toEqual([...ofCluster, ['unknown', 20, null]]);
+    });
   });
 
   test('is no silence of the application if it lasts as long as a pause that its library has logged before', () => {

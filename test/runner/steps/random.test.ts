@@ -94,6 +94,7 @@ describe('random', () => {
       activeController: nobody,
       coordinator: nobody,
       zookeeperLeader: nobody,
+      coordinatorOf: nobody,
       pipelineCoordinator: nobody,
       isMember: () => true,
     };

@@ -30,6 +30,7 @@ const viewWith = (
     activeController: async () => node(names.controller),
     coordinator: async (kind) => node(kind === 'group' ? names.coordinator : null),
     zookeeperLeader: async () => node(names.zookeeper),
+    coordinatorOf: async (group) => node(group === 'invoices' ? 'broker-1' : null),
     pipelineCoordinator: async () => undefined,
     isMember: ({ name }) => !names.missing?.includes(name),
   };
@@ -68,6 +69,12 @@ const cut = (target: LinkTarget, mode: Mode, around?: Around): Promise<Resolved>
   resolve({ fault: 'cut', target, with: {} }, targetContext(mode, around));
 const namesOf = (some: readonly { name: string }[]) => some.map(({ name }) => name);
 const prefixOf: Record<StandingMode, string> = { zk: 'broker', kraft: 'broker', 'kraft-combined': 'node' };
+
+test("in a run with a pipeline, the group coordinator is that of the pipeline's group", async () => {
+  const context = { ...targetContext('kraft'), pipelineGroup: 'invoices' };
+  const { nodes } = await resolve({ fault: 'kill', target: 'group-coordinator', with: {} }, context);
+  expect(namesOf(nodes)).toEqual(['broker-1']);
+});
 
 describe.each(standingModes)('in %s', (mode) => {
   const broker = (id: number) => `${prefixOf[mode]}-${id}`;
