@@ -19,6 +19,11 @@ jobs:
         with: { node-version: 24 }
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: 17 }
+      - if: matrix.suite == 'faults'
+        uses: actions/setup-go@v5
+        with:
+          go-version-file: docs/examples/go/go.mod
+          cache-dependency-path: docs/examples/go/go.sum
       - if: matrix.suite == 'real-world'
         run: sudo apt-get update && sudo apt-get install --yes haproxy
       - if: matrix.suite == 'kubernetes'
