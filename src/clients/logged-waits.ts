@@ -61,6 +61,12 @@ const signs: readonly (Pick<LoggedWait, 'cause' | 'isAhead' | 'setting'> & { lin
     isAhead: false,
     setting: 'Net.ReadTimeout',
   },
+  {
+    line: /Failed to connect to broker \S+ dial tcp .*i\/o timeout/,
+    cause: 'answer',
+    isAhead: false,
+    setting: 'Net.DialTimeout',
+  },
   // kafka-go
   {
     line: /error writing messages to .*\.Produce: (read tcp .*i\/o timeout|context deadline exceeded)/,

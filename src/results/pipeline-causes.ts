@@ -27,7 +27,7 @@ export function explainCause(cause: Cause): Explanation {
       return {
         evidence: `offsets are not committed when a rebalance revokes a partition: ${offsets}`,
         advice:
-          'Flush the producer and commit in the callback for revoked partitions (onPartitionsRevoked in Java).',
+          'Flush the producer and commit in the callback for revoked partitions (onPartitionsRevoked in Java). In franz-go, use BlockRebalanceOnPoll. If your library has no such callback (kafka-go), commit more often.',
       };
     case 'crash-before-commit':
       return {
@@ -40,14 +40,14 @@ export function explainCause(cause: Cause): Explanation {
         evidence:
           'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms',
         advice:
-          'Lower max.poll.records, or raise max.poll.interval.ms. If your library sends no heartbeats while the handler runs (kafkajs), call heartbeat() in the handler.',
+          'Lower max.poll.records, or raise max.poll.interval.ms. If your library sends no heartbeats while the handler runs (kafkajs), call heartbeat() in the handler. But if the log shows that the application closed its consumer after an error, fix that error instead.',
       };
     case 'consumer-stopped':
       return {
         evidence:
           'the consumer has left its group and has not returned, although the application is still running',
         advice:
-          "Find the error that stopped the consumer in the application's log, and retry after it, or exit. Spring Kafka stops a listener after an authorization error unless authExceptionRetryInterval is set.",
+          "Find the error that stopped the consumer in the application's log, and retry after it, or exit. Spring Kafka stops a listener after an authorization error unless authExceptionRetryInterval is set. If the log has no such error, the handler may be blocked.",
       };
     case 'long-session':
       return {

@@ -44,6 +44,11 @@ test.each([
       'Net.ReadTimeout',
     ],
     [
+      'sarama, when it connects',
+      'Failed to connect to broker 127.0.0.1:32804: dial tcp 127.0.0.1:32804: i/o timeout',
+      'Net.DialTimeout',
+    ],
+    [
       'kafka-go',
       'error writing messages to orders (partition 0, attempt 1): kafka.(*Client).Produce: read tcp 127.0.0.1:58708->127.0.0.1:32804: i/o timeout',
       'WriteTimeout',

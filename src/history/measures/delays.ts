@@ -189,7 +189,8 @@ function divide(
     const endNs = Math.min(toNs, outage.toNs);
     if (endNs - atNs < shortestPartNs) return;
     const last = parts.at(-1);
-    if (last?.cause === cause) last.ms = ceilMs(last.ms * nsPerMs + endNs - atNs);
+    const isOtherSetting = named.isLogged && last?.isLogged && last.setting !== named.setting;
+    if (last?.cause === cause && !isOtherSetting) last.ms = ceilMs(last.ms * nsPerMs + endNs - atNs);
     else parts.push({ cause, ms: ceilMs(endNs - atNs), ...named });
     atNs = endNs;
   };

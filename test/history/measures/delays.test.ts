@@ -231,6 +231,19 @@ describe('the outage of a client', () => {
       ]);
     });
 
+    test('is divided between two different timeouts', () => {
+      const own = { ...timeout, client: 'sarama', does: 'writes' } as const;
+      const events: At[] = [
+        [35, { ...own, setting: 'Net.DialTimeout' }],
+        [40, own],
+      ];
+      expect(explain({ client: 'sarama', timeouts: {}, outage: [10, 40] }, events)).toEqual([
+        ...ofCluster,
+        ['answer', 15, 'Net.DialTimeout'],
+        ['answer', 5, 'Net.ReadTimeout'],
+      ]);
+    });
+
     test.each([
       ['another program', 40, 'kafka_go', 'writes'],
       ['the consumer of the same program', 40, 'sarama', 'reads'],

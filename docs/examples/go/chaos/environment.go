@@ -19,13 +19,15 @@ var (
 
 // For the tasks produce and consume.
 var (
-	Topic          = os.Getenv("KAFKA_TOPIC")
-	ClientID       = os.Getenv("KAFKA_CLIENT_ID")
-	GroupID        = os.Getenv("KAFKA_GROUP_ID")
-	Acks           = os.Getenv("KAFKA_ACKS")
-	Idempotence    = os.Getenv("KAFKA_ENABLE_IDEMPOTENCE")
-	ReadsCommitted = os.Getenv("KAFKA_ISOLATION_LEVEL") != "read_uncommitted"
+	Topic       = os.Getenv("KAFKA_TOPIC")
+	ClientID    = os.Getenv("KAFKA_CLIENT_ID")
+	GroupID     = os.Getenv("KAFKA_GROUP_ID")
+	Acks        = os.Getenv("KAFKA_ACKS")
+	Idempotence = os.Getenv("KAFKA_ENABLE_IDEMPOTENCE")
 )
+
+// ReadsCommitted is always true for a pipeline, although all three libraries read uncommitted records by default.
+var ReadsCommitted = os.Getenv("KAFKA_ISOLATION_LEVEL") != "read_uncommitted"
 
 // For the pipeline.
 var (

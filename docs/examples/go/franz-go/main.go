@@ -14,11 +14,8 @@ import (
 
 func main() { chaos.Run(chaos.Tasks{Produce: produce, Consume: consume, Pipeline: pipeline}) }
 
-func connect(options ...kgo.Opt) (*kgo.Client, error) {
-	options = append(options,
-		kgo.SeedBrokers(chaos.Brokers...),
-		kgo.WithLogger(kgo.BasicLogger(os.Stderr, kgo.LogLevelInfo, nil)),
-	)
+func connect(logLevel kgo.LogLevel, options ...kgo.Opt) (*kgo.Client, error) {
+	options = append(options, kgo.SeedBrokers(chaos.Brokers...), kgo.WithLogger(kgo.BasicLogger(os.Stderr, logLevel, nil)))
 	if chaos.ClientID != "" {
 		options = append(options, kgo.ClientID(chaos.ClientID))
 	}
@@ -43,7 +40,8 @@ func produce(records <-chan chaos.Record) error {
 	if chaos.Idempotence == "false" || chaos.Acks != "all" {
 		options = append(options, kgo.DisableIdempotentWrite())
 	}
-	client, err := connect(options...)
+	// A produce request that has timed out is logged only at this level.
+	client, err := connect(kgo.LogLevelDebug, options...)
 	if err != nil {
 		return err
 	}
@@ -59,6 +57,7 @@ func produce(records <-chan chaos.Record) error {
 
 func consume(ctx context.Context) error {
 	client, err := connect(
+		kgo.LogLevelInfo,
 		kgo.ConsumerGroup(chaos.GroupID),
 		kgo.ConsumeTopics(chaos.Topic),
 		// OnPartitionsRevoked is left alone, because the library's own handler commits the offsets.
@@ -79,7 +78,7 @@ func consume(ctx context.Context) error {
 
 // By default, franz-go commits only the records of earlier polls. So a batch must be written before the next poll.
 func pipeline(ctx context.Context) error {
-	client, err := connect(kgo.ConsumerGroup("invoices"), kgo.ConsumeTopics(chaos.Input))
+	client, err := connect(kgo.LogLevelInfo, kgo.ConsumerGroup("invoices"), kgo.ConsumeTopics(chaos.Input))
 	if err != nil {
 		return err
 	}

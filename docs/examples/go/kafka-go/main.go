@@ -54,6 +54,7 @@ func newReader(groupID, topic string) *kafka.Reader {
 		CommitInterval: time.Second,
 	}
 	if chaos.ReadsCommitted {
+		// The Reader then waits for open transactions, but it still returns the records of aborted ones.
 		config.IsolationLevel = kafka.ReadCommitted
 	}
 	return kafka.NewReader(config)

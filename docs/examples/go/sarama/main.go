@@ -18,6 +18,7 @@ func main() {
 
 func configure() *sarama.Config {
 	config := sarama.NewConfig()
+	// By default, sarama reports only the records that have failed.
 	config.Producer.Return.Successes = true
 	// By default, sarama waits only for the leader, and a new group starts at the end of the log.
 	config.Producer.RequiredAcks = sarama.WaitForAll

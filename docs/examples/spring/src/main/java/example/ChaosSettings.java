@@ -15,7 +15,9 @@ import tools.jackson.databind.json.JsonMapper;
 class ChaosSettings {
   @Bean
   DefaultKafkaConsumerFactoryCustomizer consumerSettings() {
-    return factory -> factory.updateConfigs(read("KAFKA_CHAOS_CONSUMER_SETTINGS"));
+    var settings = read("KAFKA_CHAOS_CONSUMER_SETTINGS");
+    settings.computeIfPresent("group.instance.id", (key, id) -> id + "-" + System.getenv("KAFKA_CHAOS_INSTANCE"));
+    return factory -> factory.updateConfigs(settings);
   }
 
   @Bean
