@@ -3,7 +3,7 @@
 import { formatOutage } from '../../results/outages.ts';
 import { explainOutcome, getFinalResults, nameVariant } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
-import { formatLongDuration } from '../../text/words.ts';
+import { formatDuration, formatLongDuration } from '../../text/words.ts';
 
 /**
  * "12 of 108: bandwidth-starved zk 3.9.2 passed, writes unavailable 10.1 s; about 75 min left".
@@ -17,11 +17,12 @@ export function progress(
 ): string {
   const { experiment, outcome, run } = newest;
   const outage = run?.produce.longestMs ? `, writes unavailable ${formatOutage(run.produce)}` : '';
+  const silence = run?.pipeline?.silenceMs ? `, no output for ${formatDuration(run.pipeline.silenceMs)}` : '';
   // A run that ended with an error has printed it, or its summary will.
   const reason = run === undefined && newest.tookMs > 0 ? '' : explainOutcome(newest);
   const done = getFinalResults(results).length;
   const tookMs = results.reduce((sum, each) => sum + each.tookMs, 0);
   const leftMs = ((tookMs / done) * (planned - done)) / parallel;
   const left = done < planned && tookMs > 0 ? `; about ${formatLongDuration(leftMs)} left` : '';
-  return `${done} of ${planned}: ${experiment} ${nameVariant(newest)} ${outcome}${outage}${reason === '' ? '' : ` (${reason})`}${left}`;
+  return `${done} of ${planned}: ${experiment} ${nameVariant(newest)} ${outcome}${outage}${silence}${reason === '' ? '' : ` (${reason})`}${left}`;
 }
