@@ -9,6 +9,8 @@ export async function connectMachines(machines: readonly Machine[]): Promise<voi
   for (const { name, pid } of others) {
     await ip(first, `link add ${name} type veth peer name lan netns ${pid}`);
     await ip(first, `link set ${name} master lan up`);
+    // If a pod connects to a NodePort that leads to its own node, the packets leave the bridge through the port they came in.
+    await ip(first, `link set ${name} type bridge_slave hairpin on`);
   }
   for (const machine of machines) {
     await ip(machine, 'link set lo up');
