@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { applicationTraces } from './sections/applications.ts';
 import { brokerTraces } from './sections/brokers.ts';
 import { clientTraces } from './sections/clients.ts';
 import { kubernetesTraces } from './sections/kubernetes.ts';
@@ -22,6 +23,7 @@ const traces: Traces = {
   ...overviewTraces,
   ...brokerTraces,
   ...clientTraces,
+  ...applicationTraces,
   ...operationTraces,
   ...kubernetesTraces,
   ...loadTraces,
