@@ -47,7 +47,7 @@ export function explainCause(cause: Cause): Explanation {
         evidence:
           'the consumer has left its group and has not returned, although the application is still running',
         advice:
-          "Find the error that stopped the consumer in the application's log, and retry after it, or exit. Spring Kafka stops a listener after an authorization error unless authExceptionRetryInterval is set. If the log has no such error, the handler may be blocked.",
+          "Find the error that stopped the consumer in the application's log, and retry after it, or exit. Spring Kafka stops a listener after an authentication or authorization error, unless authExceptionRetryInterval is set. If the log has no such error, the handler may be blocked.",
       };
     case 'long-session':
       return {

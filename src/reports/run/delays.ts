@@ -136,9 +136,18 @@ export function formatDivision(delay: Delay | undefined): string {
 }
 
 /** How long the outage would have been with another value of the setting. */
-function predictOutageMs({ parts }: Delay, { cause, value, ms }: Culprit, otherValue: number): number {
+function predictOutageMs(
+  { parts, clusterMs }: Delay,
+  { cause, value, ms }: Culprit,
+  otherValue: number,
+): number {
   // Metadata can have any age when the leader changes, so only the longest time is known.
   if (cause === 'metadata') return getTotalMs(parts) - ms + Math.min(ms, otherValue);
+  // If a timeout expires before there is a new leader, the client contacts the old leader again, and waits once more.
+  if (cause === 'answer' && otherValue < clusterMs) {
+    const timeoutsMs = Math.ceil(clusterMs / otherValue) * otherValue;
+    return getTotalMs(parts) - ms + Math.min(ms, timeoutsMs - clusterMs);
+  }
   // Up to two empty fetches follow each other.
   const partMs = cause === 'idle-fetch' ? (ms * otherValue) / value : Math.max(0, ms - (value - otherValue));
   return getTotalMs(parts) - ms + partMs;
@@ -157,7 +166,8 @@ export function describeProof({ delay, culprit, otherValue, measuredMs }: Proof)
   const beforeMs = getTotalMs(delay.parts);
   const predictedMs = predictOutageMs(delay, culprit, otherValue);
   const measured = measuredMs === null ? 'unknown' : formatDuration(measuredMs);
-  const isProven = measuredMs !== null && beforeMs - measuredMs >= (beforeMs - predictedMs) / 2;
+  const isProven =
+    measuredMs !== null && beforeMs - measuredMs >= Math.max(1_000, (beforeMs - predictedMs) / 2);
   return [
     `The outage of ${nameClient(delay)}:`,
     formatRows([

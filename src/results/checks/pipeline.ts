@@ -47,7 +47,7 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
       : []),
     ...(aborted
       ? [
-          `${pluralize(aborted, 'input')} of an aborted transaction appeared in the output (set isolation.level=read_committed)`,
+          `${pluralize(aborted, 'input')} of an aborted transaction appeared in the output (set isolation.level=read_committed, and check that your library supports it)`,
         ]
       : []),
   ];

@@ -1,3 +1,4 @@
+/** The numbers in the sections about deployments, and about Go and Spring. */
 import { formatCount } from '../../../src/text/words.ts';
 import { countRuns, median, methodWithoutProbe, type Read, range, select, total } from '../stored-runs.ts';
 import { figure, type Traces } from '../trace.ts';

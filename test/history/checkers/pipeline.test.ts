@@ -131,7 +131,7 @@ test.each([
     'an aborted input comes out',
     judge([{ role: 'aborted' }, {}], [0, 1]),
     false,
-    '1 input of an aborted transaction appeared in the output (set isolation.level=read_committed)',
+    '1 input of an aborted transaction appeared in the output (set isolation.level=read_committed, and check that your library supports it)',
   ],
   [
     'two inputs are swapped',

@@ -69,6 +69,12 @@ request.timeout.ms.`);
   ])('judges a second run with an outage of %s ms', (measuredMs, sentence) => {
     expect(describeProof({ delay, culprit, otherValue: 10_000, measuredMs })).toMatch(sentence);
   });
+
+  test('expects a second timeout if the first one expires before there is a new leader', () => {
+    expect(describeProof({ delay, culprit, otherValue: 8_000, measuredMs: 22_000 })).toMatch(
+      /\(predicted: 17\.0 s\)\n\nThis confirms/,
+    );
+  });
 });
 
 test('adds up the time of one cause before and after an outage of the cluster', () => {
