@@ -1,7 +1,22 @@
 /** The numbers in the sections about deployments, and about Go and Spring. */
+import type { Run } from '../../../src/results/run-json.ts';
 import { formatCount } from '../../../src/text/words.ts';
-import { countRuns, median, methodWithoutProbe, type Read, range, select, total } from '../stored-runs.ts';
+import {
+  cells,
+  countRuns,
+  groupWait,
+  longest,
+  median,
+  method,
+  methodWithoutProbe,
+  type Read,
+  range,
+  select,
+  total,
+  writes,
+} from '../stored-runs.ts';
 import { figure, type Traces } from '../trace.ts';
+import { duplicatedBy, failedIn, lostBy, writesOf } from './clients.ts';
 
 const silence: Read = ({ pipeline }) => pipeline?.silenceMs;
 const moved: Read = ({ pipeline }) => pipeline?.group?.movedMs;
@@ -54,6 +69,82 @@ export const applicationTraces: Traces = {
       ],
       settings: ['every 3 s', 'every 5 s', 'default of 45 s'],
       parameters: ['replaces four instances', 'one of two instances', 'such as 10 s'],
+    };
+  },
+
+  'Go and Spring'() {
+    const programs = ['franz_go', 'sarama', 'kafka_go', 'spring'];
+    const failures = [
+      'kill-leader',
+      'stop-leader',
+      'frozen-leader',
+      'clients-cut-off',
+      'group-coordinator-killed',
+      'rolling-restart',
+      'min-isr-refuses-then-heals',
+    ].map((name) => select('go-and-spring/clients', name));
+    const [killed, stopped, frozen, cutOff, coordinator, restart] = failures;
+    const producerCells = (runs: Run[]) =>
+      cells([writes, ...programs.map(writesOf)], (read) => longest(runs, read));
+    const groupCells = (runs: Run[]) => cells(programs, (name) => longest(runs, groupWait(name)));
+    const totals = (read: (program: string) => Read) =>
+      cells(programs, (name) => total(failures.flat(), read(name)));
+
+    const order = select('go-and-spring/order', 'retry-reorders');
+    const reorderedBy =
+      (name: string): Read =>
+      ({ clients }) =>
+        clients[name]?.safety.reordered;
+    const reordering = order.filter((run) => reorderedBy('java')(run)! > 0);
+    const reorderedByPrograms: Read = (run) =>
+      programs.reduce((sum, name) => sum + reorderedBy(name)(run)!, 0);
+
+    const selectPipeline = (folder: string, experiment: string) =>
+      select(`go-and-spring/${folder}`, experiment, { set: [session(10_000)] });
+    const pipelineFailures = [
+      'app-dies-before-commit',
+      'app-rolling-deploy',
+      'app-loses-permission',
+      'app-wrong-password',
+    ];
+    const pipelines = pipelineFailures.map((experiment) =>
+      ['franz-go', 'sarama', 'kafka-go', 'spring'].map((folder) => selectPipeline(folder, experiment)),
+    );
+    const describeResult = (runs: Run[]) => {
+      const { state, restarts } = runs[0]!.pipeline!;
+      return state === 'stuck' ? 'stuck' : `${total(runs, duplicated)}${restarts > 0 ? ', exited' : ''}`;
+    };
+    const retrying = pipelineFailures.slice(2).flatMap((name) => selectPipeline('spring-retry', name));
+    const notStuck = pipelines.flat(2).filter(({ pipeline }) => pipeline!.state !== 'stuck');
+    const aborted = select('go-and-spring/aborted-inputs', 'none');
+    return {
+      figures: [
+        figure`| the leader dies | ${producerCells(killed!)} |`,
+        figure`| the leader shuts down | ${producerCells(stopped!)} |`,
+        figure`| the leader hangs | ${producerCells(frozen!)} |`,
+        figure`| clients lose all packets | ${producerCells(cutOff!)} |`,
+        figure`| rolling restart | ${producerCells(restart!)} |`,
+        figure`| the partition leader hangs | ${groupCells(frozen!)} |`,
+        figure`| after clients have lost all packets | ${groupCells(cutOff!)} |`,
+        figure`| the group coordinator dies | ${groupCells(coordinator!)} |`,
+        figure`| acknowledged, but lost | ${totals(lostBy)} |`,
+        figure`| written twice | ${totals(duplicatedBy)} |`,
+        figure`| failed after the last retry | ${totals(failedIn)} |`,
+        figure`${method(...failures)}`,
+        figure`in ${reordering.length} of ${countRuns(order)}, and these libraries reordered ${total(order, reorderedByPrograms)}`,
+        figure`${methodWithoutProbe(order)}`,
+        ...pipelines.map(
+          (row, index) => figure`| ${`\`${pipelineFailures[index]}\``} | ${cells(row, describeResult)} |`,
+        ),
+        figure`${methodWithoutProbe(...pipelines.flat())}`,
+        figure`The pipelines that caught up lost ${total(notStuck, lost)}`,
+        figure`it passed ${retrying.filter(({ outcome }) => outcome === 'passed').length} of these ${countRuns(retrying)}`,
+        figure`processed ${total(aborted, ({ pipeline }) => pipeline?.aborted)} inputs of an aborted`,
+        figure`${methodWithoutProbe(aborted)}`,
+      ],
+      versions: ['franz-go 1.22.4, sarama 1.62.0, kafka-go 0.4.51 and Spring Kafka 4.2.1'],
+      settings: ['only 3 times, 100 ms apart', 'up to 6 s'],
+      parameters: ['differences below 2 s', 'session timeout of 10 s', 'lasts 10 s'],
     };
   },
 };

@@ -27,7 +27,7 @@ export const lostBy =
   (client: string): Read =>
   ({ clients }) =>
     clients[client]?.safety.lost;
-const duplicatedBy =
+export const duplicatedBy =
   (client: string): Read =>
   ({ clients }) =>
     clients[client]?.safety.duplicates;

@@ -6,10 +6,12 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log"
 	"os"
 	"os/signal"
+	"regexp"
 	"syscall"
 )
 
@@ -93,10 +95,18 @@ func Revoked() { report(line{"name": "partitions_revoked"}) }
 // Sent reports that Kafka has acknowledged a record, or that the library has given up with err.
 func Sent(partition int32, offset int64, value []byte, err error) {
 	if err != nil {
-		report(line{"name": "producer_send_error", "value": string(value), "exception": fmt.Sprintf("%T", err), "message": err.Error()})
+		report(line{"name": "producer_send_error", "value": string(value), "exception": nameError(err), "message": err.Error()})
 		return
 	}
 	report(line{"name": "producer_send_success", "value": string(value), "partition": partition, "offset": offset})
+}
+
+// nameError turns the innermost error into a name such as "connection_refused", because most errors in Go share a few types.
+func nameError(err error) string {
+	for errors.Unwrap(err) != nil {
+		err = errors.Unwrap(err)
+	}
+	return regexp.MustCompile(`\W+`).ReplaceAllString(err.Error(), "_")
 }
 
 // Delivered reports a record that the consumer has received.
