@@ -38,7 +38,7 @@ export function explainCause(cause: Cause): Explanation {
     case 'slow-handler':
       return {
         evidence:
-          'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms',
+          'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms, or of a process that gets too little CPU time',
         advice:
           'Lower max.poll.records, or raise max.poll.interval.ms. If your library sends no heartbeats while the handler runs (kafkajs), call heartbeat() in the handler. But if the log shows that the application closed its consumer after an error, fix that error instead.',
       };

@@ -1,10 +1,9 @@
 /** The examples for Go and Spring, built as the guide describes, as client programs and as pipelines. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newestKafkaVersion } from '../../../src/cluster/mode.ts';
 import { runSchema } from '../../../src/results/run-json.ts';
 import { execute, resultsFolder } from '../program.ts';
 
@@ -27,13 +26,14 @@ async function run(experiment: string, ...args: string[]) {
     experiment,
     '--mode',
     'kraft-combined',
+    '--no-retry',
     '--out',
     out,
     ...args,
   ]);
   expect([0, 1], stderr + stdout).toContain(status);
-  const path = join(out, experiment, `kraft-combined-${newestKafkaVersion}-1`, 'run.json');
-  return runSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
+  const [path] = globSync(join(out, '**/run.json'));
+  return runSchema.parse(JSON.parse(readFileSync(path!, 'utf8')));
 }
 
 test('the log of each library names the timeout that delayed it', async () => {
