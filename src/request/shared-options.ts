@@ -201,7 +201,7 @@ export const pipeline = {
   ...ownPipeline,
   instances: option(
     '<n>',
-    'number of instances of the pipeline to start (default: 1, unless the experiment needs 2)',
+    'number of instances of the pipeline to start (default: 1, unless the experiment needs more)',
     instances,
   ),
   abortedInput: no(
