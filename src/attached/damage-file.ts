@@ -19,10 +19,12 @@ interface Entries {
 export interface ClusterJournal extends Journal {
   /** Forgets the cluster, unless something is broken: the next command puts that right. */
   close(): void;
+  /** The repairs that are still to be done. */
+  list(): readonly Repair[];
 }
 
 /** For a cluster that nobody breaks. */
-export const noJournal: ClusterJournal = { add() {}, remove() {}, close() {} };
+export const noJournal: Journal = { add() {}, remove() {} };
 
 export function openRepairJournal(id: string, cluster: ClusterFile): ClusterJournal {
   const path = nameStateFile('attached', id);
@@ -40,6 +42,7 @@ export function openRepairJournal(id: string, cluster: ClusterFile): ClusterJour
       entries.repairs = entries.repairs.filter((each) => !isSame(each, repair));
       write();
     },
+    list: () => entries.repairs,
     close() {
       if (entries.repairs.length === 0) rmSync(path, { force: true });
     },

@@ -1,9 +1,11 @@
 /** Lets runs use a cluster that runs already. A run finds it healthy, and leaves it as it was. */
 
+import { programName } from '../base/program-name.ts';
 import type { Say } from '../base/say.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Driver } from '../cluster/driver.ts';
 import { completeVersion } from '../cluster/mode.ts';
+import { nameDamaged } from '../cluster/repairs.ts';
 import { newClusterId } from '../docker/boot.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { findOtherClusters, removeCluster } from '../docker/engine/leftovers.ts';
@@ -76,6 +78,9 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     return {
       ...cluster,
       async release() {
+        const damaged = new Set(journal.list().map(nameDamaged));
+        if (damaged.size > 0)
+          say(`could not heal ${[...damaged].join(', ')}; run "${programName} heal" to try again`);
         await using admin = openAdmin(access, 'kafka-chaos');
         try {
           // First, because clients in them could create the topics again.

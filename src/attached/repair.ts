@@ -5,7 +5,7 @@ import { waitUntil } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import type { ClusterWith } from '../cluster/cluster.ts';
 import { forceRestart, isServing } from '../cluster/process-life.ts';
-import type { KafkaRepair, NodeRepair } from '../cluster/repairs.ts';
+import { type KafkaRepair, type NodeRepair, nameDamaged } from '../cluster/repairs.ts';
 import { newClusterId } from '../docker/boot.ts';
 import { removeCluster } from '../docker/engine/leftovers.ts';
 import { type Admin, openAdmin } from '../kafka/admin.ts';
@@ -83,7 +83,7 @@ async function repair(
         `${each.node} is still not ready after kafka-chaos tried to heal a fault left by an interrupted run`,
       );
     }
-    if (each.do === 'uncordon') healed(`the Kubernetes node ${each.host}`);
+    if (each.do === 'uncordon') healed(nameDamaged(each));
     // The pause of a pod ends by itself.
     else if (each.do === 'resume' && pods !== undefined)
       say(`${each.node}, which an interrupted run had paused, is running`);
@@ -108,7 +108,7 @@ async function repair(
   for (const each of ofKafka) {
     if (await isTopicGone(admin, each)) continue;
     await repairKafka(admin, each);
-    healed(describeRepair(each));
+    healed(nameDamaged(each));
   }
   await deleteOwnResources(admin);
 }
@@ -119,11 +119,4 @@ async function isTopicGone(admin: Admin, repair: KafkaRepair): Promise<boolean> 
   const topic =
     repair.do === 'reassign' ? repair.topic : repair.resource !== 'all-brokers' && repair.resource.topic;
   return topic !== false && (await admin.topicState(topic)).partitions.length === 0;
-}
-
-function describeRepair(repair: KafkaRepair): string {
-  if (repair.do === 'allow') return `the permissions of ${repair.user} for topic ${repair.topic}`;
-  if (repair.do === 'reassign') return `the replicas of ${repair.topic}-${repair.partition}`;
-  const { resource } = repair;
-  return `the configuration of ${resource === 'all-brokers' ? 'all brokers' : `topic ${resource.topic}`}`;
 }

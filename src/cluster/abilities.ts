@@ -410,8 +410,8 @@ export interface Prometheus {
 }
 
 export interface PrometheusServer {
-  /** Starts a Prometheus that reads every node and evaluates the rules of the request. */
-  start(): Promise<Prometheus>;
+  /** Starts a Prometheus that reads every node and evaluates the rules of the request. @param signal also aborts all later requests */
+  start(signal: AbortSignal): Promise<Prometheus>;
 }
 
 /** Programs that every run depends on and no fault touches. */

@@ -25,3 +25,13 @@ export interface Journal {
   /** Call it after the repair. */
   remove(repair: Repair): void;
 }
+
+/** What needs the repair, such as "node-2" or "the replicas of orders-0". */
+export function nameDamaged(repair: Repair): string {
+  if (repair.do === 'uncordon') return `the Kubernetes node ${repair.host}`;
+  if ('node' in repair) return repair.node;
+  if (repair.do === 'allow') return `the permissions of ${repair.user} for topic ${repair.topic}`;
+  if (repair.do === 'reassign') return `the replicas of ${repair.topic}-${repair.partition}`;
+  const { resource } = repair;
+  return `the configuration of ${resource === 'all-brokers' ? 'all brokers' : `topic ${resource.topic}`}`;
+}

@@ -149,7 +149,9 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
       }),
     ...(clientAccess.login?.mechanism.startsWith('SCRAM') && { logins: controlLogins(access) }),
     ...(monitoring !== undefined && {
-      prometheus: { start: () => startPrometheus(docker, { id, topology, proxies, hostOf }, monitoring) },
+      prometheus: {
+        start: (signal) => startPrometheus(docker, { id, topology, proxies, hostOf }, monitoring, signal),
+      },
     }),
     helpers: helpersOf(docker, id, topology),
   };

@@ -116,6 +116,7 @@ export async function startPrometheus(
   docker: Docker,
   cluster: MonitoredCluster,
   { image, rules }: Monitoring,
+  signal: AbortSignal,
 ): Promise<Prometheus> {
   const configuration = `${configurationDirectory}/prometheus.yml`;
   const create = {
@@ -143,7 +144,7 @@ export async function startPrometheus(
    * @throws EnvironmentError with Prometheus' own message
    */
   async function request<Data>(resource: string, parameters: Record<string, string> = {}): Promise<Data> {
-    const response = await fetch(`${address}/${resource}?${new URLSearchParams(parameters)}`);
+    const response = await fetch(`${address}/${resource}?${new URLSearchParams(parameters)}`, { signal });
     const { data, error } = (await response.json()) as { data: Data; error?: string };
     if (error !== undefined) throw new EnvironmentError(`Prometheus: ${error}`);
     return data;
@@ -151,13 +152,16 @@ export async function startPrometheus(
   /** Evaluates an expression for each second since a time (ms). */
   const query = (expression: string, sinceMs: number) =>
     queryRange(request, expression, { fromS: sinceMs / 1_000, toS: Date.now() / 1_000 });
-  await pRetry(async () => {
-    // The offset gives the rules time to see the scrape.
-    const query = `up == 1 and up offset ${2 * evaluateEveryS}s == 1`;
-    const { result } = await request<{ result: unknown[] }>('query', { query });
-    if (result.length < cluster.topology.nodes.length)
-      throw new EnvironmentError('Prometheus could not scrape all nodes; the machine may be overloaded');
-  }, startRetries);
+  await pRetry(
+    async () => {
+      // The offset gives the rules time to see the scrape.
+      const query = `up == 1 and up offset ${2 * evaluateEveryS}s == 1`;
+      const { result } = await request<{ result: unknown[] }>('query', { query });
+      if (result.length < cluster.topology.nodes.length)
+        throw new EnvironmentError('Prometheus could not scrape all nodes; the machine may be overloaded');
+    },
+    { ...startRetries, signal },
+  );
   return { address, request, query };
 }
 

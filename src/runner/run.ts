@@ -130,7 +130,7 @@ export async function runExperiment(
     // 6. Inject faults, as the method says, or let somebody else change the cluster.
     const faults = activeFaults(emit, signal);
     cleanUp.defer(async () => {
-      if (lease.canUndoFaults()) await faults.undo();
+      if (lease.shouldUndoFaults()) await faults.undo();
     });
     const context = createStepContext(scene, { ...participants.getControls(), view, probe, faults }, seed);
     await (change?.happen(context) ?? executeSteps(expandMethod(experiment.method, seed), context));
@@ -153,6 +153,8 @@ export async function runExperiment(
     if (!keepsResults) throw error;
     const { message: what } = (disturbed.reason ?? error) as Error;
     emit({ kind: 'trouble', ofMethod: true, task: 'environment', what });
+    // Requests that are still waiting belong in the history. The cleanup reports a client that cannot stop.
+    await participants.stopWriting().catch(() => {});
   }
   enter('end');
 

@@ -307,14 +307,26 @@ describe('everything is cleaned up', () => {
 describe('a disturbed run reports trouble, and keeps what it has measured', () => {
   test('when a helper dies; its faults are not undone, because that needs the helper', async () => {
     const stage = stageRun();
+    delete stage.cluster.journal;
     stage.at('fault-injected', () => stage.helpers.fail('Toxiproxy died'));
     expect((await stage.run()).harness.troubles).toHaveLength(1);
-    expect(linesFrom(stage, 'fault-injected').slice(1, 4)).toEqual([
+    expect(linesFrom(stage, 'fault-injected').slice(1, 6)).toEqual([
       expect.stringMatching(/^progress: Toxiproxy died/),
       expect.stringMatching(/^trouble: Toxiproxy died/),
+      'stop probe',
+      'stop reader',
       'phase: end',
     ]);
     expect(stage.trace).not.toContain('unpause broker-2');
+    expect(stage.running).toEqual([]);
+  });
+
+  test.each(['attached', 'kept'])('and still undoes its faults if the cluster is %s', async (kind) => {
+    const stage = stageRun();
+    if (kind === 'kept') delete stage.cluster.journal;
+    stage.at('fault-injected', () => stage.helpers.fail('no space left on device'));
+    await stage.run({ keep: kind === 'kept' });
+    expect(stage.trace).toContain('unpause broker-2');
     expect(stage.running).toEqual([]);
   });
 

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
+import { removeClientFiles } from '../../src/access/client-files.ts';
 import type { Prometheus } from '../../src/cluster/abilities.ts';
 import type { Cluster } from '../../src/cluster/cluster.ts';
 import type { Driver } from '../../src/cluster/driver.ts';
@@ -123,6 +124,8 @@ export function stageRun(input: Partial<ExperimentInput> = {}) {
       },
     },
   };
+  // A kept cluster leaves its credentials.
+  onTestFinished(() => removeClientFiles(cluster.id));
   const release = vi.fn<Cluster['release']>();
   const driver: Driver = {
     kafkaVersion: cluster.kafkaVersion,

@@ -14,7 +14,7 @@ export const monitoring: ParticipantKind = {
   async start(scene, join) {
     const { cluster, admin, topic, group } = scene;
     if (cluster.prometheus === undefined) return;
-    const prometheus = await cluster.prometheus.start();
+    const prometheus = await cluster.prometheus.start(scene.signal);
     const end = new AbortController();
     // Nobody waits for its end: requests to a broken cluster take long, and their errors are ignored.
     void pushExporterMetrics(prometheus, { admin, topic, group }, end.signal);
@@ -26,10 +26,14 @@ export const monitoring: ParticipantKind = {
 };
 
 /** Records alerts and metrics. If Prometheus does not respond, the run keeps its other results. */
-async function recordAlerts(prometheus: Prometheus, { clock, emitQuietly, report }: Scene): Promise<void> {
+async function recordAlerts(
+  prometheus: Prometheus,
+  { clock, emitQuietly, report, signal }: Scene,
+): Promise<void> {
   const events = await allSettledOrThrow([readAlerts(prometheus, clock), readMetrics(prometheus, clock)])
     .then((found): EventBody[] => found.flat())
     .catch(({ message }: Error): EventBody[] => {
+      signal.throwIfAborted();
       const what = `the alerts could not be checked, because Prometheus does not respond: ${message}`;
       report.say(what);
       return [{ kind: 'note', what }];

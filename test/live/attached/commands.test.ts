@@ -61,7 +61,29 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
       env,
     );
     expect(stdout + stderr).toMatch(/killed node-\d/);
+    expect(stderr).not.toContain('could not heal');
     expect(status, stdout + stderr).toBe(0);
+    await untilHealthy();
+  });
+
+  test('after Ctrl-C, says which node could not be healed, and "heal" tries again', async () => {
+    const [unreliable, blocker] = [join(folder, 'unreliable.yaml'), join(folder, 'blocker')];
+    const cluster = yaml.parse(readFileSync(file, 'utf8'));
+    for (const node of cluster.nodes) node.start = `test -e ${blocker} && exit 1; ${node.start}`;
+    writeFileSync(unreliable, yaml.stringify(cluster));
+    writeFileSync(blocker, '');
+    const run = start(
+      ['run', 'kill-leader', '--cluster', unreliable, '--yes', '--out', resultsFolder()],
+      env,
+    );
+    await run.says(/kill: node-\d/);
+    run.process.kill('SIGINT');
+    expect((await run.ended).stderr).toMatch(/could not heal node-\d; run ".* heal" to try again/);
+
+    rmSync(blocker);
+    const { status, stderr } = await execute(['heal'], env);
+    expect(stderr).toMatch(/healed node-\d/);
+    expect(status, stderr).toBe(0);
     await untilHealthy();
   });
 
