@@ -51,6 +51,7 @@ export const corrupt = nodeFault({
   summary:
     "corrupts a file while the process is stopped; healed by Kafka's own recovery, or by repairing the file",
   leavesTraces: true,
+  isMomentary: true,
   needs: ['processes', 'files'],
   parameters: z.strictObject({
     file: z.enum(Object.keys(descriptions) as [File, ...File[]]).describe(

@@ -39,6 +39,7 @@ export function nodeFault<
   kind: Kind;
   summary: string;
   leavesTraces?: true;
+  isMomentary?: true;
   needs: readonly Needs[];
   parameters: Parameters;
   validateTopology?(topology: Topology): string | undefined;

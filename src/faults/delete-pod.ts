@@ -10,6 +10,7 @@ import { proveGone, proveReturned, requirePod, withinMs } from './pod-replacemen
 const deleteEach = nodeFault({
   kind: 'delete-pod',
   summary: 'deletes the pod of a node; healed when Kubernetes has replaced the pod',
+  isMomentary: true,
   needs: ['podDeletion', 'pods'],
   parameters: z.strictObject({ withinMs }),
   async damage({ cluster }, node, { withinMs }) {

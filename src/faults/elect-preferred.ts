@@ -13,6 +13,7 @@ export const electPreferred = defineFault({
   kind: 'elect-preferred',
   summary: 'elects the preferred replica as leader of the partition; nothing to heal',
   target: 'partition',
+  isMomentary: true,
   needs: [],
   sparesApplication: () => true,
   parameters: z.strictObject({}),

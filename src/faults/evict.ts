@@ -14,6 +14,7 @@ export const evict = nodeFault({
   kind: 'evict',
   summary:
     'evicts the pod of a node as soon as its disruption budget allows; healed when Kubernetes has replaced the pod',
+  isMomentary: true,
   needs: ['evictions', 'pods'],
   parameters: z.strictObject({ withinMs }),
   async damage({ cluster, signal }, node, { withinMs }) {

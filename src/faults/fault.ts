@@ -57,6 +57,8 @@ export interface Fault<
   defaultTarget?: LinkTarget;
   /** Whether the healed cluster differs from a new one, so that no other run should use it. */
   leavesTraces?: true;
+  /** Whether it is over, or its nodes are starting again, when the next step begins. Healing it later changes nothing, so it has no duration. */
+  isMomentary?: true;
   /** What the cluster must be able to do. */
   needs: readonly AbilityName[];
   /** What it must be able to do for some parameters, in addition. */

@@ -17,6 +17,7 @@ export const reformat = defineFault({
     'formats the disks of all nodes as a new cluster; healed when all nodes are running again, with empty disks',
   leavesTraces: true,
   target: 'cluster',
+  isMomentary: true,
   needs: ['processes', 'files', 'replacement'],
   parameters: z.strictObject({}),
   validateTopology: ({ mode }) => (mode === 'zk' ? 'disks are formatted only in KRaft mode' : undefined),

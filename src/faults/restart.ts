@@ -10,6 +10,7 @@ import { nodeFault } from './damage.ts';
 export const restart = nodeFault({
   kind: 'restart',
   summary: 'stops the process and starts it again immediately; nothing to heal',
+  isMomentary: true,
   needs: ['processes'],
   parameters: z.strictObject({
     by: z.enum(['SIGTERM', 'SIGKILL']).default('SIGTERM').describe('the signal that stops the process'),

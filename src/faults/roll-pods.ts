@@ -14,6 +14,7 @@ export const rollPods = defineFault({
   kind: 'roll-pods',
   summary: 'deletes the pods of the nodes one at a time, as in a rolling restart; nothing to heal',
   target: 'nodes',
+  isMomentary: true,
   needs: ['podDeletion', 'pods'],
   parameters: z.strictObject({
     until: z

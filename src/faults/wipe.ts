@@ -14,6 +14,7 @@ export const wipe = nodeFault({
   kind: 'wipe',
   summary: 'replaces the node with a new one that has an empty disk; healed when the new node is ready',
   leavesTraces: true,
+  isMomentary: true,
   needs: ['processes', 'files', 'replacement'],
   parameters: z.strictObject({}),
   async damage(context, node) {

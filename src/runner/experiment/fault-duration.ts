@@ -3,13 +3,11 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Mode } from '../../cluster/mode.ts';
 import type { Settings } from '../../cluster/settings.ts';
-import type { FaultKind } from '../../faults/index.ts';
+import { findFault } from '../../faults/index.ts';
 import { listFaults, type Step } from '../method.ts';
 import { appOutage, isExpected, isGeneral, type WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
 
-/** These faults are over, or their nodes are starting again, when the next step begins. Healing them later changes nothing. */
-const momentaryFaults: readonly FaultKind[] = ['restart', 'elect-preferred', 'wipe', 'corrupt', 'reformat'];
 const waitingSteps: readonly Step['do'][] = ['wait', 'await-writable', 'await-output', 'await-in-sync'];
 const maxDurationMs = 24 * 3_600_000;
 
@@ -86,7 +84,7 @@ function isValidForAnyDuration(expectation: WrittenExpectation): boolean {
 export function explainFixedDuration({ method, expectations }: Experiment): string | undefined {
   const period = findPeriod(method);
   if (typeof period === 'string') return period;
-  const momentary = listFaults(method).find(({ fault }) => momentaryFaults.includes(fault));
+  const momentary = listFaults(method).find(({ fault }) => findFault(fault).isMomentary);
   if (momentary !== undefined) return `its fault "${momentary.fault}" is a single event without a duration`;
   if (expectations.some((each) => isAboutRecords(each) && getMinimum(each) > 0))
     return 'it expects lost, duplicated or damaged records, and the number of these records can depend on the duration';

@@ -45,6 +45,7 @@ test.each([
   ['broker-replaced', 'never comes back'],
   ['lost-answer', 'immediately'],
   ['wiped-broker-returns', '"wipe" is a single event'],
+  ['pod-deleted', '"delete-pod" is a single event'],
 ])('refuses %s', async (name, reason) => {
   await expect(change(name)).rejects.toThrow(reason);
 });
