@@ -1,10 +1,23 @@
 /** Compares two inventories of a cluster item by item. */
 import { isDeepStrictEqual } from 'node:util';
 import { pluralize } from '../text/words.ts';
-import type { ByName, Inventory, Properties } from './inventory.ts';
+import { type ByName, getAclResource, type Inventory, type Properties } from './inventory.ts';
 
-/** The differences, each as a text such as "topic orders: retention.ms is 1000, was 2000". */
-export function compareInventories(before: Inventory, after: Inventory): string[] {
+export interface Difference {
+  /** Such as "topic orders: retention.ms is 1000, was 2000". */
+  text: string;
+  /** Of the item that differs, such as "topic". */
+  kind?: string;
+  /** Of the item, or of the resource of an ACL. */
+  name?: string | undefined;
+  /** Undefined if the whole item was added or is missing. */
+  property?: string;
+}
+
+export const compareInventories = (before: Inventory, after: Inventory): string[] =>
+  listDifferences(before, after).map(({ text }) => text);
+
+export function listDifferences(before: Inventory, after: Inventory): Difference[] {
   return [
     ...compareItems('topic', before.topics, after.topics),
     // A resource without a configuration or a quota is the same as one without any values.
@@ -42,14 +55,19 @@ export function countPartitions(topic: Properties): number {
 const entriesWithin = (byName: ByName<Properties>): number =>
   Object.values(byName).reduce((sum, each) => sum + Object.keys(each).length, 0);
 
-function compareAcls(was: Inventory['acls'], is: Inventory['acls']): string[] {
+function compareAcls(was: Inventory['acls'], is: Inventory['acls']): Difference[] {
   const missingIn = (other: Inventory['acls'], acls: Inventory['acls']) =>
     [...new Set(acls).difference(new Set(other))].sort();
+  const describe = (acl: string, change: string) => ({
+    text: `ACL ${acl} ${change}`,
+    kind: 'ACL',
+    name: getAclResource(acl),
+  });
   return [
-    ...(was !== null && is === null ? ['the authorizer is missing'] : []),
-    ...(was === null && is !== null ? ['an authorizer was added'] : []),
-    ...missingIn(is, was).map((acl) => `ACL ${acl} is missing`),
-    ...missingIn(was, is).map((acl) => `ACL ${acl} was added`),
+    ...(was !== null && is === null ? [{ text: 'the authorizer is missing' }] : []),
+    ...(was === null && is !== null ? [{ text: 'an authorizer was added' }] : []),
+    ...missingIn(is, was).map((acl) => describe(acl, 'is missing')),
+    ...missingIn(was, is).map((acl) => describe(acl, 'was added')),
   ];
 }
 
@@ -57,16 +75,16 @@ function compareAcls(was: Inventory['acls'], is: Inventory['acls']): string[] {
 function comparePermissions(
   before: Inventory['permissions'] = {},
   after: Inventory['permissions'] = {},
-): string[] {
+): Difference[] {
   const changes = Object.entries(before).flatMap(([user, was]) =>
     findDifferences(was, after[user] ?? {}).map(([operation, old, now]) => ({
       user,
       text: `permission to ${operation} changed from ${formatValue(old)} to ${formatValue(now)}`,
     })),
   );
-  return [...Map.groupBy(changes, ({ text }) => text)].map(
-    ([text, same]) => `${same.map(({ user }) => user).join(', ')}: ${text}`,
-  );
+  return [...Map.groupBy(changes, ({ text }) => text)].map(([text, same]) => ({
+    text: `${same.map(({ user }) => user).join(', ')}: ${text}`,
+  }));
 }
 
 /**
@@ -78,14 +96,19 @@ export function compareItems(
   before: ByName<Properties>,
   after: ByName<Properties>,
   absent?: Properties,
-): string[] {
+): Difference[] {
   return findDifferences(before, after).flatMap(([name, was = absent, is = absent]) => {
     const item = `${kind} ${name}`;
-    if (was === undefined) return [`${item} was added`];
-    if (is === undefined) return [`${item} is missing`];
+    if (was === undefined) return [{ text: `${item} was added`, kind, name }];
+    if (is === undefined) return [{ text: `${item} is missing`, kind, name }];
     return findDifferences(was, is)
       .filter(([, old, now]) => kind !== 'topic' || old === undefined || now !== null)
-      .map(([key, old, now]) => `${item}: ${key} is ${formatValue(now)}, was ${formatValue(old)}`);
+      .map(([property, old, now]) => ({
+        text: `${item}: ${property} is ${formatValue(now)}, was ${formatValue(old)}`,
+        kind,
+        name,
+        property,
+      }));
   });
 }
 

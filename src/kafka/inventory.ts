@@ -213,6 +213,12 @@ export function describeAcl(acl: Acl): string {
   return `${acl.principal} from host ${acl.host} ${right} on ${resource} (${pattern})`;
 }
 
+/** Whether an ACL of `describeAcl` denies something. */
+export const isDeny = (acl: string): boolean => acl.includes(' DENY ');
+
+/** The name of the topic, group or other resource in an ACL of `describeAcl`. */
+export const getAclResource = (acl: string): string | undefined => / on [A-Z_]+ (.+) \(\w+\)$/.exec(acl)?.[1];
+
 /** The name of a value in one of the library's enumerations; an unknown value stays a number. */
 function nameIn(names: ByName<number>, value: number): string {
   return Object.keys(names).find((name) => names[name] === value) ?? String(value);

@@ -41,7 +41,9 @@ export function findMixedVersions(before: Stock, after: Stock): string[] {
 
 export function compareFeatures(before: Stock, after: Stock): string[] {
   const toItems = ({ features }: Stock) => ({ levels: Object.fromEntries(features) });
-  return compareItems('feature', toItems(before), toItems(after)).map((text) => text.replace(' levels:', ''));
+  return compareItems('feature', toItems(before), toItems(after)).map(({ text }) =>
+    text.replace(' levels:', ''),
+  );
 }
 
 /** A restart with other settings is a usual change, so they are only listed. Brokers with the same difference share a text. */
@@ -50,10 +52,12 @@ export function compareBrokers(before: Stock, after: Stock): string[] {
     [...one.brokers.keys()].filter((id) => !other.brokers.has(id));
   const [added, removed] = [findOnlyIn(after, before), findOnlyIn(before, after)];
   const settings = [...before.brokers].flatMap(([id, { settings }]) =>
-    compareItems('', { '': settings }, { '': after.brokers.get(id)?.settings ?? settings }).map((text) => ({
-      id,
-      text: text.trimStart(),
-    })),
+    compareItems('', { '': settings }, { '': after.brokers.get(id)?.settings ?? settings }).map(
+      ({ text }) => ({
+        id,
+        text: text.trimStart(),
+      }),
+    ),
   );
   return [
     ...(added.length === 0 ? [] : [`added: ${nameBrokers(added)}`]),

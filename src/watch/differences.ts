@@ -1,7 +1,7 @@
 /** Compares a cluster in use before and after a change. Others go on meanwhile: they create topics, move replicas, and commit offsets. */
 import type { BodyOf } from '../history/entry.ts';
-import { compareInventories, countPartitions } from '../kafka/compare-inventory.ts';
-import type { ByName, Inventory, Properties } from '../kafka/inventory.ts';
+import { countPartitions, type Difference, listDifferences } from '../kafka/compare-inventory.ts';
+import { type ByName, type Inventory, isDeny, type Properties } from '../kafka/inventory.ts';
 import { namePartition } from '../kafka/partitions.ts';
 import type { Stock } from '../kafka/stock.ts';
 import { pluralize } from '../text/words.ts';
@@ -35,47 +35,60 @@ export function compareStock(
   const losses = [
     ...after.denied
       .filter((part) => !before.denied.includes(part))
-      .map((part) => `${part} can no longer be read`),
-    ...compareInventories(without(expected, isSetByKafka), without(removeGains(was, restored), isSetByKafka)),
-    ...findMixedVersions(before, after),
+      .map((part): Difference => ({ text: `${part} can no longer be read` })),
+    ...listDifferences(without(expected, isSetByKafka), without(removeGains(was, restored), isSetByKafka)),
+    ...findMixedVersions(before, after).map((text) => ({ text })),
   ].map(explainNewId);
+  const ofBrokers = [compareVersions, compareFeatures, compareBrokers].flatMap((compare) =>
+    compare(before, after),
+  );
   const all = [
-    ...compareVersions(before, after),
-    ...compareFeatures(before, after),
-    ...compareBrokers(before, after),
-    ...compareInventories(expected, { ...is, groups }),
+    ...ofBrokers.map((text): Difference => ({ text })),
+    ...listDifferences(expected, { ...is, groups }),
     ...countMoves(before, after),
   ].map(explainNewId);
-  const isAllowed = (text: string) =>
-    text.split(/[\s:,]+/).some((word) => allowed.includes(word)) || listSubjects(text).some(matches);
-  const differences = losses.filter((text) => !isAllowed(text));
-  const listed = [...new Set([...all, ...losses]).difference(new Set(differences))];
+  const isAllowed = (difference: Difference) =>
+    difference.text.split(/[\s:,]+/).some((word) => allowed.includes(word)) ||
+    listSubjects(difference).some(matches);
+  const differences = listTexts(losses.filter((each) => !isAllowed(each)));
+  const judged = new Set(differences);
+  const listed = [...all, ...losses].filter(({ text }) => !judged.has(text));
   // What the user has named exactly is what the change is about.
-  const isIncidental = (text: string) =>
-    /^(topic|group) \S+ (was added|is missing)$|^group .+: offset of|^a reassignment/.test(text) &&
-    !listSubjects(text).some((name) => allowed.includes(name));
-  const incidental = listed.filter(isIncidental);
+  const isIncidental = (difference: Difference) =>
+    isEverydayUse(difference) && !listSubjects(difference).some((name) => allowed.includes(name));
+  const incidental = listTexts(listed.filter(isIncidental));
   return {
     kind: 'inventory',
     compared: describeCompared(before),
     differences,
-    changed: [...listed.filter((text) => !isIncidental(text)), ...incidental],
+    changed: [...listTexts(listed.filter((each) => !isIncidental(each))), ...incidental],
     incidental,
     notCompared: before.denied,
   };
 }
 
-const explainNewId = (text: string) =>
-  text.replace(/^(topic \S+): id is .*/, '$1 was deleted and created again');
+const listTexts = (differences: readonly Difference[]) => [...new Set(differences.map(({ text }) => text))];
+
+/** Topics and groups come and go, groups commit offsets, and reassignments end. */
+const isEverydayUse = ({ kind, property }: Difference) =>
+  kind === 'group' || kind === 'earlier reassignment' || (kind === 'topic' && property === undefined);
+
+function explainNewId(difference: Difference): Difference {
+  const { kind, name, property } = difference;
+  const isRecreated = kind === 'topic' && property === 'id';
+  return isRecreated ? { ...difference, text: `topic ${name} was deleted and created again` } : difference;
+}
+
+const namedKinds: readonly Difference['kind'][] = ['topic', 'group', 'SCRAM user', 'ACL'];
 
 /** The names in a difference that a pattern can match: of the topic, group, user or ACL's resource, and of the setting. */
-export function listSubjects(text: string): string[] {
-  const places = [
-    /^(?:topic|group|SCRAM user) (.+?)(?::| is missing| was (?:added|deleted))/,
-    /: (\S+) is /,
-    /^ACL .* on \w+ (\S+) \(/,
+function listSubjects({ kind, name, property }: Difference): string[] {
+  // Properties such as "replication factor" and "offset of orders-0" are no settings.
+  const isSetting = property !== undefined && property !== 'id' && !property.includes(' ');
+  return [
+    ...(name !== undefined && namedKinds.includes(kind) ? [name] : []),
+    ...(isSetting ? [property] : []),
   ];
-  return places.flatMap((place) => place.exec(text)?.[1] ?? []);
 }
 
 function describeCompared({
@@ -170,7 +183,7 @@ function removeGains(was: Inventory, is: Inventory): Inventory {
     groups: mapValues(pickKnown(was.groups, is.groups), (now, name) =>
       keepLosses(was.groups[name]!, now, () => true),
     ),
-    acls: was.acls && (is.acls?.filter((acl) => known.has(acl) || acl.includes(' DENY ')) ?? null),
+    acls: was.acls && (is.acls?.filter((acl) => known.has(acl) || isDeny(acl)) ?? null),
     scramUsers: pickKnown(was.scramUsers, is.scramUsers),
   };
 }
@@ -184,7 +197,7 @@ const pickKnown = <T>(was: ByName<unknown>, is: ByName<T>): ByName<T> =>
 const keepLosses = (was: Properties, is: Properties, mayGrow: (key: string) => boolean): Properties =>
   mapValues(pickKnown(was, is), (now, key) => (mayGrow(key) ? Math.min(Number(now), Number(was[key])) : now));
 
-function countMoves({ inventory: was, reassigned }: Stock, { inventory: is }: Stock): string[] {
+function countMoves({ inventory: was, reassigned }: Stock, { inventory: is }: Stock): Difference[] {
   const moved = Object.entries(pickKnown(was.topics, is.topics)).flatMap(([name, topic]) =>
     Object.entries(filterKeys(was.topics[name]!, isPartition)).flatMap(([key, on]) =>
       (topic[key] ?? on) === on ? [] : getPartitionName(name, key),
@@ -194,9 +207,14 @@ function countMoves({ inventory: was, reassigned }: Stock, { inventory: is }: St
   return [
     ...(moved.length === earlier
       ? []
-      : [`replicas of ${pluralize(moved.length - earlier, 'partition')} moved`]),
+      : [{ text: `replicas of ${pluralize(moved.length - earlier, 'partition')} moved` }]),
     ...(earlier === 0
       ? []
-      : [`a reassignment of ${pluralize(earlier, 'partition')} that began before the watch has ended`]),
+      : [
+          {
+            text: `a reassignment of ${pluralize(earlier, 'partition')} that began before the watch has ended`,
+            kind: 'earlier reassignment',
+          },
+        ]),
   ];
 }

@@ -2,11 +2,10 @@
  * Finds ACLs that were withdrawn during the change and are back at its end, as after a sync that deletes all rules and adds them again.
  * The probe has another login than the user's applications, so it does not notice their outage.
  */
-import { fetchAcls } from '../../kafka/inventory.ts';
+import { fetchAcls, getAclResource, isDeny } from '../../kafka/inventory.ts';
 import { ifAvailable } from '../../kafka/request.ts';
 import { formatDuration } from '../../text/words.ts';
 import { pause } from '../../workloads/observers/observation.ts';
-import { listSubjects } from '../differences.ts';
 import type { ConnectedScene } from './scene.ts';
 
 /** An ACL has about 50 bytes, so this keeps the responses below 5 KB/s. */
@@ -52,7 +51,8 @@ export async function observePermissions(
         });
       for (const [acl, ms] of withdrawals.longestMs) {
         const text = `ACL ${acl} was ${isDeny(acl) ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
-        if (!listSubjects(text).some(isAllowed))
+        const resource = getAclResource(acl);
+        if (resource === undefined || !isAllowed(resource))
           report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
       }
       if (calmPauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
@@ -66,8 +66,6 @@ export async function observePermissions(
     },
   };
 }
-
-const isDeny = (acl: string) => acl.includes(' DENY ');
 
 /** `longestMs` has, by ACL, the longest time in which an ALLOW was missing or a new DENY existed. It has only times that have ended. */
 export function trackWithdrawals(first: readonly string[]): {
