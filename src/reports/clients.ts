@@ -1,4 +1,5 @@
 /** A matrix of failures and client libraries: how long each one could not write or read, and what happened to its records. */
+import { hasEffect } from '../history/fault-effects.ts';
 import type { Availability } from '../history/measures/windows.ts';
 import { getLongestOutage } from '../results/outages.ts';
 import { filterConclusive, getFinalResults } from '../results/outcomes.ts';
@@ -40,7 +41,9 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
     ...runs.flatMap(({ clients }) => Object.values(clients).map((each) => each.produce.thresholdMs)),
   );
   const note = `Each value is the longest outage of a run, shown as the median of ${Math.min(...failures.map(([, each]) => each.length))} or more runs. "${none}" means no outage longer than ${formatDuration(resolutionMs)}. The "cluster" column is measured by the probe.`;
-  const hasClientDns = runs.some(({ faults }) => faults.some(({ kind }) => kind === 'client-dns'));
+  const hasClientDns = runs.some(({ faults }) =>
+    faults.some(({ kind }) => hasEffect(kind, 'breaks DNS for clients')),
+  );
   return [
     {
       title: `Writes unavailable, ${cluster}`,

@@ -42,3 +42,9 @@ export function boundOf({
     .flat()
     .join(' and ');
 }
+
+/** Whether a bound of `boundOf` has `atLeast`. */
+export const hasMinimum = (bound: string): boolean => bound.includes('≥');
+
+/** Whether a bound of `boundOf` has `atMost` or `equals`. */
+export const hasMaximum = (bound: string): boolean => /[≤=]/.test(bound);

@@ -1,5 +1,7 @@
 /** What a history says about the reasons for which clients waited. delays.ts judges it. */
+
 import type { Event, EventOf } from '../entry.ts';
+import { hasEffect } from '../fault-effects.ts';
 import type { Fold } from './fold.ts';
 import { nsPerMs, type Span } from './time.ts';
 
@@ -62,8 +64,11 @@ export function collectDelayEvidence(): Fold<DelayEvidence> {
   };
 }
 
-/** Clients notice these at once, and do not wait for an answer. */
-const closesConnections = new Set(['kill', 'stop', 'restart', 'out-of-memory', 'wipe', 'reset']);
+/** The list that gets the time in which this fault is active. */
+function selectSpans({ cuts, dnsFailures, hanging }: DelayEvidence, fault: string): Span[] {
+  if (hasEffect(fault, 'cuts off the consumer')) return cuts;
+  return hasEffect(fault, 'breaks DNS for clients') ? dnsFailures : hanging;
+}
 
 function addEvent(evidence: DelayEvidence, event: Event): void {
   const { timeNs } = event;
@@ -76,13 +81,9 @@ function addEvent(evidence: DelayEvidence, event: Event): void {
   } else if (event.kind === 'idle-fetch') {
     evidence.idleFetchesNs.push(timeNs);
   } else if (event.kind === 'fault-injected' || event.kind === 'fault-healed') {
-    if (closesConnections.has(event.fault)) return;
-    if (event.kind === 'fault-healed' && event.fault === 'pause') evidence.resumedNs.push(timeNs);
-    const ofClients: Record<string, Span[]> = {
-      'cut-consumer': evidence.cuts,
-      'client-dns': evidence.dnsFailures,
-    };
-    const spans = ofClients[event.fault] ?? evidence.hanging;
+    if (hasEffect(event.fault, 'closes connections')) return;
+    if (event.kind === 'fault-healed' && hasEffect(event.fault, 'freezes')) evidence.resumedNs.push(timeNs);
+    const spans = selectSpans(evidence, event.fault);
     if (event.kind === 'fault-injected') spans.push({ fromNs: timeNs, toNs: Infinity });
     else for (const span of spans) span.toNs = Math.min(span.toNs, timeNs);
   } else if (event.kind === 'app-wait') {

@@ -3,8 +3,10 @@
  * or to a smaller ISR. These times count from the start of a fault's step, because an outage can begin long before the effect is
  * proved: a broker that shuts down leaves the ISR seconds before its process ends.
  */
+
 import { z } from 'zod';
 import type { Event, EventOf } from '../entry.ts';
+import { hasEffect } from '../fault-effects.ts';
 import { collectFaults, type MeasuredFault } from './faults.ts';
 import type { Fold } from './fold.ts';
 import { measureRecovery, type NamedNode } from './recovery.ts';
@@ -95,8 +97,7 @@ function findEndNs(
   nodes: readonly NamedNode[],
 ): number {
   const isOfBroker = nodes.some(({ name, roles }) => names.includes(name) && roles.includes('broker'));
-  // A restart is over when its effect is proved.
-  return isOfBroker && kind !== 'restart' ? (healedAtMs ?? Infinity) * nsPerMs : timeNs;
+  return isOfBroker && !hasEffect(kind, 'restarts') ? (healedAtMs ?? Infinity) * nsPerMs : timeNs;
 }
 
 /** Measures a history in which this fault is the only one, and takes effect at the start of the span. */

@@ -18,9 +18,11 @@
  * - `fullIsrMs`: since then every partition had at least as many replicas in sync as before the fault; 0 if
  *   the ISR never shrank.
  */
+
 import { z } from 'zod';
 import { isClients } from '../../cluster/topology.ts';
 import type { Operation } from '../entry.ts';
+import { hasEffect } from '../fault-effects.ts';
 import { getMsSinceEffect, type Injection, trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
 import { findCaughtUpNs, type Lag } from './lag.ts';
@@ -174,7 +176,7 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
         fullIsrNs = before.size > 0 && hasFullIsr() ? (fullIsrNs ?? tookEffectNs) : undefined;
         for (const node of entry.nodes) faultyNodes.add(node);
         faultyLinks.push(...entry.links);
-        isShutDown = entry.fault === 'stop' || entry.fault === 'restart';
+        isShutDown = hasEffect(entry.fault, 'shuts down');
       }
     },
     result() {

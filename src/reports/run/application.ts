@@ -1,6 +1,8 @@
 /** The rows of a run's summary about the user's application (`--app-health`). */
+
 import { formatOutage, isOngoing } from '../../results/outages.ts';
 import type { Run } from '../../results/run-json.ts';
+import { hasMaximum } from '../../text/quantity.ts';
 import { formatDuration } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { outageLabels } from './names.ts';
@@ -16,7 +18,7 @@ export function hasUnjudgedAppOutage({
 }: Pick<Run, 'app' | 'change' | 'expectations'>): boolean {
   if (!app?.longestMs) return false;
   if (change !== null) return change.maxOutageMs === null;
-  return !expectations.some(({ measure, bound }) => measure?.startsWith('app.') && /[≤=]/.test(bound));
+  return !expectations.some(({ measure, bound }) => measure?.startsWith('app.') && hasMaximum(bound));
 }
 
 export const earlyAppOutage =

@@ -65,7 +65,7 @@ export function listFaultRows({ faults }: Pick<Run, 'faults'>): Row[] {
 
 function describeFault(fault: Run['faults'][number]): string {
   const { kind, evidence } = fault;
-  if (kind === 'request') return String(evidence.request);
+  if ('request' in evidence) return String(evidence.request);
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
   const led = Number(evidence['partitions led'] ?? 0);
   return [

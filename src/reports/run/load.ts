@@ -1,10 +1,12 @@
 /** What happened to the background load, as rows of a summary. */
+
 import type { CatchUp } from '../../history/measures/load/catch-up.ts';
 import type { Load } from '../../history/measures/load/index.ts';
 import type { LoadPhase } from '../../history/measures/load/phase.ts';
 import { findLongerLoadOutage } from '../../results/load-outage.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatBytes, formatRate } from '../../text/bytes.ts';
+import { hasMinimum } from '../../text/quantity.ts';
 import { formatCount, formatDuration } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { brokerName } from './names.ts';
@@ -84,7 +86,7 @@ function describeOverload({ expectations }: Run, { overload, requested }: Load):
   if (overload === null || overload.wasMachineSaturated) return [];
   const rates = `${formatRate(overload.bytesPerSecond)} of ${formatRate(requested.bytesPerSecond)}`;
   const isExpected = expectations.some(
-    ({ measure, bound }) => measure === 'load.overload.forMs' && bound.startsWith('≥'),
+    ({ measure, bound }) => measure === 'load.overload.forMs' && hasMinimum(bound),
   );
   // Without a known capacity, the limit can also be on the way to the brokers.
   const who = requested.capacity === null ? 'the brokers, or the network to them,' : 'the brokers';

@@ -1,4 +1,5 @@
 /** Runs of one experiment side by side, for a terminal: the damage, what happened in which order, and each reason once. */
+import { hasEffect } from '../../history/fault-effects.ts';
 import type { MeasuredTime } from '../../results/outages.ts';
 import { filterConclusive } from '../../results/outcomes.ts';
 import { computeSpread, getRecoveryTime, groupRepeats } from '../../results/repeats.ts';
@@ -111,7 +112,7 @@ function listEvents(runs: readonly Run[]): RunEvent[] {
     ms: atMs === null ? Infinity : Math.max(0, atMs - faults[0]!.injectedAtMs),
     ongoing: false,
   });
-  const hasEnded = runs.every(({ faults }) => faults[0]!.kind === 'kill' || faults[0]!.kind === 'stop');
+  const hasEnded = runs.every(({ faults }) => hasEffect(faults[0]!.kind, 'keeps down'));
   return [
     ...steps,
     [hasEnded ? 'node restarted' : 'fault healed', (run) => sinceFault(run, run.faults[0]!.healedAtMs)],

@@ -1,5 +1,6 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
+import { hasEffect } from '../../history/fault-effects.ts';
 import { describeThrottling } from '../../results/checks/throttling.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../results/outages.ts';
 import { listReasons } from '../../results/outcomes.ts';
@@ -12,6 +13,7 @@ import {
   type Service,
 } from '../../results/services.ts';
 import { getRecoveryAfter, groupOutagesByFault, listFaultStartsMs } from '../../results/several-faults.ts';
+import { hasMinimum } from '../../text/quantity.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { summarizeApplication } from './application.ts';
@@ -206,7 +208,7 @@ function explainWriteOutage(run: Run, affected: number, faultNumber: number): st
     return ' (rejected with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
   if (run.change !== null) return ` (${explainLongestOutage(run, run.change)})`;
   if (!hasWaitedForReplica(run, affected, faultNumber)) return '';
-  const replica = run.faults[faultNumber - 1]!.kind === 'kill' ? 'dead' : 'missing';
+  const replica = hasEffect(run.faults[faultNumber - 1]!.kind, 'crashes') ? 'dead' : 'missing';
   return ` (acks=all waited until the ${replica} replica left the ISR)`;
 }
 
@@ -257,7 +259,7 @@ function listFindings({ safety }: Run, hasDetails: boolean) {
 /** The keys of `safety` whose findings the experiment demands: some experiments must lose records. */
 export function listExpectedFindings({ expectations }: Pick<Run, 'expectations'>): string[] {
   return expectations
-    .filter(({ bound, outcome }) => outcome === 'passed' && bound.startsWith('≥'))
+    .filter(({ bound, outcome }) => outcome === 'passed' && hasMinimum(bound))
     .flatMap(({ measure = '' }) => /^safety\.(\w+)$/.exec(measure)?.[1] ?? []);
 }
 

@@ -71,7 +71,7 @@ describe('recovery', () => {
     expect(measure([injected(1000, ['controller-1']), fencing(11_000, 1)]).detectedMs).toBeNull();
   });
 
-  it.each(['stop', 'restart'])(
+  it.each(['stop', 'restart', 'delete-pod', 'drain'])(
     'detects a broker after %s only if it has not handed over its partitions',
     (kind) => {
       const detect = (...handOver: Entry[]) =>

@@ -116,7 +116,7 @@ export const timeText = (run: PageRun, ms: number): string => `${((ms - originMs
 
 /** "kill broker-3". Which request a fault hit says more than its links. */
 export function faultText(fault: PageRun['faults'][number]): string {
-  return fault.kind === 'request'
+  return 'request' in fault.evidence
     ? String(fault.evidence.request)
     : `${fault.kind} ${nameTargets(fault)}`.trim();
 }

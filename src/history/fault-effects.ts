@@ -1,0 +1,24 @@
+/**
+ * What measures and reports know about the effects of faults. They read stored runs, which have only the name of a fault, so a fault cannot
+ * declare this itself. A fault that is in none of the lists is taken to let requests wait until it is healed.
+ */
+
+const podRemovals = ['delete-pod', 'evict', 'drain', 'roll-pods'] as const;
+
+export const faultsByEffect = {
+  /** Clients notice it at once, and do not wait for a response. The address of a removed pod stops responding, so pods are not listed. */
+  'closes connections': ['kill', 'stop', 'restart', 'out-of-memory', 'wipe', 'reset'],
+  /** The broker hands over its partitions before it exits. */
+  'shuts down': ['stop', 'restart', ...podRemovals],
+  crashes: ['kill'],
+  /** The process does not run until the healing starts it. */
+  'keeps down': ['kill', 'stop'],
+  /** The fault is over when its effect is proved. */
+  restarts: ['restart'],
+  freezes: ['pause'],
+  'cuts off the consumer': ['cut-consumer'],
+  'breaks DNS for clients': ['client-dns'],
+} as const;
+
+export const hasEffect = (fault: string, effect: keyof typeof faultsByEffect): boolean =>
+  (faultsByEffect[effect] as readonly string[]).includes(fault);
