@@ -13,6 +13,9 @@ import type { FollowedPods } from './follow-pods.ts';
 import { type Kubectl, type KubectlError, silenceMs } from './kubectl.ts';
 import { formatPodPath, type Pod } from './pod.ts';
 
+/** It is not retried, because each attempt adds a container to the pod. */
+export class HelperStartError extends EnvironmentError {}
+
 /** A `process` helper shares the processes of Kafka's container, and dies with it. A `network` helper survives a restart. */
 export type HelperKind = 'network' | 'process';
 
@@ -38,12 +41,12 @@ export function useHelperContainers(kubectl: Kubectl, pods: FollowedPods, image:
       const advice = terminated
         ? '; check that the image is of this version of kafka-chaos, and for the CPU architecture of the node'
         : '';
-      throw new EnvironmentError(
+      throw new HelperStartError(
         `the helper container with the image ${image} did not start in pod ${place.name}: ${failure.message ?? failure.reason}${advice}`,
       );
     };
     if (await waitUntil(isRunning, { atMostMs: startsWithinMs })) return name;
-    throw new EnvironmentError(
+    throw new HelperStartError(
       `the helper container did not start in pod ${place.name} within ${startsWithinMs / 1_000} s`,
     );
   };

@@ -9,7 +9,7 @@ import { type ClusterFile, listPlaces, topologyOf } from '../cluster-file.ts';
 import type { NodeNetworks } from '../node-networks.ts';
 import { reachClientResolver } from './client-resolver.ts';
 import { followPods } from './follow-pods.ts';
-import { type HelperKind, useHelperContainers } from './helper-containers.ts';
+import { type HelperKind, HelperStartError, useHelperContainers } from './helper-containers.ts';
 import { type Kubectl, nameContext } from './kubectl.ts';
 import type { Limits } from './limits.ts';
 import { controlLoadPods } from './load-pods.ts';
@@ -124,7 +124,7 @@ async function startHelpers({ helpers, limits, places }: PodContext): Promise<vo
         await pRetry(visit, {
           retries: 1,
           minTimeout: 3_000,
-          shouldRetry: ({ error }) => !/helper container/.test(error.message),
+          shouldRetry: ({ error }) => !(error instanceof HelperStartError),
         });
       }),
   );
