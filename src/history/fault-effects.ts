@@ -1,6 +1,6 @@
 /**
  * What measures and reports know about the effects of faults. They read stored runs, which have only the name of a fault, so a fault cannot
- * declare this itself. A fault that is in none of the lists is taken to let requests wait until it is healed.
+ * declare this itself. Unless a fault is listed here, measures assume that requests can hang until it is healed.
  */
 
 const podRemovals = ['delete-pod', 'evict', 'drain', 'roll-pods'] as const;

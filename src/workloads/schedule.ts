@@ -1,7 +1,7 @@
 /**
  * The schedule of an open loop: work is due at fixed times, whether or not earlier work has completed. If this process was stalled,
- * the missed work follows at once, with the times at which it was due. The background load sends too many records for a call for each, so
- * it only counts them (load/pace.ts).
+ * the missed work follows at once, with the times at which it was due. The background load does not use this schedule: it sends too many
+ * records for one callback each, so it counts how many are due (load/pace.ts).
  */
 import type { RunClock } from '../history/clock.ts';
 
