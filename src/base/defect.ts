@@ -2,12 +2,16 @@
 import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isDefect } from './errors.ts';
+import { EnvironmentError, findClientError, isDefect, UsageError } from './errors.ts';
 import { version } from './version.ts';
 
 /** The message of an error, as a sentence for people. */
 export function explainError(error: Error): string {
-  return isDefect(error) ? reportDefect(error) : error.message;
+  if (isDefect(error)) return reportDefect(error);
+  const ofClient =
+    error instanceof UsageError || error instanceof EnvironmentError ? undefined : findClientError(error);
+  if (ofClient === undefined) return error.message;
+  return `a request to Kafka failed (${ofClient.message.replace(/\.$/, '')}); check that the brokers are reachable and not overloaded`;
 }
 
 /** Writes the stack trace to a file. @returns a sentence that names the file */

@@ -37,9 +37,21 @@ export function isDiskFull(error: unknown): boolean {
   return (error as NodeJS.ErrnoException).code === 'ENOSPC' || isDiskFull(error.cause);
 }
 
-/** Whether an error needs its stack trace: it is none for people, and none of the operating system. */
+/** By their code or name: timeouts, lost connections, and errors that a broker has returned. */
+const clientErrors =
+  /^(CLIENT_TIMEOUT|PLT_KFK_(TIMEOUT|NETWORK|PROTOCOL|RESPONSE|AUTHENTICATION)|KafkaJS\w*(Timeout|Connection|Protocol|Authentication|NotFound)\w*)$/;
+
+/** Finds the error of a Kafka client that the cluster or the network has caused, however it is wrapped. */
+export function findClientError(error: unknown): Error | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const { name, code = '', cause } = error as NodeJS.ErrnoException;
+  if (clientErrors.test(name) || clientErrors.test(code)) return error;
+  return findClientError(error instanceof AggregateError ? error.errors.at(-1) : cause);
+}
+
+/** Whether an error needs its stack trace: it is none for people, and none of the operating system or the cluster. */
 export function isDefect(error: unknown): boolean {
-  if (error instanceof Interruption) return false;
+  if (error instanceof Interruption || findClientError(error) !== undefined) return false;
   if (error instanceof UsageError || error instanceof EnvironmentError || isDiskFull(error)) return false;
   return !(error instanceof Error && (error as NodeJS.ErrnoException).syscall !== undefined);
 }
