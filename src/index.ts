@@ -101,7 +101,7 @@ export async function runExperiments(
  *     await upgradeKafka();
  *     const { verdict, reasons } = await change.result();
  *
- * @throws Error if no broker responds, a permission is missing, or writes are already slow before the change
+ * @throws Error if no broker responds, a permission is missing, or no write succeeds before the change
  */
 export async function watchCluster(address: string, options?: WatchClusterOptions): Promise<WatchedChange> {
   return await (await import('./library/watch-cluster.ts')).watchCluster(address, options);

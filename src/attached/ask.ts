@@ -1,11 +1,15 @@
 /** Pings a service from this machine, like the program of hosts does it in the network of a node (compose/fault-tools/node-host/ping.go). */
+
 import { connect, isIP } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { splitAddress, type Tls } from '../cluster/access.ts';
 import type { PingOptions, PingResult } from '../cluster/ping.ts';
 import { tlsOptions } from '../cluster/tls-options.ts';
+import { getBudget } from '../kafka/budget/broker-budget.ts';
 
 const textLimit = 2_048;
+/** A ping only waits for other pings, which end sooner. */
+const turnWithinMs = 60_000;
 
 /** The result of a ping that got no connection. */
 export const unreachable: Readonly<PingResult> = {
@@ -19,6 +23,18 @@ export const unreachable: Readonly<PingResult> = {
   reads: 0,
   text: '',
 };
+
+/** Like `ask`, but within the budget of a broker. The wait for its turn does not count towards the timeout. */
+export async function askBroker(...ping: Parameters<typeof ask>): Promise<PingResult> {
+  const permit = await getBudget(ping[0]).waitForTurn({ timeoutMs: turnWithinMs, priority: 'ping' });
+  try {
+    const result = await ask(...ping);
+    if (result.answer === 'bytes') permit.completeHandshake();
+    return result;
+  } finally {
+    permit.release();
+  }
+}
 
 /**
  * Returns when the connection is closed, the answer pauses for `idleMs`, or `timeoutMs` are over.

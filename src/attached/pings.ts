@@ -5,7 +5,7 @@ import type { Pings } from '../cluster/abilities.ts';
 import { splitAddress, type Tls } from '../cluster/access.ts';
 import { getMainService, type PingResult, pingRequest, withTls } from '../cluster/ping.ts';
 import { clients, type Link, type Service } from '../cluster/topology.ts';
-import { ask, unreachable } from './ask.ts';
+import { ask, askBroker, unreachable } from './ask.ts';
 import { type AttachedNode, hasOwnNetwork } from './cluster-file.ts';
 import { findAddress, type NodeNetworks } from './node-networks.ts';
 
@@ -16,6 +16,8 @@ export function createPings(
   servicesWithTls: readonly Service[],
   clientTls?: Tls,
 ): Pings {
+  // A busy broker needs seconds for a TLS handshake.
+  const getDefaultTimeoutMs = (node: { name: string }) => (clientTls && find(node).address ? 5_000 : 1_000);
   const encode = (request: Buffer, service: Service, host?: string) =>
     servicesWithTls.includes(service) ? withTls(request, host) : request;
   const requireNetworks = ({ name }: { name: string }) => {
@@ -25,13 +27,13 @@ export function createPings(
     );
   };
   return {
-    async node(node, { timeoutMs = 1_000, idleMs = 20, request = pingRequest } = {}) {
+    async node(node, { timeoutMs = getDefaultTimeoutMs(node), idleMs = 20, request = pingRequest } = {}) {
       const { address, ports } = find(node);
       const service = getMainService(node);
       if (address !== undefined) {
         const tls = service === 'client' ? clientTls : undefined;
         const bytes = tls ? request(service) : encode(request(service), service, splitAddress(address).host);
-        return await ask(address, bytes, { timeoutMs, idleMs }, tls);
+        return await askBroker(address, bytes, { timeoutMs, idleMs }, tls);
       }
       // Only other nodes know the addresses of controllers.
       const own = requireNetworks(node);

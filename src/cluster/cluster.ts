@@ -81,3 +81,6 @@ export function withAbilities<const Names extends AbilityName>(
   if (reason !== undefined) throw new UsageError(`not possible in this cluster: ${reason}`);
   return cluster as ClusterWith<Names>;
 }
+
+/** Whether the cluster is attached or watched. Other clients may depend on it then. */
+export const isExisting = ({ journal, watched }: Cluster): boolean => (journal ?? watched) !== undefined;

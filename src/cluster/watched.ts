@@ -11,6 +11,8 @@ export interface Watched {
   group: string;
   /** By partition, the offset at which the records of this run begin. Empty for a new topic. */
   firstOffsets: ReadonlyMap<number, number>;
+  /** The probe begins with this interval, in ms. */
+  firstIntervalMs: number;
   /** The brokers at the start. */
   brokers: readonly BrokerAddress[];
   /** Adds new addresses to the bootstrap servers of the cluster's access. */

@@ -41,9 +41,8 @@ export const watch: Command<'watch'> = async (
   for (const line of announceWatch(plan)) say(wrapText(line, 80).join('\n'));
   if (flags.dryRun) return exitStatus.passed;
 
-  const intervalMs = plan.experiment.workload.intervalMs!;
   // Lines that are drawn again and again would overwrite the output of a command.
-  const live = hasCommand ? undefined : showPartitions(intervalMs);
+  const live = hasCommand ? undefined : showPartitions();
   const tell = live?.say ?? say;
   const { changer, onSignal, interruption, outlastCommand } = controlChange(
     words,
@@ -53,7 +52,7 @@ export const watch: Command<'watch'> = async (
   );
   const signal = AbortSignal.any([interruption, handleSignals(onSignal)]);
   const begin = () => {
-    const told = narrate(intervalMs, tell);
+    const told = narrate(tell);
     const show: typeof told.show = (...state) => {
       told.show(...state);
       live?.show(...state);

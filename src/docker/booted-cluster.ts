@@ -6,6 +6,7 @@ import type { Abilities, AbilityName } from '../cluster/abilities.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { missingForSecurity } from '../cluster/security.ts';
 import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
+import { getBudget } from '../kafka/budget/broker-budget.ts';
 import type { BootOptions } from './boot-options.ts';
 import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
@@ -54,6 +55,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const accessOf = (user: 'admin' | 'application', source = clients) => {
     const links = topology.links.filter((link) => link.source === source);
     const bootstrapServers = links.map(({ name }) => `127.0.0.1:${proxies.clientPorts.get(name)}`);
+    for (const server of bootstrapServers) getBudget(server).isDedicated = true;
     return protection?.accessOf(user, bootstrapServers) ?? { bootstrapServers };
   };
   const [access, clientAccess] = [accessOf('admin'), accessOf('application')];

@@ -1,4 +1,5 @@
 /** The entries of a history: operations of clients, and events. Times are nanoseconds since the run began. */
+import type { BudgetUsage } from '../cluster/budget.ts';
 import type { MigrationPhase } from '../cluster/migration.ts';
 import type { LoadEventBody } from './load-events.ts';
 import type { PipelineEventBody } from './pipeline-events.ts';
@@ -134,7 +135,7 @@ export type EventBody =
       disturbs?: true;
       /** A client library has thrown an error that would end an application. */
       isCrash?: true;
-      /** It says what a fault really did, so the summary shows it. */
+      /** It says what a fault or the probe really did, so the summary shows it. */
       qualifiesFault?: true;
     }
   /** The run could not do one of its tasks, so it cannot pass. */
@@ -193,6 +194,8 @@ export type EventBody =
   | { kind: 'request-timeout'; client: string; does: 'writes' | 'reads' }
   /** A fetch of the run's consumer ended after its longest wait for records. */
   | { kind: 'idle-fetch' }
+  /** How much of its budget kafka-chaos or a load generator has used. */
+  | ({ kind: 'budget'; of: 'run' | 'load' } & BudgetUsage)
   /**
    * A client that kafka-chaos did not start, by its client id, with the default timeouts of its library in ms, and its names for them.
    */

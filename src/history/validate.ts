@@ -67,6 +67,7 @@ const eventFields: Record<EventBody['kind'], Fields> = {
   },
   'request-timeout': { client: 'string', does: ['writes', 'reads'] },
   'idle-fetch': {},
+  budget: { of: ['run', 'load'], connections: 'number', handshakes: 'number', requestsPerSecond: 'number' },
   'foreign-client': { client: 'string', software: 'string', timeouts: 'object' },
   'app-wait': { cause: ['answer', 'retries'], setting: 'string' },
   'foreign-requests': { fromNs: 'time', toNs: 'time' },

@@ -38,7 +38,7 @@ export interface Admin extends AsyncDisposable {
 export function openAdmin(
   access: Access,
   clientId: string,
-  limits: { requestTimeoutMs?: number } = {},
+  limits: { requestTimeoutMs?: number; priority?: 'urgent' } = {},
 ): Admin {
   const connections = brokerConnections(access, { clientId, ...limits });
   const metadata = (topics: string[] | null) =>

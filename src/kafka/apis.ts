@@ -80,10 +80,11 @@ const offers = new WeakMap<Connection, Promise<Offer>>();
 
 /** Asks the broker once for each connection, with the version of ApiVersions that every broker answers. */
 export function fetchOffer(connection: Connection): Promise<Offer> {
-  const offer =
-    offers.get(connection) ??
-    kafka.apiVersionsV0.api.async(connection, '', '').then(({ apiKeys }) => apiKeys);
+  if (offers.has(connection)) return offers.get(connection)!;
+  const offer = kafka.apiVersionsV0.api.async(connection, '', '').then(({ apiKeys }) => apiKeys);
   offers.set(connection, offer);
+  // The connection can outlive a timeout.
+  offer.catch(() => offers.delete(connection));
   return offer;
 }
 

@@ -18,6 +18,9 @@ export type Acks = -1 | 0 | 1;
 /** Nothing is known about the record when its client ends. */
 export const unanswered: Attempt = { outcome: 'unknown', error: { name: 'UNANSWERED' } };
 
+/** The budget of the broker had no connection for the attempt. That says nothing about the broker. */
+export const overBudget: Attempt = { outcome: 'fail', error: { name: 'OVER_BUDGET' } };
+
 export interface Producer {
   send(partition: number, value: string): Promise<Attempt>;
   close(): Promise<void>;

@@ -2,10 +2,10 @@
  * Connections for single requests of Kafka's protocol. No workload uses them, so that observing the cluster
  * does not disturb the measurement.
  */
-import { Connection, ResponseError } from '@platformatic/kafka';
-import { type Access, getProtocol, splitAddress } from '../cluster/access.ts';
-import { isOpen, stopReauthenticationOnClose, waitForReauthentication } from './reauthentication.ts';
-import { platformaticSecurity } from './security.ts';
+import { type Connection, ResponseError, TimeoutError } from '@platformatic/kafka';
+import type { Access } from '../cluster/access.ts';
+import { BudgetedConnection } from './budget/budgeted-connection.ts';
+import { isOpen, waitForReauthentication } from './reauthentication.ts';
 
 export type { Connection };
 
@@ -17,69 +17,36 @@ export interface BrokerConnections {
   close(): Promise<void>;
 }
 
-/** On a busy machine, the first TLS handshake or login of a broker takes over a second. */
-const securedConnectTimeoutMs = 5_000;
-const connectTimeoutMs = 1_000;
-/** Before Kafka 3.0, each group needs its own request. With the library's default of 5, thousands of groups take half a minute. */
-const maxInflights = 50;
-
-/** It is not connected yet. */
-export function createConnection(access: Access, clientId: string, requestTimeoutMs: number): Connection {
-  const isSecured = getProtocol(access) !== 'PLAINTEXT';
-  const connection = new Connection(clientId, {
-    connectTimeout: isSecured ? securedConnectTimeoutMs : connectTimeoutMs,
-    requestTimeout: requestTimeoutMs,
-    maxInflights,
-    ...platformaticSecurity(access),
-  });
-  stopReauthenticationOnClose(connection);
-  return connection;
-}
-
 export function brokerConnections(
   access: Access,
-  options: { clientId: string; requestTimeoutMs?: number },
+  options: { clientId: string; requestTimeoutMs?: number; priority?: 'urgent' },
 ): BrokerConnections {
-  const { clientId, requestTimeoutMs = 5_000 } = options;
   const { bootstrapServers: servers } = access;
-  const open = new Map<string, Promise<Connection>>();
+  const connections = new Map<string, BudgetedConnection>();
+  const opening = new Map<Connection | undefined, Promise<BudgetedConnection>>();
   let preferred = 0;
-
-  const connectTo = async (server: string): Promise<Connection> => {
-    const connection = createConnection(access, clientId, requestTimeoutMs);
-    // An error event without a listener would end the process. The pending request is rejected anyway.
-    connection.on('error', () => {});
-    const { host, port } = splitAddress(server);
-    await connection.connect(host, port);
-    return connection;
-  };
+  let closings = 0;
 
   /** Reconnects if the connection was closed since, as a broker does after it was frozen. */
-  const connectionTo = async (server: string): Promise<Connection> => {
-    const known = open.get(server);
-    const connection = await known?.catch(() => undefined);
-    if (connection !== undefined && isOpen(connection)) return connection;
-    // Another request may have reconnected meanwhile.
-    if (open.get(server) === known) open.set(server, connectTo(server));
-    return await open.get(server)!;
-  };
-
-  const drop = async (server: string, connection?: Connection) => {
-    const current = open.get(server);
-    const dropped = await current?.catch(() => undefined);
-    if (connection !== undefined && connection !== dropped) return;
-    if (open.get(server) === current) open.delete(server);
-    await dropped?.close().catch(() => {});
+  const connectTo = async (server: string): Promise<BudgetedConnection> => {
+    const known = connections.get(server);
+    if (known !== undefined && isOpen(known)) return known;
+    if (opening.has(known)) return await opening.get(known)!;
+    const connection = new BudgetedConnection(server, { access, requestTimeoutMs: 5_000, ...options });
+    const opened = connection.open().finally(() => opening.delete(connection));
+    connections.set(server, connection);
+    opening.set(connection, opened);
+    return await opened;
   };
 
   const send = async <T>(server: string, request: (connection: Connection) => Promise<T>): Promise<T> => {
-    const connection = await connectionTo(server);
+    const connection = await connectTo(server);
     try {
       await waitForReauthentication(connection);
       return await request(connection);
     } catch (error) {
-      // After an error response from Kafka the connection is still good.
-      if (!(error instanceof ResponseError)) await drop(server, connection);
+      // After an error response from Kafka the connection is still good. After a timeout, it closes itself if necessary.
+      if (!(error instanceof ResponseError || error instanceof TimeoutError)) connection.destroy();
       throw error;
     }
   };
@@ -87,12 +54,14 @@ export function brokerConnections(
   return {
     send,
     async sendToAny(request) {
+      const closingsBefore = closings;
       let lastError: unknown;
       for (let attempt = 0; attempt < servers.length; attempt++) {
         try {
           return await send(servers[preferred]!, request);
         } catch (error) {
-          if (error instanceof ResponseError) throw error;
+          // A request that `close` has ended must not open the next connection.
+          if (error instanceof ResponseError || closings > closingsBefore) throw error;
           lastError = error;
           preferred = (preferred + 1) % servers.length;
         }
@@ -100,7 +69,9 @@ export function brokerConnections(
       throw lastError;
     },
     async close() {
-      await Promise.all([...open.keys()].map((server) => drop(server)));
+      closings++;
+      for (const connection of connections.values()) connection.destroy();
+      connections.clear();
     },
   };
 }

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Access } from '../cluster/access.ts';
 import { connectToLeaders } from './leaders.ts';
-import { fetchPage } from './log-requests.ts';
+import { fetchPage, shortWaitMs } from './log-requests.ts';
 import { type RawRecord, readBatches, visibleBatches } from './record-batches.ts';
 import { retryRequest } from './request.ts';
 
@@ -16,6 +16,11 @@ export interface TopicFollower {
 
 const giveUpAfterMs = 2_000;
 const retryAfterMs = 100;
+/** For each broker, so that topics with many partitions leave room in the budget. */
+const maxConnections = 4;
+/** Partitions that share a connection also share the time that a fetch may wait for records. */
+const getWaitMs = (partitions: number): number =>
+  Math.ceil(shortWaitMs * Math.min(1, Math.max(0.2, (2 * maxConnections) / partitions)));
 
 /** @param firstOffsets by partition, where reading begins */
 export async function followTopic(
@@ -24,7 +29,7 @@ export async function followTopic(
   onRecord: (record: RawRecord, partition: number) => void,
 ): Promise<TopicFollower> {
   const leaders = await retryRequest(`the leaders of topic ${topic} cannot be found`, () =>
-    connectToLeaders({ access, topic, clientId, giveUpAfterMs, isGentle: true }),
+    connectToLeaders({ access, topic, clientId, giveUpAfterMs, isGentle: true, maxConnections }),
   );
   const next = new Map(firstOffsets);
   let isStopped = false;
@@ -33,7 +38,7 @@ export async function followTopic(
       const from = next.get(partition)!;
       let page: Awaited<ReturnType<typeof fetchPage>> | undefined;
       const { outcome } = await leaders.attempt(partition, async (connection, leader) => {
-        page = await fetchPage(connection, leader, from, 'read_committed');
+        page = await fetchPage(connection, leader, from, 'read_committed', getWaitMs(next.size));
         return { outcome: 'ok' };
       });
       if (isStopped) return;

@@ -20,6 +20,8 @@ export interface KeyedProducer {
 }
 
 const giveUpAfterMs = 2_000;
+/** For each topic and broker, so that topics with many partitions leave room in the budget. */
+const maxConnections = 4;
 
 /** As the Java client chooses it. */
 export const partitionOfKey = (key: Buffer | string, partitions: number): number =>
@@ -32,7 +34,8 @@ export async function openKeyedProducer(
   topics: ReadonlyMap<string, number>,
 ): Promise<KeyedProducer> {
   const connect = async (topic: string) => {
-    const open = () => connectToLeaders({ access, clientId, topic, giveUpAfterMs, isGentle: true });
+    const open = () =>
+      connectToLeaders({ access, clientId, topic, giveUpAfterMs, isGentle: true, maxConnections });
     return [topic, await retryRequest(`the leaders of topic ${topic} cannot be found`, open)] as const;
   };
   const leaders = new Map(await Promise.all([...topics.keys()].map(connect)));

@@ -4,18 +4,19 @@
  * A broker handles the requests of a connection one at a time. On a shared connection an attempt would wait behind the
  * one before, and the probe would measure its own queue.
  */
+
 import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
-import { type Access, splitAddress } from '../cluster/access.ts';
+import { EnvironmentError } from '../base/errors.ts';
+import type { Access } from '../cluster/access.ts';
 import { isThrottled } from '../history/measures/outcomes.ts';
 import { openAdminsInTurn } from './admins-in-turn.ts';
-import { assumeOffer, fetchOffer, type Offer } from './apis.ts';
-import { type Attempt, failed, type SentRequest } from './attempt.ts';
-import { createConnection } from './broker-connections.ts';
+import { type Attempt, failed, overBudget, type SentRequest } from './attempt.ts';
+import type { BudgetedConnection } from './budget/budgeted-connection.ts';
 import { platformaticError } from './client-errors.ts';
+import { ConnectionPool, type PoolOptions } from './connection-pool.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
-import { isOpen } from './reauthentication.ts';
 import { getThrottleMs, ThrottledError, throttled, trackThrottling } from './throttling.ts';
 import { hasTopicId } from './topic-ids.ts';
 
@@ -27,6 +28,8 @@ export interface LeaderOptions {
   giveUpAfterMs: number;
   /** For a cluster that others use: in an outage, it keeps few connections, and asks one broker at a time for the leaders. */
   isGentle?: boolean;
+  /** To each broker. The default is enough for all partitions of a probe. */
+  maxConnections?: number;
 }
 
 /** `throttleMs` is the throttle time in the broker's response. */
@@ -41,140 +44,87 @@ export interface Leaders {
   close(): Promise<void>;
 }
 
-/** Idle connections to a broker that are kept for the next attempts. */
-const keptConnections = 16;
+const defaultMaxConnections = 32;
+/** Up to how many connections to a broker a probe may open spare ones. */
+const spareLimits = { gentle: 2, ordinary: 24 };
 /**
  * How long a connection stays open for an answer, also if the attempt was given up: as long as Kafka's clients wait by default. A broker
  * that is slow, or waits for its replicas, does answer. If each attempt needed a new connection, the probe would slow it down further.
  */
 const connectionTimeoutMs = 30_000;
 
-/** Returns when the leader of every partition is known. @throws Error if no broker answers */
+/** Returns when the leader of every partition is known. @throws EnvironmentError if no broker answers */
 export async function connectToLeaders(options: LeaderOptions): Promise<Leaders> {
-  const { access, clientId, giveUpAfterMs, isGentle } = options;
+  const { access, clientId, giveUpAfterMs, isGentle, maxConnections = defaultMaxConnections } = options;
   const leaders = await leaderTable(options);
-  const keepOpenMs = isGentle ? 1.5 * giveUpAfterMs : Math.max(connectionTimeoutMs, giveUpAfterMs);
   const throttling = trackThrottling();
-  const connections = connectionPool(access, clientId, keepOpenMs, throttling.isMuted);
+  const pools = new Map<string, ConnectionPool>();
+  const poolOptions: PoolOptions = {
+    ...{ access, clientId, maxConnections },
+    requestTimeoutMs: isGentle ? 1.5 * giveUpAfterMs : Math.max(connectionTimeoutMs, giveUpAfterMs),
+    spareUpTo: isGentle ? spareLimits.gentle : spareLimits.ordinary,
+    priority: 'urgent',
+    isMuted: throttling.isMuted,
+  };
 
-  const attemptAt = async (leader: Source, request: LeaderRequest): Promise<Attempt> => {
-    const { server } = leader;
-    const sent: SentRequest[] = [];
-    let isGivenUp = false;
-    const { promise: givenUp, resolve } = Promise.withResolvers<Attempt>();
-    const timer = setTimeout(() => {
-      isGivenUp = true;
-      resolve(failed({ name: 'CLIENT_TIMEOUT' }, sent));
-    }, giveUpAfterMs);
-    const answer = async (): Promise<Attempt> => {
-      let connection: Connection;
-      try {
-        connection = await connections.take(server);
-      } catch (error) {
-        return failed(platformaticError(error as Error), []);
-      }
-      try {
-        // It counts as not sent.
-        if (isGivenUp) return await givenUp;
-        sent.push({ server });
-        const { throttleMs = 0, ...attempt } = await request(connection, leader);
-        throttling.mute(leader, connection, throttleMs);
-        return attempt;
-      } catch (thrown) {
-        throttling.mute(leader, connection, getThrottleMs(thrown));
-        if (thrown instanceof ThrottledError) return throttled;
-        const error = platformaticError(connections.errorOf(connection) ?? (thrown as Error));
-        return failed(error, [{ server, ...(thrown instanceof ResponseError && { answer: error.name }) }]);
-      } finally {
-        connections.giveBack(server, connection);
-      }
-    };
+  const sendOn = async (
+    connection: BudgetedConnection,
+    leader: Source,
+    request: LeaderRequest,
+  ): Promise<Attempt> => {
     try {
-      return await Promise.race([answer(), givenUp]);
-    } finally {
-      clearTimeout(timer);
+      const { throttleMs = 0, ...attempt } = await request(connection, leader);
+      throttling.mute(leader, connection, throttleMs);
+      return attempt;
+    } catch (thrown) {
+      throttling.mute(leader, connection, getThrottleMs(thrown));
+      if (thrown instanceof ThrottledError) return throttled;
+      const error = platformaticError(connection.failure ?? (thrown as Error));
+      const answer = thrown instanceof ResponseError && { answer: error.name };
+      return failed(error, [{ server: leader.server, ...answer }]);
     }
   };
 
+  const attemptAt = async (leader: Source, request: LeaderRequest): Promise<Attempt> => {
+    const { server, partition } = leader;
+    if (!pools.has(server)) pools.set(server, new ConnectionPool(server, poolOptions));
+    const claim = pools.get(server)!.claim(partition);
+    const sent: SentRequest[] = [];
+    const { promise: givenUp, resolve } = Promise.withResolvers<Attempt>();
+    const timer = setTimeout(() => {
+      resolve(claim.giveUp() ? failed({ name: 'CLIENT_TIMEOUT' }, sent) : overBudget);
+      leaders.refresh();
+    }, giveUpAfterMs);
+    const answer = claim.connection.then(
+      (connection) => {
+        if (connection === undefined) return overBudget;
+        sent.push({ server });
+        return sendOn(connection, leader, request).finally(claim.release);
+      },
+      (error: Error) => failed(platformaticError(error), []),
+    );
+    return await Promise.race([givenUp, answer]).finally(() => clearTimeout(timer));
+  };
+
+  /** The partitions whose last result from a broker was an error. */
+  const failing = new Set<number>();
   return {
     async attempt(partition, request) {
+      // Skipped attempts never time out, so errors alone are too rare to find a new leader in time.
+      if (failing.has(partition)) leaders.refresh();
       const leader = leaders.of(partition);
       const attempt =
         leader === undefined
           ? failed({ name: 'LEADER_NOT_AVAILABLE' }, [])
-          : (throttling.holdBack(leader) ?? (await attemptAt(leader, request)));
-      throttling.add(partition, attempt);
-      if (attempt.outcome !== 'ok' && !isThrottled(attempt)) leaders.refresh();
+          : (throttling.holdBack(leader, failing.has(partition)) ?? (await attemptAt(leader, request)));
+      if (attempt.outcome === 'ok' || isThrottled(attempt)) failing.delete(partition);
+      else if (attempt !== overBudget) failing.add(partition);
+      if (failing.has(partition)) leaders.refresh();
       return attempt;
     },
     async close() {
-      await Promise.all([leaders.close(), connections.close()]);
-    },
-  };
-}
-
-/** Connections by broker; each is used by one attempt at a time. */
-function connectionPool(
-  access: Access,
-  clientId: string,
-  requestTimeoutMs: number,
-  isMuted: (connection: Connection) => boolean,
-) {
-  const open = new Set<Connection>();
-  const idle = new Map<string, Connection[]>();
-  /** The network's error is an event. The request only fails because the connection is closed. */
-  const errors = new WeakMap<Connection, Error>();
-  /** By broker, what it has offered on each connection that is still open. */
-  const offers = new Map<string, Map<Connection, Offer>>();
-  /**
-   * A slow or frozen broker makes the probe open many connections. If each began with ApiVersions, attempts would take twice as long as
-   * those of a client that keeps its connection. While one connection is open, the broker cannot have restarted.
-   */
-  const learnOffer = async (server: string, connection: Connection) => {
-    const known = offers.get(server) ?? new Map<Connection, Offer>();
-    offers.set(server, known);
-    for (const other of known.keys()) if (!isOpen(other)) known.delete(other);
-    const [offer] = known.values();
-    if (offer !== undefined) assumeOffer(connection, offer);
-    known.set(connection, await fetchOffer(connection));
-  };
-  const connect = async (server: string) => {
-    const connection = createConnection(access, clientId, requestTimeoutMs);
-    connection.on('error', (error) => errors.set(connection, error));
-    connection.on('close', () => open.delete(connection));
-    open.add(connection);
-    const { host, port } = splitAddress(server);
-    await connection.connect(host, port);
-    await learnOffer(server, connection).catch((error: Error) => {
-      throw errors.get(connection) ?? error;
-    });
-    return connection;
-  };
-  return {
-    async take(server: string): Promise<Connection> {
-      const known = (idle.get(server) ?? []).filter(isOpen);
-      const usable = known.findLast((each) => !isMuted(each));
-      idle.set(
-        server,
-        known.filter((each) => each !== usable),
-      );
-      return usable ?? (await connect(server));
-    },
-    errorOf: (connection: Connection) => errors.get(connection),
-    giveBack(server: string, connection: Connection) {
-      const known = idle.get(server) ?? [];
-      idle.set(server, known);
-      if (isOpen(connection)) known.push(connection);
-      else connection.close().catch(() => {});
-      // The oldest one goes, because the probe stops waiting for a quota when the muted connection closes.
-      if (known.length > keptConnections)
-        known
-          .shift()!
-          .close()
-          .catch(() => {});
-    },
-    async close() {
-      await Promise.all([...open].map((connection) => connection.close().catch(() => {})));
+      for (const pool of pools.values()) pool.close();
+      await leaders.close();
     },
   };
 }
@@ -207,7 +157,12 @@ async function leaderTable({ access, topic, clientId, isGentle }: LeaderOptions)
       for (const each of leaders.values()) each.topicId = '';
   };
 
-  await pRetry(() => Promise.any(access.bootstrapServers.map(update)), firstAnswerRetries);
+  await pRetry(() => Promise.any(access.bootstrapServers.map(update)), firstAnswerRetries).catch(
+    async (cause) => {
+      await admins.close();
+      throw new EnvironmentError(`no broker returned the leaders of topic ${topic} in time`, { cause });
+    },
+  );
   return {
     of(partition: number): Source | undefined {
       const { leader = null, topicId = '' } = leaders.get(partition) ?? {};
@@ -221,6 +176,10 @@ async function leaderTable({ access, topic, clientId, isGentle }: LeaderOptions)
       // A broker that does not answer is ignored.
       void Promise.allSettled(isGentle ? [update()] : access.bootstrapServers.map(update));
     },
-    close: admins.close,
+    close() {
+      // The last attempts fail after this, and must not open new connections.
+      lastRefreshMs = Infinity;
+      return admins.close();
+    },
   };
 }

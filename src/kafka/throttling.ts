@@ -5,7 +5,6 @@
  */
 
 import type { Connection } from '@platformatic/kafka';
-import { isThrottled } from '../history/measures/outcomes.ts';
 import type { Attempt } from './attempt.ts';
 import { isOpen } from './reauthentication.ts';
 
@@ -43,15 +42,12 @@ interface Throttling {
    * Returns the result of the next attempt if it has to wait. After a failure that is HELD_BACK, because a throttle does not end an
    * outage. A new leader or a closed connection ends the waiting, so that a dead broker is noticed.
    */
-  holdBack(leader: Leader): Attempt | undefined;
-  /** Takes the result of every attempt. */
-  add(partition: number, attempt: Attempt): void;
+  holdBack(leader: Leader, isFailing: boolean): Attempt | undefined;
 }
 
 export function trackThrottling(): Throttling {
   const mutedUntilMs = new WeakMap<Connection, number>();
   const latest = new Map<number, { server: string; connection: Connection; sinceMs: number }>();
-  const failing = new Set<number>();
   const isMuted = (connection: Connection) => performance.now() < (mutedUntilMs.get(connection) ?? 0);
   return {
     mute({ server, partition }, connection, throttleMs) {
@@ -61,16 +57,12 @@ export function trackThrottling(): Throttling {
       latest.set(partition, { server, connection, sinceMs });
     },
     isMuted,
-    holdBack({ server, partition }) {
+    holdBack({ server, partition }, isFailing) {
       const last = latest.get(partition);
       if (last?.server !== server || !isOpen(last.connection) || !isMuted(last.connection)) return undefined;
-      if (!failing.has(partition)) return throttled;
+      if (!isFailing) return throttled;
       const isDue = performance.now() - last.sinceMs >= longestWaitInOutageMs;
       return isDue ? undefined : { outcome: 'fail', error: { name: 'HELD_BACK' } };
-    },
-    add(partition, attempt) {
-      if (attempt.outcome === 'ok' || isThrottled(attempt)) failing.delete(partition);
-      else failing.add(partition);
     },
   };
 }

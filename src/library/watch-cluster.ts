@@ -79,7 +79,7 @@ export async function watchCluster(
       return over.promise;
     },
   };
-  const begin = () => ({ ...narrate(plan.experiment.workload.intervalMs!, say), end() {} });
+  const begin = () => ({ ...narrate(say), end() {} });
   const signal = new AbortController().signal;
   const judged = watchChange(plan, request, changer, { say, signal, begin }).then(({ suite, folder }) => {
     const { run, reason } = suite.results[0]!;

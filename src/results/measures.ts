@@ -189,7 +189,7 @@ export function getUpperBound(run: MeasuredRun, measure: Measure, measured: numb
     : Math.max(measured, longestMaskedMs, longestThrottledMs);
 }
 
-/** Returns the smallest possible value of a measure: a stall of the test machine may have prolonged an outage. */
+/** Returns the smallest possible value of a measure: a stall of the test machine, or the budget, may have prolonged an outage. */
 export function getLowerBound(run: MeasuredRun, measure: Measure, measured: number): number {
   const windows = findAvailability(run, measure)?.partitions.flatMap((each) => each.windows) ?? [];
   const spans = windows.map(toSpan);
@@ -199,9 +199,14 @@ export function getLowerBound(run: MeasuredRun, measure: Measure, measured: numb
       return sum + Math.max(0, overlapMs);
     }, 0);
   if (spans.length === 0) return measured;
+  const certain = windows.map(({ overBudgetMs = 0 }, i) => ({
+    fromNs: spans[i]!.fromNs,
+    toNs: spans[i]!.toNs - overBudgetMs * nsPerMs,
+  }));
+  const getCertainMs = (span: Span) => (span.toNs - span.fromNs) / nsPerMs - getStalledMs(span);
   return measure.endsWith('unavailableMs')
-    ? measured - merge(spans).reduce((sum, span) => sum + getStalledMs(span), 0)
-    : Math.max(...spans.map((span) => (span.toNs - span.fromNs) / nsPerMs - getStalledMs(span)));
+    ? merge(certain).reduce((sum, span) => sum + getCertainMs(span), 0)
+    : Math.max(...certain.map(getCertainMs));
 }
 
 /** Returns the shortest outage that the run can notice, in ms; 0 if the measure is not the length of outages. */

@@ -19,6 +19,8 @@ export interface Change {
 export interface Witness extends AsyncDisposable {
   /** Gets every entry of the history. */
   notice(entry: Entry): void;
+  /** Gets the interval that the probe has chosen in the warm-up. */
+  noticeInterval(intervalMs: number): void;
   /** Records its findings, while the probe still writes. In a healthy cluster, it first waits for what recovers slowly. */
   conclude(isHealthy: boolean, say: Say): Promise<void>;
 }

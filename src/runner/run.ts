@@ -28,7 +28,7 @@ import { drain, isReadableAnyway } from './loop/drain.ts';
 import { readEffectiveConfig, runFacts } from './loop/facts.ts';
 import { leaseCluster } from './loop/lease.ts';
 import { moveTargetedLeaders } from './loop/move-leaders.ts';
-import { observeCluster } from './loop/observe.ts';
+import { observeCluster, recordBudget } from './loop/observe.ts';
 import type { RunPlan, RunReporter } from './loop/plan.ts';
 import { startRecording } from './loop/recorder.ts';
 import { recover } from './loop/recover.ts';
@@ -107,7 +107,10 @@ export async function runExperiment(
   const [{ probe, consumer }, movedAtNs] = await participants.start(scene, () =>
     moveTargetedLeaders(scene, view),
   );
-  const display = setInterval(() => reporter.show(probe.status(), clock.now()), showEveryMs);
+  const display = setInterval(
+    () => reporter.show(probe.status(), clock.now(), probe.intervalMs()),
+    showEveryMs,
+  );
   cleanUp.defer(() => clearInterval(display));
 
   // 5. Warm up, and measure the cluster without a fault.
@@ -120,8 +123,10 @@ export async function runExperiment(
   await lookForOtherClusters();
   const intervalMs = await warmUpRun(scene, { probe, consumer, movedAtNs });
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
+  if (consumer === undefined) facts.workload.consumer = false;
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
   reporter.progress(`probing each partition every ${intervalMs} ms`);
+  witness?.noticeInterval(intervalMs);
   enter('steady');
 
   try {
@@ -156,6 +161,7 @@ export async function runExperiment(
     // Requests that are still waiting belong in the history. The cleanup reports a client that cannot stop.
     await participants.stopWriting().catch(() => {});
   }
+  recordBudget(scene);
   enter('end');
 
   // 9. Measure and judge the history, while the cluster is removed.

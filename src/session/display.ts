@@ -4,7 +4,6 @@
  */
 import { stderr } from 'node:process';
 import { createLogUpdate } from 'log-update';
-import { getThresholdNs } from '../history/measures/windows.ts';
 import { describeEvent } from '../reports/terminal.ts';
 import { isRecent } from '../runner/conditions.ts';
 import type { RunReporter } from '../runner/run.ts';
@@ -14,9 +13,6 @@ interface Display extends RunReporter {
   /** Removes the live lines. */
   end(): void;
 }
-
-/** A partition without an acknowledgement for this long is shown as unavailable. */
-const unavailableMs = 250;
 
 /**
  * Writes to standard error: standard output is for results.
@@ -49,8 +45,8 @@ export function display(label: string, isAlone = true): Display {
     },
     progress,
     happened: (event) => progress(describeEvent(event)),
-    show(status, nowNs) {
-      partitions = status.map((each) => partitionLine(each, nowNs));
+    show(status, nowNs, intervalMs) {
+      partitions = status.map((each) => partitionLine(each, nowNs, intervalMs));
       draw();
     },
     end() {
@@ -64,22 +60,21 @@ export function display(label: string, isAlone = true): Display {
 const mostLines = 12;
 
 /** Only the state of the partitions, below lines that stay. @returns undefined without a terminal */
-export function showPartitions(intervalMs: number): Pick<Display, 'say' | 'show' | 'end'> | undefined {
+export function showPartitions(): Pick<Display, 'say' | 'show' | 'end'> | undefined {
   if (!stderr.isTTY) return undefined;
   const live = createLogUpdate(stderr);
-  const afterMs = getThresholdNs(intervalMs) / 1e6;
   return {
     say(line) {
       live.clear();
       stderr.write(`${line}\n`);
     },
-    show(status, nowNs) {
+    show(status, nowNs, intervalMs) {
       const stopped = status.filter(({ lastOkNs }) => !isRecent(lastOkNs, nowNs, intervalMs));
       const shown = status.length <= mostLines ? status : stopped.slice(0, mostLines);
       const total = `  ${status.length - stopped.length} of ${status.length} partitions writable`;
       live(
         [
-          ...shown.map((each) => partitionLine(each, nowNs, afterMs)),
+          ...shown.map((each) => partitionLine(each, nowNs, intervalMs)),
           ...(shown === status ? [] : [total]),
         ].join('\n'),
       );
@@ -88,13 +83,13 @@ export function showPartitions(intervalMs: number): Pick<Display, 'say' | 'show'
   };
 }
 
-function partitionLine(status: PartitionStatus, nowNs: number, afterMs = unavailableMs): string {
+function partitionLine(status: PartitionStatus, nowNs: number, intervalMs: number): string {
   const { partition, counts, lastOkNs, lastError } = status;
   const sinceOkMs = lastOkNs === null ? undefined : (nowNs - lastOkNs) / 1e6;
   const state =
     sinceOkMs === undefined
       ? 'no write yet'
-      : sinceOkMs < afterMs
+      : isRecent(lastOkNs, nowNs, intervalMs)
         ? 'writable'
         : `unavailable ${(sinceOkMs / 1000).toFixed(1)} s`;
   return [

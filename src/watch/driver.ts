@@ -64,6 +64,7 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
           topic: topic.name,
           group: plan.group,
           firstOffsets,
+          firstIntervalMs: plan.firstIntervalMs,
           brokers,
           learn,
           brokerAt,

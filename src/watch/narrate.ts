@@ -8,7 +8,7 @@ import type { RunReporter } from '../runner/run.ts';
 const untold = ['change-ended', 'inventory'];
 
 /** Times count from the start of the change. */
-export function narrate(intervalMs: number, say: Say): RunReporter {
+export function narrate(say: Say): RunReporter {
   let beganMs: number | undefined;
   const tell = (line: string) => {
     const time = beganMs === undefined ? '' : ` ${((performance.now() - beganMs) / 1000).toFixed(1)} s`;
@@ -25,7 +25,7 @@ export function narrate(intervalMs: number, say: Say): RunReporter {
       if (event.kind === 'trouble' && event.task === 'environment') return;
       if (!untold.includes(event.kind)) tell(describeEvent(event));
     },
-    show(status, nowNs) {
+    show(status, nowNs, intervalMs) {
       if (beganMs === undefined) return;
       const waiting = status.filter(({ lastOkNs }) => nowNs - (lastOkNs ?? 0) > getThresholdNs(intervalMs));
       if (waiting.length > stopped) tell(`no writes on ${waiting.length} of ${status.length} partitions`);

@@ -5,7 +5,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { unknownRelease } from '../cluster/mode.ts';
 import { nameBroker } from '../cluster/watched.ts';
-import { getThresholdNs } from '../history/measures/windows.ts';
+import { getThresholdNs, thresholdIntervals } from '../history/measures/windows.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { mayUseGroup } from '../kafka/group-offsets.ts';
 import { nameResources, watchPrefix } from '../kafka/own-resources.ts';
@@ -22,6 +22,7 @@ import {
   listLibraries,
   type Workload,
 } from '../runner/experiment/workload.ts';
+import { slowStartIntervalMs } from '../runner/loop/slow-start.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
 import { requireTopic } from '../workloads/pipeline-harness/topics.ts';
@@ -57,6 +58,8 @@ export interface WatchPlan {
   /** All groups that will read the topic. */
   groups: string[];
   experiment: Experiment;
+  /** The probe begins with this interval, and shortens it to that of the experiment if the cluster stays fast. */
+  firstIntervalMs: number;
   allowed: readonly string[];
   visible: Visibility;
 }
@@ -116,7 +119,8 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const clientConfig = request.clientConfig === undefined ? undefined : resolve(request.clientConfig);
   const { allowed = [] } = request;
   const visible = await findVisibility(admin.connections);
-  return { cluster, clientConfig, topic, group, groups, experiment, allowed, visible };
+  const firstIntervalMs = chooseFirstInterval(intervalMs, request);
+  return { cluster, clientConfig, topic, group, groups, experiment, firstIntervalMs, allowed, visible };
 }
 
 /** Records a second. Each partition gets at least one. */
@@ -143,6 +147,12 @@ export function chooseInterval(
   );
 }
 
+/** The slow start may remain at this interval, so it has to be short enough for the user's limit. */
+function chooseFirstInterval(intervalMs: number, { rate, maxOutageMs = Infinity }: WatchRequest): number {
+  if (rate !== undefined) return intervalMs;
+  return Math.max(intervalMs, Math.min(slowStartIntervalMs, Math.floor(maxOutageMs / thresholdIntervals)));
+}
+
 /** What the owner of a cluster wants to know before it begins. */
 export function announceWatch({ cluster, topic, groups, experiment, visible }: WatchPlan): string[] {
   const { intervalMs = 0, applications, pipeline } = experiment.workload;
@@ -161,7 +171,7 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
     cluster.release === unknownRelease ? 'an unknown version of Kafka' : `Kafka ${cluster.release}`;
   return [
     `Watching ${pluralize(cluster.brokers.length, 'broker')} with ${software}. kafka-chaos injects no faults.`,
-    `kafka-chaos writes ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
+    `kafka-chaos writes up to ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
     ...(pipeline === undefined
       ? []
       : [

@@ -1,6 +1,7 @@
 /** Consumer groups that read during the whole run. Every delivery is recorded as an operation. */
 
 import { EnvironmentError } from '../base/errors.ts';
+import { applyBudget } from '../clients/kafkajs-budget.ts';
 import { type ConsumerOptions, kafkajsConsumer } from '../clients/kafkajs-consumer.ts';
 import type { GroupReports, Reading } from '../clients/library.ts';
 import { createEmit, type RunClock } from '../history/clock.ts';
@@ -122,7 +123,7 @@ export async function startConsumer(
     kafkajsConsumer({
       ...options,
       ...reports,
-      sockets: gate.sockets,
+      sockets: applyBudget(gate.sockets),
       signal: limit,
       onIdleFetch: () => emit({ kind: 'idle-fetch' }),
       // The only lines are about requests that had no answer in time.

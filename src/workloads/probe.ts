@@ -8,7 +8,7 @@
 
 import type { RunClock } from '../history/clock.ts';
 import type { Operation, OperationOutcome } from '../history/entry.ts';
-import { isThrottled } from '../history/measures/outcomes.ts';
+import { isSent, isThrottled } from '../history/measures/outcomes.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import { type Attempt, type Producer, unanswered } from '../kafka/attempt.ts';
 import { waitAtMost } from './open-loop.ts';
@@ -38,8 +38,8 @@ export interface PartitionStatus {
   /** When the last attempt was acknowledged, or only waited for a quota, in ns since the run began; null if none was. */
   lastOkNs: number | null;
   lastError: string | null;
-  /** Whether an attempt has ever had to wait for a quota. */
-  wasThrottled?: boolean;
+  /** How many attempts were not acknowledged about as fast as the fastest one. */
+  slow: number;
   /** Since when attempts are acknowledged without a noticeable pause, in ns since the run began; null while they are not. */
   steadySinceNs: number | null;
 }
@@ -57,6 +57,8 @@ export interface Probe {
 const defaultMaxInFlight = 16;
 /** How long attempts in flight may still be answered when the probe is stopped. */
 const lastAnswersMs = 1_000;
+
+const usualJitterNs = 30e6;
 
 /** Half of the shortest gap that counts as an outage. */
 const getNoticeableNs = (intervalMs: number) => getThresholdNs(intervalMs) / 2;
@@ -106,11 +108,13 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     inFlight: 0,
     lastOkNs: null,
     lastError: null,
+    slow: 0,
     steadySinceNs: null,
   };
   const inFlight = new Map<string, { scheduledNs: number; invokedNs: number; answered: Promise<void> }>();
   let noticeableNs = getNoticeableNs(options.intervalMs);
   let lastSentNs = 0;
+  let fastestNs = Infinity;
   let sequence = 0;
 
   const write = (value: string, times: { scheduledNs: number; invokedNs: number }, attempt: Attempt) => {
@@ -136,10 +140,12 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     if (sent === undefined) return;
     inFlight.delete(value);
     status.inFlight = inFlight.size;
-    if (isThrottled(attempt)) status.wasThrottled = true;
-    else status.counts[attempt.outcome]++;
+    const tookNs = clock.now() - sent.invokedNs;
+    if (attempt.outcome === 'ok') fastestNs = Math.min(fastestNs, tookNs);
+    if (attempt.outcome !== 'ok' || tookNs > 2 * fastestNs + usualJitterNs) status.slow++;
+    if (isSent(attempt)) status.counts[attempt.outcome]++;
     if (attempt.outcome === 'ok' || isThrottled(attempt)) acknowledged();
-    else status.lastError = attempt.error?.name ?? null;
+    else if (isSent(attempt)) status.lastError = attempt.error?.name ?? null;
     write(value, sent, attempt);
   };
 

@@ -14,10 +14,10 @@ const listOptions = () => ({
 });
 
 beforeEach(async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
   broker = await fakeBroker('topic', 2, 9);
   broker.throttleMs = 5_000;
   producer = await rawProducer(listOptions());
-  vi.useFakeTimers({ toFake: ['performance'] });
 });
 afterEach(async () => {
   vi.useRealTimers();

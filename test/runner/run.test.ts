@@ -115,6 +115,7 @@ describe('a run', () => {
       'stop platformatic group',
       'read the leaders',
       'read the replicas',
+      'budget',
       'phase: end',
       // 9
       'finish the history',
@@ -315,7 +316,7 @@ describe('a disturbed run reports trouble, and keeps what it has measured', () =
       expect.stringMatching(/^trouble: Toxiproxy died/),
       'stop probe',
       'stop reader',
-      'phase: end',
+      'budget',
     ]);
     expect(stage.trace).not.toContain('unpause broker-2');
     expect(stage.running).toEqual([]);

@@ -210,3 +210,22 @@ test('a quota is named, is no outage, and proves nothing if it stops the probe f
   expect(proved.join()).not.toContain('no outage');
   expect(judge(throttled(15_000, 11_000))).toMatch(/^no-go: writes unavailable/);
 });
+
+test('an outage that the budget may have pushed over the limit is no reason for a no-go', () => {
+  const widened = (overBudgetMs: number) => {
+    const produce = outage(11_000);
+    Object.assign(produce.partitions[0]!.windows[0]!, { atLeastMs: 8_500, overBudgetMs });
+    return { produce };
+  };
+  expect(judge(widened(2_000))).toMatch(/^inconclusive: writes unavailable for 8.5 to 11.0 s .*budget/);
+  expect(judge(widened(500))).toMatch(/^no-go/);
+  const rows = Object.fromEntries(summarizeRun({ ...base, ...widened(2_000) }));
+  expect(rows.Precision).toContain('the write outage lasted 8.5 to 11.0 s');
+});
+
+test('a probe that had to slow down cannot prove a limit below its threshold', () => {
+  const run = { ...base, ...healthy, produce: { ...outage(0), thresholdMs: 5_000 } };
+  const { verdict, proved } = judgeChange(run, { ...change, maxOutageMs: 2_000 });
+  expect(verdict).toBe('inconclusive');
+  expect(proved.join()).not.toContain('no outage');
+});

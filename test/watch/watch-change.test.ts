@@ -58,6 +58,7 @@ function stageWatch(input: Parameters<typeof stageRun>[0] = {}) {
   vi.mocked(compareStock).mockReturnValue({ kind: 'note', what: 'nothing differs' } as never);
   vi.mocked(collectEvidence).mockImplementation(async () => ({
     [Symbol.asyncDispose]: (await stage.start('witness')).stop,
+    noticeInterval() {},
     notice: ({ kind }) => void noticed.push(kind),
     conclude: (isHealthy) => step(`conclude: ${isHealthy ? 'healthy' : 'unhealthy'}`),
   }));
@@ -105,7 +106,7 @@ test('knows the cluster before the change, and compares it when the probe has st
       'read the leaders',
       'read the replicas',
     ],
-    ...['phase: end', 'finish the history', 'stop witness', 'stop observers', 'stop journal'],
+    ...['budget', 'phase: end', 'finish the history', 'stop witness', 'stop observers', 'stop journal'],
     ...['delete the topic', 'stop list of traces', 'stop session'],
   ]);
   expect(stage.noticed).toEqual(expect.arrayContaining(['produce', 'change-began', 'change-ended']));
@@ -120,10 +121,10 @@ test('is gentle, reads only its own records, and creates no topics for a pipelin
   expect(vi.mocked(startPipeline).mock.lastCall![0].shape).toBeUndefined();
 });
 
-test('does not begin the change if writes are already slow', async () => {
+test('does not begin the change if no write succeeds, and names the error', async () => {
   const stage = stageWatch();
   stage.state.silent.add('probe');
-  await expect(stage.watch()).rejects.toThrow('already slow');
+  await expect(stage.watch()).rejects.toThrow(/no write .* succeeded .*NOT_LEADER_OR_FOLLOWER/);
   expect(stage.trace).not.toContain('make the change');
   stage.expectCleanedUp();
 });

@@ -47,7 +47,7 @@ export const watchCommands = {
           '<name>',
           'write the test records to this existing, empty topic instead of creating one; the topic is not deleted afterwards',
         ),
-        rate: option('<n>', 'test records per second, in total for all partitions (default: about 30)', rate),
+        rate: option('<n>', 'test records per second, in total for all partitions (default: up to 30)', rate),
       },
       'Clients:': {
         client: text('<libraries>', 'also measure these client libraries, such as kafkajs,librdkafka'),

@@ -17,6 +17,9 @@
  * waited all the time, and was answered in the end, proves its whole waiting time. An operation that was not sent
  * proves nothing and ends no window.
  *
+ * Operations that were skipped for the budget (OVER_BUDGET) might have succeeded. Before the first evidence and after the last
+ * one, they widen the bounds, and the window says by how much.
+ *
  * Waiting for a quota (THROTTLED) is no outage, so a window begins only after it. The whole gap between the two successes is reported
  * separately, because an outage may have begun unnoticed.
  *
@@ -121,6 +124,8 @@ interface Gap {
   lastCompletedNs: number;
   /** How long the probe sent nothing, because too many operations were in flight. */
   blindNs: number;
+  /** When the first and the last operation that was over the budget would have been sent. */
+  overBudget: Span;
   /** The longest time that one operation waited for its late answer. */
   waitedNs: number;
   /** An operation certainly failed, which a stall of the test machine cannot explain. */
@@ -193,6 +198,14 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
     lastUnsentNs = atNs;
   }
 
+  function addOverBudget({ invokedNs }: Operation): void {
+    const gap =
+      invokedNs >= getStartNs(open) ? open : closed.findLast((each) => invokedNs >= getStartNs(each));
+    if (gap === undefined || invokedNs > gap.toNs) return;
+    const { fromNs, toNs } = gap.overBudget;
+    gap.overBudget = { fromNs: Math.min(fromNs, invokedNs), toNs: Math.max(toNs, invokedNs) };
+  }
+
   function addThrottling(operation: Operation): void {
     const last = throttled.at(-1);
     if (last?.toNs !== Infinity) {
@@ -207,6 +220,7 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
       fromNs: getEarliestStartNs(gap),
       toNs: Math.min(gap.toNs, endNs),
       provenNs: Math.max(lastedUntilNs - begunByNs - unseenNs, waitedNs),
+      overBudgetNs: getOverBudgetNs(gap, Math.min(gap.toNs, endNs), threshold),
       ongoing: gap.toNs > endNs,
       refused,
     };
@@ -222,6 +236,7 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
       }
       if (isSent(operation)) addEvidence(operation);
       else if (operation.error?.name === 'UNSENT') addUnsent(operation.invokedNs);
+      else if (operation.error?.name === 'OVER_BUDGET') addOverBudget(operation);
       return endedGap;
     },
     getLastCompletedNs: () => Math.max(getStartNs(open), open.lastCompletedNs),
@@ -239,9 +254,23 @@ function createGap(lastSuccess: Operation | undefined): Gap {
     lastedUntilNs: -Infinity,
     lastCompletedNs: -Infinity,
     blindNs: 0,
+    overBudget: { fromNs: Infinity, toNs: -Infinity },
     waitedNs: 0,
     refused: false,
   };
+}
+
+/** The time from the first skipped operation on that the evidence of a gap does not cover. */
+function getOverBudgetNs(
+  { overBudget, begunByNs, lastedUntilNs }: Gap,
+  endNs: number,
+  threshold: number,
+): number {
+  if (begunByNs === Infinity) return Math.max(0, endNs - overBudget.fromNs);
+  const coveredUntilNs = lastedUntilNs + threshold;
+  const beforeNs = Math.max(0, begunByNs - threshold - overBudget.fromNs);
+  const afterNs = overBudget.toNs > coveredUntilNs ? endNs - Math.max(coveredUntilNs, overBudget.fromNs) : 0;
+  return beforeNs + afterNs;
 }
 
 /** At some moment between `fromNs` and `toNs`, the partition was unavailable. */

@@ -6,6 +6,7 @@
 import type { z } from 'zod';
 import { checkPipeline, pipeline } from '../checkers/pipeline.ts';
 import { alerts, measureAlerts } from './alerts.ts';
+import { budget, measureBudget } from './budget.ts';
 import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
@@ -39,6 +40,7 @@ export const parts = {
   pipeline: part(pipeline, checkPipeline),
   otherTopics: part(otherTopics, measureOtherTopics),
   load: part(load, measureLoad),
+  budget: part(budget, measureBudget),
 };
 
 function part<Schema extends z.ZodType>(schema: Schema, measure: () => Fold<z.output<Schema>>) {

@@ -28,13 +28,16 @@ export function countOperations(kind: Operation['kind']): Fold<OperationCounts> 
 }
 
 /**
- * Whether the client sent an operation. Otherwise it has one of three errors. `HELD_BACK`: during an outage, the client sends only
- * enough operations to notice its end. `UNSENT`: the client sends nothing until other operations are answered. `THROTTLED`: see below.
+ * The errors of operations that were not sent:
+ *
+ * - `HELD_BACK`: during an outage, the client sends only enough operations to notice its end.
+ * - `UNSENT`: the client sends nothing until other operations are answered.
+ * - `OVER_BUDGET`: the budget of the broker had no connection for the operation.
+ * - `THROTTLED`: the client waits for a quota.
  */
-export function isSent(operation: Operation): boolean {
-  const { error } = operation;
-  return error?.name !== 'UNSENT' && error?.name !== 'HELD_BACK' && !isThrottled(operation);
-}
+const notSentErrors = new Set<string | undefined>(['HELD_BACK', 'UNSENT', 'OVER_BUDGET', 'THROTTLED']);
+
+export const isSent = ({ error }: Pick<Operation, 'error'>): boolean => !notSentErrors.has(error?.name);
 
 /** Whether a quota kept the probe from writing or reading. */
 export const isThrottled = ({ error }: Pick<Operation, 'error'>): boolean => error?.name === 'THROTTLED';

@@ -143,7 +143,9 @@ const note = remark.extend({
   qualifiesFault: z
     .literal(true)
     .optional()
-    .describe('The note says what a fault really did, for example that Kubernetes restarted a killed node'),
+    .describe(
+      'The note says what a fault or the probe really did, for example that Kubernetes restarted a killed node',
+    ),
   isCrash: z
     .literal(true)
     .optional()

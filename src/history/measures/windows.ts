@@ -19,6 +19,9 @@ export const window = z
       'Upper bound of the duration of the outage; for an outage that was ongoing when the measurement ended, its duration until then',
     ),
     ongoing: z.boolean().describe('Whether the outage was ongoing when the measurement ended'),
+    overBudgetMs: ms(
+      'The part of atMostMs that is unproven because the probe skipped attempts to stay within its budget; missing if there is none',
+    ).optional(),
   })
   .describe('An outage of one partition');
 export type Window = z.output<typeof window>;
@@ -64,14 +67,18 @@ export type Availability = z.output<typeof availability>;
 export interface Outage extends Span {
   /** A lower bound of its length. A negative value proves nothing. */
   provenNs: number;
+  /** How much of it is unproven because attempts were over the budget. */
+  overBudgetNs?: number;
   ongoing: boolean;
   /** A request was refused, which no stall of the test machine explains. */
   refused: boolean;
 }
 
+export const thresholdIntervals = 5;
+
 /** Returns the shortest length of a window: five intervals, and at least 250 ms. */
 export function getThresholdNs(intervalMs: number): number {
-  return Math.max(5 * intervalMs, 250) * nsPerMs;
+  return Math.max(thresholdIntervals * intervalMs, 250) * nsPerMs;
 }
 
 interface PartitionOutages {
@@ -120,7 +127,7 @@ const findLongestMs = (spans: readonly Span[]): number =>
 
 function summarizePartition(partition: number, outages: readonly Outage[] | null): PartitionAvailability {
   if (outages === null) return { partition, windows: [], longestMs: null, unavailableMs: null };
-  const windows = outages.map(({ fromNs, toNs, provenNs, ongoing }): Window => {
+  const windows = outages.map(({ fromNs, toNs, provenNs, overBudgetNs = 0, ongoing }): Window => {
     const fromMs = floorMs(fromNs);
     const toMs = ceilMs(toNs);
     return {
@@ -129,6 +136,7 @@ function summarizePartition(partition: number, outages: readonly Outage[] | null
       atLeastMs: floorMs(Math.min(Math.max(0, provenNs), toNs - fromNs)),
       atMostMs: subtractMs(toMs, fromMs),
       ongoing,
+      ...(overBudgetNs > 0 && { overBudgetMs: floorMs(overBudgetNs) }),
     };
   });
   return {

@@ -5,6 +5,7 @@ import type { Run } from '../../results/run-json.ts';
 import { getServiceAvailability, listServices, type Service } from '../../results/services.ts';
 import { formatCount, formatCounts, formatDuration, pluralize } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
+import { describeBudget } from './budget.ts';
 import { describeFirstLoss, describeServerLoad, describeTrial } from './describe.ts';
 import { nameTargets } from './names.ts';
 import { describeRecovery } from './recovery.ts';
@@ -35,6 +36,7 @@ export function detailRun(run: Run): Row[] {
       predicted === null ? [] : [`at most ${formatDuration(predicted.atMostMs)}: ${predicted.because}`],
     ],
     ['Passed', expectations.flatMap(({ name, outcome }) => (outcome === 'passed' ? name : []))],
+    ['Budget used', run.change === null ? describeBudget(run) : []],
     ['Test machine', describeStalls(run)],
     ['Note', run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? [] : what))],
   ];

@@ -17,6 +17,7 @@ import { hasMinimum } from '../../text/quantity.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { summarizeApplication } from './application.ts';
+import { describeBudget, describeWidenedBounds } from './budget.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
@@ -51,6 +52,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
       .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
       .flatMap((service) => labelRows(outageLabels[service], describeOutages(run, service))),
     ...labelRows('Load unavailable', describeLoadOutage(run)),
+    ...labelRows('Precision', describeWidenedBounds(run)),
     ...labelRows('Throttled', describeThrottling(run)),
     ...summarizeProbeTimeout(run),
     ...labelRows('Groups waited', describeGroups(run)),
@@ -62,6 +64,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...summarizeLoad(run),
     ...describeOtherTopics(run),
     ...(change === null ? [] : describeDifferences(run, change)),
+    ...labelRows('Budget used', change === null ? [] : describeBudget(run)),
     ...labelRows('Alerts', describeAlerts(run)),
     ...labelRows('Expected', predicted === null ? [] : describePrediction(run, predicted)),
     ...labelRows('Test machine', describeStolenTime(run)),

@@ -77,6 +77,9 @@ export function checkOutages(
 ): Check {
   const longest = findLongestOutage(availability);
   const isTooLong = longest !== null && longest.atMostMs > limitMs;
+  const isCertain = availability.partitions.some(({ windows }) =>
+    windows.some(({ atMostMs, overBudgetMs = 0, ongoing }) => ongoing || atMostMs - overBudgetMs > limitMs),
+  );
   const reasons = [
     ...(isTooLong
       ? [
@@ -85,6 +88,10 @@ export function checkOutages(
       : []),
     ...(isOngoing(availability) ? [`${what} still unavailable at the end of the measurement`] : []),
   ];
+  if (isTooLong && !isCertain) {
+    const doubt = `${reasons[0]}; the probe could not measure more precisely within its connection budget`;
+    return { title, passed: null, finding: doubt, doubts: [doubt] };
+  }
   return {
     title,
     passed: availability.ok > 0 && reasons.length === 0,

@@ -155,6 +155,15 @@ function checkFragileTopics(run: MeasuredRun, topics: readonly Topic[]): Check {
   };
 }
 
+/** @returns no check if the probe wrote often enough to see every outage above the limit */
+export function checkResolution({ produce: { thresholdMs } }: MeasuredRun, limitMs: number): Check[] {
+  if (thresholdMs <= limitMs) return [];
+  const doubt = `the cluster was so slow that the probe could only detect outages over ${formatDuration(thresholdMs)} (limit ${formatDuration(limitMs)})`;
+  return [
+    { title: 'The probe wrote often enough for the limit', passed: null, finding: doubt, doubts: [doubt] },
+  ];
+}
+
 /** Such as a laptop that fell asleep. */
 export function checkStalls({ produce: { longestMaskedMs } }: MeasuredRun, limitMs: number): Check {
   const title = 'Measurement ran without interruption';

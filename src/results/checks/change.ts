@@ -7,7 +7,13 @@ import { getOutageMs } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import type { Run } from '../run-json.ts';
 import { isKafkajsWanted } from '../services.ts';
-import { checkProbedOutages, checkStalls, checkTopicOutages, doubtFailures } from './change-outages.ts';
+import {
+  checkProbedOutages,
+  checkResolution,
+  checkStalls,
+  checkTopicOutages,
+  doubtFailures,
+} from './change-outages.ts';
 import type { Check } from './check.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
 import { listPipelineChecks } from './pipeline.ts';
@@ -93,7 +99,12 @@ function checkAllOutages(
   const { maxOutageMs: limitMs } = change;
   const probed = checkProbedOutages(run, change).map(ifWaited);
   if (limitMs === null) return probed;
-  const all = [...probed, ...checkTopicOutages(run, change, limitMs), ...checkThrottling(run, limitMs)];
+  const all = [
+    ...probed,
+    ...checkTopicOutages(run, change, limitMs),
+    ...checkThrottling(run, limitMs),
+    ...checkResolution(run, limitMs),
+  ];
   const isWithinLimit = all.every(({ failures = [], doubts = [] }) => failures.length + doubts.length === 0);
   const stalls = checkStalls(run, limitMs);
   // Within the limit, these can only be topics that the user has allowed to stop.

@@ -1,4 +1,5 @@
 /** Chooses what the observers of a run follow. */
+import { takeUsage } from '../../kafka/budget/broker-budget.ts';
 import { startObservers } from '../../workloads/observers/index.ts';
 import { listSeededTopics } from '../method.ts';
 import type { Scene } from './scene.ts';
@@ -13,4 +14,10 @@ export function observeCluster(scene: Scene): AsyncDisposable {
     seeded: listSeededTopics(method),
   };
   return startObservers(cluster, observed, logFolder, clock, record);
+}
+
+/** Records what the brokers of the cluster have got from kafka-chaos since their last run. */
+export function recordBudget({ cluster: { access, clientAccess, zones }, emitQuietly }: Scene): void {
+  const servers = [access, clientAccess, ...(zones?.values() ?? [])].flatMap((each) => each.bootstrapServers);
+  emitQuietly({ kind: 'budget', of: 'run', ...takeUsage(servers) });
 }

@@ -25,6 +25,6 @@ export interface RunPlan {
 export interface RunReporter extends Report {
   /** An event that a reader of the run should see, such as a fault. */
   happened(event: Event): void;
-  /** The state of the partitions, five times a second. */
-  show(status: readonly PartitionStatus[], nowNs: number): void;
+  /** The state of the partitions, five times a second, with the present interval of the probe. */
+  show(status: readonly PartitionStatus[], nowNs: number, intervalMs: number): void;
 }

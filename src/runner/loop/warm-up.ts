@@ -2,29 +2,49 @@
  * The warm-up: brokers compile their code, the consumer joins its group, and the probe finds its interval.
  *
  * The probe begins with the shortest interval that is likely to suit the machine. Where the cluster does not answer in
- * time, the probe sends less often: an overloaded cluster would measure the machine, not Kafka.
+ * time, the probe sends less often: an overloaded cluster would measure the machine, not Kafka. In a cluster that
+ * others use, it begins slowly instead (slow-start.ts).
  */
 
 import { availableParallelism } from 'node:os';
-import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
+import { budgetLimits } from '../../cluster/budget.ts';
+import { isExisting } from '../../cluster/cluster.ts';
 import type { RunClock } from '../../history/clock.ts';
+import { getThresholdNs } from '../../history/measures/windows.ts';
+import { formatDuration } from '../../text/words.ts';
 import type { RunningConsumer } from '../../workloads/consumer.ts';
 import type { Probe } from '../../workloads/probe.ts';
 import { isRecent } from '../conditions.ts';
+import { countProbedPartitions } from '../experiment/workload.ts';
 import type { Scene } from './scene.ts';
+import { raiseRate, slowStartIntervalMs, waitForFirstWrites } from './slow-start.ts';
 
 /** The shortest interval that the probe uses by itself. */
 const shortestIntervalMs = 20;
 const longestIntervalMs = 1_000;
 /** Attempts a second that one processor bears beside a cluster: of one partition, and of all together. Measured on two processors. */
 const attemptsPerProcessor = { ofOne: 10, ofAll: 75 };
+/** A broker may come to lead all partitions. Their writes and reads then still leave it room in its budget. */
+const mostWritesPerSecond = budgetLimits.requestsPerSecond / 3;
 
 /** The interval with which the probe begins, in ms: as short as the machine bears without slowing down the cluster. */
 export function firstIntervalMs(partitions: number, processors = availableParallelism()): number {
   const perSecond =
     Math.min(attemptsPerProcessor.ofOne, attemptsPerProcessor.ofAll / partitions) * processors;
-  return Math.max(shortestIntervalMs, Math.ceil(100 / perSecond) * 10);
+  return Math.max(
+    shortestIntervalMs,
+    Math.ceil(100 / Math.min(perSecond, mostWritesPerSecond / partitions)) * 10,
+  );
+}
+
+/** The interval with which the probe starts, and the one that it uses if the cluster is fast. */
+export function planIntervals({ experiment, cluster }: Scene): { firstMs: number; wantedMs: number } {
+  const chosenMs = experiment.workload.intervalMs;
+  if (chosenMs !== undefined)
+    return { firstMs: cluster.watched?.firstIntervalMs ?? chosenMs, wantedMs: chosenMs };
+  const wantedMs = firstIntervalMs(countProbedPartitions(experiment.topic.partitions, cluster.topology));
+  return { firstMs: isExisting(cluster) ? Math.max(wantedMs, slowStartIntervalMs) : wantedMs, wantedMs };
 }
 
 /** The cluster is warm when writes and deliveries have had no noticeable pause for this long. */
@@ -46,16 +66,27 @@ interface WarmUp {
 
 /**
  * @returns the interval of the probe for the rest of the run, in ms
- * @throws EnvironmentError if a cluster that others use is already slow
+ * @throws EnvironmentError if a cluster that others use accepts no write at all
  */
 export async function warmUpRun(
-  { experiment, cluster, clock, signal }: Scene,
+  scene: Scene,
   load: Pick<WarmUp, 'probe' | 'consumer' | 'movedAtNs'>,
 ): Promise<number> {
-  const isFixed = experiment.workload.intervalMs !== undefined;
-  const isWarm = await warmUp({ ...load, clock, atMostMs: experiment.warmUpAtMostMs, isFixed }, signal);
-  if (cluster.watched !== undefined) requireFastWrites(load.probe, isWarm);
-  return load.probe.intervalMs();
+  const { experiment, cluster, clock, emit, signal } = scene;
+  const { probe } = load;
+  const { wantedMs } = planIntervals(scene);
+  if (isExisting(cluster)) {
+    await waitForFirstWrites(probe, signal);
+    await raiseRate(probe, wantedMs, signal);
+  }
+  const isFixed = experiment.workload.intervalMs !== undefined && cluster.watched === undefined;
+  await warmUp({ ...load, clock, atMostMs: experiment.warmUpAtMostMs, isFixed }, signal);
+  const intervalMs = probe.intervalMs();
+  if (isExisting(cluster) && intervalMs > wantedMs) {
+    const what = `some writes were slow during the warm-up, so the probe writes to each partition every ${intervalMs} ms instead of every ${wantedMs} ms, and detects only outages over ${formatDuration(getThresholdNs(intervalMs) / 1e6)}`;
+    emit({ kind: 'note', what, qualifiesFault: true });
+  }
+  return intervalMs;
 }
 
 /**
@@ -93,20 +124,4 @@ export function warmUp(
 
 function isOlder(sinceNs: number | null | undefined, ms: number, nowNs: number): boolean {
   return sinceNs != null && nowNs - sinceNs >= ms * 1e6;
-}
-
-/** An attempt that waits for this many later ones is as long as an outage. */
-const slowInFlight = 4;
-
-/** @throws EnvironmentError if writes are slow before anything has happened: a cluster in trouble needs no further load */
-export function requireFastWrites(probe: Probe, isWarm: boolean): void {
-  const slow = probe.status().filter(({ inFlight }) => inFlight >= slowInFlight);
-  if (isWarm && slow.length === 0) return;
-  const error = probe.status().find(({ lastError }) => lastError !== null)?.lastError;
-  const advice = probe.status().some(({ wasThrottled }) => wasThrottled)
-    ? 'a quota throttles kafka-chaos, so raise that quota'
-    : 'check the cluster';
-  throw new EnvironmentError(
-    `writing or consuming is already slow${error ? ` (${error})` : ''}, so the run stopped during the warm-up; ${advice}, or use a lower --rate`,
-  );
 }

@@ -15,7 +15,10 @@ export const newClients: ParticipantKind = {
       // Each client begins with another server, because real clients choose one at random.
       const first = number % bootstrapServers.length;
       const servers = [...bootstrapServers.slice(first), ...bootstrapServers.slice(0, first)];
-      return connectNewClient(openAdmin(accessThrough(access, ...servers), 'kafka-chaos-new-client'), topic);
+      const admin = openAdmin(accessThrough(access, ...servers), 'kafka-chaos-new-client', {
+        priority: 'urgent',
+      });
+      return connectNewClient(admin, topic);
     };
     join(asWriter(startNewClients(clock, { ...wanted, connect, record })));
   },

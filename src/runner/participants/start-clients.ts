@@ -1,9 +1,12 @@
 /** Starts the clients of every run: the probe, which writes and reads, and a consumer group. */
 
+import { isDefect } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { kafkajs } from '../../clients/kafkajs.ts';
 import { toOwnNames } from '../../clients/library-settings.ts';
+import { isExisting } from '../../cluster/cluster.ts';
 import { probeWorkload } from '../../history/measures/workload.ts';
+import { getConnectTimeoutMs } from '../../kafka/budget/budgeted-connection.ts';
 import { isCoordinated } from '../../kafka/group-offsets.ts';
 import { type RunningConsumer, startConsumer } from '../../workloads/consumer.ts';
 import type { Probe } from '../../workloads/probe.ts';
@@ -49,14 +52,27 @@ export async function startClients(
   return { consumer, probe: { ...writer, changeInterval } };
 }
 
-function joinGroup({ cluster, topic, group, experiment, settings, clock, record, signal }: Scene) {
+async function joinGroup(scene: Scene): Promise<RunningConsumer | undefined> {
+  const { cluster, topic, group, experiment, settings, clock, record, emit, signal } = scene;
   const { workload } = experiment;
-  return startConsumer(clock, {
-    ...{ topic, record, signal },
-    access: cluster.clientAccess,
-    groupId: group,
-    members: workload.members,
-    readUncommitted: workload.isolation === 'uncommitted',
-    settings: toOwnNames(kafkajs, mergeClientSettings(workload, settings).consumer),
-  });
+  // By default, kafkajs gives up a TLS handshake after a second, and starts another one.
+  const patience = isExisting(cluster) && {
+    'socket.connection.setup.timeout.ms': String(getConnectTimeoutMs(cluster.clientAccess)),
+  };
+  try {
+    return await startConsumer(clock, {
+      ...{ topic, record, signal },
+      access: cluster.clientAccess,
+      groupId: group,
+      members: workload.members,
+      readUncommitted: workload.isolation === 'uncommitted',
+      settings: toOwnNames(kafkajs, { ...patience, ...mergeClientSettings(workload, settings).consumer }),
+    });
+  } catch (error) {
+    // Experiments have expectations about this group, but the verdict of a watch does not need it.
+    if (cluster.watched === undefined || signal.aborted || isDefect(error)) throw error;
+    const what = `kafka-chaos measures without its own consumer group: ${(error as Error).message}`;
+    emit({ kind: 'note', what, qualifiesFault: true });
+    return undefined;
+  }
 }

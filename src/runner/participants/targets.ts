@@ -1,11 +1,11 @@
 /** Where the clients of a run send their requests, and how. */
 import type { Access } from '../../cluster/access.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import { type Cluster, isExisting } from '../../cluster/cluster.ts';
 import { findNodes } from '../../cluster/topology.ts';
 import type { Acks as WireAcks } from '../../kafka/attempt.ts';
 import { type Acks, countProbedPartitions } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import { firstIntervalMs } from '../loop/warm-up.ts';
+import { planIntervals } from '../loop/warm-up.ts';
 
 /** Requests that wait in an outage take the memory and the connections of the brokers. */
 const gentleInFlight = 4;
@@ -32,10 +32,10 @@ export function describeProbe(scene: Scene) {
   const target = describeTarget(scene);
   return {
     ...target,
-    intervalMs: workload.intervalMs ?? firstIntervalMs(target.partitions.length),
+    intervalMs: planIntervals(scene).firstMs,
     acks: onTheWire[workload.acks],
     isolation: `read_${workload.isolation}`,
     giveUpAfterMs: workload.probeTimeoutMs,
-    ...(scene.cluster.watched && { isGentle: true, maxInFlight: gentleInFlight }),
+    ...(isExisting(scene.cluster) && { isGentle: true, maxInFlight: gentleInFlight }),
   } as const;
 }

@@ -25,6 +25,7 @@ interface Surroundings {
   /** The names of the partitions that are written now. */
   listProbed(): Iterable<string>;
   onWrite(partition: string, write: Operation): void;
+  getIntervalMs(): number;
 }
 
 export interface Coverage extends AsyncDisposable {
@@ -34,7 +35,7 @@ export interface Coverage extends AsyncDisposable {
 
 export function coverBrokers(
   scene: Scene,
-  { plan, access, counts, listProbed, onWrite }: Surroundings,
+  { plan, access, counts, listProbed, onWrite, getIntervalMs }: Surroundings,
 ): Coverage {
   const { clock, report, signal } = scene;
   const probes: Probe[] = [];
@@ -42,7 +43,7 @@ export function coverBrokers(
   const served = new Set(plan.cluster.brokers.map(({ id }) => id));
   /** By broker, how long it has led partitions of the user without being probed. */
   const uncoveredNs = new Map<number, number>();
-  let lastNs = clock.now();
+  let lastNs: number | undefined;
   let extraTopics = 0;
   let extending: Promise<void> | undefined;
   let failure: string | undefined;
@@ -69,7 +70,7 @@ export function coverBrokers(
       startProbe(clock, {
         producer,
         partitions: ofNewBrokers.map(({ partition }) => partition),
-        intervalMs: plan.experiment.workload.intervalMs!,
+        intervalMs: getIntervalMs(),
         maxInFlight: 4,
         brokerAt: (server) => state.brokers.find((each) => each.server === server)?.id,
         record: (write) => onWrite(namePartition(name, write.partition), write),
@@ -79,6 +80,7 @@ export function coverBrokers(
 
   return {
     add({ askedNs, brokers, partitions }) {
+      lastNs ??= askedNs;
       const ofUser = [...partitions.values()].filter(counts);
       // After a restart, a broker is a follower until the next preferred leader election. Writes with acks=all still pass through it.
       const covered = new Set(

@@ -44,7 +44,7 @@ export async function collectEvidence(
   const scene = { clock, emit, signal, report, isAllowed: matchAllowed(plan.allowed), isWaived };
   // Separate connections, so that a frozen broker's offsets do not hold up the metadata.
   const connect = (clientId: string, requestTimeoutMs: number) => {
-    const connections = brokerConnections(access, { clientId, requestTimeoutMs });
+    const connections = brokerConnections(access, { clientId, requestTimeoutMs, priority: 'urgent' });
     cleanUp.defer(connections.close);
     return { ...scene, connections };
   };
@@ -55,7 +55,8 @@ export async function collectEvidence(
   const truncation = trackTruncation(forOffsets, explainUnsupported(plan.cluster.offer, 'leaderEpochs'));
   const latency = trackLatency(scene);
   const offsets = await observeOffsets(forOffsets, snapshots, truncation);
-  const parts = { plan, access, snapshots, truncation, latency };
+  let intervalMs = Infinity;
+  const parts = { plan, access, snapshots, truncation, latency, getIntervalMs: () => intervalMs };
   const partitions = await observePartitions(forOffsets, parts);
   const permissions = await observePermissions(forOffsets, explainUnsupported(plan.cluster.offer, 'acls'));
   const following = [partitions.follow(), offsets.follow(), permissions.follow()].map((observer) =>
@@ -82,6 +83,9 @@ export async function collectEvidence(
         limitMs = entry.maxOutageMs ?? Infinity;
       }
       if (entry.kind === 'change-ended') endedNs = entry.timeNs;
+    },
+    noticeInterval(ms) {
+      intervalMs = ms;
     },
     async conclude(isHealthy, say) {
       const waitMs = isHealthy ? plan.experiment.healAtMostMs : 0;

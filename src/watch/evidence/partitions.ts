@@ -1,9 +1,11 @@
 /** Follows the brokers and partitions of a watched cluster, and feeds the checks that depend on them. */
+
 import type { Access } from '../../cluster/access.ts';
 import type { Entry, Operation } from '../../history/entry.ts';
 import { isThrottled } from '../../history/measures/outcomes.ts';
 import { getThresholdNs } from '../../history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../history/measures/workload.ts';
+import { fetchOffer } from '../../kafka/apis.ts';
 import { brokerConnections } from '../../kafka/broker-connections.ts';
 import { isOwn } from '../../kafka/own-resources.ts';
 import { namePartition, type Partition } from '../../kafka/partitions.ts';
@@ -31,6 +33,8 @@ interface Parts {
   snapshots: Snapshots;
   truncation: Truncation;
   latency: Latency;
+  /** Of the probe; Infinity during the warm-up. */
+  getIntervalMs(): number;
 }
 
 export interface PartitionObserver {
@@ -42,7 +46,7 @@ export interface PartitionObserver {
 
 export async function observePartitions(scene: ConnectedScene, parts: Parts): Promise<PartitionObserver> {
   const { clock, emit, report, signal, isAllowed } = scene;
-  const { plan, access, snapshots, truncation, latency } = parts;
+  const { plan, access, snapshots, truncation, latency, getIntervalMs } = parts;
   const first = snapshots.latest();
   const topics = listTopics(first);
   const minIsr = await fetchMinIsr(scene, topics);
@@ -63,19 +67,22 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     latency.add(write);
   };
   // A little longer than a silence takes to notice, which explains most stalls.
-  const stalledAfterTicks = getThresholdNs(plan.experiment.workload.intervalMs!) / 1e6 / tickMs + 3;
+  const isStalled = (ticks: number) => ticks >= getThresholdNs(getIntervalMs()) / 1e6 / tickMs + 3;
   const listProbed = ({ partitions }: Snapshot): Probed[] =>
     [...writes].flatMap(([name, { ticks, ...times }]) => {
       const partition = partitions.get(name);
       if (partition === undefined) return [];
       const looksWritable = isWritable(inspect(partition));
-      return { partition, ...times, isStalled: ticks >= stalledAfterTicks, looksWritable };
+      return { partition, ...times, isStalled: isStalled(ticks), looksWritable };
     });
 
   const forHeartbeats = brokerConnections(access, {
     clientId: 'kafka-chaos-heartbeat',
     requestTimeoutMs: heartbeatTimeoutMs,
+    priority: 'urgent',
   });
+  // A slow first handshake must not count as silence.
+  await Promise.allSettled(first.brokers.values().map((server) => forHeartbeats.send(server, fetchOffer)));
   const heartbeats = trackHeartbeats(forHeartbeats, clock);
   const handovers = trackHandovers({ ...scene, connections: forHeartbeats }, first, truncation.isBusy);
   const findStalls = trackStalls(handovers.latest);
@@ -87,6 +94,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     counts: isOfUser,
     listProbed: () => writes.keys(),
     onWrite,
+    getIntervalMs,
   });
 
   let lastStalls = '';
@@ -102,7 +110,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     lookForOutages(true);
     restarts.add(snapshot, heartbeats.silent);
     truncation.add(snapshot, heartbeats.silent);
-    if (writes.size > 0) coverage.add(snapshot);
+    if (getIntervalMs() < Infinity) coverage.add(snapshot);
   };
   onSnapshot(first);
 

@@ -1,10 +1,12 @@
 /** Talks to the load generators (program.ts), and adds up their totals. */
+
 import { spawn } from 'node:child_process';
 import { extname, join } from 'node:path';
 import { waitUntil } from '../../base/promises.ts';
 import { connectProgram, type RemoteProgram } from '../../base/remote-program.ts';
 import { version } from '../../base/version.ts';
 import type { Access } from '../../cluster/access.ts';
+import type { BudgetUsage } from '../../cluster/budget.ts';
 import type { LoadTotals } from '../../history/load-events.ts';
 import { addErrors, sum } from '../../history/measures/load/samples.ts';
 import type { LoadTask, Notice, Order } from './messages.ts';
@@ -35,6 +37,8 @@ export interface Generators extends AsyncDisposable {
 interface Listener {
   /** Called once a second after `run`, and for the last time when the generators are disposed. */
   onTotals(totals: LoadTotals): void;
+  /** Called for each generator when it ends. */
+  onUsage?(usage: BudgetUsage): void;
   /** A generator has ended by itself, or has stopped reporting. */
   onFailure(what: string): void;
 }
@@ -44,7 +48,7 @@ export function driveGenerators(
   programs: readonly RemoteProgram[],
   { tokenLogin, ...access }: Access,
   task: Omit<LoadTask, 'access' | 'tokenExtensions' | 'ownPartitions' | 'version'>,
-  { onTotals, onFailure }: Listener,
+  { onTotals, onUsage, onFailure }: Listener,
 ): Generators {
   const send = (to: readonly RemoteProgram[], order: Order) => {
     for (const each of to) each.send(JSON.stringify(order));
@@ -57,6 +61,7 @@ export function driveGenerators(
   const handle = async (index: number, notice: Notice) => {
     silentMs[index] = 0;
     if (notice.is === 'filling') filling[index] = notice;
+    else if (notice.is === 'usage') onUsage?.(notice.usage);
     else if (notice.is === 'totals') {
       waiting[index]!.push(notice.totals);
       if (waiting.every(({ length }) => length > 0)) onTotals(addTotals(waiting.map((own) => own.shift()!)));

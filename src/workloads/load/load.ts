@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { StartError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
-import { type Cluster, withAbilities } from '../../cluster/cluster.ts';
+import { type Cluster, isExisting, withAbilities } from '../../cluster/cluster.ts';
 import type { LoadControl } from '../../cluster/load-control.ts';
 import type { Emit, RunClock } from '../../history/clock.ts';
 import type { LoadSample, LoadShape, LoadTotals } from '../../history/load-events.ts';
@@ -43,9 +43,6 @@ export interface RunningLoad extends LoadControl, AsyncDisposable {}
 /** While the load runs, the disks must have room for this many more seconds of it. */
 const spaceForSeconds = 10;
 const fillStallsAfterMs = 60_000;
-
-/** Only a cluster that outlives the run has a journal. */
-const isAttached = ({ journal }: Cluster) => journal !== undefined;
 
 /**
  * Returns when the topic is filled, and the cluster holds the rate.
@@ -89,7 +86,11 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
       pods?.programs ?? [spawnGenerator()],
       cluster.clientAccess,
       { ...shape, topic },
-      { onTotals, onFailure: fail },
+      {
+        onTotals,
+        onUsage: (usage) => emitQuietly({ kind: 'budget', of: 'load', ...usage }),
+        onFailure: fail,
+      },
     ),
   );
 
@@ -99,7 +100,7 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
     observeBrokerCpus(cluster, observation),
     observeReplicas(cluster, topic, observation, ({ brokers, disks }) => {
       if (brokers.some(({ outOfSync }) => outOfSync > 0)) state.behindAtNs = clock.now();
-      const lack = explainLackOfSpace(disks, spaceForSeconds * shape.bytesPerSecond, isAttached(cluster));
+      const lack = explainLackOfSpace(disks, spaceForSeconds * shape.bytesPerSecond, isExisting(cluster));
       if (lack !== undefined) fail(`the load was stopped, because ${lack}`);
     }),
   ];
@@ -157,7 +158,7 @@ async function requireSpace(
     return emit({ kind: 'note', what });
   }
   const bytes = shape.dataBytes + (shape.bytesPerSecond * expectedMs) / 1_000;
-  const lack = explainLackOfSpace(disks, bytes, isAttached(cluster));
+  const lack = explainLackOfSpace(disks, bytes, isExisting(cluster));
   if (lack !== undefined)
     throw new StartError(`${lack}; use a lower --load${shape.dataBytes > 0 ? ', or less --data' : ''}`);
 }

@@ -1,5 +1,7 @@
 /** What kafka-chaos and the load generator (program.ts) tell each other, as lines of JSON. */
+
 import type { Access } from '../../cluster/access.ts';
+import type { BudgetUsage } from '../../cluster/budget.ts';
 import type { LoadShape, LoadTotals } from '../../history/load-events.ts';
 
 export interface LoadTask
@@ -30,4 +32,5 @@ export type Order =
 export type Notice =
   | { is: 'filling'; bytes: number; isDone: boolean }
   | { is: 'needs-token' }
+  | { is: 'usage'; usage: BudgetUsage }
   | { is: 'totals'; totals: LoadTotals };

@@ -1,13 +1,15 @@
 /** The load generator. It is a process of its own, so that it cannot delay the probe. messages.ts has its input and output. */
+
 import { performance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
 import { version } from '../../base/version.ts';
 import type { Access } from '../../cluster/access.ts';
 import type { TokenLogin } from '../../cluster/token-login.ts';
 import { sum } from '../../history/measures/load/samples.ts';
+import { takeUsage } from '../../kafka/budget/broker-budget.ts';
 import { createBatchEncoder } from '../../kafka/raw-produce.ts';
 import { consume } from './consumer.ts';
-import { shareMetadata } from './leader-client.ts';
+import { countConnections, shareMetadata } from './leader-client.ts';
 import type { LoadTask, Notice, Order } from './messages.ts';
 import { createPace } from './pace.ts';
 import { LoadProducer, type WriteCounts } from './producer.ts';
@@ -33,10 +35,10 @@ function getAccess({ access, tokenExtensions: extensions }: LoadTask): Access {
 }
 
 function createLoad(task: LoadTask) {
-  const { topic, partitions, ownPartitions, recordBytes } = task;
+  const { partitions, ownPartitions, recordBytes } = task;
   if (task.version !== version)
     throw new Error(`it is of version ${version}, but kafka-chaos is ${task.version}`);
-  const connect = shareMetadata(getAccess(task), topic);
+  const connect = shareMetadata(getAccess(task), task);
   const encoder = createBatchEncoder(recordBytes);
   const counts: WriteCounts = { records: 0, lostRecords: 0, latencies: [] };
   let errors: Record<string, number> = {};
@@ -44,7 +46,7 @@ function createLoad(task: LoadTask) {
     errors[name] = (errors[name] ?? 0) + 1;
   };
   const producers = ownPartitions.map(
-    (partition) => new LoadProducer(connect(partition, countError), encoder, counts),
+    (partition) => new LoadProducer(connect('producer', partition, countError), encoder, counts),
   );
   /** For each consumer, its position in each partition. */
   let positions: { offset: number }[][] = [];
@@ -94,14 +96,16 @@ function createLoad(task: LoadTask) {
       positions = Array.from({ length: task.consumers }, () =>
         producers.map(({ endOffset }) => ({ offset: endOffset })),
       );
+      const sharers = Math.ceil((task.consumers * ownPartitions.length) / countConnections(task, 'consumer'));
       for (const [index, partition] of ownPartitions.entries()) {
         // The partitions take turns, so that the brokers get an even stream.
         const startMs = reportedMs + (intervalMs * partition) / partitions;
         void producers[index]!.run(createPace(startMs, recordsPerSecond, intervalMs));
         for (const own of positions)
           void consume(
-            connect(partition, (name) => countError(`FETCH_${name}`)),
+            connect('consumer', partition, (name) => countError(`FETCH_${name}`)),
             own[index]!,
+            sharers,
           );
       }
     },
@@ -109,6 +113,7 @@ function createLoad(task: LoadTask) {
       if (!isRunning) return;
       for (const each of producers) each.giveUp(performance.now());
       report();
+      tell({ is: 'usage', usage: takeUsage() });
     },
   };
 }

@@ -211,3 +211,23 @@ describe('a quota', () => {
     expect(result).toMatchObject({ longestMs: 0, longestThrottledMs: 2000 });
   });
 });
+
+describe('attempts that were over the budget', () => {
+  const around = (...attempts: Entry[]) =>
+    windowsOf(inTime(steady(0, 1000), attempts, steady(5000, 6000)))[0];
+  const skipped = (atMs: number) => failure(atMs, atMs, 'OVER_BUDGET');
+  const refused = (atMs: number) => failure(atMs, atMs, 'ECONNREFUSED');
+
+  test('prove no outage', () => {
+    expect(around(skipped(1000), skipped(4900))).toMatchObject({ atLeastMs: 0, overBudgetMs: 4002 });
+  });
+
+  test('widen the bounds after the last evidence', () => {
+    const window = around(refused(1000), refused(3000), skipped(3100), skipped(4900));
+    expect(window).toMatchObject({ atLeastMs: 2000, atMostMs: 4020, overBudgetMs: 5002 - 3250 });
+  });
+
+  test('cost no precision between two failures', () => {
+    expect(around(refused(1000), skipped(3000), refused(4980))).not.toHaveProperty('overBudgetMs');
+  });
+});

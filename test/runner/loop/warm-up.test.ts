@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { firstIntervalMs, requireFastWrites, warmUp } from '../../../src/runner/loop/warm-up.ts';
+import { firstIntervalMs, warmUp } from '../../../src/runner/loop/warm-up.ts';
 import type { PartitionStatus, Probe } from '../../../src/workloads/probe.ts';
 import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
 
@@ -74,11 +74,8 @@ test('begins with an interval that suits the number of partitions and processors
   expect(firstIntervalMs(3, 2)).toBe(50);
   expect(firstIntervalMs(3, 8)).toBe(20);
   expect(firstIntervalMs(60, 2)).toBe(400);
-  expect(firstIntervalMs(60, 16)).toBe(50);
+  expect(firstIntervalMs(15, 16)).toBe(50);
+  // The budget of a broker does not grow with this machine.
+  expect(firstIntervalMs(30, 64)).toBe(90);
   expect(firstIntervalMs(1, 1)).toBe(100);
-});
-
-test('a watch that does not get warm names a quota that has throttled it', () => {
-  const probe = { status: () => [{ inFlight: 0, lastError: null, wasThrottled: true }] } as unknown as Probe;
-  expect(() => requireFastWrites(probe, false)).toThrow('a quota throttles kafka-chaos, so raise that quota');
 });

@@ -1,8 +1,10 @@
 /** Lists of what happened in a run: outages, events, stalls of the test machine, node logs and configurations. */
+
 import { findInjectionMs } from '../../../results/injection.ts';
 import { getServiceAvailability, isPerPartition, listServices } from '../../../results/services.ts';
 import type { Timeline } from '../../../results/timeline.ts';
 import { formatDuration, pluralize } from '../../../text/words.ts';
+import { describeBudget } from '../../run/budget.ts';
 import { describeStalls } from '../../run/details.ts';
 import { brokerName } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
@@ -80,6 +82,7 @@ export function testMachineNotes(run: PageRun): Child[] {
   const [stalls = 'never stalled'] = describeStalls(run);
   return [
     list(notes.map(({ atMs, what }) => `${timeText(run, atMs)} ${what}`)),
+    ...describeBudget(run).map((usage) => aside(`Budget used, ${usage}.`)),
     aside(`The test machine ${stalls}. kafka-chaos ${version}, Node.js ${node}.`),
   ];
 }

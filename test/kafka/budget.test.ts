@@ -1,0 +1,111 @@
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { budgetLimits } from '../../src/cluster/budget.ts';
+import { BrokerBudget, type ConnectionRequest, NoTurnError } from '../../src/kafka/budget/broker-budget.ts';
+
+let budget: BrokerBudget;
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  budget = new BrokerBudget('broker:9092');
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** @returns when the handshake began, or the error. A handshake of Infinity hangs. */
+async function connect(handshakeMs: number, request: Partial<ConnectionRequest> = {}) {
+  const permit = await budget.waitForTurn({ timeoutMs: 10_000, ...request }).catch((error: Error) => error);
+  if (permit instanceof Error) return permit;
+  if (handshakeMs < Infinity) setTimeout(permit.completeHandshake, handshakeMs);
+  return performance.now();
+}
+
+async function settle<T>(all: Promise<T>[]) {
+  await vi.runAllTimersAsync();
+  return await Promise.all(all);
+}
+
+const times = <T>(length: number, create: () => T) => Array.from({ length }, create);
+const urgent = { priority: 'urgent' } as const;
+
+test.each([
+  [5, [0, 50, 100]],
+  [50, [0, 500, 1_000]],
+  [400, [0, 1_400, 2_800]],
+])('a slower broker gets fewer handshakes: %i ms each', async (handshakeMs, began) => {
+  expect(await settle(times(3, () => connect(handshakeMs)))).toEqual(began);
+});
+
+test('the probe overtakes observers', async () => {
+  expect(await settle([connect(50), connect(50), connect(50, urgent)])).toEqual([0, 500, 100]);
+});
+
+test('a frozen broker gets few handshakes, the other clients time out, and a ping still gets through', async () => {
+  const all = await settle(times(20, () => connect(Infinity, urgent)));
+  expect(all.slice(0, 5)).toEqual([0, 500, 1_500, 3_000, expect.any(NoTurnError)]);
+  expect(await connect(Infinity, { priority: 'ping' })).toBe(10_000);
+});
+
+test('clients keep waiting as long as the broker completes handshakes', async () => {
+  const all = await settle(times(20, () => connect(3_000)));
+  expect(all.at(-1)).toBeGreaterThan(20_000);
+});
+
+test('a client that is closed stops waiting, and leaves no timer', async () => {
+  await connect(Infinity);
+  const end = new AbortController();
+  const waiting = connect(1, { signal: end.signal });
+  end.abort(new Error('closed'));
+  expect(await waiting).toEqual(new Error('closed'));
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test('a spare connection has to wait until the broker has rested', async () => {
+  await settle([connect(3_000)]);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(budget.hasRoomForSpare()).toBe(false);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(budget.hasRoomForSpare()).toBe(true);
+});
+
+test('connections beyond the limit are not opened', async () => {
+  const all = await settle(times(150, () => connect(1, { priority: 'ping' })));
+  expect(all.filter((each) => typeof each === 'number')).toHaveLength(budgetLimits.connections);
+});
+
+test('requests beyond the limit wait for the next second', () => {
+  const waitsMs = times(2_500, () => budget.reserveRequest());
+  expect(waitsMs.filter((ms) => ms < 1_000)).toHaveLength(budgetLimits.requestsPerSecond);
+  expect(budget.takeUsage().requestsPerSecond).toBe(budgetLimits.requestsPerSecond);
+});
+
+test('any clients stay within the limit, all get an answer, and the usage is what they saw', async () => {
+  const client = fc.record({
+    afterMs: fc.nat(5_000),
+    handshakeMs: fc.nat(10_000),
+    succeeds: fc.boolean(),
+    priority: fc.constantFrom('ordinary', 'urgent', 'ping'),
+  });
+  const property = fc.asyncProperty(fc.array(client, { minLength: 10, maxLength: 30 }), async (clients) => {
+    budget = new BrokerBudget('broker:9092');
+    let [handshakes, most] = [0, 0];
+    await settle(
+      clients.map(async ({ afterMs, handshakeMs, succeeds, priority }) => {
+        await sleep(afterMs);
+        const permit = await budget.waitForTurn({ priority, timeoutMs: 10_000 }).catch(() => undefined);
+        if (permit === undefined) return;
+        most = Math.max(most, ++handshakes);
+        await sleep(handshakeMs);
+        handshakes--;
+        if (succeeds) permit.completeHandshake();
+        permit.release();
+      }),
+    );
+    expect(most).toBeLessThanOrEqual(budgetLimits.handshakes);
+    expect(budget.takeUsage().handshakes).toBe(most);
+    expect(budget.takeUsage()).toMatchObject({ connections: 0, handshakes: 0 });
+  });
+  await fc.assert(property, { seed: 1, numRuns: 50 });
+});
