@@ -1,7 +1,9 @@
 /**
  * `npm run bench -- NAME [REPEATS] [MODE]`: speeds, as ratios within one run, because machines differ and are noisy.
  */
+
 import { benchBoot } from './boot.ts';
+import { benchConnections, benchNeighbour } from './budget.ts';
 import { benchCalibrate } from './calibrate.ts';
 import { benchCheck } from './check.ts';
 import { benchLargeCluster } from './large-cluster.ts';
@@ -13,8 +15,10 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   boot: benchBoot,
   calibrate: benchCalibrate,
   check: benchCheck,
+  connections: benchConnections,
   'large-cluster': benchLargeCluster,
   load: benchLoad,
+  neighbour: benchNeighbour,
   probe: benchProbe,
   watch: benchWatch,
 };

@@ -16,7 +16,7 @@ import { commitOffsets } from '../../src/kafka/seed.ts';
 import { createTopics, openBulkConnections } from '../../src/kafka/topics.ts';
 
 const measuredMs = 60_000;
-/** New partitions keep the brokers busy for a while, and a watch does not start if writes are slow. */
+/** New partitions keep the brokers busy for a while, and a watch lowers its rate if writes are slow. */
 const settleMs = 20_000;
 
 export async function benchWatch(repeats: number, otherCheckout: string | undefined): Promise<boolean> {

@@ -8,11 +8,13 @@ import {
 } from '@peculiar/x509';
 
 /** Handshakes with these keys take the least processor time from the brokers. */
-const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+const ecdsa = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const dayMs = 86_400_000;
 /** Clocks of machines differ. */
 const validSinceMs = dayMs;
 const validForMs = 365 * dayMs;
+
+export type KeyAlgorithm = EcKeyGenParams | RsaHashedKeyGenParams;
 
 /** Both are PEM. */
 interface Certificate {
@@ -31,7 +33,11 @@ export interface Authority {
 }
 
 /** @param authorityName a client that knows two authorities with the same name may send the wrong one with its certificate */
-export async function createAuthority(authorityName = 'kafka-chaos'): Promise<Authority> {
+export async function createAuthority(
+  authorityName = 'kafka-chaos',
+  algorithm: KeyAlgorithm = ecdsa,
+): Promise<Authority> {
+  const createKeys = () => crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const keys = await createKeys();
   const subject = `CN=${authorityName}`;
   const own = await X509CertificateGenerator.createSelfSigned({
@@ -63,8 +69,6 @@ export async function createAuthority(authorityName = 'kafka-chaos'): Promise<Au
     },
   };
 }
-
-const createKeys = () => crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
 
 const validity = (expiresInMs = validForMs) => ({
   notBefore: new Date(Date.now() - validSinceMs),

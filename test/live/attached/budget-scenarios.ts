@@ -1,0 +1,76 @@
+/** Situations in which a probe can overload the small cluster. budget.test.ts judges them, and test/bench/budget.ts compares versions. */
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Ended, type Running, start } from '../program.ts';
+import type { Counts } from './counting-relay.ts';
+import { server } from './secrets.ts';
+import { brokers, type SmallCluster } from './small-cluster.ts';
+
+/** Each of six nodes on two cores gets about this much. */
+export const fewProcessors = 0.3;
+
+export interface Outcome extends Ended {
+  /** By situation. */
+  counts: Record<string, Counts>;
+}
+
+/** @param cli of another checkout */
+export function createScenarios(cluster: SmallCluster, cli?: string) {
+  const { relay, clientConfig, clusterFile, waitUntilInSync } = cluster;
+  const launch = (...args: string[]) => {
+    const folder = mkdtempSync(join(cluster.folder, 'run-'));
+    relay.takeCounts();
+    return start([...args, '--out', join(folder, 'results')], { XDG_STATE_HOME: folder }, cli);
+  };
+  const startWatch = (...args: string[]) => launch('watch', server, '--client-config', clientConfig, ...args);
+  const startKillLeader = () => launch('run', 'kill-leader', '--cluster', clusterFile, '--yes');
+
+  const watchThrough = async (
+    watch: Running,
+    situations: Record<string, () => Promise<unknown>>,
+  ): Promise<Outcome> => {
+    const isMeasuring = await watch.says(/measuring;/).then(
+      () => true,
+      () => false,
+    );
+    const counts: Outcome['counts'] = { start: relay.takeCounts() };
+    try {
+      for (const [name, happen] of isMeasuring ? Object.entries(situations) : []) {
+        await happen();
+        counts[name] = relay.takeCounts();
+      }
+    } finally {
+      watch.process.kill('SIGINT');
+    }
+    return { ...(await watch.ended), counts };
+  };
+  const idle = () => sleep(10_000);
+  const frozen = async () => {
+    await brokers[0]!.pause();
+    await sleep(15_000);
+    await brokers[0]!.unpause();
+    await waitUntilInSync();
+  };
+  const restart = async (some: typeof brokers) => {
+    for (const broker of some) {
+      await broker.restart({ t: 120 });
+      await waitUntilInSync();
+    }
+  };
+
+  return {
+    startWatch,
+    watchFaults: (...args: string[]) =>
+      watchThrough(startWatch(...args), { idle, frozen, restart: () => restart([brokers[1]!]) }),
+    async watchSlowHandshakes(...args: string[]) {
+      relay.delayHandshakes(3_000);
+      return await watchThrough(startWatch(...args), { idle }).finally(() => relay.delayHandshakes(0));
+    },
+    watchRollingRestart: () => watchThrough(startWatch(), { roll: () => restart(brokers) }),
+    killLeader: async (): Promise<Outcome> => ({
+      ...(await startKillLeader().ended),
+      counts: { run: relay.takeCounts() },
+    }),
+  };
+}
