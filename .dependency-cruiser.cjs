@@ -1,5 +1,5 @@
 /**
- * Which folder may import which, part of `npm test`. Every folder may import `base`.
+ * Which folder may import which, part of `npm test`. Every folder may import `base` and `secrets`.
  *
  *   needs a cluster:         cluster ← docker, kafka ← clients ← workloads, faults ← upgrade ← runner ← commands
  *   needs only a history:    cluster ← history ← results ← analysis, upgrade/report ← reports ← commands
@@ -10,6 +10,7 @@ const results = [...history, 'results', 'compatibility'];
 
 const mayImport = {
   base: [],
+  secrets: [],
   cluster: [],
   text: [],
   access: ['cluster', 'text'],
@@ -135,10 +136,10 @@ module.exports = {
     },
     ...Object.entries(mayImport).map(([folder, allowed]) => ({
       name: `${folder}-imports`,
-      comment: `src/${folder} may import of src only: ${['base', folder, ...allowed].join(', ')}`,
+      comment: `src/${folder} may import of src only: ${['base', 'secrets', folder, ...allowed].join(', ')}`,
       severity: 'error',
       from: { path: `^src/${folder}/` },
-      to: { path: '^src/[^/]+/', pathNot: `^src/(${['base', folder, ...allowed].join('|')})/` },
+      to: { path: '^src/[^/]+/', pathNot: `^src/(${['base', 'secrets', folder, ...allowed].join('|')})/` },
     })),
     ...Object.entries(onlyIn).map(([name, folders]) => ({
       name: `only-${folders.join('-')}-imports-${name.replace(/[^a-z]+/g, '-')}`,

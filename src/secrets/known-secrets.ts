@@ -1,0 +1,44 @@
+/** The secrets that this process was given. They are found anywhere, such as in the output of a program. */
+import { replaceSecretForms } from './forms.ts';
+import { isSecretName, placeholder } from './names.ts';
+
+/** The longest first, because one secret can contain another. */
+const known: string[] = [];
+
+const wordOrNumber = /^(?:[A-Z]?[a-z._ -]+(?:-\d+)?|[A-Z_]+|[\d.]+)$/;
+
+/** Replacing every `kafka` or `1` would ruin a text, and the gaps would give the password away. */
+const isDistinctive = (value: string): boolean =>
+  value.length >= 12 || (value.length >= 6 && !wordOrNumber.test(value));
+
+export function rememberSecret(secret: string): void {
+  // Logs are masked line by line.
+  for (const line of secret.split('\n').map((each) => each.trim())) {
+    if (known.includes(line) || !isDistinctive(line) || line.includes(placeholder)) continue;
+    known.push(
+      ...new Set([line, encodeURIComponent(line.toWellFormed()), JSON.stringify(line).slice(1, -1)]),
+    );
+    known.sort((a, b) => b.length - a.length);
+  }
+}
+
+/** Remembers the secrets that a command, a URL or a JAAS line has in one of the usual forms. */
+export function rememberSecretsIn(text: string): void {
+  replaceSecretForms(text, (secret) => {
+    rememberSecret(secret);
+    return placeholder;
+  });
+}
+
+/** @param values environment variables, or the settings of a file */
+export function rememberNamedSecrets(values: Readonly<Record<string, unknown>>): void {
+  for (const [name, value] of Object.entries(values)) {
+    if (typeof value !== 'string') continue;
+    if (isSecretName(name)) rememberSecret(value);
+    rememberSecretsIn(value);
+  }
+}
+
+export function maskKnownSecrets(text: string): string {
+  return known.reduce((masked, secret) => masked.replaceAll(secret, placeholder), text);
+}

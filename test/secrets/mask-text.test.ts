@@ -1,0 +1,83 @@
+import { execFileSync } from 'node:child_process';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { rememberNamedSecrets } from '../../src/secrets/known-secrets.ts';
+import { maskCommand, maskText } from '../../src/secrets/mask-text.ts';
+
+test.each([
+  './roll.sh --password § --port 80',
+  './roll.sh --db-pass=§',
+  'keytool -storepass § -list',
+  'PGPASSWORD=§ SSHPASS=§ MYSQL_PWD=§ STRIPE_KEY=§ ./roll.sh',
+  'ansible-playbook -e ansible_become_pass=§ roll.yml',
+  'java -Dssl.key.password=§ -jar app.jar',
+  'sshpass -p § ssh -p 22 kafka1',
+  'docker login -u me -p § registry.invalid',
+  'mysql -P 3306 -p§ shop',
+  'redis-cli -a § ping',
+  'curl -fsSu admin:§ http://a.invalid',
+  'curl --user "admin:§" http://a.invalid',
+  "curl -H 'Authorization: Bearer §' -H 'X-Api-Key: §' http://a.invalid",
+  'sent Authorization: Basic §',
+  'http://me:§@a.invalid/?access_token=§&sig=§&page=1',
+  'https://§@a.invalid/repo.git',
+  '--set producer:vendor.unlock=§ --set producer:linger.ms=5',
+  'all brokers: vendor.unlock is §, was §; topic a: retention.ms is 1, was 2',
+  '\tssl.key.password = §',
+])('masks %s', (form) => {
+  const masked = form.replaceAll('§', '***');
+  for (const secret of ['kafka', 'Zx9-q_7']) expect(maskText(form.replaceAll('§', secret))).toBe(masked);
+  expect(maskText(masked)).toBe(masked);
+});
+
+test.each([
+  ['{"password": "a b", "user": "me"}', '{"password": ***, "user": "me"}'],
+  ['required password="a\\"b" user_shop="c";', 'required password=*** user_shop=***;'],
+  ['amqp://me:p@ss@a.invalid/', 'amqp://me:***@a.invalid/'],
+  ["sh -c 'roll --token '\\''a b'\\'' now'", "sh -c 'roll --token *** now'"],
+])('masks all of the secret in %s', (text, masked) => {
+  expect(maskText(text)).toBe(masked);
+});
+
+test.each([
+  'ssh -p 22 me@kafka1 mkdir -p /data',
+  'docker compose -p shop run -u 1000:1000 -p 80:80 app python -u app.py',
+  'ansible-playbook --ask-become-pass roll.yml --bypass cache',
+  'app --password-file /run/a --token "$TOKEN" --secret $(cat a) --password --verbose',
+  'PWD=/home/me ssl.client.auth=required delegation.token.max.lifetime.ms=5',
+  'http://a.invalid:8080/users/me@example.org',
+  'topic reset-token: cleanup.policy is compact, was delete',
+  'ssl.key.password: the password is wrong',
+  'use the form broker:key=value, such as broker:num.io.threads=16',
+])('keeps %s', (text) => {
+  expect(maskText(text)).toBe(text);
+});
+
+test('finds the values of variables anywhere, unless they are ordinary words', () => {
+  rememberNamedSecrets({ A_TOKEN: 'Qq7/zz+1', B_PASSWORD: 'kafka', C_SECRET: '1', PWD: '/home/me/project' });
+  expect(maskText('Qq7/zz+1 Qq7%2Fzz%2B1 kafka 1 /home/me/project')).toBe('*** *** kafka 1 /home/me/project');
+});
+
+test('a shell reads a masked command as the same words, whatever the secret contains', () => {
+  const secrets = fc.string({ unit: fc.constantFrom(...' \'"\\$&;|*=@:a1') }).map((text) => `x${text}`);
+  const toWords = (secret: string): string[] => [
+    ...['sshpass', '-p', secret, 'curl', '-u', `me:${secret}`, '--password', secret],
+    ...[`--token=${secret}`, `producer:vendor.unlock=${secret}`, 'a b'],
+  ];
+  const property = fc.property(secrets, (secret) => {
+    const command = maskCommand(toWords(secret));
+    const printed = execFileSync('sh', ['-c', `printf '%s\\n' ${command}`], { encoding: 'utf8' });
+    expect(printed.trimEnd().split('\n')).toEqual(toWords('***'));
+    expect(maskText(command)).toBe(command);
+  });
+  fc.assert(property, { seed: 1, numRuns: 200 });
+});
+
+test.each(['a', '-', ' ', "'", "'\\''", '"a', 'token="\\', '://a:', 'curl ', ': a.b is ', '--token ', 'eyJ'])(
+  'is quick with a long line of %j',
+  (unit) => {
+    const before = process.cpuUsage();
+    maskText(`'--token=${unit.repeat(200_000 / unit.length)}`);
+    expect(process.cpuUsage(before).user / 1_000).toBeLessThan(2_000);
+  },
+);
