@@ -9,6 +9,7 @@ import type { WatchClusterOptions, WatchedChange } from './library/watch-cluster
 import { measureHistory as measure } from './results/measure-history.ts';
 import type { MeasureOptions } from './results/measure-options.ts';
 import type { ExperimentInput } from './runner/experiment/experiment.ts';
+import { guardCall } from './secrets/guard-call.ts';
 
 export { migrationPhases } from './cluster/migration.ts';
 export type { FaultKind } from './faults/index.ts';
@@ -54,7 +55,8 @@ export type Measured = Awaited<ReturnType<typeof measureHistory>>;
  */
 export async function startCluster(options?: ClusterOptions): Promise<ChaosCluster> {
   // Experiments import this file too, and need neither Docker nor Kafka clients.
-  return await (await import('./library/start-cluster.ts')).startCluster(options);
+  const library = await import('./library/start-cluster.ts');
+  return await guardCall({ settings: options?.settings }, () => library.startCluster(options));
 }
 
 /**
@@ -72,9 +74,11 @@ export async function attachCluster(
   options?: AttachOptions,
 ): Promise<ChaosCluster> {
   const library = await import('./library/attach-cluster.ts');
-  return await (typeof where === 'string'
-    ? library.attachCluster(where, options)
-    : library.attachCluster(undefined, where));
+  return await guardCall(where, () =>
+    typeof where === 'string'
+      ? library.attachCluster(where, options)
+      : library.attachCluster(undefined, where),
+  );
 }
 
 /**
@@ -91,7 +95,8 @@ export async function runExperiments(
   experiments: readonly (string | ExperimentInput)[],
   options?: RunOptions,
 ): Promise<ExperimentResult[]> {
-  return await (await import('./library/run-experiments.ts')).runExperiments(experiments, options);
+  const library = await import('./library/run-experiments.ts');
+  return await guardCall({ settings: options?.settings }, () => library.runExperiments(experiments, options));
 }
 
 /**
@@ -104,5 +109,6 @@ export async function runExperiments(
  * @throws Error if no broker responds, a permission is missing, or no write succeeds before the change
  */
 export async function watchCluster(address: string, options?: WatchClusterOptions): Promise<WatchedChange> {
-  return await (await import('./library/watch-cluster.ts')).watchCluster(address, options);
+  const library = await import('./library/watch-cluster.ts');
+  return await guardCall(address, () => library.watchCluster(address, options));
 }

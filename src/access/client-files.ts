@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'dot-properties';
 import { type Access, getProtocol, type Mechanism } from '../cluster/access.ts';
+import { rememberNamedSecrets } from '../secrets/known-secrets.ts';
 import { formatJaas } from './jaas.ts';
 
 const loginModules: Record<Mechanism, string> = {
@@ -16,6 +17,8 @@ const loginModules: Record<Mechanism, string> = {
 export function javaSecurity(access: Access): Record<string, string> {
   const { tls, login, tokenLogin } = access;
   const protocol = getProtocol(access);
+  // Programs that get the login may print it.
+  rememberNamedSecrets({ password: login?.password, privateKey: tls?.key });
   return {
     ...(protocol !== 'PLAINTEXT' && { 'security.protocol': protocol }),
     ...(login !== undefined && {

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, win32 } from 'node:path';
 import { nameInErrors, UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
+import { rememberNamedSecrets } from '../secrets/known-secrets.ts';
 import { isYaml } from '../text/parse-yaml.ts';
 import { type EncodedText, readEncodedText } from '../text/read-text-file.ts';
 import { parseClientProperties, type SettingValues } from './client-properties.ts';
@@ -46,6 +47,8 @@ export function readPropertiesFile(path: string, say: Say = () => {}): Propertie
     (line) => say(`${path}: ${line}`),
   );
   const valuesOfJava = read(decodeAsJava, () => {});
+  rememberNamedSecrets(values);
+  rememberNamedSecrets(valuesOfJava);
   if (!Object.keys(values).some((key) => /^[a-z]+(\.[a-z\d]+)+$/.test(key) || isOfSpring)) {
     throw new UsageError(
       isOfSpring

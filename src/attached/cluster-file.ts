@@ -8,6 +8,7 @@ import { refuseNewer } from '../base/format-version.ts';
 import { splitAddress } from '../cluster/access.ts';
 import { compareVersions, standingModes } from '../cluster/mode.ts';
 import { linkNodes, type Node, type Service, services, type Topology } from '../cluster/topology.ts';
+import { rememberSecrets } from '../secrets/mask-data.ts';
 import { parseData } from '../text/parse-data.ts';
 import { isMap, parseYaml } from '../text/parse-yaml.ts';
 import { readTextFile } from '../text/read-text-file.ts';
@@ -116,6 +117,7 @@ export function readClusterFile(path: string): ClusterFile {
     clientConfig,
     ...file
   } = parseData(schema, Object.fromEntries(fields), basename(path), 'cluster');
+  rememberSecrets(file);
   const contradiction = findContradiction({ ...file, clientConfig });
   if (contradiction !== undefined) throw new UsageError(`${basename(path)}: the cluster ${contradiction}`);
   return {

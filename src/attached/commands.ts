@@ -10,6 +10,7 @@ import { ended, lastLines } from '../base/run-command.ts';
 import { type Pausing, type Pings, type Processes, RefusedError } from '../cluster/abilities.ts';
 import { waitForExitBy } from '../cluster/process-life.ts';
 import type { Node } from '../cluster/topology.ts';
+import { maskText } from '../secrets/mask-text.ts';
 import type { AttachedNode, CommandName } from './cluster-file.ts';
 import { timestamp } from './log-times.ts';
 
@@ -41,10 +42,12 @@ async function run(node: AttachedNode, name: CommandName): Promise<void> {
   const what = `the "${name}" command for ${node.name}`;
   const limit = setTimeout(() => process.kill(-child.pid!, 'SIGKILL'), endsWithinMs);
   try {
-    await ended(child, what, () => lastLines(readFileSync(path, 'utf8')) || 'it printed nothing');
+    await ended(child, what, () => lastLines(maskText(readFileSync(path, 'utf8'))) || 'it printed nothing');
   } catch (error) {
     if (child.signalCode !== 'SIGKILL') throw error;
-    throw new EnvironmentError(`${what} did not finish within ${endsWithinMs / 1_000} s: ${command}`);
+    throw new EnvironmentError(
+      `${what} did not finish within ${endsWithinMs / 1_000} s: ${maskText(command)}`,
+    );
   } finally {
     clearTimeout(limit);
     rmSync(folder, { recursive: true, force: true });

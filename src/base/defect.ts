@@ -2,12 +2,16 @@
 import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { maskText } from '../secrets/mask-text.ts';
 import { EnvironmentError, findClientError, isDefect, UsageError } from './errors.ts';
 import { version } from './version.ts';
 
 /** The message of an error, as a sentence for people. */
 export function explainError(error: Error): string {
-  if (isDefect(error)) return reportDefect(error);
+  return maskText(isDefect(error) ? reportDefect(error) : describeError(error));
+}
+
+function describeError(error: Error): string {
   const ofClient =
     error instanceof UsageError || error instanceof EnvironmentError ? undefined : findClientError(error);
   if (ofClient === undefined) return error.message;
@@ -19,7 +23,7 @@ function reportDefect(error: Error): string {
   const file = join(tmpdir(), `kafka-chaos-defect-${process.pid}.txt`);
   const details = `kafka-chaos ${version}, Node ${process.version}, ${process.platform}\n\n${error.stack ?? error}\n`;
   try {
-    writeFileSync(file, details);
+    writeFileSync(file, maskText(details));
     return `this is a bug in kafka-chaos: ${error.message}. Please open an issue and attach ${file}`;
   } catch {
     return details;

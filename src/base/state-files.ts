@@ -14,7 +14,8 @@ export const nameStateFile = (subject: Subject, name: string): string =>
 /** A rename is atomic: there is always a whole file, also after a crash of the machine. */
 export function writeStateFile(path: string, content: unknown): void {
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(`${path}.new`, JSON.stringify(content), { flush: true });
+  // A repair needs the real commands of cluster.yaml, which can contain secrets.
+  writeFileSync(`${path}.new`, JSON.stringify(content), { flush: true, mode: 0o600 });
   renameSync(`${path}.new`, path);
 }
 

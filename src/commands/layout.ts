@@ -1,4 +1,6 @@
 /** Fits help texts and lists into the terminal. */
+
+import { maskText } from '../secrets/mask-text.ts';
 import { wrapText } from '../text/words.ts';
 
 export const getTerminalWidth = (): number => process.stdout.columns || Number(process.env.COLUMNS) || 80;
@@ -6,7 +8,7 @@ export const getTerminalWidth = (): number => process.stdout.columns || Number(p
 /** Longer lines are hard to read, even in a wide terminal. */
 export const getTextWidth = (): number => Math.min(80, getTerminalWidth());
 
-export const wrapForTerminal = (text: string): string => wrapText(text, getTextWidth()).join('\n');
+export const wrapForTerminal = (text: string): string => wrapText(maskText(text), getTextWidth()).join('\n');
 
 const minDescriptionWidth = 34;
 

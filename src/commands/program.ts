@@ -3,10 +3,14 @@ import { Command, CommanderError, Help, Option } from 'commander';
 import { findInterrupted } from '../attached/damage-file.ts';
 import { explainError } from '../base/defect.ts';
 import { causes, exitStatus, UsageError } from '../base/errors.ts';
+import { formatCommand } from '../base/format-command.ts';
 import { programName } from '../base/program-name.ts';
 import { version } from '../base/version.ts';
 import { renameOption } from '../compatibility/names.ts';
 import { isOption, nameOnCommandLine, type Option as OptionOfUser } from '../request/option.ts';
+import { rememberNamedSecrets, rememberSecretsIn } from '../secrets/known-secrets.ts';
+import { rememberSecrets } from '../secrets/mask-data.ts';
+import { maskLines } from '../secrets/mask-text.ts';
 import { wrapText } from '../text/words.ts';
 import { listWatches } from '../watch/running-watches.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from './definitions/definition.ts';
@@ -16,9 +20,13 @@ import { formatCommandLine, formatTerm, getTerminalWidth, wrapForTerminal } from
 import { loadCommand } from './load-command.ts';
 
 /** @returns the exit status */
-export async function runProgram(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function runProgram(args: readonly string[], unmasked: Terminal): Promise<number> {
+  rememberNamedSecrets(process.env);
+  rememberSecretsIn(formatCommand(args));
+  const terminal: Terminal = { ...unmasked, say: maskLines(unmasked.say) };
   let status: number = exitStatus.passed;
   const program = createProgram(async (name, request, typed) => {
+    rememberSecrets(request);
     const { repairs, isQuick }: CommandDefinition = commands[name];
     if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
     if (!isQuick && listWatches().some(({ isRunning }) => !isRunning)) {

@@ -1,7 +1,7 @@
 /** The command that repeats one run. It keeps the options as the user typed them, so a new option needs no change here. */
 import { loadExperiment } from '../runner/experiment/load.ts';
 import type { Planned } from '../runner/suite/plan.ts';
-import { formatCommand } from '../watch/command.ts';
+import { maskCommand } from '../secrets/mask-text.ts';
 import type { TypedCommand } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 
@@ -30,22 +30,8 @@ export function formatRepeatCommand(
     ...[name, ...args, ...kept.flat().filter((word) => word !== undefined), ...added],
     ...(rest.length === 0 ? [] : ['--', ...rest]),
   ];
-  return formatCommand(
-    words.map((word, i) => (secretOption.test(words[i - 1] ?? '') ? '***' : hideSecrets(word))),
-  );
+  return maskCommand(words);
 }
-
-const secretName = String.raw`[\w.-]*(?:password|passwd|secret|token|api[_.-]?key|access[_.-]?key|credentials?)(?:[_.-]key)?`;
-const secretOption = new RegExp(`^--?${secretName}$`, 'i');
-/** A value that begins with `$` only names a variable. */
-const secretValue = new RegExp(
-  String.raw`(${secretName}=|(?<!\S)--?${secretName} +)(?!"?\$)(?:"[^"]*"|'[^']*'|[^\s&;'"]+)`,
-  'gi',
-);
-
-/** People attach reports to issues. This finds only secrets that have a telling name, and passwords in URLs. */
-const hideSecrets = (word: string): string =>
-  word.replaceAll(secretValue, '$1***').replaceAll(/(:\/\/[^\s/:@]*:)(?!\$)[^\s/@]+@/g, '$1***@');
 
 /** Gives each run of `run` or `clients` its command. Other commands take no experiment, so the report derives one from the results. */
 export async function addRepeatCommands(

@@ -1,6 +1,6 @@
 /** `report`: writes the reports of existing results again, or combines the shards of a suite. */
 
-import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { compareFolders } from '../analysis/compare/compare.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
@@ -16,9 +16,11 @@ import {
   writeUpgradeDocuments,
 } from '../reports/upgrade/files.ts';
 import { writeReports } from '../reports/write-reports.ts';
+import { copyMasked } from '../results/copy-masked.ts';
 import { formatOutcomeCounts, getFinalResults, getSuiteOutcome } from '../results/outcomes.ts';
 import { mergeResults, readResults } from '../results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../results/results.ts';
+import { maskFolder } from '../results/run-folder.ts';
 import { serializeRun } from '../results/run-json.ts';
 import { loadAbout } from '../runner/experiment/load.ts';
 import { createResultsFolder, lockResultsFolder, shortenPath, writeInto } from '../session/results-folder.ts';
@@ -40,7 +42,8 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   );
   // With --out, a single shard is merged too, which adds the shards that are missing.
   const merged = out === undefined ? sources[0]!.results : mergeResults(sources.map((each) => each.results));
-  const results = { ...merged, what: title ?? merged.what };
+  const copies = merged.results.map((each) => ({ ...each, folder: maskFolder(each) }));
+  const results = { ...merged, what: title ?? merged.what, ...(out !== undefined && { results: copies }) };
   const previous = since === undefined ? undefined : readResults(since, 'not run');
   using target =
     out === undefined
@@ -49,7 +52,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const folder = target.path;
   const experiments = await loadAbout([], results.results);
   const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
-  const rehearsal = request && evaluateAttempts(folders[0]!, request, results.results);
+  const rehearsal = request && evaluateAttempts(folders[0]!, request, merged.results);
   writeInto(folder, () => {
     if (out !== undefined) copyRuns(sources, folder, results);
     if (rehearsal !== undefined) writeUpgradeDocuments(folder, rehearsal);
@@ -88,18 +91,19 @@ function separateFolders(sources: readonly Source[]): Source[] {
 
 /** Runs that did not start may have no folder. */
 const runFolders = (results: readonly Result[]) =>
-  results.filter(({ outcome }) => outcome !== 'not run').map(({ folder }) => folder);
+  results.filter(({ outcome }) => outcome !== 'not run').map(maskFolder);
 
 /** Copies all files of the runs, and writes a suite.json, so that the new folder works like that of a single suite. */
 function copyRuns(sources: readonly Source[], to: string, { results, ...about }: Results): void {
   const wanted = new Set(runFolders(results));
   for (const { folder, prefix = '', results } of sources) {
-    for (const { folder: run, run: content } of results.results.filter((each) => wanted.has(each.folder))) {
-      const source = join(folder, run.slice(prefix.length));
-      mkdirSync(join(to, run), { recursive: true });
-      if (existsSync(source)) cpSync(source, join(to, run), { recursive: true });
+    for (const result of results.results.filter((each) => wanted.has(maskFolder(each)))) {
+      const source = join(folder, result.folder.slice(prefix.length));
+      const target = join(to, maskFolder(result));
+      mkdirSync(target, { recursive: true });
+      if (existsSync(source)) copyMasked(source, target);
       // The runs of a packed suite have no folders.
-      else if (content !== undefined) writeFileSync(join(to, run, 'run.json'), serializeRun(content));
+      else if (result.run !== undefined) writeFileSync(join(target, 'run.json'), serializeRun(result.run));
     }
   }
   const planned = getFinalResults(results).map(({ index, experiment, mode, n, set }) => ({

@@ -23,6 +23,8 @@ import { removeDuplicates } from '../runner/experiment/load.ts';
 import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../runner/sweep/grid.ts';
 import { findSkipReason, planSweep } from '../runner/sweep/plan-sweep.ts';
 import { loadStudy, type Study, studySchema } from '../runner/sweep/study.ts';
+import { maskData } from '../secrets/mask-data.ts';
+import { placeholder } from '../secrets/names.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { describeSession, openSession } from '../session/session.ts';
 import { pluralize } from '../text/words.ts';
@@ -36,15 +38,20 @@ export const sweep: Command<'sweep'> = async (flags, { say, handleSignals }) => 
   const signal = handleSignals();
   const { out, parallel, retry } = flags;
   const requested = await readSweep(flags);
-  const { what, speed, steadiness, repeat, mode } = requested;
+  const { what, axes, speed, steadiness, repeat, mode } = requested;
   const before = readEarlierResults(out);
   // The default version may have changed since the sweep began.
   const kafka = flags.kafka ?? before?.results[0]?.kafkaVersion;
   const cluster = readClusterFlags({ ...flags, mode: [mode], set: [], kafka }, [mode]);
   const seed = chooseSeed(flags.seed ?? before?.seed);
-  const points = selectPoints(requested.axes, flags.points ?? maxPoints, seed);
+  const points = selectPoints(axes, flags.points ?? maxPoints, seed);
   for (const point of points) rejectUnsupportedCluster(mode, cluster.kafkaVersion, parseSettings(point));
-  const planned = planSweep(removeDuplicates([...speed, ...steadiness]), cluster, { points, repeat, seed });
+  const planned = planSweep(removeDuplicates([...speed, ...steadiness]), cluster, {
+    axes,
+    points,
+    repeat,
+    seed,
+  });
   // Refuses an experiment whose fault duration is fixed now, not in the middle of the sweep.
   for (const { experiment, settings } of planned) changeFaultDuration(experiment, settings);
   const completed =
@@ -63,9 +70,11 @@ export const sweep: Command<'sweep'> = async (flags, { say, handleSignals }) => 
       ? `to resume ${session.howToResume}`
       : `resuming: ${completed.length} of ${planned.length} runs are complete`,
   );
+  if (completed?.some(({ set }) => set?.join().includes(placeholder)))
+    say(`the values shown as ${placeholder} were not stored; pass the same ones, in the same order`);
   const ended = await session.run(planned, await session.boot(cluster), {
     parallel,
-    sweep: describeSweep(requested, points),
+    sweep: maskData(describeSweep(requested, points)),
     startedAt: before?.startedAt,
     retry,
     completed,

@@ -2,6 +2,7 @@
 import { defaultSizes, modeNames } from '../cluster/mode.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
+import { listMaskedSettings } from '../secrets/mask-settings.ts';
 import type { BrokerConfigFile } from '../session/upgrade-configuration.ts';
 import { indent, pluralize } from '../text/words.ts';
 import { fitBrokerConfig } from '../upgrade/broker-config.ts';
@@ -42,8 +43,6 @@ export function listDifferences(
 }
 
 const maxListedTopics = 20;
-/** The other values could be secrets of a vendor's plug-in. */
-const harmless = /^[^=]*(\.(type|policy|version)=|=(-?[\d.]+|true|false)$)/;
 
 /** For a dry run. Only a real run can also leave out the settings that the Kafka version does not know. */
 export function describeUserFiles(
@@ -52,12 +51,10 @@ export function describeUserFiles(
   brokers?: number,
 ): string {
   const section = (title: string, lines: string[]) => `${[title, ...lines.map(indent)].join('\n')}\n\n`;
-  const format = (settings: Readonly<Record<string, string>>) =>
-    Object.entries(settings).map((each) => each.join('='));
   let text = '';
   if (file !== undefined) {
     const { kept, leftOut } = fitBrokerConfig(file.settings, undefined, brokers);
-    const lines = format(kept).map((line) => (harmless.test(line) ? line : line.replace(/=.*/s, '=…')));
+    const lines = listMaskedSettings(kept);
     text += section(`${pluralize(lines.length, 'broker setting')} from ${file.path}`, [
       ...lines,
       ...leftOut.map((key) => `${key} is left out`),
@@ -70,7 +67,7 @@ export function describeUserFiles(
         [
           `${name}: ${pluralize(partitions, 'partition')}`,
           pluralize(replicationFactor, 'replica'),
-          ...format(config),
+          ...listMaskedSettings(config),
         ].join(', '),
       );
     if (topics.length > lines.length) lines.push(`and ${topics.length - lines.length} more`);

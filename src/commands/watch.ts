@@ -6,15 +6,10 @@ import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import { formatResults } from '../reports/terminal.ts';
 import { readWatchedClients } from '../request/workload.ts';
+import { maskCommand, maskText } from '../secrets/mask-text.ts';
 import { showPartitions } from '../session/display.ts';
 import { wrapText } from '../text/words.ts';
-import {
-  formatCommand,
-  ignoresHangup,
-  type RunningCommand,
-  requireProgram,
-  startCommand,
-} from '../watch/command.ts';
+import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from '../watch/command.ts';
 import { marksVariable } from '../watch/marks.ts';
 import { narrate } from '../watch/narrate.ts';
 import { announceWatch, planWatch, usualMaxOutageMs, type WatchRequest } from '../watch/plan.ts';
@@ -38,7 +33,7 @@ export const watch: Command<'watch'> = async (
     repeatCommand: typed && formatRepeatCommand(typed, { args: [address], rest: words }),
   };
   const plan = await planWatch(request, say);
-  for (const line of announceWatch(plan)) say(wrapText(line, 80).join('\n'));
+  for (const line of announceWatch(plan)) say(wrapText(maskText(line), 80).join('\n'));
   if (flags.dryRun) return exitStatus.passed;
 
   // Lines that are drawn again and again would overwrite the output of a command.
@@ -101,7 +96,7 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
     return { by: 'limit', exitStatus: null };
   };
   const changer: Changer = {
-    command: words.length === 0 ? null : formatCommand(words),
+    command: words.length === 0 ? null : maskCommand(words),
     cutShort: cutShort.signal,
     async act({ marksFile }) {
       phase = 'change';

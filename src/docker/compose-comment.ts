@@ -2,6 +2,7 @@
 import { defaultSizes, type Mode, type Sizes } from '../cluster/mode.ts';
 import { formatSettings, type Settings } from '../cluster/settings.ts';
 import { findNodes, type Role, type Topology } from '../cluster/topology.ts';
+import { placeholder } from '../secrets/names.ts';
 import { apiPort } from './links.ts';
 
 export interface ComposeFileOptions {
@@ -63,6 +64,9 @@ export function composeComment(
     `  docker compose -f FILE start ${node}`,
     '',
     `If this machine already uses addresses in ${addressRange}.0.0/16, change the range: sed -i 's/${addressRange.replace('.', '\\.')}\\./10.217./g' FILE`,
+    ...(formatSettings(options.settings).some((each) => each.includes(placeholder))
+      ? [`Before you start the cluster, replace ${placeholder} with the values that were not stored.`]
+      : []),
   ];
   return lines.map((line) => (line === '' ? '' : ` ${line}`)).join('\n');
 }

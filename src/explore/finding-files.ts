@@ -11,6 +11,9 @@ import { describeTopic } from '../runner/experiment/topic.ts';
 import { describeUse } from '../runner/fault-use.ts';
 import { allSteps } from '../runner/method.ts';
 import type { ScheduledFault } from '../runner/steps/schedule.ts';
+import { maskData } from '../secrets/mask-data.ts';
+import { maskText } from '../secrets/mask-text.ts';
+import { placeholder } from '../secrets/names.ts';
 import { formatDuration, pluralize } from '../text/words.ts';
 
 interface Found {
@@ -55,7 +58,9 @@ export function writeExperiment({ experiment, settings, sizes }: Found): string 
     expectations,
   };
   const whole = { depth: null, maxArrayLength: null, maxStringLength: null, breakLength: 100 };
-  return `export default ${inspect(input, whole)};\n`;
+  const source = `export default ${inspect(maskData(input), whole)};\n`;
+  const advice = `// Before you run this, replace ${placeholder} with the values that were not stored.\n`;
+  return source.includes(placeholder) ? advice + source : source;
 }
 
 const mostLines = 80;
@@ -64,7 +69,7 @@ const telling =
   /Fencing broker|UNCLEAN|Truncating|(Shrinking|Expanding) ISR|Leader \S*kafka-chaos-\d+-\d+ .*starts at leader epoch/;
 
 export function writeBugReport(found: Found, { run, logFolder, broken, repeats }: Evidence): string {
-  const { experiment, settings } = found;
+  const { experiment, settings } = maskData(found);
   const { mode, kafkaVersion, cluster, faults } = run;
   const topology = createTopology(mode, found.sizes);
   const scheduled = allSteps(experiment.method).flatMap((step) =>
@@ -123,5 +128,5 @@ function readLogs(folder: string, { startedAt, faults }: Run): string[] {
     .filter(({ time }) => time >= from && time <= to)
     .sort((a, b) => a.time.localeCompare(b.time))
     .slice(0, mostLines)
-    .map(({ text }) => text);
+    .map(({ text }) => maskText(text));
 }

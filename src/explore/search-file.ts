@@ -5,6 +5,8 @@ import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { readStored } from '../results/stored-file.ts';
 import { schedule } from '../runner/steps/schedule.ts';
+import { maskData } from '../secrets/mask-data.ts';
+import { maskText } from '../secrets/mask-text.ts';
 
 const schemaVersion = 'kafka-chaos/search/1';
 const faults = schedule.schema.shape.faults;
@@ -58,16 +60,36 @@ const fileOf = (folder: string) => join(folder, 'search.json');
 
 export const hasSearch = (folder: string): boolean => existsSync(fileOf(folder));
 
+/** Masks each option separately, so that the request stays valid JSON. */
+function maskRequest(request: string): string {
+  try {
+    return JSON.stringify(maskData(JSON.parse(request)));
+  } catch {
+    return maskText(request);
+  }
+}
+
 export function createSearch(about: Pick<Search, 'seed' | 'kafkaVersion' | 'request'>): Search {
   const startedAt = new Date().toISOString();
-  return { schema: schemaVersion, startedAt, ...about, spentMs: 0, runs: [], findings: [] };
+  return {
+    schema: schemaVersion,
+    startedAt,
+    ...about,
+    request: maskRequest(about.request),
+    spentMs: 0,
+    runs: [],
+    findings: [],
+  };
 }
 
 /** @throws UsageError if the file is damaged, or of another search */
 export function readSearch(folder: string, request: string): Search {
   const file = fileOf(folder);
-  const found = readStored(file, search, schemaVersion);
-  if (found.request !== request) {
+  const found = readStored(file, search, schemaVersion, (stored) => ({
+    ...maskData(stored),
+    request: maskRequest(stored.request),
+  }));
+  if (found.request !== maskRequest(request)) {
     throw new UsageError(
       `${folder} contains a search that was started with different options (${found.request}); use the same options to continue it, or choose a new folder`,
     );

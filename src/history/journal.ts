@@ -1,12 +1,15 @@
 /**
  * Writes a history to a file: one JSON object per line, first the header. Lines are appended during the run,
  * so that a crash loses only the last ones. The file is compressed when the run has ended.
+ * Secrets are removed here, so nothing that is computed from a history has any.
  */
 import { closeSync, createReadStream, createWriteStream, openSync, rmSync, writeFileSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { EnvironmentError } from '../base/errors.ts';
+import { maskData } from '../secrets/mask-data.ts';
 import type { Entry } from './entry.ts';
+import { maskEntry } from './mask-entry.ts';
 
 /** Version 2 has no reads of the probe (`fetch`). */
 export const journalVersion = 3;
@@ -73,13 +76,13 @@ export function openJournal(path: string): Journal {
         version: journalVersion,
         startedAt: startedAt.toISOString(),
         experiment,
-        facts,
+        facts: maskData(facts),
       };
       buffered = `${JSON.stringify(header)}\n${buffered}`;
       hasBegun = true;
     },
     append(entry) {
-      if (isOpen) buffered += `${JSON.stringify(entry)}\n`;
+      if (isOpen) buffered += `${JSON.stringify(maskEntry(entry))}\n`;
     },
     close,
     async finish() {

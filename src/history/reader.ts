@@ -1,14 +1,17 @@
 /**
  * Reads a history from `.ndjson` or `.ndjson.gz`. A damaged file is an error, because half a history gives
  * wrong results. Errors name the line, from 1, and the byte of the decompressed text, from 0.
+ * Secrets that an earlier version has recorded are masked.
  */
 import { createReadStream } from 'node:fs';
 import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { UsageError } from '../base/errors.ts';
 import { refuseNewer } from '../base/format-version.ts';
+import { maskData } from '../secrets/mask-data.ts';
 import type { Entry } from './entry.ts';
 import { type JournalHeader, journalVersion } from './journal.ts';
+import { maskEntry } from './mask-entry.ts';
 import { findEntryProblem } from './validate.ts';
 
 export interface ReadOptions {
@@ -40,7 +43,7 @@ export async function* readHistory(path: string, options: ReadOptions = {}): Asy
       const entry = parse(line);
       const problem = findEntryProblem(entry);
       if (problem === undefined) {
-        yield entry as Entry;
+        yield maskEntry(entry as Entry);
         continue;
       }
       const place = `${path} is damaged at line ${block.firstLine + index} (byte ${getByte(block, index)})`;
@@ -121,7 +124,7 @@ function parseHeader(path: string, line: string): JournalHeader {
       `${path} has version ${header.version} of the history format (line 1, byte 0); this version of kafka-chaos reads version ${journalVersion}`,
     );
   }
-  return header as JournalHeader;
+  return maskData(header as JournalHeader);
 }
 
 function getByte(block: Block, index: number): number {

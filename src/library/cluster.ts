@@ -11,6 +11,7 @@ import { openAdmin } from '../kafka/admin.ts';
 import { readAll } from '../kafka/final-reader.ts';
 import { decodeText } from '../kafka/partition-reader.ts';
 import { createRandom } from '../runner/random.ts';
+import { guardCall } from '../secrets/guard-call.ts';
 import { startProgram } from '../workloads/program.ts';
 import { type FaultScene, healAll, type InjectedFault, injectFault } from './inject.ts';
 import {
@@ -178,13 +179,9 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
       return watch;
     },
     async startProgram(command, health, logFile) {
-      const program = await startProgram({
-        command,
-        health,
-        logFile,
-        access: cluster.clientAccess,
-        signal: end.signal,
-      });
+      const program = await guardCall([command, health], () =>
+        startProgram({ command, health, logFile, access: cluster.clientAccess, signal: end.signal }),
+      );
       programs.add(program);
       return {
         async [Symbol.asyncDispose]() {
@@ -194,10 +191,12 @@ export function operateCluster(cluster: Cluster, { seed }: { seed: number }): Ch
     },
     async pipeline(options) {
       const replicationFactor = Math.min(3, brokers);
-      const pipeline = await startPipelineTest(
-        { ...scene, shape: { partitions: 3, replicationFactor, config: {} } },
-        options,
-        inject,
+      const pipeline = await guardCall(options, () =>
+        startPipelineTest(
+          { ...scene, shape: { partitions: 3, replicationFactor, config: {} } },
+          options,
+          inject,
+        ),
       );
       pipelines.add(pipeline);
       return pipeline;

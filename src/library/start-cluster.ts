@@ -10,6 +10,7 @@ import { clusterOptions, wantCluster } from '../cluster/wanted-cluster.ts';
 import { prepareEnvironment } from '../docker/environment.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { activeController } from '../kafka/administration.ts';
+import { maskText } from '../secrets/mask-text.ts';
 import { parseData } from '../text/parse-data.ts';
 import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 import { type ChaosCluster, operateCluster } from './cluster.ts';
@@ -42,7 +43,7 @@ export type ClusterOptions = z.input<typeof optionsSchema> & {
   signal?: AbortSignal;
 };
 
-export const sayOnStandardError = (line: string) => process.stderr.write(`kafka-chaos: ${line}\n`);
+export const sayOnStandardError = (line: string) => process.stderr.write(`kafka-chaos: ${maskText(line)}\n`);
 
 /**
  * Starts a cluster, and waits until every node is ready. If this process exits before the cluster is removed, for

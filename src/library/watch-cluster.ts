@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Run } from '../results/run-json.ts';
+import { maskLines } from '../secrets/mask-text.ts';
 import { parseData } from '../text/parse-data.ts';
 import { finishInterruptedWatches } from '../watch/finish-interrupted.ts';
 import { cleanMark } from '../watch/marks.ts';
@@ -60,9 +61,10 @@ export interface WatchedChange extends AsyncDisposable {
  */
 export async function watchCluster(
   address: string,
-  { onProgress: say = () => {}, ...options }: WatchClusterOptions = {},
+  { onProgress = () => {}, ...options }: WatchClusterOptions = {},
 ): Promise<WatchedChange> {
   const { allow: allowed, ...others } = parseData(optionsSchema, options, 'watchCluster', 'option');
+  const say = maskLines(onProgress);
   const request = { address, allowed, ...others };
   await finishInterruptedWatches(say);
   const plan = await planWatch(request, say);

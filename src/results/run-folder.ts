@@ -1,7 +1,8 @@
 /** The folder of a run, relative to the folder of its suite. A sweep has a folder for each combination of settings. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import type { PlannedRun } from './results.ts';
+import { placeholder } from '../secrets/names.ts';
+import type { PlannedRun, Result } from './results.ts';
 
 export function runFolder(
   { experiment, mode, n, set }: Pick<PlannedRun, 'experiment' | 'mode' | 'n' | 'set'>,
@@ -16,9 +17,16 @@ export function runFolder(
   );
 }
 
+/** The folder for a copy of a run. Earlier versions named folders after values that are hidden now. */
+export function maskFolder({ folder, set = [] }: Pick<Result, 'folder' | 'set'>): string {
+  if (!set.some((each) => each.includes(placeholder))) return folder;
+  return folder.replace(/[^/]+(?=\/[^/]+\/[^/]+$)/, settingsFolder(set));
+}
+
 /** `broker-zookeeper.session.timeout.ms-6000`: safe for every file system. */
 function settingsFolder(set: readonly string[]): string {
-  return shortenName(set.map((each) => each.replaceAll(/[^\w.-]+/g, '-')).join('_'), set.join(' '));
+  const names = set.map((each) => each.replaceAll(placeholder, 'hidden').replaceAll(/[^\w.-]+/g, '-'));
+  return shortenName(names.join('_'), set.join(' '));
 }
 
 /** File systems allow 255 bytes, some less. */

@@ -5,16 +5,23 @@ import type { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { refuseNewer } from '../base/format-version.ts';
 import { translate } from '../compatibility/formats.ts';
+import { maskData } from '../secrets/mask-data.ts';
 
 /**
  * @param version the present version of the format, such as "kafka-chaos/run/3"
+ * @param mask removes the secrets that an earlier version has stored
  * @throws UsageError if the file is missing or damaged, or if a newer kafka-chaos wrote it
  */
-export function readStored<T extends z.ZodType>(path: string, schema: T, version: string): z.output<T> {
+export function readStored<T extends z.ZodType>(
+  path: string,
+  schema: T,
+  version: string,
+  mask: (data: z.output<T>) => z.output<T> = maskData,
+): z.output<T> {
   const stored = readJson(path);
   refuseNewer(path, (stored as { schema?: unknown } | null)?.schema, version);
   const result = schema.safeParse(translate(stored));
-  if (result.success) return result.data;
+  if (result.success) return mask(result.data);
   const { path: field, message } = result.error.issues[0]!;
   throw new UsageError(
     `${path} is damaged, or was written by an incompatible version: ${field.join('.')}: ${message}`,

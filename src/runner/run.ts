@@ -14,6 +14,7 @@ import { openAdmin } from '../kafka/admin.ts';
 import { fetchMinIsr } from '../kafka/topic-limits.ts';
 import type { Run } from '../results/run-json.ts';
 import { writeResults } from '../results/write-results.ts';
+import { maskData, rememberSecrets } from '../secrets/mask-data.ts';
 import { activeFaults } from './active-faults.ts';
 import type { Witness } from './change.ts';
 import { observeOtherClusters } from './disturbances/other-clusters.ts';
@@ -58,6 +59,7 @@ export async function runExperiment(
 ): Promise<Run> {
   const { settings, seed, folder, change } = plan;
   const experiment = changeFaults(plan.experiment, settings);
+  rememberSecrets({ experiment, settings });
   const topology = driver.topology ?? createTopology(plan.mode, plan.sizes);
   const request = requestCluster(experiment, topology, settings);
   await refuseUnknownClientSettings(driver, plan);
@@ -173,7 +175,10 @@ export async function runExperiment(
       for (const { message } of causes(error)) reporter.say(message);
     }),
   ]);
-  const compose = plan.mode === 'zk-to-kraft' ? undefined : driver.writeComposeFile?.(request);
+  const compose =
+    plan.mode === 'zk-to-kraft'
+      ? undefined
+      : driver.writeComposeFile?.({ ...request, ...maskData({ settings: request.settings }) });
   if (compose !== undefined) writeFileSync(join(folder, 'compose.yaml'), compose);
   return run;
 }

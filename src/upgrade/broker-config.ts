@@ -7,6 +7,7 @@ import {
   findBrokenRule,
   reservedKafkaKeys,
 } from '../cluster/settings.ts';
+import { maskSetting } from '../secrets/mask-settings.ts';
 import { findSecurity, securitySettings } from './broker-security.ts';
 
 export interface BrokerConfig {
@@ -119,7 +120,7 @@ export function findRefusedValues(
   return Object.entries(used).flatMap(([key, value]) => {
     const setting = documented.get(key);
     const rule = setting && findBrokenRule(value, setting);
-    return rule === undefined ? [] : [`${key}=${value} ${rule}`];
+    return rule === undefined ? [] : [`${key}=${maskSetting(key, value)} ${rule}`];
   });
 }
 

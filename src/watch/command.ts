@@ -37,12 +37,6 @@ export function requireProgram(program: string): void {
   throw new UsageError(`cannot find the program "${program}"; ${advice}`);
 }
 
-/** As the user would type it. */
-export const formatCommand = (words: readonly string[]): string =>
-  words
-    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
-    .join(' ');
-
 /** `nohup` has no effect on Node, nor on its children. Without a terminal, there is nothing that could hang up. */
 export const ignoresHangup = (): boolean => ![0, 1, 2].some((descriptor) => isatty(descriptor));
 

@@ -2,6 +2,7 @@
 import { appendFileSync, closeSync, constants, openSync, readSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
+import { maskText } from '../secrets/mask-text.ts';
 import { listWatches } from './running-watches.ts';
 
 /** The command of a watch gets the path of the file in this variable. */
@@ -13,7 +14,7 @@ const longestMark = 200;
 
 /** One line, which cannot control a terminal. */
 export const cleanMark = (text: string): string =>
-  text
+  maskText(text)
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
     .trim()
     .slice(0, longestMark);

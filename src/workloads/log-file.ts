@@ -1,4 +1,5 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
+import { maskText } from '../secrets/mask-text.ts';
 
 interface LogFile {
   write(line: string): void;
@@ -17,7 +18,8 @@ export function openLogFile(path: string | undefined): LogFile {
   let file: WriteStream | undefined;
   const recent: string[] = [];
   return {
-    write(line) {
+    write(printed) {
+      const line = maskText(printed);
       // Without its log, the program continues.
       if (path !== undefined) file ??= createWriteStream(path).on('error', () => {});
       const time = new Date().toISOString().replace('.', ',').replace('Z', '');

@@ -38,7 +38,7 @@ test('a dry run shows what was read, but no value that could be a secret', () =>
   expect(describeUserFiles(file, topics).trim().split('\n')).toEqual([
     '2 broker settings from server.properties',
     '  num.io.threads=16',
-    '  vendor.license=…',
+    '  vendor.license=***',
     '',
     '1 topic from --topics',
     '  clicks: 3 partitions, 1 replica, retention.ms=1000',

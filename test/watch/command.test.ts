@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { formatCommand, requireProgram } from '../../src/watch/command.ts';
+import { formatCommand } from '../../src/base/format-command.ts';
+import { requireProgram } from '../../src/watch/command.ts';
 
 test('refuses a program that does not exist, before anything begins', () => {
   expect(() => requireProgram('docker compose restart')).toThrow(

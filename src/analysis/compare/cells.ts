@@ -11,6 +11,7 @@ import { nameLoad } from '../../results/load-name.ts';
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
+import { placeholder } from '../../secrets/names.ts';
 import { shortenText } from '../../text/words.ts';
 import { parseSetting } from '../tradeoff/setting-values.ts';
 
@@ -99,6 +100,8 @@ export function findDifferences({ base, head, set }: Cell): string[] {
     // A setting that only one of two versions has is no difference, unless somebody set it.
     const missing = settings.includes(name) ? '(default)' : undefined;
     const [was, is] = [before.get(name) ?? missing, after.get(name) ?? missing];
+    if (was === is && settings.includes(name) && was?.includes(placeholder))
+      return `${name} is hidden and may differ`;
     return was === undefined || is === undefined || was === is
       ? []
       : `${name} ${shortenText(was, maxValueLength)} -> ${shortenText(is, maxValueLength)}`;

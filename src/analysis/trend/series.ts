@@ -7,6 +7,8 @@ import { renameMeasure } from '../../compatibility/names.ts';
 import type { Outcome } from '../../history/checkers/checker.ts';
 import { explainUnknownMeasure, type Measure } from '../../results/measures.ts';
 import { computeOpenMedian } from '../../results/median.ts';
+import { maskData } from '../../secrets/mask-data.ts';
+import { placeholder } from '../../secrets/names.ts';
 
 /** A run with its value. */
 export interface TrendPoint {
@@ -63,7 +65,22 @@ export async function readPoints(db: DuckDBConnection, measure: Measure): Promis
      ORDER BY night, started_at, id`,
     { measure },
   );
-  return rows.getRowObjectsJS() as unknown as TrendPoint[];
+  return maskPoints(rows.getRowObjectsJS() as unknown as TrendPoint[]);
+}
+
+/** Earlier versions stored all values. If such a run was added again with hidden values, it counts once. */
+function maskPoints(points: readonly TrendPoint[]): TrendPoint[] {
+  const { set } = maskData({
+    set: points.map(({ settings }) => settings.split(/ (?=[a-z]+:[^\s=]+=|load=)/)),
+  });
+  const masked = points.filter(({ settings }) => settings.includes(placeholder));
+  const maskedStarts = new Set(masked.map(({ startedAt }) => startedAt.getTime()));
+  return points.flatMap((point, i) => {
+    const settings = set[i]!.join(' ');
+    return settings !== point.settings && maskedStarts.has(point.startedAt.getTime())
+      ? []
+      : { ...point, settings };
+  });
 }
 
 /** Sorted by experiment, mode, version and settings. */

@@ -1,4 +1,5 @@
 /** The lines that the nodes logged around the faults. */
+import { maskText } from '../../secrets/mask-text.ts';
 
 /** Lines of one node's log, in order; a line in between says how many records are omitted. */
 export interface NodeLogExcerpt {
@@ -51,16 +52,15 @@ function parseRecords(log: string, startMs: number): LogRecord[] {
   const records: LogRecord[] = [];
   for (const line of log.split('\n')) {
     const found = recordStart.exec(line);
-    const text = line.slice(0, maxLineLength);
     if (found === null) {
       const last = records.at(-1);
       if (last !== undefined && last.lines.length < maxLinesPerRecord && line.trim() !== '')
-        last.lines.push(text);
+        last.lines.push(line);
       continue;
     }
     const [, day, time, ms, level] = found;
     const atMs = Date.parse(`${day}T${time}.${ms}Z`) - startMs;
-    records.push({ atMs, priority: priorities[level!] ?? 0, lines: [text] });
+    records.push({ atMs, priority: priorities[level!] ?? 0, lines: [line] });
   }
   return records;
 }
@@ -75,7 +75,7 @@ function linesOf(records: readonly LogRecord[], kept: ReadonlySet<LogRecord>): s
       lines.push(`… ${omitted} ${omitted === 1 ? 'log entry' : 'log entries'} omitted`);
       omitted = 0;
     }
-    if (isKept) lines.push(...record.lines);
+    if (isKept) lines.push(...record.lines.map((line) => maskText(line).slice(0, maxLineLength)));
   }
   return lines;
 }

@@ -71,6 +71,8 @@ function compressToFit(data: PageData, { addTimeline, readNodeLogs }: RunFiles):
       !omitted.some(({ part, concerns }) => part === wanted && concerns(result));
     const complete = (result: PageResult): PageResult => ({
       ...(has('timeline', result) ? addTimeline(result) : { ...result, timeline: undefined }),
+      // The page does not need it, and earlier versions named folders after all values of --set.
+      folder: '',
       nodeLogs: has('nodeLogs', result) ? readNodeLogs(result) : undefined,
     });
     const about = { ...data, leftOut: omitted.map(({ what }) => what) };

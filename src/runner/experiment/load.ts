@@ -7,6 +7,7 @@ import { UsageError } from '../../base/errors.ts';
 import { renameExperiment } from '../../compatibility/names.ts';
 import { findFaultDurationMs } from '../../results/fault-duration.ts';
 import type { AboutExperiment, PlannedRun } from '../../results/results.ts';
+import { maskText } from '../../secrets/mask-text.ts';
 import { findByName, isPath, loadDefaultExport } from './data-file.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
 import { qualifyDescription } from './fault-duration.ts';
@@ -38,7 +39,7 @@ export async function loadAbout(
     });
   }
   for (const experiment of others) {
-    about.set(experiment.name, { ...about.get(experiment.name), shows: experiment.shows });
+    about.set(experiment.name, { ...about.get(experiment.name), shows: maskText(experiment.shows) });
   }
   for (const [name, own] of Map.groupBy(runs, ({ experiment }) => experiment)) {
     const durationsMs = [...new Set(own.flatMap((run) => findFaultDurationMs(run) ?? []))];

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createEmit, type Emit, type RunClock, startClock } from '../../history/clock.ts';
 import type { Entry, PhaseName } from '../../history/entry.ts';
 import { openJournal } from '../../history/journal.ts';
+import { maskData } from '../../secrets/mask-data.ts';
 import type { RunReporter } from './plan.ts';
 
 export interface Recorder {
@@ -36,7 +37,7 @@ export function startRecording(folder: string, reporter: RunReporter, onEntry: (
   const emitQuietly = createEmit(clock, record);
   const emit = createEmit(clock, (event) => {
     record(event);
-    reporter.happened(event);
+    reporter.happened(maskData(event));
   });
   const recorder: Recorder = {
     ...{ clock, record, emit, emitQuietly },

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { explainUnsupported } from '../../cluster/mode.ts';
 import { findNodes } from '../../cluster/topology.ts';
+import { listMaskedSettings } from '../../secrets/mask-settings.ts';
 import { restartOneByOne } from '../../upgrade/rolling-restart.ts';
 import type { UpgradeAction, UpgradeContext } from '../../upgrade/upgrade-context.ts';
 import { defineStep, type StepContext } from './step.ts';
@@ -54,7 +55,7 @@ export const roll = defineStep({
 });
 
 const describeVersion = (kafka: string, settings: Readonly<Record<string, string>> = {}) =>
-  [`Kafka ${kafka}`, ...Object.entries(settings).map((setting) => setting.join('='))].join(' and ');
+  [`Kafka ${kafka}`, ...listMaskedSettings(settings)].join(' and ');
 
 /** What the steps of an upgrade act on. Each action is reported with the time since the one before. */
 export function upgradeContext(context: StepContext<(typeof upgradeNeeds)[number]>): UpgradeContext {

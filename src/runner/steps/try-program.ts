@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { findNodes, getPort } from '../../cluster/topology.ts';
+import { maskText } from '../../secrets/mask-text.ts';
 import { defineStep, findActiveController } from './step.ts';
 
 export const tryProgram = defineStep({
@@ -53,5 +54,5 @@ const longestError = 400;
 export function findError(printed: string): string {
   const lines = printed.split('\n').filter((line) => line.trim() !== '');
   const line = lines.find((each) => /Exception|Error:/.test(each)) ?? lines.at(-1) ?? 'it printed nothing';
-  return line.replace('Exception in thread "main"', '').trim().slice(0, longestError);
+  return maskText(line).replace('Exception in thread "main"', '').trim().slice(0, longestError);
 }

@@ -7,6 +7,8 @@ import { formatSettings } from '../../cluster/settings.ts';
 import { createTopology, type Topology } from '../../cluster/topology.ts';
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { explainReads } from '../../compatibility/names.ts';
+import { maskData } from '../../secrets/mask-data.ts';
+import { maskText } from '../../secrets/mask-text.ts';
 import { boundOf, formatBound } from '../../text/quantity.ts';
 import { pluralize, wrapText } from '../../text/words.ts';
 import { describeLoad } from '../experiment/background-load.ts';
@@ -43,7 +45,7 @@ export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed
       refusals[i] === undefined
         ? describeRun(first, cluster, seed)
         : [`cannot start: ${refusals[i].message}`];
-    const about = wrapText(`${experiment.name} ${mode}${times}${at}: ${experiment.shows}`, 80);
+    const about = wrapText(`${experiment.name} ${mode}${times}${at}: ${maskText(experiment.shows)}`, 80);
     return [...about, '', ...steps.flatMap(wrapStep)].join('\n');
   });
   const count = pluralize(planned.length, 'run');
@@ -63,16 +65,16 @@ function findRefusal(planned: Planned): UsageError | undefined {
 /** Lines of at most 80 columns. Further lines of a step are indented more. */
 function wrapStep(step: string): string[] {
   const [, margin = ''] = /^( *)/.exec(step)!;
-  return wrapText(step.trimStart(), 76 - margin.length).map(
+  return wrapText(maskText(step).trimStart(), 76 - margin.length).map(
     (line, i) => `  ${margin}${i === 0 ? '' : '  '}${line}`,
   );
 }
 
 function describeRun(planned: Planned, { kafkaVersion, running }: WantedCluster, seed: number): string[] {
   const { mode } = planned;
-  const experiment = changeFaults(planned.experiment, planned.settings);
+  const experiment = maskData(changeFaults(planned.experiment, planned.settings));
   const topology = running?.topology ?? createTopology(mode, planned.sizes);
-  const settings = formatSettings(planned.settings);
+  const settings = formatSettings(maskData(planned).settings);
   const { topic, workload, steadyMs, method } = experiment;
   const probed = countProbedPartitions(topic.partitions);
   return [

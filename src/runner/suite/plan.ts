@@ -5,6 +5,7 @@ import type { Say } from '../../base/say.ts';
 import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
 import { explainUnbootable, type WantedCluster } from '../../cluster/wanted-cluster.ts';
+import { maskData, rememberSecrets } from '../../secrets/mask-data.ts';
 import { type Experiment, validateMode } from '../experiment/experiment.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import { listFaultNeeds, listSeededTopics } from '../method.ts';
@@ -16,7 +17,7 @@ export interface Planned {
   mode: Mode;
   /** Number of the repetition, from 1. */
   n: number;
-  /** The settings that name the run, each `role:key=value`. */
+  /** The settings that name the run, each `role:key=value`. Only `settings` has the hidden values. */
   set?: readonly string[];
   /** Those of the experiment, and on top of them those of the request. */
   sizes: Sizes;
@@ -46,6 +47,8 @@ export function plan(
   { repeat = 1, set = [], ...options }: PlanOptions = {},
 ): Planned[] {
   const requested = mergeSettings(cluster.settings, parseSettings(set));
+  rememberSecrets({ experiments, settings: requested });
+  const name = set.length > 0 && maskData({ set });
   const planned = experiments.flatMap((experiment) => {
     const modes = chooseModes(experiment, cluster, options);
     if (!hasOtherTopics(experiment)) rejectUnusedDefaults(experiment.topic, requested);
@@ -65,7 +68,7 @@ export function plan(
       if (reason !== undefined) throw new UsageError(`${experiment.name} in ${mode}: ${reason}`);
     }
     return Array.from({ length: repeat }, (_, i) =>
-      modes.map((mode) => ({ experiment, mode, n: i + 1, ...(set.length > 0 && { set }), sizes, settings })),
+      modes.map((mode) => ({ experiment, mode, n: i + 1, ...name, sizes, settings })),
     ).flat();
   });
   return planned.map((each, index) => ({ index, ...each }));

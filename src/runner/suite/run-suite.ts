@@ -7,6 +7,7 @@ import type { Driver } from '../../cluster/driver.ts';
 import { type Result, type Results, serializeSuite } from '../../results/results.ts';
 import { runFolder } from '../../results/run-folder.ts';
 import type { Run } from '../../results/run-json.ts';
+import { maskLines, maskText } from '../../secrets/mask-text.ts';
 import { type RunPlan, type RunReporter, runExperiment } from '../run.ts';
 import type { Planned } from './plan.ts';
 
@@ -73,7 +74,8 @@ export async function runSuite(
   const attemptOne = async (each: Planned, attempt: number): Promise<Result> => {
     const { experiment, mode, set = [] } = each;
     const at = set.length > 0 ? ` with ${set.join(' ')}` : '';
-    const display = reporter.begin(`${experiment.name} ${mode} ${kafkaVersion}${at}`);
+    const shown = reporter.begin(`${experiment.name} ${mode} ${kafkaVersion}${at}`);
+    const display = { ...shown, say: maskLines(shown.say), progress: maskLines(shown.progress) };
     if (attempt > 1) display.say('the run was inconclusive, so it is repeated');
     const description = describe(each, attempt);
     const ownFolder = join(folder, description.folder);
@@ -95,7 +97,7 @@ export async function runSuite(
         invalid.add(each);
       }
       if (isDiskFull(cause)) stopReason = `the disk that holds the results is full (${description.folder})`;
-      const reason = signal.aborted ? 'interrupted during this run' : cause.message;
+      const reason = signal.aborted ? 'interrupted during this run' : maskText(cause.message);
       return { ...description, outcome: 'not run', reason, tookMs: getTookMs() };
     } finally {
       display.end();

@@ -5,18 +5,30 @@
 
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import type { Result } from '../../results/results.ts';
+import { maskData } from '../../secrets/mask-data.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { createRandom } from '../random.ts';
 import { hasSameSettings, type Planned, plan } from '../suite/plan.ts';
-import type { Combination } from './grid.ts';
+import type { Axis, Combination } from './grid.ts';
+
+interface SweepOptions {
+  /** Hidden values are numbered in the order of their axis. */
+  axes?: readonly Axis[];
+  points: readonly Combination[];
+  repeat: number;
+  seed: number;
+}
 
 /** @throws UsageError if an experiment cannot run as requested */
 export function planSweep(
   experiments: readonly Experiment[],
   cluster: WantedCluster,
-  { points, repeat, seed }: { points: readonly Combination[]; repeat: number; seed: number },
+  { axes = [], points, repeat, seed }: SweepOptions,
 ): Planned[] {
-  const all = points.flatMap((set) => plan(experiments, cluster, { repeat, set }));
+  const { set: names } = maskData({ axes, set: points });
+  const all = points.flatMap((set, i) =>
+    plan(experiments, cluster, { repeat, set }).map((run) => ({ ...run, set: names[i]! })),
+  );
   return createRandom(seed)
     .shuffle(all)
     .map((planned, index) => ({ ...planned, index }));

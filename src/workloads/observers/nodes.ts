@@ -5,6 +5,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { Node } from '../../cluster/topology.ts';
 import type { RunClock } from '../../history/clock.ts';
 import type { Event, NodeLogSign } from '../../history/entry.ts';
+import { maskText } from '../../secrets/mask-text.ts';
 import { type Observation, pause } from './observation.ts';
 import { isRequestLine } from './requests.ts';
 
@@ -65,7 +66,7 @@ export async function observeNodeLogs(
     const handleLine = (line: string) => {
       isOfRun ||= line.startsWith('[') && line.slice(1, 20) >= before!.endedAt.toISOString().slice(0, 19);
       // Thousands of lines a minute, which reports do not need.
-      if (isOfRun && !isRequestLine(line)) file.write(`${line}\n`);
+      if (isOfRun && !isRequestLine(line)) file.write(`${maskText(line)}\n`);
       onLine(node.name, line);
       const event = toLogEvent(node.name, line, clock);
       if (event !== undefined) emit(event, event.timeNs);
