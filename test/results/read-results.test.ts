@@ -180,14 +180,14 @@ test('a run needs little memory, although it has the whole configuration', () =>
   setFlagsFromString('--expose-gc');
   const collectGarbage = runInNewContext('gc') as () => void;
   const settings = Object.fromEntries(
-    Array.from({ length: 350 }, (_, i) => [`some.setting.${i}`, `value of setting ${i}`]),
+    Array.from({ length: 350 }, (_, i) => [`some.setting.${i}.name`, `value of setting ${i}`]),
   );
   const [first] = whole.results;
   const ofRun = (n: number) => {
     const addresses = { 'advertised.listeners': `CLIENT://127.0.0.1:${30_000 + n}`, 'broker.rack': null };
     return {
       'broker-1': { ...settings, ...addresses },
-      'broker-2': { ...settings, 'some.setting.7': `${n}` },
+      'broker-2': { ...settings, 'some.setting.7.name': `${n}` },
     };
   };
   const count = 100;

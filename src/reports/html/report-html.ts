@@ -7,6 +7,7 @@ import { createRequire } from 'node:module';
 import { constants, deflateRawSync } from 'node:zlib';
 import { isInstalled } from '../../base/installation.ts';
 import type { Results } from '../../results/results.ts';
+import { maskFolder } from '../../results/run-folder.ts';
 import { shortenList } from '../../text/words.ts';
 import { findOnlyVerdict } from '../run/verdict-word.ts';
 import { htmlFile } from './html-file.ts';
@@ -71,8 +72,7 @@ function compressToFit(data: PageData, { addTimeline, readNodeLogs }: RunFiles):
       !omitted.some(({ part, concerns }) => part === wanted && concerns(result));
     const complete = (result: PageResult): PageResult => ({
       ...(has('timeline', result) ? addTimeline(result) : { ...result, timeline: undefined }),
-      // The page does not need it, and earlier versions named folders after all values of --set.
-      folder: '',
+      folder: maskFolder(result),
       nodeLogs: has('nodeLogs', result) ? readNodeLogs(result) : undefined,
     });
     const about = { ...data, leftOut: omitted.map(({ what }) => what) };
