@@ -30,8 +30,9 @@ Connection.prototype.connect = function () {
 
 async function connectInTurn(connection: Connection): Promise<void> {
   const { broker, connectionTimeout: timeoutMs } = connection;
+  const abandon = () => connection.socket?.destroy(new Error('timeout'));
   const permit = await getBudget(broker)
-    .waitForTurn({ timeoutMs, priority: 'urgent' })
+    .waitForTurn({ timeoutMs, priority: 'urgent', abandon })
     .catch(() => Promise.reject(new kafkajs.KafkaJSConnectionError('Connection timeout', { broker })));
   const connected = connect.call(connection);
   const socket: Socket | undefined = connection.socket;

@@ -3,6 +3,7 @@
 import { EnvironmentError } from '../base/errors.ts';
 import type { Access } from '../cluster/access.ts';
 import { type BrokerConnections, brokerConnections } from './broker-connections.ts';
+import type { Priority } from './budget/broker-budget.ts';
 import { fetchMetadata, formatServer } from './request.ts';
 import { createTopic, type TopicSpec } from './topics.ts';
 
@@ -38,7 +39,7 @@ export interface Admin extends AsyncDisposable {
 export function openAdmin(
   access: Access,
   clientId: string,
-  limits: { requestTimeoutMs?: number; priority?: 'urgent' } = {},
+  limits: { requestTimeoutMs?: number; priority?: Priority } = {},
 ): Admin {
   const connections = brokerConnections(access, { clientId, ...limits });
   const metadata = (topics: string[] | null) =>

@@ -14,7 +14,7 @@ interface AdminsInTurn {
 export function openAdminsInTurn(
   access: Access,
   clientId: string,
-  limits: { requestTimeoutMs: number },
+  limits: Parameters<typeof openAdmin>[2],
 ): AdminsInTurn {
   const admins = new Map<string, Admin>();
   const pending = new Set<string>();

@@ -2,8 +2,10 @@
  * Connections for single requests of Kafka's protocol. No workload uses them, so that observing the cluster
  * does not disturb the measurement.
  */
+
 import { type Connection, ResponseError, TimeoutError } from '@platformatic/kafka';
 import type { Access } from '../cluster/access.ts';
+import type { Priority } from './budget/broker-budget.ts';
 import { BudgetedConnection } from './budget/budgeted-connection.ts';
 import { isOpen, waitForReauthentication } from './reauthentication.ts';
 
@@ -19,7 +21,7 @@ export interface BrokerConnections {
 
 export function brokerConnections(
   access: Access,
-  options: { clientId: string; requestTimeoutMs?: number; priority?: 'urgent' },
+  options: { clientId: string; requestTimeoutMs?: number; priority?: Priority },
 ): BrokerConnections {
   const { bootstrapServers: servers } = access;
   const connections = new Map<string, BudgetedConnection>();

@@ -17,7 +17,7 @@ import {
 import { platformaticError } from './client-errors.ts';
 import { isOpen } from './reauthentication.ts';
 
-export interface PoolOptions extends ConnectionOptions {
+export interface PoolOptions extends Omit<ConnectionOptions, 'priority'> {
   /** No spare connection is opened if the pool has this many. */
   spareUpTo: number;
   maxConnections: number;
@@ -156,16 +156,22 @@ export class ConnectionPool {
     if (mayGrow) void this.#open();
   }
 
-  /** Closes the oldest connection whose attempt has timed out. @returns whether there was one */
+  /** Closes the oldest connection whose attempt has timed out, or on which nothing was ever answered. @returns whether there was one */
   #closeAbandoned(): boolean {
     const abandoned = this.#busy.keys().find(({ hasGivenUp }) => hasGivenUp);
-    if (abandoned === undefined) return false;
-    this.#busy.get(abandoned)!.destroy();
-    return this.#busy.delete(abandoned);
+    if (abandoned !== undefined) {
+      this.#busy.get(abandoned)!.destroy();
+      return this.#busy.delete(abandoned);
+    }
+    const [unanswered] = this.#opening.keys();
+    if (unanswered === undefined || this.#hasOpenConnection()) return false;
+    unanswered.giveUp();
+    return true;
   }
 
   async #open(): Promise<void> {
-    const connection = new BudgetedConnection(this.#server, this.#options);
+    const priority = this.#hasOpenConnection() ? 'urgent' : 'probe';
+    const connection = new BudgetedConnection(this.#server, { ...this.#options, priority });
     this.#opening.set(connection, performance.now());
     try {
       await connection.open();

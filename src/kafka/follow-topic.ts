@@ -17,10 +17,10 @@ export interface TopicFollower {
 const giveUpAfterMs = 2_000;
 const retryAfterMs = 100;
 /** For each broker, so that topics with many partitions leave room in the budget. */
-const maxConnections = 4;
+const maxConnections = 16;
 /** Partitions that share a connection also share the time that a fetch may wait for records. */
 const getWaitMs = (partitions: number): number =>
-  Math.ceil(shortWaitMs * Math.min(1, Math.max(0.2, (2 * maxConnections) / partitions)));
+  Math.ceil(shortWaitMs * Math.min(1, Math.max(0.2, maxConnections / partitions)));
 
 /** @param firstOffsets by partition, where reading begins */
 export async function followTopic(

@@ -9,7 +9,7 @@ import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Access } from '../cluster/access.ts';
-import { isThrottled } from '../history/measures/outcomes.ts';
+import { isSent, isThrottled } from '../history/measures/outcomes.ts';
 import { openAdminsInTurn } from './admins-in-turn.ts';
 import { type Attempt, failed, overBudget, type SentRequest } from './attempt.ts';
 import type { BudgetedConnection } from './budget/budgeted-connection.ts';
@@ -46,7 +46,7 @@ export interface Leaders {
 
 const defaultMaxConnections = 32;
 /** Up to how many connections to a broker a probe may open spare ones. */
-const spareLimits = { gentle: 2, ordinary: 24 };
+const spareLimits = { gentle: 5, ordinary: 24 };
 /**
  * How long a connection stays open for an answer, also if the attempt was given up: as long as Kafka's clients wait by default. A broker
  * that is slow, or waits for its replicas, does answer. If each attempt needed a new connection, the probe would slow it down further.
@@ -63,7 +63,6 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
     ...{ access, clientId, maxConnections },
     requestTimeoutMs: isGentle ? 1.5 * giveUpAfterMs : Math.max(connectionTimeoutMs, giveUpAfterMs),
     spareUpTo: isGentle ? spareLimits.gentle : spareLimits.ordinary,
-    priority: 'urgent',
     isMuted: throttling.isMuted,
   };
 
@@ -118,7 +117,7 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
           ? failed({ name: 'LEADER_NOT_AVAILABLE' }, [])
           : (throttling.holdBack(leader, failing.has(partition)) ?? (await attemptAt(leader, request)));
       if (attempt.outcome === 'ok' || isThrottled(attempt)) failing.delete(partition);
-      else if (attempt !== overBudget) failing.add(partition);
+      else if (isSent(attempt)) failing.add(partition);
       if (failing.has(partition)) leaders.refresh();
       return attempt;
     },
@@ -138,7 +137,10 @@ const refreshEveryMs = 50;
 
 /** The leader of each partition. */
 async function leaderTable({ access, topic, clientId, isGentle }: LeaderOptions) {
-  const admins = openAdminsInTurn(access, clientId, { requestTimeoutMs: metadataTimeoutMs });
+  const admins = openAdminsInTurn(access, clientId, {
+    requestTimeoutMs: metadataTimeoutMs,
+    priority: 'urgent',
+  });
   const findChanges = mergeLeadership();
   const leaders = new Map<number, { leader: number | null; topicId: string }>();
   /** A broker can come back at another address, and lead in the same epoch. */

@@ -20,6 +20,7 @@ import {
   isNeverWhenNull,
   type Measure,
   type MeasuredRun,
+  subtractOverBudget,
 } from './measures.ts';
 import { isCatchUpLimited, isOverloaded } from './outcomes.ts';
 import type { Run } from './run-json.ts';
@@ -73,7 +74,10 @@ export function judgeExpectations(
     const isCausedByCatchUp = least > maximum && dependsOnCatchUp(measure) && isCatchUpLimited(run);
     const isExcusable =
       isDisturbed || isCausedByStalls || isCausedByCatchUp || isCausedByLoad(run, measure, least, maximum);
-    const isCertain = outcome !== 'failed' || hasDamagedRecords || !isExcusable;
+    const isCertain =
+      outcome === 'failed'
+        ? hasDamagedRecords || !isExcusable
+        : subtractOverBudget(run, measure, least) >= getMinimum(bounds);
     return {
       name,
       measure,

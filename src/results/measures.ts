@@ -199,14 +199,24 @@ export function getLowerBound(run: MeasuredRun, measure: Measure, measured: numb
       return sum + Math.max(0, overlapMs);
     }, 0);
   if (spans.length === 0) return measured;
-  const certain = windows.map(({ overBudgetMs = 0 }, i) => ({
-    fromNs: spans[i]!.fromNs,
-    toNs: spans[i]!.toNs - overBudgetMs * nsPerMs,
-  }));
-  const getCertainMs = (span: Span) => (span.toNs - span.fromNs) / nsPerMs - getStalledMs(span);
+  const withoutStalls = measure.endsWith('unavailableMs')
+    ? measured - merge(spans).reduce((sum, span) => sum + getStalledMs(span), 0)
+    : Math.max(...spans.map((span) => (span.toNs - span.fromNs) / nsPerMs - getStalledMs(span)));
+  return Math.min(withoutStalls, subtractOverBudget(run, measure, measured));
+}
+
+/** Returns the length of outages without the time in which the budget kept the probe from proving them. */
+export function subtractOverBudget(run: MeasuredRun, measure: Measure, measured: number): number {
+  const windows = findAvailability(run, measure)?.partitions.flatMap((each) => each.windows) ?? [];
+  if (windows.every(({ overBudgetMs }) => overBudgetMs === undefined)) return measured;
+  const spans = windows.map((window) => {
+    const { fromNs, toNs } = toSpan(window);
+    return { fromNs, toNs: toNs - (window.overBudgetMs ?? 0) * nsPerMs };
+  });
+  const getMs = ({ fromNs, toNs }: Span) => (toNs - fromNs) / nsPerMs;
   return measure.endsWith('unavailableMs')
-    ? merge(certain).reduce((sum, span) => sum + getCertainMs(span), 0)
-    : Math.max(...certain.map(getCertainMs));
+    ? merge(spans).reduce((sum, span) => sum + getMs(span), 0)
+    : Math.max(...spans.map(getMs));
 }
 
 /** Returns the shortest outage that the run can notice, in ms; 0 if the measure is not the length of outages. */

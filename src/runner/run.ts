@@ -35,6 +35,7 @@ import { startRecording } from './loop/recorder.ts';
 import { recover } from './loop/recover.ts';
 import { provideTopic } from './loop/run-topic.ts';
 import type { Scene } from './loop/scene.ts';
+import { setWarmingUp } from './loop/slow-start.ts';
 import { createStepContext } from './loop/step-context.ts';
 import { warmUpRun } from './loop/warm-up.ts';
 import { executeSteps, expandMethod } from './method.ts';
@@ -100,6 +101,7 @@ export async function runExperiment(
     signal,
   };
   cleanUp.use(lease.followTokens(note));
+  setWarmingUp(cluster, true);
   cleanUp.use(observeCluster(scene));
   witness = cleanUp.use(await change?.observe({ clock, emit: emitQuietly, signal }));
 

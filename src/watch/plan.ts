@@ -5,7 +5,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { unknownRelease } from '../cluster/mode.ts';
 import { nameBroker } from '../cluster/watched.ts';
-import { getThresholdNs, thresholdIntervals } from '../history/measures/windows.ts';
+import { getThresholdNs } from '../history/measures/windows.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { mayUseGroup } from '../kafka/group-offsets.ts';
 import { nameResources, watchPrefix } from '../kafka/own-resources.ts';
@@ -22,7 +22,7 @@ import {
   listLibraries,
   type Workload,
 } from '../runner/experiment/workload.ts';
-import { slowStartIntervalMs } from '../runner/loop/slow-start.ts';
+import { chooseSlowInterval } from '../runner/loop/slow-start.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
 import { requireTopic } from '../workloads/pipeline-harness/topics.ts';
@@ -119,7 +119,8 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const clientConfig = request.clientConfig === undefined ? undefined : resolve(request.clientConfig);
   const { allowed = [] } = request;
   const visible = await findVisibility(admin.connections);
-  const firstIntervalMs = chooseFirstInterval(intervalMs, request);
+  const firstIntervalMs =
+    request.rate === undefined ? chooseSlowInterval(intervalMs, request.maxOutageMs) : intervalMs;
   return { cluster, clientConfig, topic, group, groups, experiment, firstIntervalMs, allowed, visible };
 }
 
@@ -145,12 +146,6 @@ export function chooseInterval(
   throw new UsageError(
     `at ${perSecond} records per second, outages shorter than ${formatDuration(noticedMs)} cannot be detected; to check a --max-outage this short, use --rate ${Math.ceil((perSecond * noticedMs) / maxOutageMs) + 1}`,
   );
-}
-
-/** The slow start may remain at this interval, so it has to be short enough for the user's limit. */
-function chooseFirstInterval(intervalMs: number, { rate, maxOutageMs = Infinity }: WatchRequest): number {
-  if (rate !== undefined) return intervalMs;
-  return Math.max(intervalMs, Math.min(slowStartIntervalMs, Math.floor(maxOutageMs / thresholdIntervals)));
 }
 
 /** What the owner of a cluster wants to know before it begins. */

@@ -38,7 +38,7 @@ test.each([
   expect(await settle(times(3, () => connect(handshakeMs)))).toEqual(began);
 });
 
-test('the probe overtakes observers', async () => {
+test('an urgent client overtakes ordinary ones', async () => {
   expect(await settle([connect(50), connect(50), connect(50, urgent)])).toEqual([0, 500, 100]);
 });
 
@@ -46,6 +46,23 @@ test('a frozen broker gets few handshakes, the other clients time out, and a pin
   const all = await settle(times(20, () => connect(Infinity, urgent)));
   expect(all.slice(0, 5)).toEqual([0, 500, 1_500, 3_000, expect.any(NoTurnError)]);
   expect(await connect(Infinity, { priority: 'ping' })).toBe(10_000);
+});
+
+test('if all handshakes hang, the newest is replaced every 2 s, and the first success ends the others', async () => {
+  const abandoned: number[] = [];
+  const all = [Infinity, Infinity, Infinity, Infinity, Infinity, 30].map((ms, i) =>
+    connect(ms, { ...urgent, abandon: () => abandoned.push(i) }),
+  );
+  expect(await settle(all)).toEqual([0, 500, 1_500, 3_000, 5_000, 7_000]);
+  expect(abandoned).toEqual([3, 4, 0, 1, 2]);
+});
+
+test.each([
+  [false, [0, 0]],
+  [true, [0, 500]],
+])('the writer and the reader connect side by side, unless they warm up: %s', async (isWarmingUp, began) => {
+  budget.isWarmingUp = isWarmingUp;
+  expect(await settle(times(2, () => connect(50, { priority: 'probe' })))).toEqual(began);
 });
 
 test('clients keep waiting as long as the broker completes handshakes', async () => {
@@ -86,7 +103,7 @@ test('any clients stay within the limit, all get an answer, and the usage is wha
     afterMs: fc.nat(5_000),
     handshakeMs: fc.nat(10_000),
     succeeds: fc.boolean(),
-    priority: fc.constantFrom('ordinary', 'urgent', 'ping'),
+    priority: fc.constantFrom('ordinary', 'urgent', 'probe', 'ping'),
   });
   const property = fc.asyncProperty(fc.array(client, { minLength: 10, maxLength: 30 }), async (clients) => {
     budget = new BrokerBudget('broker:9092');

@@ -6,7 +6,7 @@ import { fakeBroker } from './fake-broker.ts';
 async function openPool(options: Partial<PoolOptions> = {}) {
   const broker = await fakeBroker('topic', 1, 9);
   const pool = new ConnectionPool(broker.server, {
-    ...{ access: { bootstrapServers: [] }, clientId: 'test', requestTimeoutMs: 30_000, priority: 'urgent' },
+    ...{ access: { bootstrapServers: [] }, clientId: 'test', requestTimeoutMs: 30_000 },
     ...{ spareUpTo: 0, maxConnections: 3, isMuted: () => false, ...options },
   });
   onTestFinished(() => {

@@ -8,12 +8,18 @@
 import { splitAddress } from '../../cluster/access.ts';
 import { type BudgetUsage, budgetLimits, mergeUsage } from '../../cluster/budget.ts';
 
+/**
+ * - `ordinary` clients can wait.
+ * - `urgent` clients measure time, so they go first.
+ * - A `probe` without any connection would report its waiting as an outage, so it may connect beside others.
+ * - A `ping` proves a fault, so it must also get its turn while other handshakes hang.
+ */
+export type Priority = 'ordinary' | 'urgent' | 'probe' | 'ping';
+
 export interface ConnectionRequest {
-  /**
-   * `urgent` is for clients that measure time, whose waiting would look like an outage. A `ping` proves a fault, so it must
-   * also get its turn while other handshakes hang. The default is `ordinary`.
-   */
-  priority?: 'ordinary' | 'urgent' | 'ping' | undefined;
+  priority?: Priority | undefined;
+  /** Ends the handshake as if it had timed out. It is called if the handshake seems to be lost. */
+  abandon?(): void;
   /** The client stops waiting for its turn if the broker completes no handshake for this long. */
   timeoutMs: number;
   signal?: AbortSignal | undefined;
@@ -36,14 +42,18 @@ const overlapAfterMs = 500;
 /** The other handshakes are reserved for urgent clients. */
 const ordinaryHandshakes = 2;
 const reservedForPings = 1;
-/** Urgent clients overtake those that have waited for less than this. */
-const headStartMs = 2_000;
+/** The probe's writer and reader do not wait for each other, or for one other client. */
+const handshakesBesideProbe = 2;
+/** A client overtakes the ordinary ones that have waited for less than this. */
+const headStartMs: Record<Priority, number> = { ordinary: 0, urgent: 2_000, probe: 4_000, ping: 4_000 };
+/** A handshake is lost if a later one has completed, and it has already taken this many times as long. */
+const lostFactor = 4;
 /** After a handshake, the broker gets as much time for its other clients, up to this limit. */
 const longestRestMs = 100;
 /** Handshakes that can wait keep a broker busy for at most a tenth of the time. */
 const patientRestFactor = 9;
 /** A distant broker has slow handshakes without being busy, and a run needs about twenty of them to start. */
-const longestOrdinaryRestMs = 1_000;
+const longestPatientRestMs = 1_000;
 const burst = { requests: budgetLimits.requestsPerSecond / 10, ms: 100 };
 
 interface Waiter extends ConnectionRequest {
@@ -52,19 +62,26 @@ interface Waiter extends ConnectionRequest {
   reject(error: Error): void;
 }
 
-const getRank = ({ sinceMs, priority = 'ordinary' }: Waiter): number =>
-  sinceMs - (priority === 'ordinary' ? 0 : headStartMs);
+interface Handshake extends ConnectionRequest {
+  beganMs: number;
+}
+
+const getRank = ({ sinceMs, priority = 'ordinary' }: Waiter): number => sinceMs - headStartMs[priority];
 
 export class BrokerBudget {
   /** The broker belongs to a test cluster. Nobody else uses it, so ordinary clients need no long rests. */
   isDedicated = false;
+  /** Nothing is measured yet, so all clients can wait. */
+  isWarmingUp = false;
+  /** How many responses the broker has sent, on any connection. */
+  responses = 0;
   readonly #server: string;
   readonly #connections = new Set<Permit>();
-  /** When each handshake in progress began. */
-  readonly #handshakes = new Map<Permit, number>();
+  /** Those in progress, the oldest first. */
+  readonly #handshakes = new Map<Permit, Handshake>();
   #lastEnded = { atMs: -Infinity, tookMs: 0 };
-  #lastCompleted = { atMs: -Infinity, beganMs: -Infinity };
-  #ordinaryTurnMs = -Infinity;
+  #lastCompletedMs = -Infinity;
+  #patientTurnMs = -Infinity;
   #waiters: Waiter[] = [];
   #timer: NodeJS.Timeout | undefined;
   /** When the requests of the last second were sent, or will be. */
@@ -85,11 +102,15 @@ export class BrokerBudget {
     return await promise;
   }
 
+  isConnecting(): boolean {
+    return this.#waiters.length + this.#handshakes.size > 0;
+  }
+
   /** Whether the broker can afford a connection now that would only make the measurement more precise. */
   hasRoomForSpare(): boolean {
     const { atMs, tookMs } = this.#lastEnded;
     return (
-      this.#waiters.length + this.#handshakes.size === 0 &&
+      !this.isConnecting() &&
       this.#connections.size < budgetLimits.connections / 2 &&
       performance.now() >= atMs + patientRestFactor * tookMs
     );
@@ -98,8 +119,7 @@ export class BrokerBudget {
   /** Whether a client that has waited since this time was delayed by the budget, and not by a silent broker. */
   hasDelayedSince(sinceMs: number): boolean {
     return (
-      this.#lastCompleted.atMs > sinceMs ||
-      this.#connections.size >= budgetLimits.connections - reservedForPings
+      this.#lastCompletedMs > sinceMs || this.#connections.size >= budgetLimits.connections - reservedForPings
     );
   }
 
@@ -132,63 +152,102 @@ export class BrokerBudget {
     const nowMs = performance.now();
     const next = this.#waiters.find((each) => !each.signal?.aborted && this.#getTurnMs(each) <= nowMs);
     this.#waiters = this.#waiters.filter((waiter) => {
-      if (waiter === next) waiter.resolve(this.#grant(waiter));
-      else if (waiter.signal?.aborted) waiter.reject(waiter.signal.reason);
+      if (waiter === next) return false;
+      if (waiter.signal?.aborted) waiter.reject(waiter.signal.reason);
       else if (this.#getDeadlineMs(waiter) > nowMs) return true;
       else waiter.reject(new NoTurnError(`Connection to ${this.#server} timed out.`));
       return false;
     });
+    next?.resolve(this.#grant(next));
     const dueMs = this.#waiters.flatMap((each) => [this.#getTurnMs(each), this.#getDeadlineMs(each)]);
     if (dueMs.length > 0)
       this.#timer = setTimeout(() => this.#admit(), Math.max(1, Math.min(...dueMs) - nowMs));
   }
 
   #getDeadlineMs({ sinceMs, timeoutMs }: Waiter): number {
-    const { atMs } = this.#lastCompleted;
-    return Math.max(sinceMs, atMs + longestRestMs, this.#ordinaryTurnMs) + timeoutMs;
+    return Math.max(sinceMs, this.#lastCompletedMs + longestRestMs, this.#patientTurnMs) + timeoutMs;
+  }
+
+  #isPatient({ priority = 'ordinary' }: ConnectionRequest): boolean {
+    return !this.isDedicated && (priority === 'ordinary' || this.isWarmingUp);
   }
 
   /** @returns Infinity if a handshake or a connection has to end first */
-  #getTurnMs({ priority = 'ordinary' }: Waiter): number {
-    // A handshake that a later one has overtaken is probably lost.
-    const pending = [...this.#handshakes.values()].filter(
-      (beganMs) => beganMs >= this.#lastCompleted.beganMs,
-    );
-    const reserved = priority === 'ping' ? 0 : reservedForPings;
-    const isFull =
-      this.#connections.size >= budgetLimits.connections - reserved ||
-      this.#handshakes.size >= budgetLimits.handshakes - reserved ||
-      (priority === 'ordinary' && pending.length >= ordinaryHandshakes);
-    if (isFull) return Infinity;
+  #getTurnMs(waiter: Waiter): number {
+    const { priority = 'ordinary' } = waiter;
+    if (!this.#hasRoomFor(waiter) && (priority === 'ordinary' || this.#findReplaceable() === undefined))
+      return Infinity;
     const { atMs, tookMs } = this.#lastEnded;
     const restedMs = atMs + Math.min(tookMs, longestRestMs);
     if (priority === 'ping') return restedMs;
-    const overlapMs = Math.max(...pending) + pending.length * overlapAfterMs;
-    return Math.max(restedMs, overlapMs, priority === 'ordinary' ? this.#ordinaryTurnMs : -Infinity);
+    const began = Array.from(this.#handshakes.values(), ({ beganMs }) => beganMs);
+    const overlapMs = Math.max(...began) + began.length * overlapAfterMs;
+    if (this.#isPatient(waiter)) return Math.max(restedMs, overlapMs, this.#patientTurnMs);
+    return priority === 'probe' && began.length <= handshakesBesideProbe
+      ? restedMs
+      : Math.max(restedMs, overlapMs);
   }
 
-  #grant({ priority = 'ordinary' }: Waiter): Permit {
-    const beganMs = performance.now();
-    const endHandshake = (isComplete: boolean) => {
-      const atMs = performance.now();
-      if (this.#handshakes.delete(permit)) {
-        this.#lastEnded = { atMs, tookMs: atMs - beganMs };
-        if (isComplete) this.#lastCompleted = { atMs, beganMs };
-        if (isComplete && priority === 'ordinary' && !this.isDedicated)
-          this.#ordinaryTurnMs = atMs + Math.min(patientRestFactor * (atMs - beganMs), longestOrdinaryRestMs);
-      }
-      this.#admit();
-    };
+  #hasRoomFor({ priority = 'ordinary' }: Waiter): boolean {
+    const reserved = priority === 'ping' ? 0 : reservedForPings;
+    const handshakes = priority === 'ordinary' ? ordinaryHandshakes : budgetLimits.handshakes - reserved;
+    return this.#connections.size < budgetLimits.connections - reserved && this.#handshakes.size < handshakes;
+  }
+
+  /**
+   * A load balancer without a backend accepts connections that are never answered, so only a new handshake shows that the
+   * broker is back. It replaces the newest one. The older ones remain, in case the broker is only slow.
+   */
+  #findReplaceable(): Permit | undefined {
+    const all = [...this.#handshakes];
+    const doAllHang =
+      all.length > ordinaryHandshakes && all.every(([, each]) => each.beganMs > this.#lastCompletedMs);
+    return doAllHang ? all.findLast(([, each]) => each.abandon !== undefined)?.[0] : undefined;
+  }
+
+  #abandon(permit: Permit): void {
+    const { abandon } = this.#handshakes.get(permit)!;
+    if (abandon === undefined) return;
+    this.#handshakes.delete(permit);
+    this.#connections.delete(permit);
+    abandon();
+  }
+
+  #grant(waiter: Waiter): Permit {
+    if (!this.#hasRoomFor(waiter)) this.#abandon(this.#findReplaceable()!);
     const permit: Permit = {
-      completeHandshake: () => endHandshake(true),
+      completeHandshake: () => {
+        this.#endHandshake(permit, true);
+        this.#admit();
+      },
       release: () => {
-        if (this.#connections.delete(permit)) endHandshake(false);
+        this.#connections.delete(permit);
+        this.#endHandshake(permit, false);
+        this.#admit();
       },
     };
     this.#connections.add(permit);
-    this.#handshakes.set(permit, beganMs);
+    this.#handshakes.set(permit, { ...waiter, beganMs: performance.now() });
     this.#peak = mergeUsage([this.#peak, this.#getPresentUsage()]);
     return permit;
+  }
+
+  #endHandshake(permit: Permit, isComplete: boolean): void {
+    const handshake = this.#handshakes.get(permit);
+    if (handshake === undefined) return;
+    this.#handshakes.delete(permit);
+    const atMs = performance.now();
+    const tookMs = atMs - handshake.beganMs;
+    this.#lastEnded = { atMs, tookMs };
+    if (!isComplete) return;
+    this.#lastCompletedMs = atMs;
+    // A ping does not log in, so it says little about how long other handshakes take.
+    if (handshake.priority === 'ping') return;
+    if (this.#isPatient(handshake))
+      this.#patientTurnMs = atMs + Math.min(patientRestFactor * tookMs, longestPatientRestMs);
+    const lostAfterMs = lostFactor * Math.max(tookMs, overlapAfterMs);
+    for (const [other, { beganMs }] of this.#handshakes)
+      if (atMs - beganMs > lostAfterMs) this.#abandon(other);
   }
 }
 

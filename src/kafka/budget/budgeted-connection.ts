@@ -70,6 +70,7 @@ export class BudgetedConnection extends Connection {
       priority,
       timeoutMs: getConnectTimeoutMs(access),
       signal,
+      abandon: () => this.giveUp(),
     });
     const beganMs = performance.now();
     const { host, port } = splitAddress(this.#server);
@@ -79,7 +80,7 @@ export class BudgetedConnection extends Connection {
     } catch (error) {
       this.socket?.destroy();
       permit.release();
-      throw error;
+      throw this.failure ?? error;
     }
     this.socket.once('close', permit.release);
     permit.completeHandshake();
@@ -98,6 +99,12 @@ export class BudgetedConnection extends Connection {
     this.#ended.abort(new NetworkError('Connection closed'));
     this.close(() => {});
     this.socket?.destroy();
+  }
+
+  /** Closes the connection, and lets its requests fail with a timeout. */
+  giveUp(): void {
+    this.failure ??= createTimeoutError();
+    this.destroy();
   }
 
   override send<Response>(...request: Parameters<typeof Connection.prototype.send<Response>>): void {
@@ -134,20 +141,17 @@ export class BudgetedConnection extends Connection {
     }
     const [key, version, write, parse, hasRequestTags, hasResponseTags, callback] = request;
     let hasTimedOut = false;
-    const giveUp = () => {
-      this.failure ??= createTimeoutError();
-      this.destroy();
-    };
     let timer = setTimeout(() => {
       hasTimedOut = true;
-      if (this.#graceMs === 0) giveUp();
-      else timer = setTimeout(giveUp, this.#graceMs);
+      if (this.#graceMs === 0) this.giveUp();
+      else timer = setTimeout(() => this.giveUp(), this.#graceMs);
       callback(createTimeoutError());
     }, this.#options.requestTimeoutMs);
     this.#inFlight++;
     super.send(key, version, write, parse, hasRequestTags, hasResponseTags, (error, response) => {
       clearTimeout(timer);
       this.#inFlight--;
+      if (typeof response === 'object' && !error) this.#budget.responses++;
       if (!hasTimedOut)
         callback(error && this.failure instanceof TimeoutError ? this.failure : error, response);
       if (this.#queue.length > 0) queueMicrotask(() => this.#sendQueued());

@@ -11,6 +11,7 @@ import type { Run } from '../run-json.ts';
 import { checkOutages, checkReads, checkWrites, type Judged, outageAdvice } from './availability.ts';
 import type { Check } from './check.ts';
 import { describeFragileTopics } from './topics.ts';
+import { findLongestOutage } from './unavailability.ts';
 
 /** The outages of the test topic, of the user's application and of client libraries. */
 export function checkProbedOutages(run: MeasuredRun, change: MeasuredChange): Check[] {
@@ -117,21 +118,22 @@ export function checkTopicOutages(run: MeasuredRun, change: MeasuredChange, limi
   const failures = tooLong.length === 0 ? [] : [describe(tooLong)];
   const doubts =
     close.length === 0 ? [] : [`${describe(close)}; the outage may have been longer, because ${polling}`];
-  return [
-    checkFragileTopics(run, fragile),
-    {
-      title: 'Write outages of your topics within the limit',
-      passed: failures.length > 0 ? false : (doubts.length === 0 && run.otherTopics !== null) || null,
-      finding: failures[0] ?? doubts[0] ?? (run.otherTopics === null ? 'no other topic is visible' : 'yes'),
-      failures,
-      doubts,
-      gaps:
-        errorMs > limitMs
-          ? [{ subject: `outages of your topics shorter than ${formatDuration(errorMs)}`, reason: polling }]
-          : [],
-      advice: outageAdvice,
-    },
-  ];
+  // Outages that the metadata does not show are inferred from the probe, and are no more precise than it is.
+  const overBudgetMs = findLongestOutage(run.produce)?.overBudgetMs ?? 0;
+  const isCertain = tooLong.some((each) => isInMetadata(each) || getOutageMs(each) - overBudgetMs > limitMs);
+  const check: Check = {
+    title: 'Write outages of your topics within the limit',
+    passed: failures.length > 0 ? false : (doubts.length === 0 && run.otherTopics !== null) || null,
+    finding: failures[0] ?? doubts[0] ?? (run.otherTopics === null ? 'no other topic is visible' : 'yes'),
+    failures,
+    doubts,
+    gaps:
+      errorMs > limitMs
+        ? [{ subject: `outages of your topics shorter than ${formatDuration(errorMs)}`, reason: polling }]
+        : [],
+    advice: outageAdvice,
+  };
+  return [checkFragileTopics(run, fragile), isCertain ? check : doubtFailures(check)];
 }
 
 function checkFragileTopics(run: MeasuredRun, topics: readonly Topic[]): Check {

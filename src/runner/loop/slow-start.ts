@@ -2,17 +2,30 @@
  * How the probe starts in a cluster that others use. A small cluster can be so close to its limit that a few dozen writes per
  * second slow down its other clients. So the probe begins at a low rate, and doubles it only while writes stay fast.
  */
+
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { thresholdIntervals } from '../../history/measures/windows.ts';
+import { getBudget } from '../../kafka/budget/broker-budget.ts';
 import type { Probe } from '../../workloads/probe.ts';
 
 /** Outages of more than 2 s are still detected at this interval. */
-export const slowStartIntervalMs = 400;
+const slowStartIntervalMs = 400;
+
+/** The probe may remain at its first interval, so that has to be short enough to check the user's limit for outages. */
+export const chooseSlowInterval = (wantedMs: number, maxOutageMs = Infinity): number =>
+  Math.max(wantedMs, Math.min(slowStartIntervalMs, Math.floor(maxOutageMs / thresholdIntervals)));
+
+/** All clients of a run connect during the warm-up. They are not measured yet, so the brokers get long rests in between. */
+export function setWarmingUp({ access }: Cluster, isWarmingUp: boolean): void {
+  for (const server of access.bootstrapServers) getBudget(server).isWarmingUp = isWarmingUp;
+}
 
 /** With slow handshakes, the clients of a run need this long to connect one after the other. */
 const firstWritesWithinMs = 60_000;
-/** When the first partition works, the others get this much more time. */
-const otherPartitionsWithinMs = 10_000;
+/** When the first partition works, the other partitions and clients get this much more time. */
+const otherClientsWithinMs = 20_000;
 
 /** @throws EnvironmentError if no write is acknowledged on any partition */
 export async function waitForFirstWrites(probe: Probe, signal: AbortSignal): Promise<void> {
@@ -28,7 +41,14 @@ export async function waitForFirstWrites(probe: Probe, signal: AbortSignal): Pro
       `no write to the test topic succeeded within ${firstWritesWithinMs / 1_000} s (${causes.join(', ')}), so nothing can be measured; check the cluster`,
     );
   }
-  await waitUntil(async () => !listWorking().includes(false), { atMostMs: otherPartitionsWithinMs, signal });
+  await waitUntil(async () => !listWorking().includes(false), { atMostMs: otherClientsWithinMs, signal });
+}
+
+/** Otherwise, a reader that is still waiting for its first connection would be measured as an outage. */
+export async function waitForConnections({ access }: Cluster, signal: AbortSignal): Promise<void> {
+  const areConnected = async () =>
+    !access.bootstrapServers.some((server) => getBudget(server).isConnecting());
+  await waitUntil(areConnected, { atMostMs: otherClientsWithinMs, signal });
 }
 
 const trialMs = 2_000;

@@ -18,7 +18,13 @@ import type { Probe } from '../../workloads/probe.ts';
 import { isRecent } from '../conditions.ts';
 import { countProbedPartitions } from '../experiment/workload.ts';
 import type { Scene } from './scene.ts';
-import { raiseRate, slowStartIntervalMs, waitForFirstWrites } from './slow-start.ts';
+import {
+  chooseSlowInterval,
+  raiseRate,
+  setWarmingUp,
+  waitForConnections,
+  waitForFirstWrites,
+} from './slow-start.ts';
 
 /** The shortest interval that the probe uses by itself. */
 const shortestIntervalMs = 20;
@@ -38,13 +44,19 @@ export function firstIntervalMs(partitions: number, processors = availableParall
   );
 }
 
+const outageMeasures = /^(produce|consume)\.(longestMs|unavailableMs)$/;
+
 /** The interval with which the probe starts, and the one that it uses if the cluster is fast. */
 export function planIntervals({ experiment, cluster }: Scene): { firstMs: number; wantedMs: number } {
   const chosenMs = experiment.workload.intervalMs;
   if (chosenMs !== undefined)
     return { firstMs: cluster.watched?.firstIntervalMs ?? chosenMs, wantedMs: chosenMs };
   const wantedMs = firstIntervalMs(countProbedPartitions(experiment.topic.partitions, cluster.topology));
-  return { firstMs: isExisting(cluster) ? Math.max(wantedMs, slowStartIntervalMs) : wantedMs, wantedMs };
+  if (!isExisting(cluster)) return { firstMs: wantedMs, wantedMs };
+  const limitsMs = experiment.expectations.flatMap(({ measure, atMost }) =>
+    outageMeasures.test(measure) && typeof atMost === 'number' && atMost > 0 ? atMost : [],
+  );
+  return { firstMs: chooseSlowInterval(wantedMs, Math.min(...limitsMs)), wantedMs };
 }
 
 /** The cluster is warm when writes and deliveries have had no noticeable pause for this long. */
@@ -77,10 +89,12 @@ export async function warmUpRun(
   const { wantedMs } = planIntervals(scene);
   if (isExisting(cluster)) {
     await waitForFirstWrites(probe, signal);
+    await waitForConnections(cluster, signal);
     await raiseRate(probe, wantedMs, signal);
   }
   const isFixed = experiment.workload.intervalMs !== undefined && cluster.watched === undefined;
   await warmUp({ ...load, clock, atMostMs: experiment.warmUpAtMostMs, isFixed }, signal);
+  setWarmingUp(cluster, false);
   const intervalMs = probe.intervalMs();
   if (isExisting(cluster) && intervalMs > wantedMs) {
     const what = `some writes were slow during the warm-up, so the probe writes to each partition every ${intervalMs} ms instead of every ${wantedMs} ms, and detects only outages over ${formatDuration(getThresholdNs(intervalMs) / 1e6)}`;

@@ -16,7 +16,7 @@ export const newClients: ParticipantKind = {
       const first = number % bootstrapServers.length;
       const servers = [...bootstrapServers.slice(first), ...bootstrapServers.slice(0, first)];
       const admin = openAdmin(accessThrough(access, ...servers), 'kafka-chaos-new-client', {
-        priority: 'urgent',
+        priority: 'probe',
       });
       return connectNewClient(admin, topic);
     };

@@ -2,8 +2,10 @@
  * Finds out which brokers answer. A dead broker stays in the metadata until its session expires, so metadata alone misses most of the
  * outage that it causes.
  */
+
 import type { RunClock } from '../../history/clock.ts';
 import type { BrokerConnections } from '../../kafka/broker-connections.ts';
+import { getBudget } from '../../kafka/budget/broker-budget.ts';
 import { platformaticError } from '../../kafka/client-errors.ts';
 import { sendHeartbeat } from '../../kafka/partition-offsets.ts';
 
@@ -33,6 +35,8 @@ interface Pulse {
   /** The broker reads no request until then, because of a quota. */
   mutedUntilNs?: number;
   isAsking: boolean;
+  /** How many responses the broker had sent to any client of kafka-chaos at the last tick. */
+  responses?: number;
   /** Since the first request that has not been answered; null if there is none. */
   waitedTicks: number | null;
   isClosed: boolean;
@@ -71,6 +75,13 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock)
         const first = { answeredNs: clock.now(), isAsking: false, waitedTicks: null, isClosed: false };
         const pulse: Pulse = pulses.get(broker) ?? first;
         pulses.set(broker, pulse);
+        // The heartbeat may still be waiting for its turn to reconnect, while the broker already serves the probe.
+        const { responses } = getBudget(server);
+        if (pulse.waitedTicks !== null && responses > (pulse.responses ?? responses)) {
+          Object.assign(pulse, { answeredNs: clock.now(), waitedTicks: 0, isClosed: false });
+          silent.delete(broker);
+        }
+        pulse.responses = responses;
         if (pulse.waitedTicks !== null && ++pulse.waitedTicks >= silentAfterTicks) {
           const noticedNs = silent.get(broker)?.noticedNs ?? clock.now();
           silent.set(broker, { sinceNs: pulse.answeredNs, noticedNs, isClosed: pulse.isClosed });
