@@ -3,6 +3,7 @@ import { readLoggedWaits } from '../clients/logged-waits.ts';
 import { createEmit, type RunClock } from '../history/clock.ts';
 import type { Entry } from '../history/entry.ts';
 import { startCalls } from './calls.ts';
+import { fetchHealth } from './fetch-health.ts';
 import type { RunningWorkload } from './open-loop.ts';
 import { type ProgramOptions, requireAnswer, startProgram } from './program.ts';
 
@@ -41,7 +42,7 @@ export async function startApp(
     intervalMs,
     timeoutMs: callTimeoutMs,
     record,
-    call: (signal) => fetch(options.health, { signal }),
+    call: (signal) => fetchHealth(options.health, signal),
   });
   return {
     async stop() {

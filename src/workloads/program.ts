@@ -4,6 +4,7 @@ import { EnvironmentError, StartError, UsageError } from '../base/errors.ts';
 import { tryLock } from '../base/lock.ts';
 import { waitUntil } from '../base/promises.ts';
 import type { Access } from '../cluster/access.ts';
+import { fetchHealth } from './fetch-health.ts';
 import { explainFailedStart } from './start-failure.ts';
 import { supervise } from './supervise.ts';
 
@@ -95,7 +96,7 @@ export async function requireAnswer(health: string, signal: AbortSignal): Promis
 async function answers(url: string, signal: AbortSignal): Promise<boolean> {
   signal.throwIfAborted();
   try {
-    const response = await fetch(url, { signal: AbortSignal.any([signal, AbortSignal.timeout(1_000)]) });
+    const response = await fetchHealth(url, AbortSignal.any([signal, AbortSignal.timeout(1_000)]));
     await response.arrayBuffer();
     return response.ok;
   } catch {

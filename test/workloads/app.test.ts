@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -92,4 +93,24 @@ test.concurrent('an address that another program uses', async () => {
   const { port } = server.address() as AddressInfo;
   await expect(start('true', port).app).rejects.toThrow(/another program is already responding at /);
   server.close();
+});
+
+test('sends the login of the health URL as Basic authentication', async () => {
+  await using server = createServer(({ headers }, response) => {
+    response.writeHead(headers.authorization === `Basic ${btoa('me:p@ss%')}` ? 200 : 401).end();
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const entries: Entry[] = [];
+  const app = await startApp(startClock(), {
+    health: `http://me:p%40ss%@127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    intervalMs: 50,
+    access: { bootstrapServers: ['a:1'] },
+    logFile: join(folder, 'login.log'),
+    record: (entry) => entries.push(entry),
+    signal: new AbortController().signal,
+  });
+  await expect
+    .poll(() => entries, { timeout: 10_000 })
+    .toContainEqual(expect.objectContaining({ outcome: 'ok' }));
+  await app.stop();
 });
