@@ -1,0 +1,14 @@
+/** Each test file gets an empty state folder. With the user's own, commands would repair the clusters recorded there. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, vi } from 'vitest';
+
+const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-state-'));
+// With vi.stubEnv, a test that removes its stubs would bring back the user's folder.
+process.env.XDG_STATE_HOME = folder;
+
+afterAll(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true, force: true });
+});
