@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { compareFolders } from '../analysis/compare/compare.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
+import type { Say } from '../base/say.ts';
 import { formatAlerts } from '../reports/alerts.ts';
 import { formatWorsened } from '../reports/compare/worsened.ts';
 import { githubAnnotations } from '../reports/suite/ci.ts';
@@ -31,7 +32,7 @@ import type { Command } from './definitions/index.ts';
  * Prints the runs that did not pass, with the reason.
  * @returns the exit status: that of the worst outcome, or of the verdict of an upgrade
  */
-export const report: Command<'report'> = async ({ dir: folders, out, since, title }) => {
+export const report: Command<'report'> = async ({ dir: folders, out, since, title }, { say }) => {
   if (folders.length > 1 && out === undefined) {
     throw new UsageError(
       'to combine several folders, add --out FOLDER with a new folder for the combined results',
@@ -54,7 +55,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
   const rehearsal = request && evaluateAttempts(folders[0]!, request, merged.results);
   writeInto(folder, () => {
-    if (out !== undefined) copyRuns(sources, folder, results);
+    if (out !== undefined) copyRuns(sources, folder, results, say);
     if (rehearsal !== undefined) writeUpgradeDocuments(folder, rehearsal);
     writeReports(folder, results, { previous, experiments });
   });
@@ -94,14 +95,14 @@ const runFolders = (results: readonly Result[]) =>
   results.filter(({ outcome }) => outcome !== 'not run').map(maskFolder);
 
 /** Copies all files of the runs, and writes a suite.json, so that the new folder works like that of a single suite. */
-function copyRuns(sources: readonly Source[], to: string, { results, ...about }: Results): void {
+function copyRuns(sources: readonly Source[], to: string, { results, ...about }: Results, say: Say): void {
   const wanted = new Set(runFolders(results));
   for (const { folder, prefix = '', results } of sources) {
     for (const result of results.results.filter((each) => wanted.has(maskFolder(each)))) {
       const source = join(folder, result.folder.slice(prefix.length));
       const target = join(to, maskFolder(result));
       mkdirSync(target, { recursive: true });
-      if (existsSync(source)) copyMasked(source, target);
+      if (existsSync(source)) copyMasked(source, target, say);
       // The runs of a packed suite have no folders.
       else if (result.run !== undefined) writeFileSync(join(target, 'run.json'), serializeRun(result.run));
     }

@@ -1,22 +1,30 @@
 /** Copies the folder of a run without the secrets that an earlier version has stored in it. */
 import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { constants, gunzipSync, gzipSync } from 'node:zlib';
+import type { Say } from '../base/say.ts';
 import { maskData } from '../secrets/mask-data.ts';
 import { maskText } from '../secrets/mask-text.ts';
+import { placeholder } from '../secrets/names.ts';
 
-export function copyMasked(from: string, to: string): void {
+export function copyMasked(from: string, to: string, say: Say): void {
   const isCopiedUnchanged = (source: string, target: string): boolean => {
-    const masked = statSync(source).isFile() ? maskFile(source) : undefined;
+    if (!statSync(source).isFile()) return true;
+    const text = readText(source);
+    if (text === undefined) {
+      say(
+        `${target} was not masked, because it is damaged or too large; delete it before you share the folder`,
+      );
+      return true;
+    }
+    const masked = maskFile(source, text);
     if (masked !== undefined) writeFileSync(target, masked);
     return masked === undefined;
   };
   cpSync(from, to, { recursive: true, filter: isCopiedUnchanged });
 }
 
-/** @returns undefined if the file has no secret, or cannot be unpacked */
-function maskFile(path: string): string | Buffer | undefined {
-  const text = readText(path);
-  if (text === undefined) return undefined;
+/** @returns undefined if the file has no secret */
+function maskFile(path: string, text: string): string | Buffer | undefined {
   const masked = path.endsWith('.json')
     ? maskJson(text)
     : text.replaceAll(/.+/g, /\.ndjson(\.gz)?$/.test(path) ? maskHistoryLine : maskText);
@@ -27,7 +35,9 @@ function maskFile(path: string): string | Buffer | undefined {
 function readText(path: string): string | undefined {
   const bytes = readFileSync(path);
   try {
-    return (path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
+    if (!path.endsWith('.gz')) return bytes.toString();
+    // This also unpacks a truncated file, as far as it goes.
+    return gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH }).toString();
   } catch {
     return undefined;
   }
@@ -42,7 +52,7 @@ function maskJson(text: string): string {
     const masked = JSON.stringify(maskData(data));
     return masked === JSON.stringify(data) ? text : masked;
   } catch {
-    // A crash has cut it off.
-    return maskText(text);
+    // It was cut off, so its settings and partial secrets cannot be recognized. Readers still see the damage.
+    return `{${placeholder}`;
   }
 }
