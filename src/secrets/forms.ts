@@ -21,6 +21,8 @@ const setting = raw`(?<name>(?:broker|controller|zookeeper|topic|producer|consum
 const changedSetting = raw`: (?<name>[\w-]{1,80}\.[\w.-]{1,200}) is `;
 /** A sentence can go on after it. */
 const plainValue = raw`(?:-?[\d.]+|true|false|missing|hidden|empty)(?![\w-])`;
+/** In Kafka's logs, an API key is the type of a request: `apiKey=FETCH, apiVersion=17`. */
+const requestType = raw`(?:\d{1,3}|[a-z_]{1,40}), ?(?:api_?|min)version=\d{1,2}\b`;
 const sameCommand = raw`\b[^\n;|]{0,500}?\s`;
 
 /** Each pattern ends with the group `secret`. With a group `name`, it is the value of that setting. */
@@ -32,13 +34,16 @@ const formsInAnyCase = [
   raw`'[\w.-]{0,80}${secretEnding}=(?<secret>[^\s']+)(?='(?!\\))`,
   raw`${setting}=(?<secret>[^\s'"]+)`,
   // Assignments and options. JAAS has the password of each user in user_NAME.
-  raw`(?:${secretEnding}|[?&;](?:key|sig|pwd|[\w-]{0,20}signature))(?:=| = )${word}`,
+  raw`(?:${secretEnding}|[?&;](?:key|sig|pwd|[\w-]{0,20}signature))(?:\[\d+\])?(?:=| = )(?!${requestType})${word}`,
+  raw`-pass(?:in|out) pass:${word}`,
   raw`\buser_[\w.-]{1,80}=(?=\\?")${word}`,
   raw`${option}[ \t]+(?:\\\n\s*)?(?!--)${word}`,
   // JSON and HTTP headers. Other names before a colon are too common in sentences.
   raw`${secretEnding}\\?["']?: ?(?<secret>${quoted})`,
   raw`(?:["']|-H )[\w-]{0,80}${secretEnding}: ?(?:(?:Bearer|Basic) )?(?<secret>[^\s'"\\][^\n'"\\]*)`,
   raw`\bAuthorization: ?(?:Bearer|Basic|Token) ${word}`,
+  // YAML. Unlike a sentence, the value is a single word.
+  raw`(?:^|[\n{]|[, ] )[\w.-]{0,80}(?:password|_pass|secret): (?<secret>\S{6,200}?)(?=$|[\r\n}]|, )`,
   // URLs with a password, with a token in place of the user, and those of webhooks.
   raw`://[^\s/:@]{0,200}:(?!\d+[/,?])(?<secret>[^\s/"]{1,4096})(?=@)`,
   raw`https?://(?<secret>[^\s/:@]{1,4096})(?=@)`,
@@ -53,6 +58,7 @@ const formsInExactCase = [
   raw`\bsshpass(?: -\w)? +-p *${word}`,
   raw`\b(?:(?:docker|podman|registry|oc|az|cf) login|mongo(?:sh)?)${sameCommand}-p *${word}`,
   raw`\b(?:mysql(?:dump|admin)?|mariadb)${sameCommand}-p${word}`,
+  raw`\becho (?:-n )?${word}(?= ?\| ?(?:sudo -S|[^\n;|]{0,200}--password-stdin))`,
   raw`\bredis-cli${sameCommand}-a +${word}`,
   ...[
     raw`'\\''[^\s:']{0,200}:(?<secret>[^']+)`,

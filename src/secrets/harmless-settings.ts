@@ -12,14 +12,14 @@ const harmlessValue = new RegExp(`^(?:${harmlessValues.join('|')})$`, 'i');
 
 const harmlessEndings = [
   // Numbers: an error message has to show what was mistyped.
-  'ms|seconds|minutes|hours|bytes|size|threads|factor|partitions|retries|enable',
+  'ms|seconds|minutes|hours|bytes|size|threads|factor|partitions|retries|records|enable',
   // Choices.
   'type|policy|version|level|strategy|reset|acks|mode|codec|lookup|roles|guarantee|assignors?|partitioner',
-  'protocols?|mechanisms?|algorithm|suites|client.auth|method|debug|whitelist',
+  'protocols?|mechanisms?|algorithm|suites|client.auth|method|debug|whitelist|family|optimization|trigger',
   // Classes and files.
-  'class(?:es)?|reporters|providers?|implementation|(?:de)?serializer|dirs?|path|location|file|kinit.cmd',
+  'class(?:es)?|reporters|providers?|implementation|(?:de)?serializer|serde|dirs?|path|location|file|kinit.cmd',
   // Addresses and names.
-  'listeners|protocol.map|voters|servers|zookeeper.connect|endpoint.url|ip.overrides|replicas|rack|tags',
+  'listeners|protocol.map|voters|servers|zookeeper.connect|broker.list|(?:endpoint|registry).url|ip.overrides|replicas|rack|tags',
   'names?|prefix|(?:client|group|instance|transactional|application).id|super.users|rules|audience|issuer',
 ];
 const harmlessName = new RegExp(`(?:^|[.:_])(?:${harmlessEndings.join('|')})$`, 'i');

@@ -1,4 +1,5 @@
 /** The secrets that this process was given. They are found anywhere, such as in the output of a program. */
+import { existsSync } from 'node:fs';
 import { replaceSecretForms } from './forms.ts';
 import { isSecretName, placeholder } from './names.ts';
 
@@ -11,7 +12,12 @@ const wordOrNumber = /^(?:[A-Z]?[a-z._ -]+(?:-\d+)?|[A-Z_]+|[\d.]+)$/;
 const isDistinctive = (value: string): boolean =>
   value.length >= 12 || (value.length >= 6 && !wordOrNumber.test(value));
 
+/** Variables such as SSH_KEY and KAFKA_AUTH often name a file or a kind of login. Base64 can look like a path, too. */
+const isFileOrMechanism = (value: string): boolean =>
+  /^(?:SCRAM-SHA-\d+|SASL_PLAINTEXT)$/i.test(value) || (value.includes('/') && existsSync(value));
+
 export function rememberSecret(secret: string): void {
+  if (isFileOrMechanism(secret)) return;
   // Logs are masked line by line.
   for (const line of secret.split('\n').map((each) => each.trim())) {
     if (known.includes(line) || !isDistinctive(line) || line.includes(placeholder)) continue;
@@ -26,6 +32,8 @@ export function rememberSecret(secret: string): void {
 export function rememberSecretsIn(text: string): void {
   replaceSecretForms(text, (secret) => {
     rememberSecret(secret);
+    // In the lists of Helm and kafka-configs.sh, the secret ends earlier: `[password=X,iterations=8192]`.
+    rememberSecret(secret.split(/,[\w.-]+=|\]/)[0]!);
     return placeholder;
   });
 }

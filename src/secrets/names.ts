@@ -5,9 +5,10 @@ export const placeholder = '***';
 
 /** Only the end of a name counts: `--password-file` and `delegation.token.max.lifetime.ms` are no secrets. */
 export const secretEnding = `(?:${[
-  'pass(?:word|wd|phrase)|(?<!by|com)pass|[_.-](?:pwd?|pat|pin)',
+  'pass(?:words?|wd|phrase)|(?<!by|com)pass|[_.-](?:pwd?|pat|pin)',
   'secret(?:[_.-]id)?|token|jwt|credentials?|creds|bearer|cookie',
-  '(?:api|access|account|secret|private|license|master|encryption|signing|keystore)[.-]?key|_key|key[_.]pem',
+  '(?:api|access|account|secret|private|license|master|encryption|signing|keystore)[.-]?key|key[_.]pem',
+  '(?<!cache|project|partition|record|message|routing|public)_key',
   '(?<!client[_.])auth|authorization|jaas[_.]config|user[_.]info',
 ].join('|')})`;
 

@@ -11,6 +11,8 @@ test.each([
   ['delegation.token.max.lifetime.ms', '1000', '1000'],
   ['Net.ReadTimeout', '10s', '10s'],
   ['cleanup.policy', 'compact,delete', 'compact,delete'],
+  ['topology.optimization', 'merge.repartition.topics', 'merge.repartition.topics'],
+  ['schema.registry.url', 'https://me:a@b.invalid', 'https://me:***@b.invalid'],
   ['fault:as', 'silence', 'silence'],
   ['sasl.oauthbearer.jwks.endpoint.url', 'https://me:a@b.invalid', 'https://me:***@b.invalid'],
 ])('shows %s=%s as %s', (name, value, shown) => {

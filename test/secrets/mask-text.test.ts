@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { rememberNamedSecrets } from '../../src/secrets/known-secrets.ts';
+import { rememberNamedSecrets, rememberSecretsIn } from '../../src/secrets/known-secrets.ts';
 import { maskCommand, maskText } from '../../src/secrets/mask-text.ts';
 
 test.each([
@@ -14,6 +14,10 @@ test.each([
   'sshpass -p § ssh -p 22 kafka1',
   'docker login -u me -p § registry.invalid',
   'mysql -P 3306 -p§ shop',
+  'helm upgrade --set sasl.client.passwords=§ --set sasl.client.passwords[0]=§',
+  'openssl pkcs12 -passin pass:§ -passout pass:§',
+  'echo § | sudo -S systemctl restart kafka',
+  'echo § | docker login -u me --password-stdin',
   'redis-cli -a § ping',
   'curl -fsSu admin:§ http://a.invalid',
   'curl --user "admin:§" http://a.invalid',
@@ -33,6 +37,8 @@ test.each([
 test.each([
   ['{"password": "a b", "user": "me"}', '{"password": ***, "user": "me"}'],
   ['required password="a\\"b" user_shop="c";', 'required password=*** user_shop=***;'],
+  ['sasl:\n  password: Zx9,q_7\n  user: me', 'sasl:\n  password: ***\n  user: me'],
+  ['-e "{db_password: Zx9-q_7, user: me}"', '-e "{db_password: ***, user: me}"'],
   ['amqp://me:p@ss@a.invalid/', 'amqp://me:***@a.invalid/'],
   ["sh -c 'roll --token '\\''a b'\\'' now'", "sh -c 'roll --token *** now'"],
 ])('masks all of the secret in %s', (text, masked) => {
@@ -48,6 +54,8 @@ test.each([
   'http://a.invalid:8080/users/me@example.org',
   'topic reset-token: cleanup.policy is compact, was delete',
   'ssl.key.password: the password is wrong',
+  'topic reset-password: deleted',
+  'RequestHeader(apiKey=PRODUCE, apiVersion=2) {api_key=3,api_version=9} partition_key=eu',
   'use the form broker:key=value, such as broker:num.io.threads=16',
 ])('keeps %s', (text) => {
   expect(maskText(text)).toBe(text);
@@ -56,6 +64,23 @@ test.each([
 test('finds the values of variables anywhere, unless they are ordinary words', () => {
   rememberNamedSecrets({ A_TOKEN: 'Qq7/zz+1', B_PASSWORD: 'kafka', C_SECRET: '1', PWD: '/home/me/project' });
   expect(maskText('Qq7/zz+1 Qq7%2Fzz%2B1 kafka 1 /home/me/project')).toBe('*** *** kafka 1 /home/me/project');
+});
+
+test('keeps the values of variables that only look secret', () => {
+  const variables = {
+    CACHE_KEY: 'kill-leader-nightly',
+    SSH_KEY: import.meta.filename,
+    KAFKA_AUTH: 'SCRAM-SHA-512',
+  };
+  rememberNamedSecrets({ ...variables, AWS_SECRET_ACCESS_KEY: '/Zx9/q7Base64' });
+  const text = Object.values(variables).join(' ');
+  expect(maskText(`${text} /Zx9/q7Base64`)).toBe(`${text} ***`);
+});
+
+test('finds a password from a list of settings when a program repeats it', () => {
+  rememberSecretsIn("kafka-configs.sh --add-config 'SCRAM-SHA-512=[password=Scram7x]'");
+  rememberSecretsIn('helm upgrade --set auth.password=Helm7xy,replicas=3');
+  expect(maskText('refused Scram7x and Helm7xy')).toBe('refused *** and ***');
 });
 
 test('a shell reads a masked command as the same words, whatever the secret contains', () => {
