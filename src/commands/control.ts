@@ -13,6 +13,7 @@ import type { FaultKind } from '../faults/index.ts';
 import { ask, type ClusterStatus, type FaultStatus, socketPath } from '../library/background.ts';
 import { readFault } from '../library/inject.ts';
 import { parseValue } from '../runner/experiment/fault-parameters.ts';
+import { maskData } from '../secrets/mask-data.ts';
 import { describeLeftovers } from './clusters.ts';
 import type { Command, Request } from './definitions/index.ts';
 
@@ -23,7 +24,7 @@ export const inject: Command<'inject'> = async (
 ) => {
   const body = { fault: fault as FaultKind, target: readTarget(target), with: readParameters(parameters) };
   readFault(body.fault, body.target, body.with); // A mistake is reported even if no cluster is running.
-  const injected = await ask(await chooseCluster(flags.cluster, say), 'inject', body);
+  const injected = maskData(await ask(await chooseCluster(flags.cluster, say), 'inject', body));
   print(flags, injected, formatFaults([injected], 'injected'));
   return exitStatus.passed;
 };
@@ -37,7 +38,7 @@ export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
     if (clusters.length === 0) return exitStatus.passed;
   }
   const cluster = await chooseCluster(flags.cluster, say);
-  const healed = await ask(cluster, 'heal', fault === undefined ? {} : { fault });
+  const healed = maskData(await ask(cluster, 'heal', fault === undefined ? {} : { fault }));
   print(flags, healed, healed.length === 0 ? 'there are no active faults\n' : formatFaults(healed, 'healed'));
   return exitStatus.passed;
 };
@@ -48,7 +49,9 @@ export const status: Command<'status'> = async (flags, { say }) => {
     flags.cluster === undefined ? await findClusters(say) : [await chooseCluster(flags.cluster, say)];
   const answers = await Promise.allSettled(ids.map((id) => ask(id, 'status', {})));
   for (const each of answers) if (each.status === 'rejected') say((each.reason as Error).message);
-  const clusters = answers.flatMap((each) => (each.status === 'fulfilled' ? each.value : []));
+  const clusters = answers
+    .flatMap((each) => (each.status === 'fulfilled' ? each.value : []))
+    .map((cluster) => ({ ...cluster, faults: maskData(cluster.faults) }));
   const left = ids.length === 0 ? await describeLeftovers(await connectEngine({ install: false, say })) : '';
   const nothing = ids.length === 0 ? `no cluster is running${left}; start one: ${programName} up\n` : '';
   print(flags, clusters, clusters.map(formatStatus).join('\n') || nothing);

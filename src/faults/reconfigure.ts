@@ -14,6 +14,7 @@ import type { Admin } from '../kafka/admin.ts';
 import { registeredBrokers } from '../kafka/administration.ts';
 import { alterConfig, type ConfigResource, describeConfig } from '../kafka/configuration.ts';
 import { ifPossible } from '../kafka/request.ts';
+import { maskSetting } from '../secrets/mask-settings.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault } from './fault.ts';
 import { storedChange } from './stored-change.ts';
@@ -152,5 +153,5 @@ async function readOverride(admin: Admin, resource: ConfigResource, key: string)
 }
 
 function formatChange({ key, wanted }: Change): string {
-  return `${key}=${wanted}`;
+  return `${key}=${maskSetting(key, wanted)}`;
 }

@@ -13,19 +13,30 @@ import { defaultSizes } from '../../src/cluster/mode.ts';
 import { runProgram } from '../../src/commands/program.ts';
 import { composeFile } from '../../src/docker/compose-file.ts';
 import type { DockerDriver } from '../../src/docker/driver.ts';
+import { findClusterResources } from '../../src/docker/engine/leftovers.ts';
 import { prepareEnvironment } from '../../src/docker/environment.ts';
+import { readDocumentedSettings } from '../../src/docker/image-facts.ts';
 import { writeExperiment } from '../../src/explore/finding-files.ts';
 import { createSearch, readSearch, writeSearch } from '../../src/explore/search-file.ts';
 import { runExperiments } from '../../src/index.ts';
 import { describeConfig } from '../../src/kafka/configuration.ts';
+import { ask, socketPath } from '../../src/library/background.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import { type ExperimentInput, parseExperiment } from '../../src/runner/experiment/experiment.ts';
+import { maskText } from '../../src/secrets/mask-text.ts';
 import { startApp } from '../../src/workloads/app.ts';
+import { startWriter } from '../../src/workloads/application.ts';
+import { read as readClientConfig } from '../access/scene.ts';
 import { terminalOf } from '../commands/quiet-terminal.ts';
 import { passTime, type Stage, stageRun } from '../runner/staged-run.ts';
 import { findFilesWith, findLeaks, plant, unpackFolder } from './planted.ts';
 
+vi.mock('../../src/docker/image-facts.ts');
+vi.mock('../../src/docker/images/kafka-image.ts');
+vi.mock('../../src/docker/engine/engine.ts');
+vi.mock('../../src/docker/engine/leftovers.ts');
 vi.mock('../../src/docker/environment.ts');
+vi.mock('../../src/library/background.ts');
 vi.mock('../../src/library/clean-after-this-process.ts');
 
 let folder: string;
@@ -226,6 +237,79 @@ test('dry runs and usage errors hide the secrets of steps and options', async ()
   await execute([...run, `--password=${plant('UnknownOption')}`], 64);
   await execute([...run, '--app', './shop', '--app-health', `://me:${plant('WrongUrl')}@app`], 64);
   expect(await findAllLeaks()).toEqual([]);
+});
+
+test('the files of an upgrade have no secret', async () => {
+  simulateCluster();
+  const documented = new Map([['vendor.unlock', { type: 'string', default: null, validValues: '' }]]);
+  vi.mocked(readDocumentedSettings).mockResolvedValue(documented);
+  const args = [
+    ...[...upgrade, '--broker-config', write('server.properties', `vendor.unlock=${plant('Before')}`)],
+    ...['--set-after', `broker:vendor.unlock=${plant('After')}`],
+  ];
+  // The simulated cluster rolls its nodes, but cannot finish the upgrade.
+  await execute([...args, '--out', join(out, 'rehearsed')], 1);
+  // The new version refuses both values.
+  vi.mocked(readDocumentedSettings)
+    .mockResolvedValueOnce(documented)
+    .mockResolvedValueOnce(new Map([['vendor.unlock', { type: 'int', default: null, validValues: '' }]]));
+  await execute([...args, '--out', join(out, 'refused')], 1);
+
+  expect(await findAllLeaks()).toEqual([]);
+  const files = await unpackFolder(out);
+  expect(files['rehearsed/upgrade.json']).toContain('server.properties');
+  expect(files['rehearsed/upgrade.md']).toContain('broker-1');
+  expect(files['refused/upgrade.md']).toContain('vendor.unlock=');
+});
+
+test('the command and the output of a --client program show no secret', async () => {
+  simulateCluster();
+  const actual = await vi.importActual<{ startWriter: typeof startWriter }>(
+    '../../src/workloads/application.ts',
+  );
+  vi.mocked(startWriter).mockImplementation(actual.startWriter);
+  vi.useRealTimers();
+  const program = write('client.mjs', 'console.error("refused", process.env.KAFKA_SETTINGS)');
+  const run = ['run', writeExperimentFile(), '--out', out, '--client'];
+  await execute([...run, `${program} --token ${plant('ClientCommand')}`], 64);
+  await execute([...run, program, '--set', `producer:vendor.unlock=${plant('ClientSetting')}`], 2);
+
+  expect(await findAllLeaks()).toEqual([]);
+  expect(terminal).toContain('{"vendor.unlock":"***"}');
+});
+
+test('the secrets of token logins are masked when a program repeats them', async () => {
+  const secrets = ['JaasSecret', 'ClientSecret', 'TokenCommand', 'Token'].map(plant);
+  const lines = [
+    'security.protocol=SASL_PLAINTEXT',
+    'sasl.mechanism=OAUTHBEARER',
+    `sasl.jaas.config=OAuthBearerLoginModule required clientId="shop" clientSecret="${secrets[0]}";`,
+    `sasl.oauthbearer.client.secret=${secrets[1]}`,
+    `sasl.oauthbearer.token.command=API_KEY=${secrets[2]} cat ${write('token', secrets[3]!)}`,
+  ];
+  const { tokenLogin } = await readClientConfig(lines.join('\n'));
+  expect(await tokenLogin!.getToken()).toBe(plant('Token'));
+  expect(maskText(secrets.join(' '))).toBe('*** *** *** ***');
+});
+
+test('inject, heal and status hide the values of changed settings', async () => {
+  const evidence = { 'brokers vendor.unlock': plant('Evidence') };
+  const fault = { fault: 'reconfigure', nodes: [], links: [], evidence };
+  const answers = {
+    inject: fault,
+    heal: [fault],
+    status: { bootstrapServers: [], nodes: [], faults: [fault] },
+  };
+  vi.mocked(findClusterResources).mockResolvedValue([{ cluster: 'shop', kept: true }] as never);
+  vi.mocked(socketPath).mockReturnValue(write('socket', ''));
+  for (const [command, answer] of Object.entries(answers)) {
+    vi.mocked(ask).mockResolvedValue(answer as never);
+    const args =
+      command === 'inject' ? ['reconfigure', '--with', 'brokers={"vendor.unlock":"a"}'] : ['--json'];
+    await execute([command, ...args, '--cluster', 'shop']);
+  }
+  expect(await findAllLeaks()).toEqual([]);
+  expect(terminal).toContain('vendor.unlock: ***');
 });
 
 test('a search stores no secret, and resumes with the same options', async () => {

@@ -1,6 +1,7 @@
 /** What every source of tokens provides. */
 import { z } from 'zod';
 import { TokenError } from '../../cluster/token-login.ts';
+import { rememberSecret } from '../../secrets/known-secrets.ts';
 
 export interface Token {
   value: string;
@@ -44,6 +45,8 @@ export function parseToken(text: string, source: string, { isFresh = false } = {
     throw new TokenError(`${source} returned neither a token nor JSON with an access_token`);
   }
   const { access_token: value, expires_in: seconds } = data;
+  // The user's programs can get the same token from the file or the command, and log it.
+  if (!isFresh) rememberSecret(value);
   // Unlike the time in the token, a duration does not depend on the clock of this machine.
   const ofToken = isFresh && seconds !== undefined ? undefined : readJwtExpiry(value);
   const ofResponse = seconds === undefined ? undefined : Date.now() + seconds * 1_000;
