@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createScenarios, fewProcessors } from '../live/attached/budget-scenarios.ts';
-import { limitBrokers, startSmallCluster } from '../live/attached/small-cluster.ts';
+import { brokers, limitBrokers, startSmallCluster } from '../live/attached/small-cluster.ts';
 
 const findCli = (checkout: string | undefined) => checkout && resolve(checkout, 'src/cli.ts');
 
@@ -23,15 +23,24 @@ export async function benchConnections(_repeats: number, checkout: string | unde
 }
 
 const measuredMs = 40_000;
+/** Both give the brokers about the same processor time. But a quota stops a whole broker after each burst of work. */
+const limits = {
+  oneCore: () => Promise.all(brokers.map((each) => each.update({ CpusetCpus: '0' }))),
+  quota: () => limitBrokers(fewProcessors),
+};
 
 /** The latency of another team's producer, in turns without `watch` and with it. */
-export async function benchNeighbour(repeats: number, checkout: string | undefined): Promise<boolean> {
+export async function benchNeighbour(
+  repeats: number,
+  checkout: string | undefined,
+  limit: keyof typeof limits = 'oneCore',
+): Promise<boolean> {
   await using cluster = await startSmallCluster();
   const { startWatch } = createScenarios(cluster, findCli(checkout));
   const { measureDuring } = cluster.neighbour;
   // The brokers compile their code first.
   await measureDuring(startWatch('--for', '40s').ended);
-  await limitBrokers(fewProcessors);
+  await limits[limit]();
   const latencies: Record<string, number[]> = {};
   const measure = async (name: string, work: Promise<unknown>) => {
     const own = await measureDuring(work.catch(() => {}));

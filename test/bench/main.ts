@@ -19,6 +19,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   'large-cluster': benchLargeCluster,
   load: benchLoad,
   neighbour: benchNeighbour,
+  'neighbour-quota': (repeats, checkout) => benchNeighbour(repeats, checkout, 'quota'),
   probe: benchProbe,
   watch: benchWatch,
 };

@@ -47,9 +47,10 @@ export function createScenarios(cluster: SmallCluster, cli?: string) {
   };
   const idle = () => sleep(10_000);
   const frozen = async () => {
-    await brokers[0]!.pause();
+    // The first broker is asked for the ISR, and would report an outdated one after a freeze.
+    await brokers[2]!.pause();
     await sleep(15_000);
-    await brokers[0]!.unpause();
+    await brokers[2]!.unpause();
     await waitUntilInSync();
   };
   const restart = async (some: typeof brokers) => {
