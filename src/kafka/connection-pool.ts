@@ -137,7 +137,9 @@ export class ConnectionPool {
     const own = this.#waiting.filter((each) => each.partition === partition);
     const chosen = own.find(({ sinceMs }) => performance.now() - sinceMs < staleAfterMs) ?? own.at(-1)!;
     const stale = own.slice(0, own.indexOf(chosen));
-    this.#skip((each) => stale.includes(each));
+    // A frozen broker still accepts connections. While it answers nothing, the older attempts remain to prove the outage.
+    const isUnanswered = ({ sinceMs }: Claimant) => this.#busy.size > 0 && this.#lastResponseMs < sinceMs;
+    this.#skip((each) => stale.includes(each) && !isUnanswered(each));
     this.#waiting = this.#waiting.filter((each) => each !== chosen);
     this.#idle = this.#idle.filter((each) => each !== connection);
     this.#busy.set(chosen, connection);

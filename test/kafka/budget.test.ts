@@ -65,6 +65,22 @@ test.each([
   expect(await settle(times(2, () => connect(50, { priority: 'probe' })))).toEqual(began);
 });
 
+test.each([true, false])(
+  'refused probes do not keep out other clients (dedicated: %s)',
+  async (isDedicated) => {
+    budget.isDedicated = isDedicated;
+    const beRefused = async () => {
+      while (performance.now() < 20_000) {
+        const permit = await budget.waitForTurn({ priority: 'probe', timeoutMs: 10_000 });
+        await sleep(150);
+        permit.release();
+      }
+    };
+    const [beganMs] = await settle<unknown>([sleep(1_000).then(() => connect(50)), ...times(6, beRefused)]);
+    expect(beganMs).toBeLessThan(2_000);
+  },
+);
+
 test('clients keep waiting as long as the broker completes handshakes', async () => {
   const all = await settle(times(20, () => connect(3_000)));
   expect(all.at(-1)).toBeGreaterThan(20_000);

@@ -69,7 +69,7 @@ interface Handshake extends ConnectionRequest {
 const getRank = ({ sinceMs, priority = 'ordinary' }: Waiter): number => sinceMs - headStartMs[priority];
 
 export class BrokerBudget {
-  /** The broker belongs to a test cluster. Nobody else uses it, so ordinary clients need no long rests. */
+  /** The broker belongs to a test cluster. Nobody else uses it, so only the limits apply, without rests or priorities. */
   isDedicated = false;
   /** Nothing is measured yet, so all clients can wait. */
   isWarmingUp = false;
@@ -79,7 +79,7 @@ export class BrokerBudget {
   readonly #connections = new Set<Permit>();
   /** Those in progress, the oldest first. */
   readonly #handshakes = new Map<Permit, Handshake>();
-  #lastEnded = { atMs: -Infinity, tookMs: 0 };
+  #lastEnded = { atMs: -Infinity, tookMs: 0, wasRefused: false };
   #lastCompletedMs = -Infinity;
   #patientTurnMs = -Infinity;
   #waiters: Waiter[] = [];
@@ -95,7 +95,10 @@ export class BrokerBudget {
   /** Returns when the client may connect. @throws NoTurnError, or the reason of the signal */
   async waitForTurn(request: ConnectionRequest): Promise<Permit> {
     const { promise, resolve, reject } = Promise.withResolvers<Permit>();
-    this.#waiters.push({ ...request, sinceMs: performance.now(), resolve, reject });
+    // The probe tries again and again while the broker refuses it, and would keep out the client that repairs its login.
+    const areAllEqual = request.priority !== 'ping' && (this.isDedicated || this.#lastEnded.wasRefused);
+    const priority = areAllEqual ? 'probe' : request.priority;
+    this.#waiters.push({ ...request, priority, sinceMs: performance.now(), resolve, reject });
     this.#waiters.sort((a, b) => getRank(a) - getRank(b));
     request.signal?.addEventListener('abort', () => this.#admit(), { once: true });
     this.#admit();
@@ -175,6 +178,7 @@ export class BrokerBudget {
   /** @returns Infinity if a handshake or a connection has to end first */
   #getTurnMs(waiter: Waiter): number {
     const { priority = 'ordinary' } = waiter;
+    if (this.isDedicated && this.#hasRoomFor(waiter)) return -Infinity;
     if (!this.#hasRoomFor(waiter) && (priority === 'ordinary' || this.#findReplaceable() === undefined))
       return Infinity;
     const { atMs, tookMs } = this.#lastEnded;
@@ -238,7 +242,7 @@ export class BrokerBudget {
     this.#handshakes.delete(permit);
     const atMs = performance.now();
     const tookMs = atMs - handshake.beganMs;
-    this.#lastEnded = { atMs, tookMs };
+    this.#lastEnded = { atMs, tookMs, wasRefused: !isComplete && tookMs < overlapAfterMs };
     if (!isComplete) return;
     this.#lastCompletedMs = atMs;
     // A ping does not log in, so it says little about how long other handshakes take.
