@@ -54,12 +54,13 @@ describe.skipIf('missing' in compose)('Toxiproxy in front of a compose project',
       await producer.close();
       expect(attempts.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok']);
 
-      await cluster.inject('bandwidth', toSecond, { kilobytesPerSecond: 1_000 });
-      const { pieces, lastMs } = await listenAfter(servers[1]!, bulkRequest('client', 1_500_000), 1_000);
+      // The broker answers these small requests one by one. The limit must be below what a cold broker manages.
+      await cluster.inject('bandwidth', toSecond, { kilobytesPerSecond: 200 });
+      const { pieces, lastMs } = await listenAfter(servers[1]!, bulkRequest('client', 300_000), 1_000);
       const rate = pieces.reduce((sum, bytes) => sum + bytes, 0) / lastMs!;
       console.log('bandwidth, in KB/s', rate);
-      expect(rate).toBeGreaterThan(300);
-      expect(rate).toBeLessThan(1_100);
+      expect(rate).toBeGreaterThan(60);
+      expect(rate).toBeLessThan(220);
       await cluster.heal();
 
       await cluster.inject('reset', toSecond);
