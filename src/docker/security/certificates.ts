@@ -14,7 +14,9 @@ const dayMs = 86_400_000;
 const validSinceMs = dayMs;
 const validForMs = 365 * dayMs;
 
-export type KeyAlgorithm = EcKeyGenParams | RsaHashedKeyGenParams;
+export type KeyAlgorithm =
+  | typeof ecdsa
+  | { name: string; hash: string; modulusLength: number; publicExponent: Uint8Array<ArrayBuffer> };
 
 /** Both are PEM. */
 interface Certificate {
