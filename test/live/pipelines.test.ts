@@ -39,8 +39,9 @@ const start = (name: string, options: Partial<PipelineTestOptions> = {}) =>
 
 test('each planted error is found, and a correct pipeline raises no alarm', async () => {
   const { command } = await findPipeline('kafkajs-transactions').prepare(() => {});
-  const [correct, commitsFirst, outside, readsAborted, parallel, counts] = await Promise.all([
-    start('correct', { start: command }),
+  // Cold brokers that still create their internal topics are too slow for six pipelines at once.
+  const correct = await start('correct', { start: command });
+  const [commitsFirst, outside, readsAborted, parallel, counts] = await Promise.all([
     start('commits-first'),
     start('outside-transaction'),
     start('reads-aborted'),
