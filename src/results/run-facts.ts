@@ -13,6 +13,7 @@ const runFactsSchema = z.object({
   kafkaVersion: run.kafkaVersion,
   client: run.client,
   seed: run.seed,
+  variesByChance: run.variesByChance,
   cluster: run.cluster,
   workload: run.workload,
   predicted: run.predicted,

@@ -146,6 +146,10 @@ export const runSchema = z
     client: z.string().describe('Client library of the probe'),
     workload: workload.describe('Clients of the run'),
     seed: z.int().describe('Seed of all random choices'),
+    variesByChance: z
+      .boolean()
+      .optional()
+      .describe('Whether the outages of the experiment depend on chance; missing in files of earlier versions'),
     startedAt: z.iso.datetime().describe('When the run began, UTC'),
     durationMs: ms('Duration of the run'),
     outcome: outcome.describe('The worst outcome of all expectations; inconclusive if the run was disturbed'),

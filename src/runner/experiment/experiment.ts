@@ -70,6 +70,8 @@ const experimentSchema = z.strictObject({
   catchUpAtMostMs: milliseconds.default(75_000),
   /** How to compute the longest possible outage; see measures/prediction.ts. */
   prediction: z.enum(['broker-death']).optional(),
+  /** Its outages depend on chance, such as on where a random fault strikes. Only repeated runs can show that they got longer. */
+  variesByChance: z.boolean().default(false),
   /** At least one has to apply to every mode and version: without expectations, a run would always pass. */
   expectations: z.array(expectationSchema).refine((all) => all.some(isGeneral), {
     error: 'at least one expectation must apply to all modes and versions',

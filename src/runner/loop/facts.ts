@@ -81,6 +81,7 @@ export function runFacts(
     kafkaVersion,
     client: '@platformatic/kafka',
     seed,
+    variesByChance: experiment.variesByChance,
     cluster: {
       bootMs: Math.round(bootMs),
       usedBy: [...(before?.experiments ?? [])],
