@@ -15,6 +15,8 @@ export interface Metric {
   role?: 'guarantee' | 'outage';
   /** Whose records a guarantee covers. Missing for the records of the test topic as a whole. */
   owner?: string;
+  /** An outage can be this much longer by chance, because a timeout of the client expires in some runs and not in others. */
+  chanceMs?: number;
 }
 
 const outage = (measure: Measure, label: string): Metric => ({ measure, label, unit: 'ms', role: 'outage' });
@@ -65,7 +67,11 @@ const ofZones = ({ zones }: MeasuredRun): Metric[] =>
 
 const ofClients = ({ clients, workload }: MeasuredRun): Metric[] =>
   Object.keys(clients).flatMap((name) => [
-    outage(`clients.${name}.produce.longestMs`, `${name} could not write`),
+    {
+      ...outage(`clients.${name}.produce.longestMs`, `${name} could not write`),
+      // In some runs, this library waits for its request timeout before it looks for the new leader.
+      ...(name === 'platformatic' && { chanceMs: 30_000 }),
+    },
     guarantee(`clients.${name}.safety.lost`, `acknowledged records of ${name} lost`, name),
     ...(workload.applications.some((each) => each.client === name && isIdempotent(each))
       ? [
@@ -77,7 +83,8 @@ const ofClients = ({ clients, workload }: MeasuredRun): Metric[] =>
 
 const ofGroups = ({ groups }: MeasuredRun): Metric[] =>
   Object.keys(groups).flatMap((name) => [
-    outage(`groups.${name}.longestMs`, `${name} group waited`),
+    // If a fault happens to hit its coordinator, a group can wait for a whole session or rebalance timeout.
+    { ...outage(`groups.${name}.longestMs`, `${name} group waited`), chanceMs: 60_000 },
     // The guarantees of the test topic cover the kafkajs group.
     ...(name === 'kafkajs'
       ? []
@@ -103,6 +110,7 @@ function ofPipeline({ pipeline }: MeasuredRun): Metric[] {
     ...(pipeline.expect === 'exactly-once'
       ? [own('pipeline.duplicated', 'inputs duplicated by the pipeline')]
       : []),
+    ...(pipeline.problems === null ? [] : [own('pipeline.violations', 'problems found by your check')]),
     ...(pipeline.anyOrder ? [] : [own('pipeline.reordered', 'inputs reordered by the pipeline')]),
   ];
 }
