@@ -10,7 +10,7 @@ import { writeBugReport, writeExperiment } from '../explore/finding-files.ts';
 import { createExperiment, type Judged, judge } from '../explore/judge.ts';
 import { giveClientsTime } from '../explore/missing-client.ts';
 import type { Seeker } from '../explore/search.ts';
-import type { Finding } from '../explore/search-file.ts';
+import type { Counterexample } from '../explore/search-file.ts';
 import { getFinalResults } from '../results/outcomes.ts';
 import { readRunFile } from '../results/read-results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
@@ -53,7 +53,7 @@ export function createSeeker(options: SeekerOptions): Seeker {
 }
 
 async function repeatFinding(
-  { what, shortest, faults, client }: Finding,
+  { what, shortest, faults, client }: Counterexample,
   name: string,
   { driver, cluster, changeWorkload, session }: SeekerOptions,
 ): Promise<Judged[]> {

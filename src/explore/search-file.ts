@@ -31,7 +31,7 @@ const finding = z.object({
   /** The repetitions of the shortest schedule. */
   repeats: z.array(judgement),
 });
-export type Finding = z.output<typeof finding>;
+export type Counterexample = z.output<typeof finding>;
 
 const search = z.object({
   schema: z.literal(schemaVersion),

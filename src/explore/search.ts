@@ -12,14 +12,14 @@ import { createCoverage, listSituations } from './coverage.ts';
 import { createExperiment, type Judged, judge } from './judge.ts';
 import { makeUpSchedule } from './make-up.ts';
 import type { ClientService } from './missing-client.ts';
-import { type Finding, type Search, writeSearch } from './search-file.ts';
+import { type Counterexample, type Search, writeSearch } from './search-file.ts';
 import { shrink } from './shrink.ts';
 
 export interface Seeker {
   /** Runs an experiment, and writes its results into a new folder. */
   run(experiment: Experiment, folder: string): Promise<Run>;
   /** Repeats the shortest schedule of a finding, and writes its files. */
-  confirm(finding: Finding, number: number): Promise<Judged[]>;
+  confirm(finding: Counterexample, number: number): Promise<Judged[]>;
   say(line: string): void;
   /** The state was stored, after every run. */
   saved(): void;
@@ -111,7 +111,7 @@ export async function continueSearch(
     save();
   };
 
-  const takeApart = async (finding: Finding) => {
+  const takeApart = async (finding: Counterexample) => {
     const number = search.findings.indexOf(finding) + 1;
     say(`looking for the fewest faults that reproduce finding ${number}: ${finding.what}`);
     let tests = 0;
@@ -166,7 +166,7 @@ const estimateNextMs = ({ runs }: Search) => Math.max(0, ...runs.slice(-5).map((
 
 /** Whether a schedule contains all faults of a finding, in their order. */
 function explains(
-  { guarantee, shortest }: Finding,
+  { guarantee, shortest }: Counterexample,
   broken: string,
   faults: readonly ScheduledFault[],
 ): boolean {

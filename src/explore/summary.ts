@@ -2,7 +2,7 @@
 import type { CheckedUse } from '../runner/fault-use.ts';
 import { formatCount, formatLongDuration, pluralize } from '../text/words.ts';
 import { createCoverage } from './coverage.ts';
-import type { Finding, Search } from './search-file.ts';
+import type { Counterexample, Search } from './search-file.ts';
 
 /** @param choices everything that a schedule can have */
 export function summarizeSearch(search: Search, choices: readonly CheckedUse[]): string {
@@ -10,7 +10,7 @@ export function summarizeSearch(search: Search, choices: readonly CheckedUse[]):
   const coverage = createCoverage();
   for (const { faults, situations } of runs) coverage.add(faults, situations);
   const seen = coverage.count(choices);
-  const count = (what: Finding['repeats'][number]) =>
+  const count = (what: Counterexample['repeats'][number]) =>
     runs.filter(({ judgement }) => judgement === what).length;
   const percent = ({ seen, of }: { seen: number; of: number }) =>
     `${formatCount(seen)} of ${formatCount(of)} (${Math.round((100 * seen) / of)} %)`;
@@ -31,7 +31,7 @@ function describeFindings({ runs, findings }: Search): string {
   return runs.length === 0 ? 'No schedule has run yet.' : 'No guarantee was violated.';
 }
 
-function describeFinding({ what, shortest, faults, repeats }: Finding, index: number): string {
+function describeFinding({ what, shortest, faults, repeats }: Counterexample, index: number): string {
   const number = index + 1;
   const nameOf = ({ fault, target }: CheckedUse) =>
     `${fault} ${typeof target === 'string' ? target : JSON.stringify(target)}`;

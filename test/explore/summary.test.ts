@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { createSearch, type Finding } from '../../src/explore/search-file.ts';
+import { createSearch, type Counterexample } from '../../src/explore/search-file.ts';
 import { summarizeSearch } from '../../src/explore/summary.ts';
 
 const kill = { fault: 'kill', target: { leaderOf: 0 }, with: {}, atMs: 0, forMs: 6_000 } as const;
 
-function summarize(repeats: Finding['repeats']) {
+function summarize(repeats: Counterexample['repeats']) {
   const search = createSearch({ seed: 5, kafkaVersion: '4.4.0', request: '{}' });
   const finding = { guarantee: 'none is lost', what: '7 records lost', faults: [kill], tried: {}, repeats };
   return summarizeSearch({ ...search, findings: [finding] }, [kill]).split('\n')[1];
 }
 
-test.each<[Finding['repeats'], string]>([
+test.each<[Counterexample['repeats'], string]>([
   [[], 'not minimized yet'],
   [['intact', 'broken'], 'reproduced in 1 of 2 runs; to reproduce it yourself, run found-1.ts'],
   [

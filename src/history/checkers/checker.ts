@@ -86,7 +86,7 @@ interface Context {
   findings: Findings;
 }
 
-interface Check {
+interface CheckerRules {
   addOperation?(operation: Operation): void;
   addEvent?(event: Event): void;
   /** Whether the history has what the check needs to pass. Default: the final read found a record. */
@@ -95,7 +95,7 @@ interface Check {
   finish?(findings: Findings): void;
 }
 
-export function defineChecker(name: string, createCheck: (context: Context) => Check): CheckerFactory {
+export function defineChecker(name: string, createCheck: (context: Context) => CheckerRules): CheckerFactory {
   return (writes) => {
     const epochs = trackLeaderEpochs();
     const finalRead: FinalRead = { hasBegun: false, isComplete: false, hasRecords: false };

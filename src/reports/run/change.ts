@@ -2,7 +2,7 @@
 import { nameBroker } from '../../cluster/watched.ts';
 import type { Happening, MeasuredChange } from '../../history/measures/change.ts';
 import { findLongestOutage, measureUnavailability } from '../../results/checks/unavailability.ts';
-import { describeGaps } from '../../results/checks/verdict.ts';
+import { describeGaps } from '../../results/checks/decision.ts';
 import type { Run } from '../../results/run-json.ts';
 import { isKafkajsWanted } from '../../results/services.ts';
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../text/words.ts';

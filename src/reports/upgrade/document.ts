@@ -1,6 +1,6 @@
 /** The content of the document for the people who have to approve the real upgrade. They do not know kafka-chaos. */
 import { modeNames } from '../../cluster/mode.ts';
-import type { Check } from '../../results/checks/check.ts';
+import type { Statement } from '../../results/checks/statement.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import { formatRate } from '../../text/bytes.ts';
@@ -89,7 +89,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
 }
 
 /** The failed checks first. */
-function writeChecklist(checks: readonly Check[]): Table {
+function writeChecklist(checks: readonly Statement[]): Table {
   const markOf = (passed: boolean) => (passed ? '✓' : '✗');
   const rows = checks
     .toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false))

@@ -5,8 +5,8 @@ import { formatDuration, pluralize } from '../../text/words.ts';
 import { isMeasuredTopicFragile } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import { isOngoing } from '../outages.ts';
-import type { Check } from './check.ts';
-import { statements } from './statements.ts';
+import type { Statement } from './statement.ts';
+import { statements } from './findings.ts';
 import { findLongestOutage, formatWindow, getReads } from './unavailability.ts';
 
 /** What the user accepts, in ms. */
@@ -26,7 +26,7 @@ export interface Judged {
 export const outageAdvice =
   'Find out which node stopped when the outage began. If a broker is killed instead of shut down cleanly, clients wait until its session times out. To accept such outages, raise --max-outage.';
 
-export function checkWrites(judged: Judged): Check {
+export function checkWrites(judged: Judged): Statement {
   const { produce } = judged.run;
   const check = checkOutages(judged, produce, {
     what: 'writes',
@@ -38,7 +38,7 @@ export function checkWrites(judged: Judged): Check {
   return { ...check, doubts: ['the length of the write outage is unknown'] };
 }
 
-export function checkReads(judged: Judged): Check {
+export function checkReads(judged: Judged): Statement {
   // Early runs have only the waiting of their consumer group, which decides only with a limit of its own.
   const usualMs = judged.run.consume === null ? Infinity : judged.limits.maxOutageMs;
   const { maxReadOutageMs = usualMs } = judged.limits;
@@ -50,7 +50,7 @@ export function checkReads(judged: Judged): Check {
 }
 
 /** Open connections can outlive a change that locks all new ones out. */
-export function checkNewClients({ newClients }: MeasuredRun): Check {
+export function checkNewClients({ newClients }: MeasuredRun): Statement {
   const { title, subject, advice } = statements['new-clients'];
   if (newClients === null)
     return { title, passed: null, finding: 'not checked', gaps: [{ subject, reason: 'not measured' }] };
@@ -74,7 +74,7 @@ export function checkOutages(
   { run, locate }: Judged,
   availability: MeasuredRun['produce'],
   { what, title, count, limitMs }: Service,
-): Check {
+): Statement {
   const longest = findLongestOutage(availability);
   const isTooLong = longest !== null && longest.atMostMs > limitMs;
   const isCertain = availability.partitions.some(({ windows }) =>
@@ -103,7 +103,7 @@ export function checkOutages(
 }
 
 /** A topic that needs all its replicas explains its outages already. A test machine that stalled before the first step may have caused them. */
-function blame(run: MeasuredRun, reasons: readonly string[]): Pick<Check, 'failures' | 'doubts'> {
+function blame(run: MeasuredRun, reasons: readonly string[]): Pick<Statement, 'failures' | 'doubts'> {
   if (isMeasuredTopicFragile(run)) return {};
   return isDisturbed(run) ? { doubts: reasons } : { failures: reasons };
 }
@@ -112,7 +112,7 @@ export const isDisturbed = ({ harness, load }: MeasuredRun) =>
   harness.noiseBeforeFault.length > 0 || load?.machineLimit != null;
 
 /** Much of their waiting depends on their library, so they decide only if the user has set a limit. */
-export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged): Check {
+export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged): Statement {
   const title = 'Consumer groups received records throughout';
   const waits = Object.entries(run.groups).flatMap(([client, group]) => {
     const longest = findLongestOutage(group);

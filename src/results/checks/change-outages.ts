@@ -9,12 +9,12 @@ import { getOutageMs, isMeasuredTopicFragile, type Topic } from '../fragile-topi
 import type { MeasuredRun } from '../measures.ts';
 import type { Run } from '../run-json.ts';
 import { checkOutages, checkReads, checkWrites, type Judged, outageAdvice } from './availability.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 import { describeFragileTopics } from './topics.ts';
 import { findLongestOutage } from './unavailability.ts';
 
 /** The outages of the test topic, of the user's application and of client libraries. */
-export function checkProbedOutages(run: MeasuredRun, change: MeasuredChange): Check[] {
+export function checkProbedOutages(run: MeasuredRun, change: MeasuredChange): Statement[] {
   const limitMs = change.maxOutageMs ?? Infinity;
   const excuse = <T extends Run['produce']>(availability: T) => withoutEmptyBrokers(availability, change);
   const produce = excuse(run.produce);
@@ -88,7 +88,7 @@ function isProlongedByStalls({ produce, harness }: MeasuredRun, limitMs: number)
   return tooLong.length > 0 && tooLong.every((each) => withoutStalls(each) <= limitMs);
 }
 
-export const doubtFailures = ({ failures = [], doubts = [], ...check }: Check): Check => ({
+export const doubtFailures = ({ failures = [], doubts = [], ...check }: Statement): Statement => ({
   ...check,
   ...(failures.length > 0 && { passed: null }),
   doubts: [...failures, ...doubts],
@@ -98,7 +98,7 @@ export const doubtFailures = ({ failures = [], doubts = [], ...check }: Check): 
 export const exactResolutionMs = 1_000;
 
 /** In a large cluster, two brokers can be away without sharing a partition of the test topic. */
-export function checkTopicOutages(run: MeasuredRun, change: MeasuredChange, limitMs: number): Check[] {
+export function checkTopicOutages(run: MeasuredRun, change: MeasuredChange, limitMs: number): Statement[] {
   const { allowed, unwritableBefore, resolutionMs } = change;
   const isAllowed = matchPatterns(allowed);
   // Earlier versions recorded no resolution, and did not tell the broken partitions of a topic from its other ones.
@@ -121,7 +121,7 @@ export function checkTopicOutages(run: MeasuredRun, change: MeasuredChange, limi
   // Outages that the metadata does not show are inferred from the probe, and are no more precise than it is.
   const overBudgetMs = findLongestOutage(run.produce)?.overBudgetMs ?? 0;
   const isCertain = tooLong.some((each) => isInMetadata(each) || getOutageMs(each) - overBudgetMs > limitMs);
-  const check: Check = {
+  const check: Statement = {
     title: 'Write outages of your topics within the limit',
     passed: failures.length > 0 ? false : (doubts.length === 0 && run.otherTopics !== null) || null,
     finding: failures[0] ?? doubts[0] ?? (run.otherTopics === null ? 'no other topic is visible' : 'yes'),
@@ -136,7 +136,7 @@ export function checkTopicOutages(run: MeasuredRun, change: MeasuredChange, limi
   return [checkFragileTopics(run, fragile), isCertain ? check : doubtFailures(check)];
 }
 
-function checkFragileTopics(run: MeasuredRun, topics: readonly Topic[]): Check {
+function checkFragileTopics(run: MeasuredRun, topics: readonly Topic[]): Statement {
   const { replicationFactor, minIsr } = run.workload;
   const isDefaultFragile = isMeasuredTopicFragile(run) && run.errors.NOT_ENOUGH_REPLICAS !== undefined;
   const failures = [
@@ -158,7 +158,7 @@ function checkFragileTopics(run: MeasuredRun, topics: readonly Topic[]): Check {
 }
 
 /** @returns no check if the probe wrote often enough to see every outage above the limit */
-export function checkResolution({ produce: { thresholdMs } }: MeasuredRun, limitMs: number): Check[] {
+export function checkResolution({ produce: { thresholdMs } }: MeasuredRun, limitMs: number): Statement[] {
   if (thresholdMs <= limitMs) return [];
   const doubt = `the cluster was so slow that the probe could only detect outages over ${formatDuration(thresholdMs)} (limit ${formatDuration(limitMs)})`;
   return [
@@ -167,7 +167,7 @@ export function checkResolution({ produce: { thresholdMs } }: MeasuredRun, limit
 }
 
 /** Such as a laptop that fell asleep. */
-export function checkStalls({ produce: { longestMaskedMs } }: MeasuredRun, limitMs: number): Check {
+export function checkStalls({ produce: { longestMaskedMs } }: MeasuredRun, limitMs: number): Statement {
   const title = 'Measurement ran without interruption';
   if (longestMaskedMs <= limitMs)
     return { title, passed: true, finding: 'this machine never stalled for longer than the outage limit' };

@@ -14,16 +14,14 @@ import {
   checkTopicOutages,
   doubtFailures,
 } from './change-outages.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
 import { listPipelineChecks } from './pipeline.ts';
-import { checkStatement } from './statements.ts';
+import { checkStatement } from './findings.ts';
 import { checkThrottling } from './throttling.ts';
-import { claiming, decide } from './verdict.ts';
+import { claiming, decide } from './decision.ts';
 
-type Decision = NonNullable<Run['decision']>;
-
-export function judgeChange(run: MeasuredRun, change: MeasuredChange): Decision {
+export function judgeChange(run: MeasuredRun, change: MeasuredChange): NonNullable<Run['decision']> {
   const checks = listChecks(run, change);
   const checklist = checks.map(({ title, passed, finding }) => ({ title, passed, finding }));
   const troubles = run.harness.troubles.filter(({ task }) => task !== 'recovery').map(({ what }) => what);
@@ -53,13 +51,13 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
 }
 
 /** In the order in which their reasons are given. */
-function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
+function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
   const check = (name: StatementName) => checkStatement(name, change.findings);
   const topicRecords = check('topic-records');
   const testRecords = checkRecords(withoutLibraries(run));
   const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
   // The cluster may have been about to recover.
-  const ifWaited = (each: Check) => (hasWaited ? each : doubtFailures(each));
+  const ifWaited = (each: Statement) => (hasWaited ? each : doubtFailures(each));
   const health = claiming('cluster healthy at the end', checkHealthAfter(run));
   const isBrokenOff = run.harness.troubles.some(({ task }) => task === 'environment');
   return [
@@ -83,7 +81,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Check[] {
 }
 
 /** A watch that was broken off has not looked at the cluster's health, and must not call the cluster unhealthy. */
-const leaveUnchecked = ({ title }: Check): Check => ({
+const leaveUnchecked = ({ title }: Statement): Statement => ({
   title,
   passed: null,
   finding: 'not checked',
@@ -94,8 +92,8 @@ const leaveUnchecked = ({ title }: Check): Check => ({
 function checkAllOutages(
   run: MeasuredRun,
   change: MeasuredChange,
-  ifWaited: (check: Check) => Check,
-): Check[] {
+  ifWaited: (check: Statement) => Statement,
+): Statement[] {
   const { maxOutageMs: limitMs } = change;
   const probed = checkProbedOutages(run, change).map(ifWaited);
   if (limitMs === null) return probed;
@@ -138,7 +136,7 @@ function withoutLibraries(run: MeasuredRun): MeasuredRun {
   return { ...run, verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)) };
 }
 
-function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: MeasuredChange): Check {
+function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: MeasuredChange): Statement {
   const gaps =
     run.inventory === null
       ? [{ subject: 'topics, settings and ACLs', reason: 'they could not be read after the change' }]
@@ -156,7 +154,7 @@ function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: Measu
   };
 }
 
-function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredChange): Check {
+function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredChange): Statement {
   const title = 'Command succeeded';
   if (endedBy === 'itself') {
     const failures = exitStatus === 0 ? [] : [`the command exited with status ${exitStatus}`];

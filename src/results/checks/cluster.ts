@@ -3,10 +3,10 @@
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { guarantees } from '../guarantees.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
 
-export function checkHealthBefore({ phases, harness }: MeasuredRun): Check {
+export function checkHealthBefore({ phases, harness }: MeasuredRun): Statement {
   const title = 'Cluster healthy before the first step';
   const noise = findLongest(harness.noiseBeforeFault);
   if (noise !== null) {
@@ -22,7 +22,7 @@ export function checkHealthBefore({ phases, harness }: MeasuredRun): Check {
 }
 
 /** A lost record, and every other broken guarantee: no busy machine explains them. */
-export function checkRecords({ safety, verdicts }: MeasuredRun): Check {
+export function checkRecords({ safety, verdicts }: MeasuredRun): Statement {
   const { acknowledged, lost } = safety;
   const title = 'No acknowledged record lost, duplicated or out of order';
   const failures = verdicts.filter(({ outcome }) => outcome === 'failed').map(describeFinding);
@@ -45,7 +45,7 @@ function describeFinding({ name, count, witnesses }: MeasuredRun['verdicts'][num
   return `${pluralize(count ?? witnesses.length, noun)} ${rest}`;
 }
 
-export function checkCrashes({ processes }: MeasuredRun): Check {
+export function checkCrashes({ processes }: MeasuredRun): Statement {
   const failures = processes.exits.map(({ node, exitCode }) => `${node} crashed with exit code ${exitCode}`);
   return {
     title: 'No node crashed',
@@ -59,7 +59,7 @@ export function checkCrashes({ processes }: MeasuredRun): Check {
 export function checkInventory(
   { inventory, harness }: MeasuredRun,
   title = 'Topics, configurations, offsets and ACLs unchanged',
-): Check {
+): Statement {
   if (inventory === null) return { title, passed: null, finding: 'not compared' };
   const { comparisons, compared, differences } = inventory;
   const byFeatures = harness.notes.flatMap(({ inventoryChanges }) =>
@@ -86,7 +86,7 @@ function listDifferences({ found, differences }: NonNullable<MeasuredRun['invent
 const noticeablySlower = { factor: 2, ms: 10 };
 
 /** Never fails: the reader has to judge the numbers. */
-export function checkLatency({ latencyMs }: MeasuredRun): Check {
+export function checkLatency({ latencyMs }: MeasuredRun): Statement {
   const { before, after } = latencyMs;
   const format = ({ p50, p99 }: typeof before) =>
     p50 === null || p99 === null ? 'unknown' : `${formatDuration(p50)} (p99 ${formatDuration(p99)})`;
@@ -110,7 +110,7 @@ const healthWords: Readonly<Record<string, string>> = {
   'all brokers answer': 'all brokers responding',
 };
 
-export function checkHealthAfter({ healed, harness }: MeasuredRun): Check {
+export function checkHealthAfter({ healed, harness }: MeasuredRun): Statement {
   const title = 'Cluster healthy at the end';
   if (healed === null) {
     const cause = harness.troubles.find(({ task }) => task === 'recovery')?.error;

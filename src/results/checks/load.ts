@@ -6,7 +6,7 @@ import { findLongerLoadOutage } from '../load-outage.ts';
 import type { MeasuredRun } from '../measures.ts';
 import { explainMachineLimit, isCatchUpLimited } from '../outcomes.ts';
 import { isDisturbed } from './availability.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 
 type Phase = NonNullable<LoadPhase>;
 
@@ -23,7 +23,7 @@ const compared = [
   { measure: 'cpuMsPerMb', name: 'CPU time for each MB' },
 ] as const;
 
-export function listLoadChecks(run: MeasuredRun, maxOutageMs: number): Check[] {
+export function listLoadChecks(run: MeasuredRun, maxOutageMs: number): Statement[] {
   const { load, harness } = run;
   if (load === null) return [];
   const rate = formatRate(load.requested.bytesPerSecond);
@@ -35,7 +35,7 @@ export function listLoadChecks(run: MeasuredRun, maxOutageMs: number): Check[] {
       ? [`the cluster did not catch up with a load of ${rate}`]
       : []),
   ];
-  const carried: Check = {
+  const carried: Statement = {
     title: `The cluster caught up with a load of ${rate}, and lost none of it`,
     passed: load.lost + load.stillBehind === 0,
     finding: failures.join('; ') || `producers were up to ${formatDuration(load.producers.behindMs)} behind`,
@@ -45,7 +45,7 @@ export function listLoadChecks(run: MeasuredRun, maxOutageMs: number): Check[] {
   return [carried, checkLoadWrites(run, maxOutageMs), checkSpeed(load.before, load.after, rate)];
 }
 
-function checkLoadWrites(run: MeasuredRun, maxOutageMs: number): Check {
+function checkLoadWrites(run: MeasuredRun, maxOutageMs: number): Statement {
   const title = 'Writes of the load available throughout';
   const outageMs = findLongerLoadOutage(run);
   if (outageMs === undefined)
@@ -69,9 +69,9 @@ function checkLoadWrites(run: MeasuredRun, maxOutageMs: number): Check {
   };
 }
 
-export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): Check {
+export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): Statement {
   const title = `Median latency and CPU time at ${rate} have not grown by half`;
-  const notChecked = (reason: string, figures = ''): Check => ({
+  const notChecked = (reason: string, figures = ''): Statement => ({
     title,
     passed: null,
     finding: `not checked: ${reason}${figures}`,

@@ -2,7 +2,7 @@
 import type { MeasuredPipeline } from '../../history/checkers/pipeline.ts';
 import type { OutputDefect } from '../../history/entry.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 
 /** "at least once: 12 of 4,310 inputs appeared in the output twice". @param faultAtMs when the first fault took effect */
 export function describePipeline(
@@ -81,7 +81,7 @@ function describePeriod(
 }
 
 /** None without a pipeline. */
-export function listPipelineChecks({ pipeline }: { pipeline: MeasuredPipeline | null }): Check[] {
+export function listPipelineChecks({ pipeline }: { pipeline: MeasuredPipeline | null }): Statement[] {
   if (pipeline === null) return [];
   const { expect, violations, lostByKafka } = pipeline;
   // A pause has no limit, so a go has to name it.

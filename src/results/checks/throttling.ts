@@ -1,7 +1,7 @@
 /** Whether a quota throttled the probe. That is no outage, but the probe does not measure while it waits. */
 import { formatDuration } from '../../text/words.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 
 /** Kafka does not say which quota a client has exceeded. */
 const probes = [
@@ -22,7 +22,7 @@ export const describeThrottling = (run: MeasuredRun): string[] =>
   listThrottled(run).map(({ text }) => `${text}; waiting for a quota does not count as an outage`);
 
 /** @returns no check if nothing was throttled */
-export function checkThrottling(run: MeasuredRun, limitMs: number): Check[] {
+export function checkThrottling(run: MeasuredRun, limitMs: number): Statement[] {
   const throttled = listThrottled(run);
   if (throttled.length === 0) return [];
   const doubts = throttled

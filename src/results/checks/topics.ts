@@ -3,10 +3,10 @@
 import { formatDuration, shortenList } from '../../text/words.ts';
 import { getOutageMs, isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
-export function checkTopics(run: MeasuredRun): Check {
+export function checkTopics(run: MeasuredRun): Statement {
   const title = 'Topics writable while one broker restarts';
   const { replicationFactor, minIsr } = run.workload;
   const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];

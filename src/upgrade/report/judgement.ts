@@ -9,7 +9,7 @@ import {
   isDisturbed,
   type Judged,
 } from '../../results/checks/availability.ts';
-import type { Check } from '../../results/checks/check.ts';
+import type { Statement } from '../../results/checks/statement.ts';
 import {
   checkCrashes,
   checkHealthAfter,
@@ -22,7 +22,7 @@ import { listLoadChecks } from '../../results/checks/load.ts';
 import { listPipelineChecks } from '../../results/checks/pipeline.ts';
 import { checkTopics } from '../../results/checks/topics.ts';
 import { findLongestOutage, formatWindow } from '../../results/checks/unavailability.ts';
-import { decide, describeGaps } from '../../results/checks/verdict.ts';
+import { decide, describeGaps } from '../../results/checks/decision.ts';
 import { describeExpectation } from '../../results/outcomes.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatDuration } from '../../text/words.ts';
@@ -38,7 +38,7 @@ import {
 } from './step-checks.ts';
 import { findStep } from './steps.ts';
 
-export interface Decision {
+export interface UpgradeDecision {
   verdict: 'go' | 'no-go' | 'inconclusive';
   /** Phrases, the most important first. */
   reasons: string[];
@@ -46,7 +46,7 @@ export interface Decision {
   advice?: string[];
 }
 
-export function judge(execution: Execution, checklist: readonly Check[]): Decision {
+export function judge(execution: Execution, checklist: readonly Statement[]): UpgradeDecision {
   const { run } = execution;
   const { verdict, reasons, notChecked, advice } = decide(checklist);
   if (verdict === 'no-go') return { verdict, reasons, advice };
@@ -63,7 +63,7 @@ export function judge(execution: Execution, checklist: readonly Check[]): Decisi
 }
 
 /** In the order in which their reasons are given: the worst first. */
-export function listChecks(execution: Execution, rollbacks: readonly RollbackOption[]): Check[] {
+export function listChecks(execution: Execution, rollbacks: readonly RollbackOption[]): Statement[] {
   const { request, run, steps } = execution;
   const judged: Judged = {
     run,

@@ -1,25 +1,25 @@
 /** Evaluates the run of an upgrade or a migration for the people who have to approve the real one. */
 
-import type { Check } from '../../results/checks/check.ts';
+import type { Statement } from '../../results/checks/statement.ts';
 import type { Outages } from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
 import type { Timeline } from '../../results/timeline/timeline-json.ts';
 import type { Execution } from './final-state.ts';
-import { type Decision, judge, listChecks } from './judgement.ts';
+import { type UpgradeDecision, judge, listChecks } from './judgement.ts';
 import { matchSteps, planSteps } from './match-steps.ts';
 import type { UpgradeRequest } from './request.ts';
 import { listRollbacks, type RollbackOption } from './rollback-cost.ts';
 import { nameMissingSteps } from './step-names.ts';
 import { measureOutagesOutside, measureSteps, type Step } from './steps.ts';
 
-export interface Rehearsal extends Decision {
+export interface Rehearsal extends UpgradeDecision {
   request: UpgradeRequest;
   /** The rollback to the old version was the end of the rehearsal. */
   endsOnOldVersion: boolean;
   /** null if there was no run. */
   report: UpgradeReport | null;
   /** Decisions of the other attempts. */
-  otherAttempts?: Decision[];
+  otherAttempts?: UpgradeDecision[];
 }
 
 export interface UpgradeReport {
@@ -30,7 +30,7 @@ export interface UpgradeReport {
   /** Outages that began between steps, or after the last one. */
   outside: Outages;
   rollbacks: RollbackOption[];
-  checklist: Check[];
+  checklist: Statement[];
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
 
-import type { Check } from '../../results/checks/check.ts';
+import type { Statement } from '../../results/checks/statement.ts';
 import { pluralize } from '../../text/words.ts';
 import type { PlannedStep } from '../plan.ts';
 import {
@@ -23,7 +23,7 @@ import { isMigrationStep, nameMissingSteps, nameStep } from './step-names.ts';
 
 const stepAdvice = 'Read the logs of the nodes in the report, fix the cause, and rehearse again.';
 
-export function checkSteps(execution: Execution): Check {
+export function checkSteps(execution: Execution): Statement {
   const { steps, groups, run } = execution;
   const failed = findFailedStep(execution);
   const troubles = failed === undefined ? findTroubles(run) : findTroubles(run).slice(1);
@@ -76,7 +76,7 @@ function findOrderViolation({ groups }: Execution): string[] {
   return [`${name} before ${first.late.map((step) => step.name).join(', ')}`];
 }
 
-export function checkMigration(execution: Execution): Check {
+export function checkMigration(execution: Execution): Statement {
   const title = 'At the end, all brokers use KRaft and ZooKeeper is stopped';
   const state = migrationStateWords[findMigrationState(execution)];
   if (state !== undefined) return { title, passed: false, finding: state, failures: [state] };
@@ -86,7 +86,7 @@ export function checkMigration(execution: Execution): Check {
     : { title, passed: true, finding: 'all phases completed' };
 }
 
-export function checkVersions(execution: Execution): Check {
+export function checkVersions(execution: Execution): Statement {
   const unknown = findUnknownVersions(execution);
   const failures = findWrongVersions(execution);
   const problems = [...failures, ...(unknown.length === 0 ? [] : [`unknown version: ${unknown.join(', ')}`])];
@@ -98,7 +98,7 @@ export function checkVersions(execution: Execution): Check {
   };
 }
 
-export function checkFeatures(execution: Execution): Check {
+export function checkFeatures(execution: Execution): Statement {
   const { steps, endsOnOldVersion } = execution;
   const title = 'Features upgraded to the new version';
   const step = steps.find(({ what }) => what === 'finalize');
@@ -117,7 +117,7 @@ export function checkFeatures(execution: Execution): Check {
 }
 
 /** In a migration, an unplanned rollback counts too. */
-export function checkRollback(execution: Execution, rollbacks: readonly RollbackOption[]): Check {
+export function checkRollback(execution: Execution, rollbacks: readonly RollbackOption[]): Statement {
   const { mode, from, rollbackAfter } = execution.request;
   const isMigration = mode === 'zk-to-kraft';
   const title = `Rollback to ${isMigration ? 'ZooKeeper' : `Kafka ${from}`}`;
@@ -133,7 +133,7 @@ export function checkRollback(execution: Execution, rollbacks: readonly Rollback
     : { title, passed: false, finding: 'not completed' };
 }
 
-export function checkReplicas({ steps }: Execution): Check {
+export function checkReplicas({ steps }: Execution): Statement {
   const title = 'All replicas in sync after each step';
   const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => name);
   if (failed.length > 0) {

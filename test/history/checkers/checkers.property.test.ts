@@ -8,10 +8,10 @@ import { ns } from '../literals.ts';
 import { committed } from './literals.ts';
 import { at, brokers, historyOf, partitions, type Run, runs, withRecordAtEnd } from './runs.ts';
 
-type Finding = keyof typeof checkers;
+type Guarantee = keyof typeof checkers;
 
 /** All checkers, over one ledger of writes, as a run is judged. */
-function judge(run: Run): Record<Finding, CheckerVerdict> {
+function judge(run: Run): Record<Guarantee, CheckerVerdict> {
   const ledger = createWriteLedger();
   const all = Object.entries(checkers).map(([finding, create]) => [finding, create(ledger)] as const);
   for (const entry of historyOf(run)) {
@@ -19,7 +19,7 @@ function judge(run: Run): Record<Finding, CheckerVerdict> {
     for (const [, each] of all) each.add(entry);
   }
   return Object.fromEntries(all.map(([finding, each]) => [finding, each.result()])) as Record<
-    Finding,
+    Guarantee,
     CheckerVerdict
   >;
 }
@@ -35,7 +35,7 @@ function nameOf(finding: string, { value, partition, offsets }: Witness): string
 /** A run with planted violations, and the expected findings. All other checkers must find nothing. */
 interface Plant {
   run: Run;
-  found: Partial<Record<Finding, string[]>>;
+  found: Partial<Record<Guarantee, string[]>>;
 }
 
 /** Picks at least one item, each at most once. */
@@ -50,7 +50,7 @@ function expectFound(plant: (run: Run, choices: number[], mode: number) => Plant
       const planted = plant(run, choices, mode);
       fc.pre(planted !== undefined);
       for (const [finding, verdict] of Object.entries(judge(planted.run))) {
-        const expected = planted.found[finding as Finding] ?? [];
+        const expected = planted.found[finding as Guarantee] ?? [];
         expect({ finding, count: verdict.count, outcome: verdict.outcome }).toEqual({
           finding,
           count: expected.length,

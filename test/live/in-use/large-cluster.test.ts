@@ -8,7 +8,7 @@ import { measureOtherTopics } from '../../../src/history/measures/other-topics.t
 import { formatRows } from '../../../src/reports/rows.ts';
 import { describeOtherTopics } from '../../../src/reports/run/other-topics.ts';
 import { checkTopicOutages } from '../../../src/results/checks/change-outages.ts';
-import { decide } from '../../../src/results/checks/verdict.ts';
+import { decide } from '../../../src/results/checks/decision.ts';
 import { collectEvidence } from '../../../src/watch/evidence/index.ts';
 import type { WatchPlan } from '../../../src/watch/plan.ts';
 import { literalRun } from '../../results/literal-results.ts';

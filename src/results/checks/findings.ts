@@ -1,8 +1,8 @@
 /** The statements about the user's own topics, groups and clients. Observers report findings for them; without one, nothing is proved. */
 import type { Finding, StatementName } from '../../history/entry.ts';
-import type { Check } from './check.ts';
+import type { Statement } from './statement.ts';
 
-interface Statement {
+interface Wording {
   title: string;
   /** What was not checked, if there is no finding. */
   subject: string;
@@ -56,13 +56,13 @@ export const statements = {
     title: 'Writes were measured on every broker that leads your partitions',
     subject: 'new brokers',
   },
-} as const satisfies Record<StatementName, Statement>;
+} as const satisfies Record<StatementName, Wording>;
 
 /** More failures or notes of one statement than this are only counted. The checklist has all of them. */
 const mostPhrases = 3;
 
-export function checkStatement(name: StatementName, findings: readonly Finding[]): Check {
-  const { title, subject, advice }: Statement = statements[name];
+export function checkStatement(name: StatementName, findings: readonly Finding[]): Statement {
+  const { title, subject, advice }: Wording = statements[name];
   const own = findings.filter(({ statement }) => statement === name);
   const list = (wanted: Finding['state']) => own.filter(({ state, text }) => state === wanted && text !== '');
   const phrase = (wanted: Finding['state']) => {

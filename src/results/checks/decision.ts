@@ -1,7 +1,7 @@
 /** The verdict that follows from a list of statements, for `watch` and `upgrade`. It claims only what was proved. */
-import type { Check, Gap } from './check.ts';
+import type { Statement, Gap } from './statement.ts';
 
-export interface Verdict {
+export interface Decision {
   verdict: 'go' | 'no-go' | 'inconclusive';
   /** Why it is a no-go, or inconclusive; the most important first. */
   reasons: string[];
@@ -13,8 +13,8 @@ export interface Verdict {
 }
 
 /** @param troubles what went wrong with the measurement itself */
-export function decide(checks: readonly Check[], troubles: readonly string[] = []): Verdict {
-  const collect = (pick: (check: Check) => readonly string[] | string | undefined) => [
+export function decide(checks: readonly Statement[], troubles: readonly string[] = []): Decision {
+  const collect = (pick: (check: Statement) => readonly string[] | string | undefined) => [
     ...new Set(checks.flatMap((check) => pick(check) ?? [])),
   ];
   const failures = collect(({ failures }) => failures);
@@ -31,7 +31,7 @@ export function decide(checks: readonly Check[], troubles: readonly string[] = [
 }
 
 /** Adds what a go may say if the statement is proved. */
-export const claiming = (claim: string, check: Check): Check =>
+export const claiming = (claim: string, check: Statement): Statement =>
   check.passed === true ? { ...check, claims: [claim] } : check;
 
 /** "not checked: your topics, ACLs"; nothing if all was checked. */

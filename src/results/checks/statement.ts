@@ -1,8 +1,8 @@
 /**
  * One statement about an upgrade or a change, with its evidence. It is proved, broken, or not checked. The checklist shows all of
- * them, and the verdict follows from them: see verdict.ts.
+ * them, and the verdict follows from them: see decision.ts.
  */
-export interface Check {
+export interface Statement {
   title: string;
   /** True if proved, false if broken; null if not checked, unknown, or for the reader to decide. */
   passed: boolean | null;
