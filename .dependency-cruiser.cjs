@@ -2,7 +2,7 @@
  * Which folder may import which, part of `npm test`. Every folder may import `base` and `secrets`.
  *
  *   needs a cluster:         cluster ← docker, kafka ← clients ← workloads, faults ← upgrade ← runner ← commands
- *   needs only a history:    cluster ← history ← results ← analysis, upgrade/report ← reports ← commands
+ *   needs only a history:    cluster ← history ← results ← analysis ← reports ← commands
  */
 const history = ['cluster', 'history', 'text'];
 const running = ['cluster', 'kafka', 'history'];
@@ -129,10 +129,10 @@ module.exports = {
     },
     {
       name: 'reports-upgrade-nothing',
-      comment: 'src/reports may import of src/upgrade only the evaluation, and the texts of commands',
+      comment: 'src/reports may import of src/upgrade only the texts of commands',
       severity: 'error',
       from: { path: '^src/reports/' },
-      to: { path: '^src/upgrade/', pathNot: '^src/upgrade/(report/|commands\\.ts)' },
+      to: { path: '^src/upgrade/', pathNot: '^src/upgrade/commands\\.ts' },
     },
     ...Object.entries(mayImport).map(([folder, allowed]) => ({
       name: `${folder}-imports`,

@@ -18,8 +18,8 @@ import {
   upgradeExperiment,
   upgradeParts,
 } from '../runner/rehearsal/upgrade-experiment.ts';
-import { rollbackPoints } from '../upgrade/plan.ts';
-import type { UpgradeRequest } from '../upgrade/report/request.ts';
+import { rollbackPoints } from '../cluster/upgrade-plan.ts';
+import type { UpgradeRequest } from '../results/upgrade/request.ts';
 import { readTopics } from '../upgrade/topics-file.ts';
 import type { Request } from './definitions/index.ts';
 

@@ -25,7 +25,7 @@ import {
   readBrokerConfigFile,
   requireMigratable,
 } from '../session/upgrade-configuration.ts';
-import { type Rehearsal, refuseUpgrade } from '../upgrade/report/rehearsal.ts';
+import { type Rehearsal, refuseUpgrade } from '../results/upgrade/rehearsal.ts';
 import type { Command } from './definitions/index.ts';
 import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';

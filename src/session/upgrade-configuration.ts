@@ -17,7 +17,7 @@ import {
   fitBrokerConfig,
 } from '../upgrade/broker-config.ts';
 import { type BrokerFile, parseBrokerFile } from '../upgrade/broker-file.ts';
-import type { ConfigurationSummary, UpgradeRequest } from '../upgrade/report/request.ts';
+import type { ConfigurationSummary, UpgradeRequest } from '../results/upgrade/request.ts';
 import { findRefusedTopicSettings, selectTopicSettings } from '../upgrade/topic-settings.ts';
 
 /** A user's `server.properties`, or Strimzi's resources. */

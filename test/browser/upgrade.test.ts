@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { evaluateAttempts, readUpgradeRequest } from '../../src/reports/upgrade/files.ts';
 import { renderHtml } from '../../src/reports/upgrade/render.ts';
 import { readResults } from '../../src/results/read-results.ts';
-import { evaluateRehearsal } from '../../src/upgrade/report/rehearsal.ts';
+import { evaluateRehearsal } from '../../src/results/upgrade/rehearsal.ts';
 import { hostileName } from '../reports/html/night.ts';
-import { availability, literalUpgrade, request, window } from '../upgrade/report/literal-upgrade.ts';
+import { availability, literalUpgrade, request, window } from '../results/upgrade/literal-upgrade.ts';
 import { desktop, expectReadable, pages, phone } from './browser.ts';
 
 /** Real rehearsals, which have more steps and longer texts. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeUserFiles, listDifferences } from '../../src/commands/upgrade-files.ts';
-import type { UpgradeRequest } from '../../src/upgrade/report/request.ts';
+import type { UpgradeRequest } from '../../src/results/upgrade/request.ts';
 
 const request: UpgradeRequest = { from: '3.9.2', to: '4.3.1', mode: 'kraft', maxOutageMs: 1_000 };
 const testCluster = { sizes: {}, settings: {} };

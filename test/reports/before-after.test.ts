@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import { compareBeforeAfter } from '../../src/reports/upgrade/before-after.ts';
 import type { Results } from '../../src/results/results.ts';
-import type { UpgradeRequest } from '../../src/upgrade/report/request.ts';
+import type { UpgradeRequest } from '../../src/results/upgrade/request.ts';
 import { folder, fourSeconds, nineSeconds, repeats } from '../analysis/compare/literal-runs.ts';
 import { writeResults } from '../analysis/tradeoff/literal-sweep.ts';
 

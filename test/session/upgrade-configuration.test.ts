@@ -10,7 +10,7 @@ import {
   readBrokerConfigFile,
   requireMigratable,
 } from '../../src/session/upgrade-configuration.ts';
-import type { UpgradeRequest } from '../../src/upgrade/report/request.ts';
+import type { UpgradeRequest } from '../../src/results/upgrade/request.ts';
 
 type Documented = Record<string, DocumentedSetting>;
 const atLeast = (least: number) => ({ default: null, type: 'int', validValues: `[${least},...]` });

@@ -6,7 +6,7 @@ import { UsageError } from '../../base/errors.ts';
 import { readResults } from '../../results/read-results.ts';
 import type { Results } from '../../results/results.ts';
 import { pluralize } from '../../text/words.ts';
-import type { FailureComparison, UpgradeRequest } from '../../upgrade/report/request.ts';
+import type { FailureComparison, UpgradeRequest } from '../../results/upgrade/request.ts';
 import { countVerdicts } from '../compare/comparison.ts';
 import { explainDiffering, formatDifference, formatMedian, formatNeededRuns } from '../compare/formats.ts';
 

@@ -6,7 +6,7 @@ import { listApplications } from '../../results/services.ts';
 import { formatRate } from '../../text/bytes.ts';
 import type { Table } from '../../text/table.ts';
 import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
-import type { Rehearsal } from '../../upgrade/report/rehearsal.ts';
+import type { Rehearsal } from '../../results/upgrade/rehearsal.ts';
 import { verdictWords } from '../run/verdict-word.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';

@@ -8,8 +8,8 @@ import { addTimeline } from '../../results/read-results.ts';
 import type { Result, Results } from '../../results/results.ts';
 import { readStored } from '../../results/stored-file.ts';
 import { wrapText } from '../../text/words.ts';
-import { chooseAttempt, evaluateRehearsal, type Rehearsal } from '../../upgrade/report/rehearsal.ts';
-import type { UpgradeRequest } from '../../upgrade/report/request.ts';
+import { chooseAttempt, evaluateRehearsal, type Rehearsal } from '../../results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../../results/upgrade/request.ts';
 import { describeAdvice, writeHeadline } from './document.ts';
 import { renderHtml, renderMarkdown } from './render.ts';
 

@@ -3,7 +3,7 @@ import { formatUnavailability, type Span } from '../../results/checks/unavailabi
 import { escapeMarkdown, escapeXml, formatHtml } from '../../text/markup.ts';
 import { htmlTable, markdownSection, type Table } from '../../text/table.ts';
 import { formatDuration } from '../../text/words.ts';
-import type { Rehearsal, UpgradeReport } from '../../upgrade/report/rehearsal.ts';
+import type { Rehearsal, UpgradeReport } from '../../results/upgrade/rehearsal.ts';
 import { htmlFile } from '../html/html-file.ts';
 import { readStyle } from '../style/read-style.ts';
 import { writeDocument, writeVerdict } from './document.ts';

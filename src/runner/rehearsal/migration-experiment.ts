@@ -5,7 +5,7 @@ import { type MigrationPhase, migrationPhases, type ReversiblePhase } from '../.
 import { explainUnsupported } from '../../cluster/mode.ts';
 import { renameFields } from '../../compatibility/names.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
-import { planMigration } from '../../upgrade/plan.ts';
+import { planMigration } from '../../cluster/upgrade-plan.ts';
 import { checkExperiment, type Experiment, type ExperimentInput } from '../experiment/experiment.ts';
 import type { StepInput } from '../method.ts';
 import { createMethod } from './rehearsal-method.ts';

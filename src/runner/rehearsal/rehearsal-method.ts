@@ -1,5 +1,5 @@
 /** The method that rehearses the plan of an upgrade or a migration. */
-import type { Part, UpgradePlan } from '../../upgrade/plan.ts';
+import type { Part, UpgradePlan } from '../../cluster/upgrade-plan.ts';
 import type { StepInput } from '../method.ts';
 
 /** What happens beside the parts of a plan, by their names: `controllers`, `brokers`, `features`, and the phases of a migration. */

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { writeDocument } from '../../../src/reports/upgrade/document.ts';
 import { writeFailureComparison, writeFaults } from '../../../src/reports/upgrade/sections/failures.ts';
 import { writeApplications } from '../../../src/reports/upgrade/sections/impact.ts';
-import { evaluateRehearsal } from '../../../src/upgrade/report/rehearsal.ts';
-import type { Step } from '../../../src/upgrade/report/steps.ts';
-import { literalUpgrade, request } from '../../upgrade/report/literal-upgrade.ts';
+import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
+import type { Step } from '../../../src/results/upgrade/steps.ts';
+import { literalUpgrade, request } from '../../results/upgrade/literal-upgrade.ts';
 
 type Measured = Parameters<typeof writeApplications>[0][number]['measured'];
 

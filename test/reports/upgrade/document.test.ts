@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
-import { evaluateRehearsal, refuseUpgrade } from '../../../src/upgrade/report/rehearsal.ts';
-import type { ConfigurationSummary } from '../../../src/upgrade/report/request.ts';
+import { evaluateRehearsal, refuseUpgrade } from '../../../src/results/upgrade/rehearsal.ts';
+import type { ConfigurationSummary } from '../../../src/results/upgrade/request.ts';
 import {
   actionsOf,
   availability,
@@ -12,7 +12,7 @@ import {
   literalUpgrade,
   request,
   window,
-} from '../../upgrade/report/literal-upgrade.ts';
+} from '../../results/upgrade/literal-upgrade.ts';
 
 const isr = [1, 2, 3];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
-import { evaluateRehearsal } from '../../../src/upgrade/report/rehearsal.ts';
+import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
 import {
   fullMigration,
   literalMigration,
@@ -8,8 +8,8 @@ import {
   request,
   rollBack,
   timed,
-} from '../../upgrade/report/literal-migration.ts';
-import { availability, window, withTrouble } from '../../upgrade/report/literal-upgrade.ts';
+} from '../../results/upgrade/literal-migration.ts';
+import { availability, window, withTrouble } from '../../results/upgrade/literal-upgrade.ts';
 
 /** A migration with a rollback after the dual write. The first outage is in the rollback, the second in the last phase. */
 const whole = evaluateRehearsal(

@@ -8,10 +8,10 @@ import { formatOutage as formatLongestOutage } from '../../../results/outages.ts
 import type { listApplications } from '../../../results/services.ts';
 import type { Table } from '../../../text/table.ts';
 import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../text/words.ts';
-import { listGroupWaits } from '../../../upgrade/report/judgement.ts';
-import type { UpgradeReport } from '../../../upgrade/report/rehearsal.ts';
-import type { UpgradeRequest } from '../../../upgrade/report/request.ts';
-import { findStep } from '../../../upgrade/report/steps.ts';
+import { listGroupWaits } from '../../../results/upgrade/judgement.ts';
+import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
+import { findStep } from '../../../results/upgrade/steps.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {

@@ -3,9 +3,9 @@ import type { MigrationPhase } from '../../../cluster/migration.ts';
 import { formatUnavailability } from '../../../results/checks/unavailability.ts';
 import type { Table } from '../../../text/table.ts';
 import { formatKnown } from '../../../text/words.ts';
-import type { UpgradeReport } from '../../../upgrade/report/rehearsal.ts';
-import type { UpgradeRequest } from '../../../upgrade/report/request.ts';
-import { formatRollback, type RollbackOption } from '../../../upgrade/report/rollback-cost.ts';
+import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
+import { formatRollback, type RollbackOption } from '../../../results/upgrade/rollback-cost.ts';
 
 const phaseRollbacks: Record<MigrationPhase, string> = {
   controllers: 'Remove the controllers. No broker restarts.',

@@ -6,10 +6,10 @@ import {
   measureOutages,
   type Outages,
   type Span,
-} from '../../results/checks/unavailability.ts';
-import type { Run } from '../../results/run-json.ts';
-import type { Timeline } from '../../results/timeline/timeline-json.ts';
-import type { PlannedStep } from '../plan.ts';
+} from '../checks/unavailability.ts';
+import type { Run } from '../run-json.ts';
+import type { Timeline } from '../timeline/timeline-json.ts';
+import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
 import type { UpgradeRequest } from './request.ts';
 import { isMigrationStep, nameStep } from './step-names.ts';
 

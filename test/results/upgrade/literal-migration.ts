@@ -6,7 +6,7 @@ import {
   type ReversiblePhase,
 } from '../../../src/cluster/migration.ts';
 import type { Run } from '../../../src/results/run-json.ts';
-import type { MigrationRequest } from '../../../src/upgrade/report/request.ts';
+import type { MigrationRequest } from '../../../src/results/upgrade/request.ts';
 import { actionsOf, brokers, controllers, finalized, literalUpgrade } from './literal-upgrade.ts';
 
 export const request: MigrationRequest = {

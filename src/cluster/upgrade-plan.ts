@@ -1,8 +1,8 @@
 /**
  * What an upgrade or a migration does, in order, rollbacks included. The method of a rehearsal and its judgement both follow from this plan.
  */
-import { type MigrationPhase, migrationPhases, type ReversiblePhase } from '../cluster/migration.ts';
-import type { Mode } from '../cluster/mode.ts';
+import { type MigrationPhase, migrationPhases, type ReversiblePhase } from './migration.ts';
+import type { Mode } from './mode.ts';
 
 /** As a method executes it. */
 export type Part =

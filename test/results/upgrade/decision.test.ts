@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { writeHeadline } from '../../../src/reports/upgrade/document.ts';
 import { getValue } from '../../../src/results/measures.ts';
 import type { Run } from '../../../src/results/run-json.ts';
-import { evaluateRehearsal } from '../../../src/upgrade/report/rehearsal.ts';
+import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
 import {
   actionsOf,
   availability,

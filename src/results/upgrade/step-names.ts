@@ -1,6 +1,6 @@
 /** Names of steps for people. */
 import type { MigrationPhase } from '../../cluster/migration.ts';
-import type { PlannedStep } from '../plan.ts';
+import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
 import type { StepGroup } from './match-steps.ts';
 import type { UpgradeRequest } from './request.ts';
 

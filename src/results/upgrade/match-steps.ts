@@ -1,6 +1,6 @@
 /** Compares the steps that were executed with the plan. */
-import type { Run } from '../../results/run-json.ts';
-import { listSteps, type PlannedStep, planMigration, planRollingUpgrade, type UpgradePlan } from '../plan.ts';
+import type { Run } from '../run-json.ts';
+import { listSteps, type PlannedStep, planMigration, planRollingUpgrade, type UpgradePlan } from '../../cluster/upgrade-plan.ts';
 import type { UpgradeRequest } from './request.ts';
 
 function planRequest(request: UpgradeRequest): UpgradePlan {

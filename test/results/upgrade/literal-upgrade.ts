@@ -1,8 +1,8 @@
 /** Successful upgrades as plain data. Tests change what they are about. */
 import type { Run } from '../../../src/results/run-json.ts';
 import { type Timeline, timelineVersion } from '../../../src/results/timeline/timeline-json.ts';
-import type { RollingUpgradeRequest } from '../../../src/upgrade/report/request.ts';
-import { literalRun } from '../../results/literal-results.ts';
+import type { RollingUpgradeRequest } from '../../../src/results/upgrade/request.ts';
+import { literalRun } from '../literal-results.ts';
 
 export const request: RollingUpgradeRequest = {
   from: '3.9.2',

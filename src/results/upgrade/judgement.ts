@@ -8,8 +8,8 @@ import {
   checkWrites,
   isDisturbed,
   type Judged,
-} from '../../results/checks/availability.ts';
-import type { Statement } from '../../results/checks/statement.ts';
+} from '../checks/availability.ts';
+import type { Statement } from '../checks/statement.ts';
 import {
   checkCrashes,
   checkHealthAfter,
@@ -17,14 +17,14 @@ import {
   checkInventory,
   checkLatency,
   checkRecords,
-} from '../../results/checks/cluster.ts';
-import { listLoadChecks } from '../../results/checks/load.ts';
-import { listPipelineChecks } from '../../results/checks/pipeline.ts';
-import { checkTopics } from '../../results/checks/topics.ts';
-import { findLongestOutage, formatWindow } from '../../results/checks/unavailability.ts';
-import { decide, describeGaps } from '../../results/checks/decision.ts';
-import { describeExpectation } from '../../results/outcomes.ts';
-import type { Run } from '../../results/run-json.ts';
+} from '../checks/cluster.ts';
+import { listLoadChecks } from '../checks/load.ts';
+import { listPipelineChecks } from '../checks/pipeline.ts';
+import { checkTopics } from '../checks/topics.ts';
+import { findLongestOutage, formatWindow } from '../checks/unavailability.ts';
+import { decide, describeGaps } from '../checks/decision.ts';
+import { describeExpectation } from '../outcomes.ts';
+import type { Run } from '../run-json.ts';
 import { formatDuration } from '../../text/words.ts';
 import type { Execution } from './final-state.ts';
 import type { RollbackOption } from './rollback-cost.ts';

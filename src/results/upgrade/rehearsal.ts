@@ -1,9 +1,9 @@
 /** Evaluates the run of an upgrade or a migration for the people who have to approve the real one. */
 
-import type { Statement } from '../../results/checks/statement.ts';
-import type { Outages } from '../../results/checks/unavailability.ts';
-import type { Run } from '../../results/run-json.ts';
-import type { Timeline } from '../../results/timeline/timeline-json.ts';
+import type { Statement } from '../checks/statement.ts';
+import type { Outages } from '../checks/unavailability.ts';
+import type { Run } from '../run-json.ts';
+import type { Timeline } from '../timeline/timeline-json.ts';
 import type { Execution } from './final-state.ts';
 import { type UpgradeDecision, judge, listChecks } from './judgement.ts';
 import { matchSteps, planSteps } from './match-steps.ts';

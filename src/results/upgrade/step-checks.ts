@@ -1,8 +1,8 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
 
-import type { Statement } from '../../results/checks/statement.ts';
+import type { Statement } from '../checks/statement.ts';
 import { pluralize } from '../../text/words.ts';
-import type { PlannedStep } from '../plan.ts';
+import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
 import {
   type Execution,
   type FailedStep,

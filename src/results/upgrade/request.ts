@@ -1,8 +1,7 @@
 /** What the user requested of a rehearsal. `upgrade.json` has it. */
 import type { ReversiblePhase } from '../../cluster/migration.ts';
-import type { Run } from '../../results/run-json.ts';
-import type { BrokerConfig, ConfigChanges } from '../broker-config.ts';
-import type { RollbackPoint } from '../plan.ts';
+import type { Run } from '../run-json.ts';
+import type { RollbackPoint } from '../../cluster/upgrade-plan.ts';
 
 interface CommonRequest {
   from: string;
@@ -34,9 +33,11 @@ export interface MigrationRequest extends CommonRequest {
 
 export type UpgradeRequest = RollingUpgradeRequest | MigrationRequest;
 
-export interface ConfigurationSummary
-  extends Pick<BrokerConfig, 'replaced' | 'leftOut' | 'security'>,
-    Pick<ConfigChanges, 'newDefaults'> {
+export interface ConfigurationSummary {
+  replaced: string[];
+  leftOut: string[];
+  security?: string;
+  newDefaults: { key: string; before: string | null; after: string | null }[];
   /** The user's configuration file; null if the brokers had Kafka's defaults. */
   file: string | null;
   /** How many settings of the file the test cluster used. */

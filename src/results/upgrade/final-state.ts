@@ -1,6 +1,6 @@
 /** In which state the rehearsal left the cluster, and the step that failed. */
-import type { Run } from '../../results/run-json.ts';
-import type { PlannedStep } from '../plan.ts';
+import type { Run } from '../run-json.ts';
+import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
 import type { StepGroup } from './match-steps.ts';
 import type { UpgradeRequest } from './request.ts';
 import { isMigrationStep } from './step-names.ts';

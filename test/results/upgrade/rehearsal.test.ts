@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { renderMarkdown } from '../../../src/reports/upgrade/render.ts';
-import { chooseAttempt, evaluateRehearsal } from '../../../src/upgrade/report/rehearsal.ts';
+import { chooseAttempt, evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
 import { availability, literalUpgrade, request, window } from './literal-upgrade.ts';
 
 const success = evaluateRehearsal(request, literalUpgrade());
