@@ -7,8 +7,8 @@ import { exitStatus, UsageError } from '../base/errors.ts';
 import { worstOutcome } from '../history/checkers/checker.ts';
 import { formatRun } from '../reports/terminal.ts';
 import { evaluate } from '../results/evaluate.ts';
-import { type Run, runSchema, runSchemaVersion, serializeRun } from '../results/run-json.ts';
-import { readStored } from '../results/stored-file.ts';
+import { decideEarlierUpgrade, readRunFile } from '../results/read-results.ts';
+import { type Run, serializeRun } from '../results/run-json.ts';
 import type { Command } from './definitions/index.ts';
 
 /** @returns the exit status: that of the worst outcome, or 1 if a run.json has different numbers */
@@ -42,7 +42,7 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
 /** Of several histories, a damaged one is reported and the others are still checked. */
 async function evaluateHistory(path: string, isOnly: boolean): Promise<Run | undefined> {
   try {
-    return await evaluate(path);
+    return decideEarlierUpgrade(dirname(path), await evaluate(path));
   } catch (error) {
     if (isOnly || !(error instanceof UsageError)) throw error;
     process.stdout.write(`${error.message}\n\n`);
@@ -67,7 +67,7 @@ function findHistories(folder: string): string[] {
 /** A line for each number that differs from the stored run.json; undefined if there is none. */
 function compareWithStored(path: string, run: Run): string[] | undefined {
   if (!existsSync(path)) return undefined;
-  const stored = readStored(path, runSchema, runSchemaVersion);
+  const stored = readRunFile(dirname(path));
   const maxLines = 10;
   const found = [...findDifferences(stored, JSON.parse(serializeRun(run)), '')];
   const more = found.length > maxLines ? [`and ${found.length - maxLines} more differences`] : [];

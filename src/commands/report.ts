@@ -9,13 +9,7 @@ import { formatAlerts } from '../reports/alerts.ts';
 import { formatWorsened } from '../reports/compare/worsened.ts';
 import { githubAnnotations } from '../reports/suite/ci.ts';
 import { formatResults } from '../reports/terminal.ts';
-import {
-  evaluateAttempts,
-  formatVerdict,
-  readUpgradeRequest,
-  verdictStatus,
-  writeUpgradeDocuments,
-} from '../reports/upgrade/files.ts';
+import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../reports/upgrade/files.ts';
 import { writeReports } from '../reports/write-reports.ts';
 import { copyMasked } from '../results/copy-masked.ts';
 import { formatOutcomeCounts, getFinalResults, getSuiteOutcome } from '../results/outcomes.ts';
@@ -23,6 +17,7 @@ import { mergeResults, readResults } from '../results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../results/results.ts';
 import { maskFolder } from '../results/run-folder.ts';
 import { serializeRun } from '../results/run-json.ts';
+import { readUpgradeRequest } from '../results/upgrade/request-file.ts';
 import { loadAbout } from '../runner/experiment/load.ts';
 import { createResultsFolder, lockResultsFolder, shortenPath, writeInto } from '../session/results-folder.ts';
 import type { EndedSuite } from '../session/run-and-report.ts';
@@ -30,7 +25,7 @@ import type { Command } from './definitions/index.ts';
 
 /**
  * Prints the runs that did not pass, with the reason.
- * @returns the exit status: that of the worst outcome, or of the verdict of an upgrade
+ * @returns the exit status: that of the worst outcome
  */
 export const report: Command<'report'> = async ({ dir: folders, out, since, title }, { say }) => {
   if (folders.length > 1 && out === undefined) {
@@ -53,7 +48,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const folder = target.path;
   const experiments = await loadAbout([], results.results);
   const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
-  const rehearsal = request && evaluateAttempts(folders[0]!, request, merged.results);
+  const rehearsal = request && readRehearsal(folders[0]!, request, merged.results);
   writeInto(folder, () => {
     if (out !== undefined) copyRuns(sources, folder, results, say);
     if (rehearsal !== undefined) writeUpgradeDocuments(folder, rehearsal);
@@ -66,9 +61,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   else if (previous !== undefined) process.stdout.write('\n');
   process.stdout.write(formatAlerts(results.results));
   printTotals({ suite: results, folder, hasReports: true });
-  return rehearsal === undefined
-    ? exitStatus[getSuiteOutcome(results.results)]
-    : verdictStatus[rehearsal.verdict];
+  return exitStatus[getSuiteOutcome(results.results)];
 };
 
 /** Results with the folder of their files. */
@@ -102,9 +95,11 @@ function copyRuns(sources: readonly Source[], to: string, { results, ...about }:
       const source = join(folder, result.folder.slice(prefix.length));
       const target = join(to, maskFolder(result));
       mkdirSync(target, { recursive: true });
-      if (existsSync(source)) copyMasked(source, target, say);
-      // The runs of a packed suite have no folders.
-      else if (result.run !== undefined) writeFileSync(join(target, 'run.json'), serializeRun(result.run));
+      const isPacked = !existsSync(source);
+      if (!isPacked) copyMasked(source, target, say);
+      // The run.json of an upgrade lacks the decision if an earlier version has stored it.
+      if (result.run !== undefined && (isPacked || result.run.upgrade !== undefined))
+        writeFileSync(join(target, 'run.json'), serializeRun(result.run));
     }
   }
   const planned = getFinalResults(results).map(({ index, experiment, mode, n, set }) => ({

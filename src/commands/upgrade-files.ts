@@ -2,12 +2,12 @@
 import { defaultSizes, modeNames } from '../cluster/mode.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
+import type { UpgradeRequest } from '../results/upgrade/request.ts';
 import { listMaskedSettings } from '../secrets/mask-settings.ts';
 import type { BrokerConfigFile } from '../session/upgrade-configuration.ts';
 import { indent, pluralize } from '../text/words.ts';
 import { fitBrokerConfig } from '../upgrade/broker-config.ts';
 import { findProtocol } from '../upgrade/broker-security.ts';
-import type { UpgradeRequest } from '../results/upgrade/request.ts';
 
 /** Says where the rehearsal differs from the cluster that the file describes, and which option would close the gap. */
 export function listDifferences(

@@ -4,11 +4,13 @@ import { UsageError } from '../base/errors.ts';
 import { isReversible, migrationPhases } from '../cluster/migration.ts';
 import { defaultKafkaVersion } from '../cluster/mode.ts';
 import { parseSettings, rejectReservedSettings } from '../cluster/settings.ts';
+import { rollbackPoints } from '../cluster/upgrade-plan.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
 import { compareBeforeAfter } from '../reports/upgrade/before-after.ts';
 import { nameFileInErrors, readTextFile } from '../request/arguments.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { duration } from '../request/values.ts';
+import type { UpgradeRequest } from '../results/upgrade/request.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { StepInput } from '../runner/method.ts';
 import { readFaultIn } from '../runner/rehearsal/fault-in.ts';
@@ -18,8 +20,6 @@ import {
   upgradeExperiment,
   upgradeParts,
 } from '../runner/rehearsal/upgrade-experiment.ts';
-import { rollbackPoints } from '../cluster/upgrade-plan.ts';
-import type { UpgradeRequest } from '../results/upgrade/request.ts';
 import { readTopics } from '../upgrade/topics-file.ts';
 import type { Request } from './definitions/index.ts';
 

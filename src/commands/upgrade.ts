@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { exitStatus } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { mergeSettings } from '../cluster/settings.ts';
-import {
-  evaluateAttempts,
-  formatVerdict,
-  verdictStatus,
-  writeUpgradeDocuments,
-  writeUpgradeRequest,
-} from '../reports/upgrade/files.ts';
+import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../reports/upgrade/files.ts';
+import { writeCiReports } from '../reports/write-reports.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
+import { getSuiteOutcome } from '../results/outcomes.ts';
+import type { Result } from '../results/results.ts';
+import { refuseUpgrade } from '../results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../results/upgrade/request.ts';
+import { writeUpgradeRequest } from '../results/upgrade/request-file.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { prepareComparison, seedTopics } from '../runner/rehearsal/upgrade-experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
@@ -25,7 +25,6 @@ import {
   readBrokerConfigFile,
   requireMigratable,
 } from '../session/upgrade-configuration.ts';
-import { type Rehearsal, refuseUpgrade } from '../results/upgrade/rehearsal.ts';
 import type { Command } from './definitions/index.ts';
 import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
@@ -61,32 +60,37 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   const checkedRequest = { ...request, configuration: checked.configuration };
   signal.throwIfAborted();
   if (checked.refused.length > 0) {
-    return conclude(folder, refuseUpgrade(checkedRequest, checked.refused), say);
+    const results = [refuseUpgrade(experiment.name, request, checked.refused)];
+    const about = { what: wanted.what, seed: wanted.seed, startedAt: new Date().toISOString(), parallel: 1 };
+    tryToWrite(() => writeCiReports(folder, { ...about, results }), say);
+    return conclude(folder, checkedRequest, results, say);
   }
 
   // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
   const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
     ...run,
+    upgrade: checkedRequest,
     command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),
     settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
   }));
-  // With this file, report.html and summary.md show the verdict of the upgrade.
+  // With this file, `report` can write the documents of a rehearsal that was interrupted.
   tryToWrite(() => writeUpgradeRequest(folder, checkedRequest), say);
   const ended = await session.run(seeded, driver, { retry: flags.retry });
   if (signal.aborted) {
     printTotals(ended);
     return exitStatus.inconclusive;
   }
-  const status = conclude(folder, evaluateAttempts(folder, checkedRequest, ended.suite.results), say);
+  const status = conclude(folder, checkedRequest, ended.suite.results, say);
   process.stdout.write(`  Details  ${join(shortenPath(folder), 'report.html')}\n`);
   return status;
 };
 
 /** Prints the verdict and writes the documents. @returns the exit status */
-function conclude(folder: string, rehearsal: Rehearsal, say: Say): number {
+function conclude(folder: string, request: UpgradeRequest, results: readonly Result[], say: Say): number {
+  const rehearsal = readRehearsal(folder, request, results);
   process.stdout.write(formatVerdict(rehearsal));
   const isWritten = tryToWrite(() => writeUpgradeDocuments(folder, rehearsal), say);
   if (!isWritten) return exitStatus.inconclusive;
   process.stdout.write(`  Report   ${join(shortenPath(folder), 'upgrade.html')}\n`);
-  return verdictStatus[rehearsal.verdict];
+  return exitStatus[getSuiteOutcome(results)];
 }

@@ -29,6 +29,7 @@ export const watch: Command<'watch'> = async (
   const request: WatchRequest = {
     ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
     maxOutageMs: flags.maxOutage ?? (hasCommand ? usualMaxOutageMs : undefined),
+    isChangeRequired: flags.requireChange,
     clients: readWatchedClients(flags),
     repeatCommand: typed && formatRepeatCommand(typed, { args: [address], rest: words }),
   };
@@ -62,8 +63,7 @@ export const watch: Command<'watch'> = async (
     printTotals(ended);
   }
   const commandStatus = await outlastCommand();
-  const isUnproved = flags.requireChange && run?.decision?.verdict === 'no change';
-  return commandStatus || (run === undefined || isUnproved ? exitStatus.inconclusive : status);
+  return commandStatus || status;
 };
 
 /** npm passes Ctrl-C on, so one key can come twice. */

@@ -1,5 +1,5 @@
 /** The guarantees that hold whatever breaks, as long as every fault heals completely. */
-import { describeExpectation } from '../results/outcomes.ts';
+import { describeExpectation } from '../results/checks/experiment.ts';
 import type { Run } from '../results/run-json.ts';
 import { intact } from '../runner/experiment/expectation.ts';
 import { checkExperiment, type Experiment } from '../runner/experiment/experiment.ts';

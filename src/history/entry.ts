@@ -106,7 +106,13 @@ export type EventBody =
       incidental?: string[];
     }
   /** Somebody else begins to change the cluster. The user accepts outages up to `maxOutageMs`, and changes of what is `allowed`. */
-  | { kind: 'change-began'; command: string | null; maxOutageMs: number | null; allowed: string[] }
+  | {
+      kind: 'change-began';
+      command: string | null;
+      maxOutageMs: number | null;
+      allowed: string[];
+      isRequired?: true;
+    }
   | { kind: 'change-ended'; by: (typeof changeEndings)[number]; exitStatus: number | null }
   | ({ kind: 'finding' } & Finding)
   /** The user's topics were polled every `resolutionMs` or more often. The `broken` partitions could not be written before the change. */

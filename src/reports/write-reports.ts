@@ -1,7 +1,7 @@
 /** Writes the reports of a suite: report.html, summary.md and junit.xml. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { compareFolders } from '../analysis/compare/compare.ts';
+import { type ComparedFolders, compareFolders } from '../analysis/compare/compare.ts';
 import { addTimeline } from '../results/read-results.ts';
 import type { Results } from '../results/results.ts';
 import { logExcerpt, type NodeLogExcerpt } from './html/log-excerpts.ts';
@@ -9,7 +9,6 @@ import type { PageOptions, PageResult } from './html/page-data.ts';
 import { reportHtml } from './html/report-html.ts';
 import { junitXml } from './suite/ci.ts';
 import { summaryMd } from './suite/summary-md.ts';
-import { addUpgradeVerdicts } from './upgrade/files.ts';
 
 /** Reserved when a suite starts, so that its reports still fit if the disk fills up. */
 const reserveFile = 'space-for-reports';
@@ -26,18 +25,20 @@ export function releaseSpace(folder: string): void {
 /** @param folder the folder of the results, which has the folders of the runs */
 export function writeReports(folder: string, results: Results, { previous, experiments }: PageOptions): void {
   releaseSpace(folder);
-  const compared = previous && compareFolders(previous, results);
-  const judged = addUpgradeVerdicts(folder, results);
   // The small files first: they may still fit on a nearly full disk.
-  writeFileSync(join(folder, 'summary.md'), summaryMd(judged, compared));
-  writeFileSync(join(folder, 'junit.xml'), junitXml(results, compared));
-  const html = reportHtml(judged, {
+  writeCiReports(folder, results, previous && compareFolders(previous, results));
+  const html = reportHtml(results, {
     previous,
     experiments,
     addTimeline: (result) => addTimeline(folder, result),
     readNodeLogs: (result) => excerpts(folder, result),
   });
   writeFileSync(join(folder, 'report.html'), html);
+}
+
+export function writeCiReports(folder: string, results: Results, compared?: ComparedFolders): void {
+  writeFileSync(join(folder, 'summary.md'), summaryMd(results, compared));
+  writeFileSync(join(folder, 'junit.xml'), junitXml(results, compared));
 }
 
 /** What the nodes logged around each fault and its healing; empty if the logs were not kept. */

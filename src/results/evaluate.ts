@@ -2,21 +2,15 @@
  * Computes run.json from a history, after a run and for `check`.
  */
 import { renameExperiment } from '../compatibility/names.ts';
-import { worstOutcome } from '../history/checkers/checker.ts';
 import { readHeader, readHistory } from '../history/reader.ts';
-import { judgeChange } from './checks/change.ts';
+import { isDisturbed } from './checks/availability.ts';
+import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
 import { measureHistory } from './measure-history.ts';
 import type { MeasuredRun } from './measures.ts';
 import { parseRunFacts } from './run-facts.ts';
 import { type Run, runSchemaVersion } from './run-json.ts';
-
-const outcomeOfVerdict = {
-  go: 'passed',
-  'no change': 'passed',
-  'no-go': 'failed',
-  inconclusive: 'inconclusive',
-} as const;
+import { buildTimeline } from './timeline.ts';
 
 /** @throws UsageError with the position of the error if the history is damaged */
 export async function evaluate(historyPath: string): Promise<Run> {
@@ -44,20 +38,12 @@ export async function evaluate(historyPath: string): Promise<Run> {
     ...measured,
     harness: { ...measured.harness, ...harness },
   };
-  if (run.change !== null) {
-    const decision = judgeChange(run, run.change);
-    return { ...run, outcome: outcomeOfVerdict[decision.verdict], expectations: [], decision };
-  }
-  const { noiseBeforeFault, troubles, notes } = run.harness;
-  const isTooSlow = noiseBeforeFault.length > 0 || run.load?.machineLimit != null;
-  const isDisturbed = isTooSlow || !isComplete || notes.some(({ disturbs }) => disturbs);
-  const judged = judgeExpectations(expectations, run, { isDisturbed });
-  const ofMachine = isTooSlow || troubles.length > 0 ? 'inconclusive' : 'passed';
-  return {
-    ...run,
-    outcome: worstOutcome([...judged.map((each) => each.outcome), ofMachine]),
-    expectations: judged,
-  };
+  // The limits of a watch are in its statements, and not in the experiment that carries it.
+  const judged = judgeExpectations(run.change === null ? expectations : [], run, {
+    isDisturbed: isDisturbed(run) || !isComplete || run.harness.notes.some(({ disturbs }) => disturbs),
+  });
+  const timeline = run.upgrade && (await buildTimeline(historyPath));
+  return decideRun({ ...run, expectations: judged }, timeline);
 }
 
 /** Records after an open transaction become readable when it ends. */

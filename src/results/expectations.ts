@@ -73,7 +73,10 @@ export function judgeExpectations(
     const isCausedByStalls = least > maximum && getLowerBound(run, measure, least) <= maximum;
     const isCausedByCatchUp = least > maximum && dependsOnCatchUp(measure) && isCatchUpLimited(run);
     const isExcusable =
-      isDisturbed || isCausedByStalls || isCausedByCatchUp || isCausedByLoad(run, measure, least, maximum);
+      isDisturbed ||
+      isCausedByStalls ||
+      isCausedByCatchUp ||
+      isCausedByBusyCpus(run, measure, least, maximum);
     const isCertain =
       outcome === 'failed'
         ? hasDamagedRecords || !isExcusable
@@ -89,7 +92,7 @@ export function judgeExpectations(
 }
 
 /** Everything takes longer then, up to twice as long. */
-const isCausedByLoad = (run: MeasuredRun, measure: Measure, least: number, maximum: number) =>
+const isCausedByBusyCpus = (run: MeasuredRun, measure: Measure, least: number, maximum: number) =>
   isDuration(measure) && isOverloaded(run) && least > maximum && least <= 2 * maximum;
 
 const dependsOnCatchUp = (measure: Measure): boolean =>

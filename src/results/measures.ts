@@ -13,10 +13,13 @@ import { isOngoing } from './outages.ts';
 import { type Run, runSchema } from './run-json.ts';
 
 /** Settings of the run, and the state of the test machine: numbers that do not measure Kafka. */
-const settings = ['seed', 'workload', 'predicted', 'change', 'harness'] as const;
+const settings = ['seed', 'workload', 'predicted', 'change', 'upgrade', 'harness'] as const;
 
 /** A run before its expectations are judged. */
 export type MeasuredRun = Omit<Run, 'outcome' | 'expectations'>;
+
+/** A run whose expectations are judged, but that has no outcome yet. */
+export type UndecidedRun = Omit<Run, 'outcome'>;
 
 /** The paths of all numbers in an object. */
 type NumberPath<T> = {

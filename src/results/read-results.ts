@@ -1,15 +1,18 @@
 /** Reads the results that suites have written, and merges those of several machines. */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
+import { decideRun } from './decide-run.ts';
 import { listResults, type Result, type Results, suiteSchema, suiteSchemaVersion } from './results.ts';
 import { runFolder } from './run-folder.ts';
 import { type Run, runSchema, runSchemaVersion } from './run-json.ts';
 import { shareSettings } from './share-settings.ts';
 import { readStored } from './stored-file.ts';
 import { type Timeline, timelineVersion } from './timeline/timeline-json.ts';
+import { readUpgradeRequest } from './upgrade/request-file.ts';
 
 /**
  * Reads the results in a folder: those of its suite.json, or without one those of all suites and single runs
@@ -124,7 +127,22 @@ function readSingleRuns(folder: string, paths: readonly string[]): Results {
 
 export function readRunFile(folder: string): Run {
   const run = readStored(join(folder, 'run.json'), runSchema, runSchemaVersion);
-  return { ...run, cluster: { ...run.cluster, effectiveConfig: shareSettings(run.cluster.effectiveConfig) } };
+  const effectiveConfig = shareSettings(run.cluster.effectiveConfig);
+  return decideEarlierUpgrade(folder, { ...run, cluster: { ...run.cluster, effectiveConfig } });
+}
+
+/**
+ * Earlier versions stored the run of an upgrade without its decision, and its limits only beside the suite.
+ * All other runs stay as they are.
+ * @param folder the folder of the run
+ */
+export function decideEarlierUpgrade(folder: string, run: Run): Run {
+  const suite = join(folder, '..', '..');
+  if (run.decision !== undefined || findSuiteFile(suite) === undefined) return run;
+  const upgrade = readUpgradeRequest(suite);
+  if (upgrade === undefined) return run;
+  const stored: Pick<Result, 'folder' | 'run' | 'timeline'> = { folder: '', run };
+  return decideRun({ ...run, upgrade }, addTimeline(folder, stored).timeline);
 }
 
 /**
@@ -132,8 +150,10 @@ export function readRunFile(folder: string): Run {
  * @throws UsageError if its run.json cannot be read
  */
 export function readRun(folder: string, result: Result): Result {
-  if (result.outcome === 'not run' || result.run !== undefined) return result;
-  return { ...result, run: readRunFile(join(folder, result.folder)) };
+  if (result.outcome === 'not run') return result;
+  const path = join(folder, result.folder);
+  const run = result.run === undefined ? readRunFile(path) : decideEarlierUpgrade(path, result.run);
+  return { ...result, run, ...(run.decision !== undefined && { outcome: run.outcome }) };
 }
 
 /** A damaged run becomes `not run`. */

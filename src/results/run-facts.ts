@@ -17,6 +17,7 @@ const runFactsSchema = z.object({
   cluster: run.cluster,
   workload: run.workload,
   predicted: run.predicted,
+  upgrade: run.upgrade,
   /** Predicted bounds are stored as numbers. */
   expectations: z.array(storedExpectation),
   harness: run.harness.pick({ version: true, node: true }),

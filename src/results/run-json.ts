@@ -4,6 +4,7 @@
  *
  * Times are milliseconds since the run began. null means never, or unknown.
  */
+
 import { z } from 'zod';
 import { modes } from '../cluster/mode.ts';
 import { outcome, verdict } from '../history/checkers/checker.ts';
@@ -20,6 +21,7 @@ import { healed, remarks } from '../history/measures/run-events.ts';
 import { count, findings, ms, msOrNull } from '../history/measures/schema.ts';
 import { processorLoad, stallList } from '../history/measures/stalls.ts';
 import { availability, window } from '../history/measures/windows.ts';
+import { upgradeRequest } from './upgrade/request.ts';
 
 const acks = z.enum(['all', '1', '0']);
 const interval = (description: string) => z.number().positive().describe(`${description}, in ms`);
@@ -28,6 +30,9 @@ const timeoutsMs = z.record(z.string(), z.number());
 
 const workload = z.object({
   intervalMs: interval('Interval at which the probe wrote to each partition'),
+  plannedIntervalMs: interval(
+    'Interval with which the probe began, before the warm-up adapted it',
+  ).optional(),
   partitions: z.int().positive().describe('Number of partitions that the probe used'),
   topicPartitions: z.int().positive().optional().describe('Number of partitions of the test topic'),
   replicationFactor: z.int().positive().optional().describe('Replication factor of the test topic'),
@@ -149,10 +154,14 @@ export const runSchema = z
     variesByChance: z
       .boolean()
       .optional()
-      .describe('Whether the outages of the experiment depend on chance; missing in files of earlier versions'),
+      .describe(
+        'Whether the outages of the experiment depend on chance; missing in files of earlier versions',
+      ),
     startedAt: z.iso.datetime().describe('When the run began, UTC'),
     durationMs: ms('Duration of the run'),
-    outcome: outcome.describe('The worst outcome of all expectations; inconclusive if the run was disturbed'),
+    outcome: outcome.describe(
+      'The worst outcome of all expectations; inconclusive if the run was disturbed. For "watch" and "upgrade", it follows from the decision',
+    ),
     cluster: z.object({
       bootMs: msOrNull('Time to start the cluster; 0 if it was already running'),
       usedBy: z
@@ -253,6 +262,9 @@ export const runSchema = z
         outcome,
       }),
     ),
+    upgrade: upgradeRequest
+      .optional()
+      .describe('What "upgrade" rehearsed, and its limits; missing for all other runs'),
     decision: z
       .object({
         verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
@@ -273,7 +285,7 @@ export const runSchema = z
       })
       .optional()
       .describe(
-        'The verdict on the change that "watch" measured. It determines the outcome of the run. Other commands do not write this field',
+        'The verdict of "watch" or "upgrade". It determines the outcome of the run. Other commands do not write this field',
       ),
     healed,
     harness: z.object({

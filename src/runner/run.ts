@@ -37,7 +37,7 @@ import { provideTopic } from './loop/run-topic.ts';
 import type { Scene } from './loop/scene.ts';
 import { setWarmingUp } from './loop/slow-start.ts';
 import { createStepContext } from './loop/step-context.ts';
-import { warmUpRun } from './loop/warm-up.ts';
+import { planIntervals, warmUpRun } from './loop/warm-up.ts';
 import { executeSteps, expandMethod } from './method.ts';
 import { prepareParticipants } from './participants/life-cycle.ts';
 import { createClusterView } from './targets/cluster-view.ts';
@@ -127,6 +127,7 @@ export async function runExperiment(
   await lookForOtherClusters();
   const intervalMs = await warmUpRun(scene, { probe, consumer, movedAtNs });
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
+  facts.workload.plannedIntervalMs = planIntervals(scene).firstMs;
   if (consumer === undefined) facts.workload.consumer = false;
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
   reporter.progress(`probing each partition every ${intervalMs} ms`);

@@ -9,6 +9,7 @@ import { readDocumentedSettings } from '../docker/image-facts.ts';
 import { findKafkaImage } from '../docker/images/kafka-image.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
 import { nameFileInErrors, readTextFile } from '../request/arguments.ts';
+import type { ConfigurationSummary, UpgradeRequest } from '../results/upgrade/request.ts';
 import {
   type BrokerConfig,
   findConfigChanges,
@@ -17,7 +18,6 @@ import {
   fitBrokerConfig,
 } from '../upgrade/broker-config.ts';
 import { type BrokerFile, parseBrokerFile } from '../upgrade/broker-file.ts';
-import type { ConfigurationSummary, UpgradeRequest } from '../results/upgrade/request.ts';
 import { findRefusedTopicSettings, selectTopicSettings } from '../upgrade/topic-settings.ts';
 
 /** A user's `server.properties`, or Strimzi's resources. */

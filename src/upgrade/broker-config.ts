@@ -21,8 +21,6 @@ export interface BrokerConfig {
   security?: string;
 }
 
-export type ConfigChanges = ReturnType<typeof findConfigChanges>;
-
 /** The test cluster has no plug-ins, no storage for tiers, and cannot resolve the names of hosts. */
 const unavailable =
   /^(config|security)\.providers|^zookeeper\.clientCnxnSocket|^remote\.log\.|^max\.connections\.per\.ip\.overrides$/;

@@ -42,6 +42,8 @@ export interface WatchRequest {
   maxOutageMs?: number | undefined;
   /** Names or patterns of what may change or stop. */
   allowed?: readonly string[] | undefined;
+  /** Whether the watch is inconclusive if Kafka shows no change. */
+  isChangeRequired?: boolean | undefined;
   /** How long the cluster may need to be healthy after the change. */
   recoverWithinMs?: number | undefined;
   clients?: Partial<Pick<Workload, 'applications' | 'app' | 'pipeline'>>;

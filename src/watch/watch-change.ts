@@ -43,7 +43,7 @@ const noticeableSleepMs = 3_000;
 /** @throws UsageError if the folder of the results cannot be used */
 export async function watchChange(
   plan: WatchPlan,
-  { out, maxOutageMs, repeatCommand }: WatchRequest,
+  { out, maxOutageMs, isChangeRequired, repeatCommand }: WatchRequest,
   { command, act, cutShort }: Changer,
   { say, signal, begin }: Surroundings,
 ) {
@@ -66,7 +66,13 @@ export async function watchChange(
       cleanUp.use(followMarks(marksFile, mark));
       const [beganMs, runningMs] = [Date.now(), performance.now()];
       enter('fault');
-      emit({ kind: 'change-began', command, maxOutageMs: maxOutageMs ?? null, allowed: [...allowed] });
+      emit({
+        kind: 'change-began',
+        command,
+        maxOutageMs: maxOutageMs ?? null,
+        allowed: [...allowed],
+        ...(isChangeRequired && { isRequired: true }),
+      });
       emit({ kind: 'change-ended', ...(await unlessAborted(act({ marksFile, mark }), disturbed)) });
       // The clock of the run does not advance while the machine is suspended.
       const sleptMs = Date.now() - beganMs - (performance.now() - runningMs);

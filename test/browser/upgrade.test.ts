@@ -1,16 +1,17 @@
 /** The report of an upgrade in Chromium. */
 import { describe, expect, it } from 'vitest';
-import { evaluateAttempts, readUpgradeRequest } from '../../src/reports/upgrade/files.ts';
+import { readRehearsal } from '../../src/reports/upgrade/files.ts';
 import { renderHtml } from '../../src/reports/upgrade/render.ts';
 import { readResults } from '../../src/results/read-results.ts';
-import { evaluateRehearsal } from '../../src/results/upgrade/rehearsal.ts';
+import { readUpgradeRequest } from '../../src/results/upgrade/request-file.ts';
 import { hostileName } from '../reports/html/night.ts';
+import { evaluateRehearsal } from '../results/upgrade/evaluate-rehearsal.ts';
 import { availability, literalUpgrade, request, window } from '../results/upgrade/literal-upgrade.ts';
 import { desktop, expectReadable, pages, phone } from './browser.ts';
 
 /** Real rehearsals, which have more steps and longer texts. */
 const reportAgain = (folder: string) =>
-  renderHtml(evaluateAttempts(folder, readUpgradeRequest(folder)!, readResults(folder).results));
+  renderHtml(readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results));
 
 const open = pages(async () => {
   const produce = availability([window(41_000, 1_300)], [window(52_000, 400)]);

@@ -7,7 +7,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { readMeasure } from '../../src/analysis/trend/series.ts';
 import { runProgram } from '../../src/commands/program.ts';
 import { measureHistory, migration } from '../../src/index.ts';
-import { describeExpectation } from '../../src/results/outcomes.ts';
+import { describeExpectation } from '../../src/results/checks/experiment.ts';
 import { checkExperiment } from '../../src/runner/experiment/experiment.ts';
 import { loadExperiment } from '../../src/runner/experiment/load.ts';
 import { terminalOf } from '../commands/quiet-terminal.ts';

@@ -17,10 +17,10 @@ import { UsageError } from '../../src/base/errors.ts';
 import { check } from '../../src/commands/check.ts';
 import { readArchive } from '../../src/docker/tar.ts';
 import { readSearch } from '../../src/explore/search-file.ts';
-import { evaluateAttempts, readUpgradeRequest } from '../../src/reports/upgrade/files.ts';
 import { listValues } from '../../src/results/measures.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import type { Result } from '../../src/results/results.ts';
+import { readUpgradeRequest, writeUpgradeRequest } from '../../src/results/upgrade/request-file.ts';
 import { terminalOf } from '../commands/quiet-terminal.ts';
 
 const versions = ['run-1', 'run-2'] as const;
@@ -115,9 +115,8 @@ test.each([
   ['run-3', {}, 'no-go'],
 ])('%s has an upgrade that, with the limits %j, is still a %s', (version, limits, verdict) => {
   const folder = join(root, version, 'upgrade');
-  const { results } = readResults(folder);
-  const request = { ...readUpgradeRequest(folder)!, ...limits };
-  expect(evaluateAttempts(folder, request, results).verdict).toBe(verdict);
+  writeUpgradeRequest(folder, { ...readUpgradeRequest(folder)!, ...limits });
+  expect(readResults(folder).results[0]!.run!.decision!.verdict).toBe(verdict);
 });
 
 const request = '{"mode":"kraft","client":"kafkajs","kafka":"4.4.0"}';

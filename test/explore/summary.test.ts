@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSearch, type Counterexample } from '../../src/explore/search-file.ts';
+import { type Counterexample, createSearch } from '../../src/explore/search-file.ts';
 import { summarizeSearch } from '../../src/explore/summary.ts';
 
 const kill = { fault: 'kill', target: { leaderOf: 0 }, with: {}, atMs: 0, forMs: 6_000 } as const;

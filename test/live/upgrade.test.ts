@@ -15,6 +15,8 @@ test('upgrades 3.9.2 to 4.4.0 without losing a record, while writes continue', a
 
   const { results } = readResults(out);
   const { actions, produce, safety, expectations } = results.at(-1)!.run!;
+  const stored = JSON.parse(readFileSync(join(out, results.at(-1)!.folder, 'run.json'), 'utf8'));
+  expect(stored).toMatchObject({ upgrade: { to: '4.4.0' }, decision: { verdict: 'go' } });
   const rolled = actions.filter(({ what }) => what === 'roll');
   expect(rolled.map(({ node }) => node).toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
   expect(new Set(rolled.map(({ kafka }) => kafka))).toEqual(new Set(['4.4.0']));

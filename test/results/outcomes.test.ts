@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { describeExpectation, explainOutcome } from '../../src/results/outcomes.ts';
+import { describeExpectation } from '../../src/results/checks/experiment.ts';
+import { explainOutcome } from '../../src/results/reasons.ts';
 import { literalResult, literalRun } from './literal-results.ts';
 
 test('an inconclusive expectation says that the measurement is not precise enough', () => {

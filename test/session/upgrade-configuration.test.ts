@@ -5,12 +5,12 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import type { DocumentedSetting } from '../../src/cluster/settings.ts';
 import type { DockerDriver } from '../../src/docker/driver.ts';
+import type { UpgradeRequest } from '../../src/results/upgrade/request.ts';
 import {
   checkConfiguration,
   readBrokerConfigFile,
   requireMigratable,
 } from '../../src/session/upgrade-configuration.ts';
-import type { UpgradeRequest } from '../../src/results/upgrade/request.ts';
 
 type Documented = Record<string, DocumentedSetting>;
 const atLeast = (least: number) => ({ default: null, type: 'int', validValues: `[${least},...]` });

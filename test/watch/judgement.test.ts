@@ -4,6 +4,7 @@ import type { MeasuredChange } from '../../src/history/measures/change.ts';
 import { explainLongestOutage } from '../../src/reports/run/change.ts';
 import { summarizeRun } from '../../src/reports/run/summary.ts';
 import { judgeChange } from '../../src/results/checks/change.ts';
+import { decideRun } from '../../src/results/decide-run.ts';
 import type { Run } from '../../src/results/run-json.ts';
 import { literalRun } from '../results/literal-results.ts';
 
@@ -228,4 +229,18 @@ test('a probe that had to slow down cannot prove a limit below its threshold', (
   const { verdict, proved } = judgeChange(run, { ...change, maxOutageMs: 2_000 });
   expect(verdict).toBe('inconclusive');
   expect(proved.join()).not.toContain('no outage');
+});
+
+test.each([
+  [false, 'passed'],
+  [true, 'inconclusive'],
+])('if Kafka shows no change, and isRequired is %s, the outcome is %s', (isRequired, outcome) => {
+  const controllers = { ...base.controllers, changes: 0 };
+  const run = decideRun({
+    ...base,
+    ...healthy,
+    controllers,
+    change: { ...change, happenings: [], isRequired },
+  });
+  expect(run).toMatchObject({ outcome, decision: { verdict: 'no change' } });
 });

@@ -11,7 +11,8 @@ import {
 } from '../../results/measures.ts';
 import { computeMedianInterval } from '../../results/median.ts';
 import type { MeasuredTime } from '../../results/outages.ts';
-import { explainOutcome, filterConclusive, getFinalResults } from '../../results/outcomes.ts';
+import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
+import { explainOutcome } from '../../results/reasons.ts';
 import { computeSpread, type Spread } from '../../results/repeats.ts';
 import { type Result, type Results, type Sweep, usualMeasures } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';

@@ -1,8 +1,8 @@
 /** A change that somebody else made, as text. The HTML page uses it too, so nothing here may import a module of Node's. */
 import { nameBroker } from '../../cluster/watched.ts';
 import type { Happening, MeasuredChange } from '../../history/measures/change.ts';
-import { findLongestOutage, measureUnavailability } from '../../results/checks/unavailability.ts';
 import { describeGaps } from '../../results/checks/decision.ts';
+import { findLongestOutage, measureUnavailability } from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
 import { isKafkajsWanted } from '../../results/services.ts';
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../text/words.ts';

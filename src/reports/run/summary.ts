@@ -3,7 +3,7 @@
 import { hasEffect } from '../../history/fault-effects.ts';
 import { describeThrottling } from '../../results/checks/throttling.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../results/outages.ts';
-import { listReasons } from '../../results/outcomes.ts';
+import { listReasons } from '../../results/reasons.ts';
 import type { Run } from '../../results/run-json.ts';
 import {
   getServiceAvailability,
@@ -28,6 +28,8 @@ import { describeOtherTopics } from './other-topics.ts';
 import { summarizePipeline } from './pipeline.ts';
 import { summarizeProbeTimeout } from './probe-timeout.ts';
 import { describeRecovery } from './recovery.ts';
+import { describeTestMachine } from './test-machine.ts';
+import { findVerdictWord } from './verdict-word.ts';
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
 export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
@@ -37,7 +39,9 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
   const hasFaultRow = change === null && (faults.length > 0 || actions === undefined);
   return [
     // The reasons for one verdict share its label.
-    ...explainReasons(run).map(([label, text], i): Row => [change !== null && i > 0 ? '' : label, text]),
+    ...explainReasons(run).map(
+      ([label, text], i): Row => [run.decision !== undefined && i > 0 ? '' : label, text],
+    ),
     ...(change === null ? [] : introduceChange(run, change)),
     ...(hasFaultRow ? listFaultRows(run) : []),
     ...labelRows(
@@ -67,7 +71,7 @@ export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = desc
     ...labelRows('Budget used', change === null ? [] : describeBudget(run)),
     ...labelRows('Alerts', describeAlerts(run)),
     ...labelRows('Expected', predicted === null ? [] : describePrediction(run, predicted)),
-    ...labelRows('Test machine', describeStolenTime(run)),
+    ...labelRows('Test machine', describeTestMachine(run)),
   ];
 }
 
@@ -144,19 +148,9 @@ const describeZones = ({ zones }: Run): string[] =>
     ].join(', '),
   );
 
-/** With less than this share, the host of a virtual machine disturbs nothing. */
-const noticeableShare = 0.02;
-
-function describeStolenTime({ harness: { processors } }: Run): string[] {
-  const { stolen } = processors;
-  if (stolen === null || stolen < noticeableShare) return [];
-  return [`the hypervisor withheld ${Math.round(stolen * 100)} % of the CPU time (steal time)`];
-}
-
 /** Why a run did not pass, failed expectations first; empty if it passed. */
 export function explainReasons(run: Run): Row[] {
-  // Without a limit, nobody has asked whether to go on.
-  const failed = (run.change?.maxOutageMs ?? null) === null ? 'Failed' : 'No-go';
+  const failed = findVerdictWord({ outcome: run.outcome, run }) ?? 'Failed';
   return listReasons(run).map(({ outcome, reason }) => [
     outcome === 'failed' ? failed : 'Inconclusive',
     reason,

@@ -1,5 +1,5 @@
 /** The word for the result of a run, as the terminal prints it. */
-import type { AnyOutcome } from '../../results/outcomes.ts';
+import { type AnyOutcome, getFinalResults } from '../../results/outcomes.ts';
 import type { Run } from '../../results/run-json.ts';
 
 export const verdictWords = {
@@ -27,10 +27,10 @@ export function findVerdictWord({ run }: Judged): string | undefined {
 /** "No-go" for a watch or an upgrade, "failed" for an experiment. */
 export const nameResult = (result: Judged): string => findVerdictWord(result) ?? result.outcome;
 
-/** The verdict of a report that has only one watch or upgrade. As in upgrade.html, a no-go counts even if a later attempt did better. */
-export function findOnlyVerdict(results: readonly (Judged & { index: number })[]): string | undefined {
-  if (new Set(results.map(({ index }) => index)).size !== 1) return undefined;
-  const judged = results.filter(({ run }) => run?.decision !== undefined);
-  const chosen = judged.find(({ outcome }) => outcome === 'failed') ?? judged.at(-1);
-  return chosen && findVerdictWord(chosen);
+/** The verdict of a report that has only one watch or upgrade. */
+export function findOnlyVerdict(
+  results: readonly (Judged & { index: number; attempt: number })[],
+): string | undefined {
+  const final = getFinalResults(results);
+  return final.length === 1 ? findVerdictWord(final[0]!) : undefined;
 }

@@ -3,7 +3,8 @@
  * that were not run are errors or warnings, so that nobody takes silence for success.
  */
 import type { ComparedFolders } from '../../analysis/compare/compare.ts';
-import { explainOutcome, getFinalResults, nameVariant } from '../../results/outcomes.ts';
+import { getFinalResults, nameVariant } from '../../results/outcomes.ts';
+import { explainOutcome } from '../../results/reasons.ts';
 import type { Result, Results } from '../../results/results.ts';
 import { escapeXml } from '../../text/markup.ts';
 import { listWorsenedOf } from '../compare/worsened.ts';
@@ -39,7 +40,7 @@ function totals(results: readonly Result[], last: ReadonlySet<Result>) {
   const counted = results.filter((result) => last.has(result));
   return {
     tests: results.length,
-    failures: results.filter(({ outcome }) => outcome === 'failed').length,
+    failures: counted.filter(({ outcome }) => outcome === 'failed').length,
     errors: counted.filter(({ outcome }) => outcome === 'inconclusive' || outcome === 'not run').length,
     skipped: results.length - counted.length,
     time: seconds(results.reduce((total, { tookMs }) => total + tookMs, 0)),
@@ -60,10 +61,12 @@ function testCase(result: Result, name: string, isFinal: boolean, worse: readonl
   const change = labelRows('Worse than before', worse);
   const text =
     run === undefined ? (reason ?? '') : formatRows([...change, ...summarizeRun(run), ...detailRun(run)]);
-  const message = explainOutcome(result) || 'inconclusive';
+  const message = explainOutcome(result) || outcome;
   const tag = !isFinal ? 'skipped' : outcome === 'failed' ? 'failure' : 'error';
   const body = [
-    ...(outcome === 'passed' ? [] : [element(tag, { message }, tag === 'skipped' ? '' : escapeXml(text))]),
+    ...(isFinal && outcome === 'passed'
+      ? []
+      : [element(tag, { message }, tag === 'skipped' ? '' : escapeXml(text))]),
     ...(text === '' ? [] : [element('system-out', {}, escapeXml(text))]),
   ];
   return element('testcase', { classname: experiment, name, time: seconds(tookMs) }, body.join('\n'));

@@ -1,7 +1,8 @@
 /** How far a suite is, as a line after each of its runs. */
 
 import { formatOutage } from '../../results/outages.ts';
-import { explainOutcome, getFinalResults, nameVariant } from '../../results/outcomes.ts';
+import { getFinalResults, nameVariant } from '../../results/outcomes.ts';
+import { explainOutcome } from '../../results/reasons.ts';
 import type { Result } from '../../results/results.ts';
 import { formatDuration, formatLongDuration } from '../../text/words.ts';
 

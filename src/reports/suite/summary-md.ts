@@ -3,13 +3,13 @@ import type { ComparedFolders } from '../../analysis/compare/compare.ts';
 import { findFaultDurationMs } from '../../results/fault-duration.ts';
 import { formatOutageOfPartitions, groupOutages } from '../../results/outages.ts';
 import {
-  explainOutcome,
   formatOutcomeCounts,
   getFinalResults,
   isFinalAttempt,
   nameVariant,
   sortWorstFirst,
 } from '../../results/outcomes.ts';
+import { explainOutcome } from '../../results/reasons.ts';
 import { groupRepeats } from '../../results/repeats.ts';
 import type { Result, Results } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';

@@ -5,8 +5,8 @@ import { verdicts } from '../../analysis/compare/judge.ts';
 import { UsageError } from '../../base/errors.ts';
 import { readResults } from '../../results/read-results.ts';
 import type { Results } from '../../results/results.ts';
-import { pluralize } from '../../text/words.ts';
 import type { FailureComparison, UpgradeRequest } from '../../results/upgrade/request.ts';
+import { pluralize } from '../../text/words.ts';
 import { countVerdicts } from '../compare/comparison.ts';
 import { explainDiffering, formatDifference, formatMedian, formatNeededRuns } from '../compare/formats.ts';
 

@@ -3,10 +3,10 @@ import { modeNames } from '../../cluster/mode.ts';
 import type { Statement } from '../../results/checks/statement.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
+import type { Rehearsal } from '../../results/upgrade/rehearsal.ts';
 import { formatRate } from '../../text/bytes.ts';
 import type { Table } from '../../text/table.ts';
 import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
-import type { Rehearsal } from '../../results/upgrade/rehearsal.ts';
 import { verdictWords } from '../run/verdict-word.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
@@ -48,14 +48,14 @@ export function writeHeadline(rehearsal: Rehearsal): string {
   return `${writeVerdict(rehearsal)}: ${rehearsal.reasons.join('; ')}`;
 }
 
-export const describeAdvice = ({ advice = [] }: Rehearsal): string[] =>
+export const describeAdvice = ({ advice }: Rehearsal): string[] =>
   advice.length === 0 ? [] : [`What to do: ${advice.join(' ')}`];
 
 const aboutDefaults =
   "The brokers used Kafka's default configuration. To rehearse with your own, add --broker-config.";
 
 export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
-  const { request, report, otherAttempts = [] } = rehearsal;
+  const { request, report, otherAttempts } = rehearsal;
   const headline = writeHeadline(rehearsal);
   if (report === null) return { headline, about: [], sections: [], details: [] };
   return {

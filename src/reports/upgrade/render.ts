@@ -1,9 +1,9 @@
 /** Renders the document of a rehearsal as Markdown, and as an HTML page without scripts and network requests. */
 import { formatUnavailability, type Span } from '../../results/checks/unavailability.ts';
+import type { Rehearsal, UpgradeReport } from '../../results/upgrade/rehearsal.ts';
 import { escapeMarkdown, escapeXml, formatHtml } from '../../text/markup.ts';
 import { htmlTable, markdownSection, type Table } from '../../text/table.ts';
 import { formatDuration } from '../../text/words.ts';
-import type { Rehearsal, UpgradeReport } from '../../results/upgrade/rehearsal.ts';
 import { htmlFile } from '../html/html-file.ts';
 import { readStyle } from '../style/read-style.ts';
 import { writeDocument, writeVerdict } from './document.ts';

@@ -5,8 +5,8 @@ import { formatDuration, pluralize } from '../../text/words.ts';
 import { isMeasuredTopicFragile } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import { isOngoing } from '../outages.ts';
-import type { Statement } from './statement.ts';
 import { statements } from './findings.ts';
+import type { Statement } from './statement.ts';
 import { findLongestOutage, formatWindow, getReads } from './unavailability.ts';
 
 /** What the user accepts, in ms. */
@@ -38,12 +38,15 @@ export function checkWrites(judged: Judged): Statement {
   return { ...check, doubts: ['the length of the write outage is unknown'] };
 }
 
+/** Early runs have only the waiting of their consumer group, which counts only with a limit for reads. */
+export const getJudgedReads = (run: MeasuredRun, { maxReadOutageMs }: Limits): MeasuredRun['consume'] =>
+  maxReadOutageMs === undefined ? run.consume : getReads(run);
+
 export function checkReads(judged: Judged): Statement {
-  // Early runs have only the waiting of their consumer group, which decides only with a limit of its own.
-  const usualMs = judged.run.consume === null ? Infinity : judged.limits.maxOutageMs;
-  const { maxReadOutageMs = usualMs } = judged.limits;
+  const { run, limits } = judged;
+  const { maxReadOutageMs = limits.maxOutageMs } = limits;
   const title = 'Reads available throughout';
-  const reads = getReads(judged.run);
+  const reads = getJudgedReads(run, limits);
   if (reads === null) return { title, passed: null, finding: 'not measured' };
   const count = `${pluralize(reads.ok, 'read')} succeeded`;
   return checkOutages(judged, reads, { what: 'reads', title, count, limitMs: maxReadOutageMs });

@@ -5,7 +5,6 @@ import type { MeasuredChange } from '../../history/measures/change.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
 import { getOutageMs } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Run } from '../run-json.ts';
 import { isKafkajsWanted } from '../services.ts';
 import {
   checkProbedOutages,
@@ -14,23 +13,19 @@ import {
   checkTopicOutages,
   doubtFailures,
 } from './change-outages.ts';
-import type { Statement } from './statement.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
-import { listPipelineChecks } from './pipeline.ts';
+import { claiming, type Decision, decide } from './decision.ts';
 import { checkStatement } from './findings.ts';
+import { listPipelineChecks } from './pipeline.ts';
+import type { Statement } from './statement.ts';
 import { checkThrottling } from './throttling.ts';
-import { claiming, decide } from './decision.ts';
 
-export function judgeChange(run: MeasuredRun, change: MeasuredChange): NonNullable<Run['decision']> {
-  const checks = listChecks(run, change);
-  const checklist = checks.map(({ title, passed, finding }) => ({ title, passed, finding }));
+export function judgeChange(run: MeasuredRun, change: MeasuredChange): Decision {
   const troubles = run.harness.troubles.filter(({ task }) => task !== 'recovery').map(({ what }) => what);
-  const { verdict, ...grounds } = decide(checks, troubles);
-  return {
-    verdict: verdict === 'go' && !hasEffect(run, change) ? 'no change' : verdict,
-    ...grounds,
-    checklist,
-  };
+  const decision = decide(listChecks(run, change), troubles);
+  if (decision.verdict !== 'go' || hasEffect(run, change)) return decision;
+  const reasons = change.isRequired ? ['--require-change was given, but Kafka showed no change'] : [];
+  return { ...decision, verdict: 'no change', reasons };
 }
 
 /** A busy machine causes shorter pauses by itself. */

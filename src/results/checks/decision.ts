@@ -1,25 +1,17 @@
-/** The verdict that follows from a list of statements, for `watch` and `upgrade`. It claims only what was proved. */
-import type { Statement, Gap } from './statement.ts';
+/** The verdict that follows from a list of statements. It claims only what was proved. */
+import type { Run } from '../run-json.ts';
+import type { Gap, Statement } from './statement.ts';
 
-export interface Decision {
-  verdict: 'go' | 'no-go' | 'inconclusive';
-  /** Why it is a no-go, or inconclusive; the most important first. */
-  reasons: string[];
-  proved: string[];
-  notChecked: Gap[];
-  notes: string[];
-  /** What to do about a no-go. */
-  advice: string[];
-}
+export type Decision = NonNullable<Run['decision']>;
 
 /** @param troubles what went wrong with the measurement itself */
-export function decide(checks: readonly Statement[], troubles: readonly string[] = []): Decision {
-  const collect = (pick: (check: Statement) => readonly string[] | string | undefined) => [
-    ...new Set(checks.flatMap((check) => pick(check) ?? [])),
+export function decide(statements: readonly Statement[], troubles: readonly string[] = []): Decision {
+  const collect = (pick: (statement: Statement) => readonly string[] | string | undefined) => [
+    ...new Set(statements.flatMap((statement) => pick(statement) ?? [])),
   ];
   const failures = collect(({ failures }) => failures);
   const doubts = [...troubles, ...collect(({ doubts }) => doubts)];
-  const gaps = checks.flatMap(({ gaps = [] }) => gaps);
+  const gaps = statements.flatMap(({ gaps = [] }) => gaps);
   return {
     verdict: failures.length > 0 ? 'no-go' : doubts.length > 0 ? 'inconclusive' : 'go',
     reasons: failures.length > 0 ? failures : doubts,
@@ -27,13 +19,18 @@ export function decide(checks: readonly Statement[], troubles: readonly string[]
     notChecked: [...new Map(gaps.map((gap) => [gap.subject, gap])).values()],
     notes: collect(({ notes }) => notes),
     advice: collect(({ failures = [], advice }) => (failures.length > 0 ? advice : [])),
+    checklist: statements.map(({ title, passed, finding }) => ({ title, passed, finding })),
   };
 }
 
 /** Adds what a go may say if the statement is proved. */
-export const claiming = (claim: string, check: Statement): Statement =>
-  check.passed === true ? { ...check, claims: [claim] } : check;
+export const claiming = (claim: string, statement: Statement): Statement =>
+  statement.passed === true ? { ...statement, claims: [claim] } : statement;
 
 /** "not checked: your topics, ACLs"; nothing if all was checked. */
 export const describeGaps = (gaps: readonly Gap[]): string[] =>
   gaps.length === 0 ? [] : [`not checked: ${gaps.map(({ subject }) => subject).join(', ')}`];
+
+/** The phrases of a headline: the reasons against a go, or else what a go rests on and what it leaves open. */
+export const listGrounds = ({ verdict, reasons, proved, notes, notChecked }: Decision): string[] =>
+  verdict === 'go' ? [...proved, ...notes, ...describeGaps(notChecked)] : reasons;

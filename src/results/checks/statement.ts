@@ -1,6 +1,6 @@
 /**
- * One statement about an upgrade or a change, with its evidence. It is proved, broken, or not checked. The checklist shows all of
- * them, and the verdict follows from them: see decision.ts.
+ * One statement about a run, with its evidence. It is proved, broken, or not checked. The verdict follows
+ * from all statements: see decision.ts.
  */
 export interface Statement {
   title: string;

@@ -1,23 +1,12 @@
 /** In which state the rehearsal left the cluster, and the step that failed. */
-import type { Run } from '../run-json.ts';
-import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
-import type { StepGroup } from './match-steps.ts';
-import type { UpgradeRequest } from './request.ts';
-import { isMigrationStep } from './step-names.ts';
-import type { Step } from './steps.ts';
 
-/** What was planned and what happened. */
-export interface Execution {
-  request: UpgradeRequest;
-  run: Run;
-  steps: readonly Step[];
-  groups: readonly StepGroup<Step>[];
-  /** The rollback to the old version was the end of the rehearsal. */
-  endsOnOldVersion: boolean;
-}
+import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
+import type { MeasuredRun } from '../measures.ts';
+import type { Execution } from './execution.ts';
+import { isMigrationStep } from './step-names.ts';
 
 /** Troubles of steps, which may have ended the method. */
-export function findTroubles({ harness }: Run): Run['harness']['troubles'] {
+export function findTroubles({ harness }: MeasuredRun): MeasuredRun['harness']['troubles'] {
   return harness.troubles.filter(({ task }) => task !== 'recovery');
 }
 

@@ -1,15 +1,14 @@
 /** Judges a rehearsal: all checks, and the verdict that follows from them. */
 
 import type { Window } from '../../history/measures/windows.ts';
+import { formatDuration } from '../../text/words.ts';
 import {
   checkGroups,
   checkNewClients,
   checkReads,
   checkWrites,
-  isDisturbed,
   type Judged,
 } from '../checks/availability.ts';
-import type { Statement } from '../checks/statement.ts';
 import {
   checkCrashes,
   checkHealthAfter,
@@ -18,16 +17,18 @@ import {
   checkLatency,
   checkRecords,
 } from '../checks/cluster.ts';
+import { claiming, type Decision, decide } from '../checks/decision.ts';
+import { listExperimentStatements } from '../checks/experiment.ts';
 import { listLoadChecks } from '../checks/load.ts';
 import { listPipelineChecks } from '../checks/pipeline.ts';
+import type { Statement } from '../checks/statement.ts';
 import { checkTopics } from '../checks/topics.ts';
 import { findLongestOutage, formatWindow } from '../checks/unavailability.ts';
-import { decide, describeGaps } from '../checks/decision.ts';
-import { describeExpectation } from '../outcomes.ts';
-import type { Run } from '../run-json.ts';
-import { formatDuration } from '../../text/words.ts';
-import type { Execution } from './final-state.ts';
-import type { RollbackOption } from './rollback-cost.ts';
+import type { MeasuredRun, UndecidedRun } from '../measures.ts';
+import type { Timeline } from '../timeline/timeline-json.ts';
+import { type Execution, traceExecution } from './execution.ts';
+import type { FailureComparison, UpgradeRequest } from './request.ts';
+import { listRollbacks } from './rollback-cost.ts';
 import {
   checkFeatures,
   checkMigration,
@@ -38,32 +39,18 @@ import {
 } from './step-checks.ts';
 import { findStep } from './steps.ts';
 
-export interface UpgradeDecision {
-  verdict: 'go' | 'no-go' | 'inconclusive';
-  /** Phrases, the most important first. */
-  reasons: string[];
-  /** What to do about a no-go, as sentences. */
-  advice?: string[];
-}
-
-export function judge(execution: Execution, checklist: readonly Statement[]): UpgradeDecision {
-  const { run } = execution;
-  const { verdict, reasons, notChecked, advice } = decide(checklist);
-  if (verdict === 'no-go') return { verdict, reasons, advice };
-  if (verdict === 'inconclusive') return { verdict, reasons };
-  // What the experiment expects is mostly what the checks have found already, in other words.
-  const failed = listExpectations('failed', run);
-  if (failed.length > 0 && !isDisturbed(run)) return { verdict: 'no-go', reasons: failed };
-  const unknown = run.outcome === 'inconclusive' ? listExpectations('inconclusive', run) : [];
-  if (failed.length + unknown.length > 0)
-    return { verdict: 'inconclusive', reasons: [...failed, ...unknown] };
-  if (run.outcome === 'inconclusive')
-    return { verdict: 'inconclusive', reasons: ['the run was inconclusive'] };
-  return { verdict, reasons: [...describeSuccess(execution), ...describeGaps(notChecked)] };
+export function judgeUpgrade(request: UpgradeRequest, run: UndecidedRun, timeline?: Timeline): Decision {
+  const statements = listStatements(traceExecution(request, run, timeline));
+  // The expectations mostly repeat these statements in other words, so they appear only if they stop a go.
+  const isStopped = statements.some(({ failures = [], doubts = [] }) => failures.length + doubts.length > 0);
+  const unmet = isStopped ? [] : listExperimentStatements(run).filter(({ passed }) => !passed);
+  const decision = decide([...statements, ...unmet]);
+  const preparations = (request.configuration?.preparations ?? []).map((phrase) => `first ${phrase}`);
+  return { ...decision, notes: [...decision.notes, ...preparations] };
 }
 
 /** In the order in which their reasons are given: the worst first. */
-export function listChecks(execution: Execution, rollbacks: readonly RollbackOption[]): Statement[] {
+function listStatements(execution: Execution): Statement[] {
   const { request, run, steps } = execution;
   const judged: Judged = {
     run,
@@ -77,8 +64,8 @@ export function listChecks(execution: Execution, rollbacks: readonly RollbackOpt
   const hasUpgrade = request.from !== request.to;
   return [
     checkHealthBefore(run),
-    checkRecords(run),
-    ...listPipelineChecks(run),
+    claiming('no acknowledged record lost', checkRecords(run)),
+    ...listPipelineChecks(run).map((each) => claiming(`pipeline: ${each.finding}`, each)),
     checkCrashes(run),
     checkNewClients(run),
     checkSteps(execution),
@@ -88,43 +75,45 @@ export function listChecks(execution: Execution, rollbacks: readonly RollbackOpt
     ...(isMigration || run.inventory !== null ? [checkInventory(run)] : []),
     checkHealthAfter(run),
     checkTopics(run),
-    checkWrites(judged),
+    claiming(describeWrites(run), checkWrites(judged)),
     checkReads(judged),
-    checkGroups(judged),
-    checkRollback(execution, rollbacks),
+    { ...checkGroups(judged), claims: describeSlowestGroup(run) },
+    checkRollback(execution, listRollbacks(execution)),
     // Under load, the load's own writes are the better measure.
-    ...(run.load === null ? [checkLatency(run)] : listLoadChecks(run, execution.request.maxOutageMs)),
+    ...(run.load === null ? [checkLatency(run)] : listLoadChecks(run, request.maxOutageMs)),
+    ...(request.beforeAfter === undefined ? [] : [checkFaultExperiments(request.beforeAfter)]),
   ];
 }
 
-function listExpectations(outcome: 'failed' | 'inconclusive', { expectations }: Run): string[] {
-  return expectations
-    .filter((each) => each.outcome === outcome)
-    .map((each) => `${outcome}: ${describeExpectation(each)}`);
+function checkFaultExperiments({ alarms }: FailureComparison): Statement {
+  return {
+    title: 'No fault experiment fails only after the upgrade',
+    passed: alarms.length === 0,
+    finding: alarms.join(' ') || 'none',
+    failures:
+      alarms.length === 0 ? [] : ['fault experiments have failures that did not occur before the upgrade'],
+    advice: 'Run "compare" on the folders of --before and --after to see the new failures.',
+  };
 }
 
 /** The longest outage of each consumer group that had one. */
-export function listGroupWaits({ groups }: Run): { client: string; longest: Window }[] {
+export function listGroupWaits({ groups }: MeasuredRun): { client: string; longest: Window }[] {
   return Object.entries(groups).flatMap(([client, group]) => {
     const longest = findLongestOutage(group);
     return longest === null ? [] : [{ client, longest }];
   });
 }
 
-/** What people notice although it is a go, and what they have to do first. */
-function describeSuccess({ run, request }: Execution): string[] {
-  const writes = findLongestOutage(run.produce);
+function describeWrites({ produce }: MeasuredRun): string {
+  const longest = findLongestOutage(produce);
+  return longest === null ? 'writes always available' : `writes unavailable for ${formatWindow(longest)}`;
+}
+
+/** Even in a go, people notice a group that waits longer than the producers. */
+function describeSlowestGroup(run: MeasuredRun): string[] {
   const [worst] = listGroupWaits(run).toSorted((a, b) => b.longest.atMostMs - a.longest.atMostMs);
-  return [
-    'no acknowledged record lost',
-    ...listPipelineChecks(run).map(({ finding }) => `pipeline: ${finding}`),
-    writes === null ? 'writes always available' : `writes unavailable for ${formatWindow(writes)}`,
-    ...(worst !== undefined && worst.longest.atMostMs > (writes?.atMostMs ?? 0)
-      ? [
-          `a ${worst.client} consumer group received no records for up to ${formatDuration(worst.longest.atMostMs)}`,
-        ]
-      : []),
-    ...listLoadChecks(run, request.maxOutageMs).flatMap(({ claims = [] }) => claims),
-    ...(request.configuration?.preparations ?? []).map((phrase) => `first ${phrase}`),
-  ];
+  const writesMs = findLongestOutage(run.produce)?.atMostMs ?? 0;
+  if (worst === undefined || worst.longest.atMostMs <= writesMs) return [];
+  const wait = formatDuration(worst.longest.atMostMs);
+  return [`a ${worst.client} consumer group received no records for up to ${wait}`];
 }

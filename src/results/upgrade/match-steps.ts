@@ -1,6 +1,13 @@
 /** Compares the steps that were executed with the plan. */
+
+import {
+  listSteps,
+  type PlannedStep,
+  planMigration,
+  planRollingUpgrade,
+  type UpgradePlan,
+} from '../../cluster/upgrade-plan.ts';
 import type { Run } from '../run-json.ts';
-import { listSteps, type PlannedStep, planMigration, planRollingUpgrade, type UpgradePlan } from '../../cluster/upgrade-plan.ts';
 import type { UpgradeRequest } from './request.ts';
 
 function planRequest(request: UpgradeRequest): UpgradePlan {

@@ -1,62 +1,69 @@
-/** What the user requested of a rehearsal. `upgrade.json` has it. */
-import type { ReversiblePhase } from '../../cluster/migration.ts';
-import type { Run } from '../run-json.ts';
-import type { RollbackPoint } from '../../cluster/upgrade-plan.ts';
+/** What the user requested of a rehearsal. The header of its history, run.json and upgrade.json have it. */
+import { z } from 'zod';
+import { isReversible, migrationPhases } from '../../cluster/migration.ts';
+import { modes } from '../../cluster/mode.ts';
+import { rollbackPoints } from '../../cluster/upgrade-plan.ts';
+import { count, ms } from '../../history/measures/schema.ts';
 
-interface CommonRequest {
-  from: string;
-  /** The version at the end. */
-  to: string;
-  /** The longest tolerated outage of writes to a partition. */
-  maxOutageMs: number;
-  /** The same for reads. Default: the limit of writes. */
-  maxReadOutageMs?: number | undefined;
-  /** The longest time that a consumer group may receive nothing. Without it, groups do not decide: much depends on their library. */
-  maxGroupWaitMs?: number | undefined;
-  configuration?: ConfigurationSummary | undefined;
-  /** The same experiments before and after the upgrade, if they were run. */
-  beforeAfter?: FailureComparison | undefined;
-}
+const texts = z.array(z.string());
 
-export interface RollingUpgradeRequest extends CommonRequest {
-  mode: Exclude<Run['mode'], 'zk-to-kraft'>;
-  /** Rehearse a rollback to the old version once these nodes are upgraded. */
-  rollbackAfter?: RollbackPoint | undefined;
-}
+const configuration = z.object({
+  file: z.string().nullable().describe("The user's configuration file; null for Kafka's defaults"),
+  kept: count('Number of settings of the file that the test cluster used'),
+  replaced: texts.describe('Settings for which the test cluster has its own values, such as addresses'),
+  leftOut: texts.describe('Settings that the test cluster cannot use'),
+  security: z.string().optional().describe('Protocol and login of the brokers'),
+  newDefaults: z
+    .array(z.object({ key: z.string(), before: z.string().nullable(), after: z.string().nullable() }))
+    .describe('Settings that the file does not have, and whose default changes'),
+  preparations: texts.optional().describe('What to change in the file before the upgrade, as phrases'),
+  topics: z
+    .object({ count: z.int(), leftOut: texts })
+    .optional()
+    .describe("The number of the user's topics, and their settings that the test cluster did not use"),
+});
+export type ConfigurationSummary = z.output<typeof configuration>;
+
+const failureComparison = z.object({
+  before: z.string(),
+  after: z.string(),
+  alarms: texts.describe('Guarantees and expectations that failed only after the upgrade, as sentences'),
+  news: z
+    .array(texts)
+    .describe('Significant differences, worst first: experiment, metric, before, after, difference, verdict'),
+  counts: z.string().describe('Such as "2 worse, 1 better, 97 inconclusive"'),
+  remarks: texts,
+});
+export type FailureComparison = z.output<typeof failureComparison>;
+
+const common = z.object({
+  from: z.string().describe('The Kafka version at the start'),
+  to: z.string().describe('The Kafka version at the end'),
+  maxOutageMs: ms('The longest accepted outage of writes to a partition'),
+  maxReadOutageMs: ms('The longest accepted outage of reads; by default, the limit of writes').optional(),
+  maxGroupWaitMs: ms('The longest accepted pause of a consumer group; by default, no limit').optional(),
+  configuration: configuration.optional(),
+  beforeAfter: failureComparison.optional().describe('The same experiments before and after the upgrade'),
+});
+
+const rollingUpgrade = common.extend({
+  mode: z.enum(modes).exclude(['zk-to-kraft']),
+  rollbackAfter: z
+    .enum(rollbackPoints)
+    .optional()
+    .describe('A rollback to the old version is rehearsed once these nodes are upgraded'),
+});
+export type RollingUpgradeRequest = z.output<typeof rollingUpgrade>;
 
 /** From ZooKeeper to KRaft on version `from`, then to version `to` if it differs. */
-export interface MigrationRequest extends CommonRequest {
-  mode: 'zk-to-kraft';
-  /** Rehearse a rollback to ZooKeeper after this phase. */
-  rollbackAfter?: ReversiblePhase | undefined;
-}
+const migration = common.extend({
+  mode: z.literal('zk-to-kraft'),
+  rollbackAfter: z
+    .enum(migrationPhases.filter(isReversible))
+    .optional()
+    .describe('A rollback to ZooKeeper is rehearsed after this phase'),
+});
+export type MigrationRequest = z.output<typeof migration>;
 
-export type UpgradeRequest = RollingUpgradeRequest | MigrationRequest;
-
-export interface ConfigurationSummary {
-  replaced: string[];
-  leftOut: string[];
-  security?: string;
-  newDefaults: { key: string; before: string | null; after: string | null }[];
-  /** The user's configuration file; null if the brokers had Kafka's defaults. */
-  file: string | null;
-  /** How many settings of the file the test cluster used. */
-  kept: number;
-  /** What to change in the file before the upgrade, as phrases. Missing in earlier files. */
-  preparations?: string[];
-  /** The user's topics, and their settings that the test cluster did not use. */
-  topics?: { count: number; leftOut: string[] };
-}
-
-/** Texts for the report. */
-export interface FailureComparison {
-  before: string;
-  after: string;
-  /** Guarantees and expectations that failed only after the upgrade. */
-  alarms: string[];
-  /** Significant differences, the worst first: experiment, measure, before, after, difference, verdict. */
-  news: string[][];
-  /** "2 worse, 1 better, 97 inconclusive". */
-  counts: string;
-  remarks: string[];
-}
+export const upgradeRequest = z.discriminatedUnion('mode', [rollingUpgrade, migration]);
+export type UpgradeRequest = z.output<typeof upgradeRequest>;

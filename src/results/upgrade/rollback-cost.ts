@@ -1,9 +1,9 @@
 /** From which points of an upgrade a rollback is possible, and what it cost in the rehearsal. */
 import { isReversible, type MigrationPhase, migrationPhases } from '../../cluster/migration.ts';
-import { getStart, measureUnavailability, type Unavailability } from '../checks/unavailability.ts';
-import { formatDuration, pluralize } from '../../text/words.ts';
 import { listSteps } from '../../cluster/upgrade-plan.ts';
-import type { Execution } from './final-state.ts';
+import { formatDuration, pluralize } from '../../text/words.ts';
+import { getStart, measureUnavailability, type Unavailability } from '../checks/unavailability.ts';
+import type { Execution } from './execution.ts';
 import { isSameStep } from './match-steps.ts';
 import { isIrreversible, type Step } from './steps.ts';
 

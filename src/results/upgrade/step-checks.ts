@@ -1,10 +1,10 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
 
-import type { Statement } from '../checks/statement.ts';
-import { pluralize } from '../../text/words.ts';
 import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
+import { pluralize } from '../../text/words.ts';
+import type { Statement } from '../checks/statement.ts';
+import type { Execution } from './execution.ts';
 import {
-  type Execution,
   type FailedStep,
   findFailedStep,
   findMigrationState,

@@ -1,15 +1,10 @@
 /** The executed steps and the damage of each: outages, errors, leader changes, and whether replicas were in sync at its end. */
-import type { Window } from '../../history/measures/windows.ts';
-import {
-  type Bounds,
-  getStart,
-  measureOutages,
-  type Outages,
-  type Span,
-} from '../checks/unavailability.ts';
-import type { Run } from '../run-json.ts';
-import type { Timeline } from '../timeline/timeline-json.ts';
+
 import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
+import type { Window } from '../../history/measures/windows.ts';
+import { type Bounds, getStart, measureOutages, type Outages, type Span } from '../checks/unavailability.ts';
+import type { MeasuredRun } from '../measures.ts';
+import type { Timeline } from '../timeline/timeline-json.ts';
 import type { UpgradeRequest } from './request.ts';
 import { isMigrationStep, nameStep } from './step-names.ts';
 
@@ -35,7 +30,11 @@ export type Step = Span & {
   canRollBack: boolean;
 } & PlannedStep;
 
-export function measureSteps(request: UpgradeRequest, run: Run, timeline: Timeline | undefined): Step[] {
+export function measureSteps(
+  request: UpgradeRequest,
+  run: MeasuredRun,
+  timeline: Timeline | undefined,
+): Step[] {
   const steps = run.actions.flatMap((action) => {
     const step = readStep(action, run.actions);
     const { atMs, tookMs, detail, outOfSync } = action;
@@ -63,7 +62,7 @@ export function isIrreversible(step: PlannedStep & { detail: string }): boolean 
   return step.what === 'migrate' && step.phase === 'finalized';
 }
 
-type Action = Run['actions'][number];
+type Action = MeasuredRun['actions'][number];
 
 function readStep(action: Action, actions: readonly Action[]): PlannedStep | undefined {
   const { what, node, kafka, phase } = action;
@@ -83,7 +82,7 @@ function readStep(action: Action, actions: readonly Action[]): PlannedStep | und
 }
 
 /** Outages that began between steps, or after the last one. */
-export function measureOutagesOutside(steps: readonly Step[], run: Run): Outages {
+export function measureOutagesOutside(steps: readonly Step[], run: MeasuredRun): Outages {
   const fromMs = steps[0]?.fromMs ?? Infinity;
   return measureOutages(
     run,
@@ -92,11 +91,11 @@ export function measureOutagesOutside(steps: readonly Step[], run: Run): Outages
 }
 
 /** An outage belongs to the step in which it began, even if it lasted longer. */
-export function findStep(window: Window, steps: readonly Step[], run: Run): Step | undefined {
+export function findStep(window: Window, steps: readonly Step[], run: MeasuredRun): Step | undefined {
   return steps[findStepIndex(window, steps, run)];
 }
 
-function findStepIndex(window: Window, steps: readonly Span[], run: Run): number {
+function findStepIndex(window: Window, steps: readonly Span[], run: MeasuredRun): number {
   const atMs = getStart(window, run);
   return steps.findLastIndex(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
 }

@@ -27,6 +27,7 @@ import {
   mergeClientSettings,
   type Workload,
 } from '../experiment/workload.ts';
+import type { RunPlan } from './plan.ts';
 
 /** On a busy machine, a new broker may need that long for its first answer. A retry would only make it begin again. */
 const requestTimeoutMs = 30_000;
@@ -69,10 +70,10 @@ export function runFacts(
   cluster: Cluster,
   effectiveConfig: Record<string, EffectiveConfig>,
   intervalMs: number,
-  plan: { experiment: Experiment; settings: Settings; seed: number },
+  plan: Pick<RunPlan, 'experiment' | 'settings' | 'seed' | 'upgrade'>,
   { replicationFactor, minIsr }: Pick<RunFacts['workload'], 'replicationFactor' | 'minIsr'>,
 ): RunFacts {
-  const { experiment, seed } = plan;
+  const { experiment, seed, upgrade } = plan;
   const { topology, kafkaVersion, images, bootMs, before } = cluster;
   const { mode } = topology;
   const predicted = predict(cluster, effectiveConfig, intervalMs, plan);
@@ -103,6 +104,7 @@ export function runFacts(
       minIsr,
     },
     predicted: predicted ?? null,
+    ...(upgrade !== undefined && { upgrade }),
     expectations: listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
       .map((each) => withBound(each, predicted?.atMostMs)),

@@ -1,8 +1,10 @@
 /** What the loop gets from its caller. */
+
 import type { Report } from '../../cluster/driver.ts';
 import type { Mode, Sizes } from '../../cluster/mode.ts';
 import type { Settings } from '../../cluster/settings.ts';
 import type { Event } from '../../history/entry.ts';
+import type { UpgradeRequest } from '../../results/upgrade/request.ts';
 import type { PartitionStatus } from '../../workloads/probe.ts';
 import type { Change } from '../change.ts';
 import type { Experiment } from '../experiment/experiment.ts';
@@ -17,6 +19,8 @@ export interface RunPlan {
   folder: string;
   /** Whether the cluster stays when the run has ended. */
   keep?: boolean | undefined;
+  /** The upgrade that the run rehearses, with the limits by which it is judged. */
+  upgrade?: UpgradeRequest | undefined;
   /** What happens instead of the experiment's method. */
   change?: Change | undefined;
 }

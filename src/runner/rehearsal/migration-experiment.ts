@@ -3,9 +3,9 @@
 import { UsageError } from '../../base/errors.ts';
 import { type MigrationPhase, migrationPhases, type ReversiblePhase } from '../../cluster/migration.ts';
 import { explainUnsupported } from '../../cluster/mode.ts';
+import { planMigration } from '../../cluster/upgrade-plan.ts';
 import { renameFields } from '../../compatibility/names.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
-import { planMigration } from '../../cluster/upgrade-plan.ts';
 import { checkExperiment, type Experiment, type ExperimentInput } from '../experiment/experiment.ts';
 import type { StepInput } from '../method.ts';
 import { createMethod } from './rehearsal-method.ts';

@@ -2,9 +2,9 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { compareVersions, explainUnsupported, type Mode } from '../../cluster/mode.ts';
+import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../../cluster/upgrade-plan.ts';
 import { comparedMs } from '../../history/measures/load/phase.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
-import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../../cluster/upgrade-plan.ts';
 import { intact, type WrittenExpectation } from '../experiment/expectation.ts';
 import { checkExperiment, type Experiment, type ExperimentInput } from '../experiment/experiment.ts';
 import type { Step, StepInput } from '../method.ts';

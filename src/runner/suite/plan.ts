@@ -5,6 +5,7 @@ import type { Say } from '../../base/say.ts';
 import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
 import { explainUnbootable, type WantedCluster } from '../../cluster/wanted-cluster.ts';
+import type { UpgradeRequest } from '../../results/upgrade/request.ts';
 import { maskData, rememberSecrets } from '../../secrets/mask-data.ts';
 import { type Experiment, validateMode } from '../experiment/experiment.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
@@ -22,6 +23,8 @@ export interface Planned {
   /** Those of the experiment, and on top of them those of the request. */
   sizes: Sizes;
   settings: Settings;
+  /** The upgrade that the run rehearses, with the limits by which it is judged. */
+  upgrade?: UpgradeRequest | undefined;
   /** The command that repeats this run, for the report. */
   command?: string | undefined;
 }

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkPipeline } from '../../../src/history/checkers/pipeline.ts';
 import type { EventBody } from '../../../src/history/entry.ts';
+import { describeExpectation } from '../../../src/results/checks/experiment.ts';
 import { describePipeline, listPipelineChecks } from '../../../src/results/checks/pipeline.ts';
-import { describeExpectation } from '../../../src/results/outcomes.ts';
 
 type Part<Kind> = Partial<Extract<EventBody, { kind: Kind }>>;
 

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { writeDocument } from '../../../src/reports/upgrade/document.ts';
 import { writeFailureComparison, writeFaults } from '../../../src/reports/upgrade/sections/failures.ts';
 import { writeApplications } from '../../../src/reports/upgrade/sections/impact.ts';
-import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
 import type { Step } from '../../../src/results/upgrade/steps.ts';
+import { evaluateRehearsal } from '../../results/upgrade/evaluate-rehearsal.ts';
 import { literalUpgrade, request } from '../../results/upgrade/literal-upgrade.ts';
 
 type Measured = Parameters<typeof writeApplications>[0][number]['measured'];

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
-import { evaluateRehearsal, refuseUpgrade } from '../../../src/results/upgrade/rehearsal.ts';
+import { describeRehearsal, refuseUpgrade } from '../../../src/results/upgrade/rehearsal.ts';
 import type { ConfigurationSummary } from '../../../src/results/upgrade/request.ts';
+import { evaluateRehearsal } from '../../results/upgrade/evaluate-rehearsal.ts';
 import {
   actionsOf,
   availability,
@@ -251,7 +252,7 @@ These settings were ignored: ssl.keystore.location. A setting is ignored if it n
 
   it('can be a no-go without a rehearsal', () => {
     const refused = ['segment.bytes=524288 is less than 1048576 (orders)'];
-    expect(renderMarkdown(refuseUpgrade(request, refused))).toMatch(
+    expect(renderMarkdown(describeRehearsal(request, [refuseUpgrade('upgrade', request, refused)]))).toMatch(
       /No-go.*no broker starts with Kafka 4\.3\.1: segment\.bytes=524288 is less than 1048576 \(orders\)/,
     );
   });

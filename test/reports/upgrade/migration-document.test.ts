@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
-import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
+import { evaluateRehearsal } from '../../results/upgrade/evaluate-rehearsal.ts';
 import {
   fullMigration,
   literalMigration,

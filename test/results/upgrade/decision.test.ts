@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { writeHeadline } from '../../../src/reports/upgrade/document.ts';
 import { getValue } from '../../../src/results/measures.ts';
 import type { Run } from '../../../src/results/run-json.ts';
-import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
+import { evaluateRehearsal } from './evaluate-rehearsal.ts';
 import {
   actionsOf,
   availability,
@@ -156,7 +156,6 @@ describe('a topic that nobody can write to while one broker restarts is a no-go 
     expect(headlineOf(request, run)).toBe(
       'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: payments: writes require 3 of 3 replicas, so every broker restart blocks them (measured: up to 9.0 s); legacy: only 1 replica, so it is offline whenever its broker restarts (measured: up to 7.0 s)',
     );
-    // With the same number, the run fails in summary.md and junit.xml.
     expect(getValue(run, 'topics.fragile')).toBe(2);
   });
 });
@@ -273,7 +272,7 @@ describe('no-go', () => {
       { name: 'lag drained', bound: '<= 5 s', measured: null, outcome: 'failed' as const },
     ];
     expect(headlineOf(request, literalUpgrade({ expectations, outcome: 'failed' }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: failed: lag drained: not measured, expected <= 5 s',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: lag drained: not measured, expected <= 5 s',
     );
   });
 });
@@ -313,7 +312,7 @@ describe('inconclusive', () => {
       { name: 'lag drained', bound: '<= 5 s', measured: null, outcome: 'inconclusive' as const },
     ];
     expect(headlineOf(request, literalUpgrade({ expectations, outcome: 'inconclusive' }))).toBe(
-      'Inconclusive, Kafka 3.9.2 to 4.3.1 in KRaft: inconclusive: lag drained: not measured, expected <= 5 s',
+      'Inconclusive, Kafka 3.9.2 to 4.3.1 in KRaft: lag drained: not measured, expected <= 5 s',
     );
   });
 

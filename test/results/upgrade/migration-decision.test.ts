@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { migrationPhases, type ReversiblePhase } from '../../../src/cluster/migration.ts';
 import { writeHeadline } from '../../../src/reports/upgrade/document.ts';
 import type { Run } from '../../../src/results/run-json.ts';
-import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
+import { evaluateRehearsal } from './evaluate-rehearsal.ts';
 import {
   addUpgrade,
   fullMigration,

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { measureUnavailability } from '../../../src/results/checks/unavailability.ts';
-import { evaluateRehearsal } from '../../../src/results/upgrade/rehearsal.ts';
 import type { Step } from '../../../src/results/upgrade/steps.ts';
+import { evaluateRehearsal } from './evaluate-rehearsal.ts';
 import { availability, literalTimeline, literalUpgrade, request, window } from './literal-upgrade.ts';
 
 type Given = [run: Parameters<typeof literalUpgrade>[0], timeline?: Parameters<typeof literalTimeline>[0]];

@@ -1,4 +1,5 @@
 /** The page of one run: the verdict, the user's own application, what the probe measured, and then the evidence, which is collapsed. */
+import { listGrounds } from '../../../results/checks/decision.ts';
 import { nameVariant } from '../../../results/outcomes.ts';
 import { formatLongDuration, formatUtc } from '../../../text/words.ts';
 import type { Row } from '../../rows.ts';
@@ -42,7 +43,7 @@ function heading(data: PageData, result: PageResult): HTMLElement {
   const siblings = data.results.filter((each) => each.experiment === experiment && each !== result);
   const experimentLink = (text: string) => h('a', { href: experimentAddress(experiment) }, text);
   // An upgrade also gives reasons for a go.
-  const reasons = result.reasons.length > 0 ? result.reasons : (run?.decision?.reasons ?? []);
+  const reasons = run?.upgrade && run.decision ? listGrounds(run.decision) : result.reasons;
   const change = changeOf(data, result);
   return h(
     'header',

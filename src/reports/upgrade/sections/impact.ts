@@ -1,17 +1,19 @@
 /** What the upgrade does to producers, consumers and data. */
+
 import { newestKafkaVersion } from '../../../cluster/mode.ts';
 import type { Window } from '../../../history/measures/windows.ts';
+import { getJudgedReads } from '../../../results/checks/availability.ts';
 import { describePipeline } from '../../../results/checks/pipeline.ts';
-import { findLongestOutage, formatWindow, getReads } from '../../../results/checks/unavailability.ts';
+import { findLongestOutage, formatWindow } from '../../../results/checks/unavailability.ts';
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
 import { formatOutage as formatLongestOutage } from '../../../results/outages.ts';
 import type { listApplications } from '../../../results/services.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../text/words.ts';
 import { listGroupWaits } from '../../../results/upgrade/judgement.ts';
 import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
 import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
 import { findStep } from '../../../results/upgrade/steps.ts';
+import type { Table } from '../../../text/table.ts';
+import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../text/words.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {
@@ -21,7 +23,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const describe = (outage: Window, limitMs: number) =>
     `unavailable for ${formatWindow(outage)} (${where(outage)}; limit ${formatDuration(limitMs)})`;
   const writes = findLongestOutage(produce);
-  const consume = getReads(run);
+  const consume = getJudgedReads(run, request);
   const reads = consume && findLongestOutage(consume);
   const ofProducers =
     writes === null

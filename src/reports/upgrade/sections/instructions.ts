@@ -1,8 +1,8 @@
 /** What people do by hand in production: checks before the upgrade, the feature upgrade, and the rollback of a migration. */
 import { compareVersions } from '../../../cluster/mode.ts';
-import { commands, fillIn } from '../../../upgrade/commands.ts';
 import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
 import type { Step } from '../../../results/upgrade/steps.ts';
+import { commands, fillIn } from '../../../upgrade/commands.ts';
 
 /** What the test cluster cannot show. */
 export function writeProductionChecks({ from, to, configuration }: UpgradeRequest, steps: readonly Step[]) {

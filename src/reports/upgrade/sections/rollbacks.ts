@@ -1,11 +1,11 @@
 /** How to go back, and what that cost. */
 import type { MigrationPhase } from '../../../cluster/migration.ts';
 import { formatUnavailability } from '../../../results/checks/unavailability.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatKnown } from '../../../text/words.ts';
 import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
 import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
 import { formatRollback, type RollbackOption } from '../../../results/upgrade/rollback-cost.ts';
+import type { Table } from '../../../text/table.ts';
+import { formatKnown } from '../../../text/words.ts';
 
 const phaseRollbacks: Record<MigrationPhase, string> = {
   controllers: 'Remove the controllers. No broker restarts.',

@@ -1,12 +1,12 @@
 /** What happened in each step of the rehearsal. */
 import { migrationPhases } from '../../../cluster/migration.ts';
 import { formatBounds, formatUnavailability, type Outages } from '../../../results/checks/unavailability.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatCount, formatDuration, formatKnown } from '../../../text/words.ts';
 import { isSameStep } from '../../../results/upgrade/match-steps.ts';
 import type { Rehearsal, UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
 import { isMigrationStep, phaseResults } from '../../../results/upgrade/step-names.ts';
 import type { Step } from '../../../results/upgrade/steps.ts';
+import type { Table } from '../../../text/table.ts';
+import { formatCount, formatDuration, formatKnown } from '../../../text/words.ts';
 import { describeFeatureUpgrade } from './instructions.ts';
 
 const stepColumns = [

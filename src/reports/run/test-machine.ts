@@ -1,0 +1,33 @@
+/** How the test machine may have affected the numbers of a run. */
+import { isOverloaded, isProbeSlowed } from '../../results/outcomes.ts';
+import type { Run } from '../../results/run-json.ts';
+import { formatDuration } from '../../text/words.ts';
+
+export const describeTestMachine = (run: Run): string[] => [
+  ...describeOverload(run),
+  ...describeSlowProbe(run),
+  ...describeStolenTime(run),
+];
+
+function describeOverload(run: Run): string[] {
+  if (!isOverloaded(run)) return [];
+  const percent = Math.round(run.harness.processors.busy! * 100);
+  return [`the CPUs were ${percent} % busy, so outages may be longer than usual`];
+}
+
+function describeSlowProbe(run: Run): string[] {
+  if (!isProbeSlowed(run)) return [];
+  const { intervalMs, plannedIntervalMs } = run.workload;
+  return [
+    `writes were slow during the warm-up, so the probe wrote every ${formatDuration(intervalMs)} instead of every ${formatDuration(plannedIntervalMs!)}, and detected only outages over ${formatDuration(run.produce.thresholdMs)}`,
+  ];
+}
+
+/** With less than this share, the host of a virtual machine disturbs nothing. */
+const noticeableShare = 0.02;
+
+function describeStolenTime({ harness: { processors } }: Run): string[] {
+  const { stolen } = processors;
+  if (stolen === null || stolen < noticeableShare) return [];
+  return [`the hypervisor withheld ${Math.round(stolen * 100)} % of the CPU time (steal time)`];
+}

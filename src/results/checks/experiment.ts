@@ -1,0 +1,83 @@
+/** The statements about the run of an experiment: nothing disturbed it, and it met each expectation. */
+import { explainReads, explainWrites } from '../../compatibility/names.ts';
+import { merge, toSpan } from '../../history/measures/time.ts';
+import type { Window } from '../../history/measures/windows.ts';
+import { formatBound, formatMeasure, isDuration } from '../../text/quantity.ts';
+import { pluralize } from '../../text/words.ts';
+import type { UndecidedRun } from '../measures.ts';
+import { explainMachineLimit, isCatchUpLimited, isOverloaded } from '../outcomes.ts';
+import { describePipelineFailure } from '../pipeline-failure.ts';
+import type { Run } from '../run-json.ts';
+import type { Statement } from './statement.ts';
+
+export function listExperimentStatements(run: UndecidedRun): Statement[] {
+  return [checkUndisturbed(run), ...run.expectations.map((each) => stateExpectation(each, run))];
+}
+
+function checkUndisturbed(run: UndecidedRun): Statement {
+  const { troubles, noiseBeforeFault } = run.harness;
+  const doubts = [
+    ...explainMachineLimit(run),
+    ...troubles.map(({ what }) => what),
+    ...(noiseBeforeFault.length === 0 ? [] : [describeNoise(noiseBeforeFault)]),
+  ];
+  const finding = doubts.join('; ') || 'yes';
+  return { title: 'Nothing disturbed the run', passed: doubts.length === 0 || null, finding, doubts };
+}
+
+function stateExpectation(expectation: Run['expectations'][number], run: UndecidedRun): Statement {
+  const { name: title, outcome, measured } = expectation;
+  if (outcome === 'passed') return { title, passed: true, finding: 'yes' };
+  const finding = describeExpectation(expectation, run.errors, run.pipeline);
+  if (outcome === 'failed') return { title, passed: false, finding, failures: [finding] };
+
+  const { troubles, noiseBeforeFault } = run.harness;
+  // What broke the run off explains all that was not measured.
+  const isBrokenOff =
+    troubles.some(({ task }) => task === 'environment') || explainMachineLimit(run).length > 0;
+  const isInexact = measured !== null && troubles.length + noiseBeforeFault.length === 0;
+  const doubt = isInexact ? `${finding}, but ${explainInexactness(run)}` : finding;
+  return { title, passed: null, finding, doubts: isBrokenOff ? [] : [doubt] };
+}
+
+function explainInexactness(run: UndecidedRun): string {
+  const disturbance = run.harness.notes.find(({ disturbs }) => disturbs);
+  if (disturbance !== undefined) return disturbance.what;
+  return isOverloaded(run) || isCatchUpLimited(run)
+    ? 'the CPUs of the test machine were saturated'
+    : 'the measurement is not precise enough to decide whether the limit was met';
+}
+
+/** Outages of several partitions at the same time count once. */
+function describeNoise(windows: readonly Window[]): string {
+  const outages = merge(windows.map(toSpan));
+  return `the test machine was too busy: ${pluralize(outages.length, 'outage')} before any fault`;
+}
+
+/**
+ * "writes continue: measured 1.6 s, expected ≤ 1.0 s".
+ * @param errors of the run, which can explain why an expected error is missing
+ * @param pipeline of the run, which says how its guarantee was broken
+ */
+export function describeExpectation(
+  { name, measure, bound, measured }: Run['expectations'][number],
+  { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
+  pipeline: Run['pipeline'] = null,
+): string {
+  const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
+  if (measure === 'pipeline.violations') {
+    if (measured === null) return `could not check whether ${name}`;
+    return (pipeline && describePipelineFailure(pipeline)) ?? `expectation not met: ${name}`;
+  }
+  if (measured === null) return `${name}: not measured, ${expected}`;
+  const error = /^errors\.(\w+)$/.exec(measure ?? '')?.[1];
+  if (error === undefined) {
+    // A duration needs no further name.
+    const of = measure === undefined || isDuration(measure) ? '' : ` (${measure})`;
+    return `${name}: measured ${formatMeasure(measure, measured)}${of}, ${expected}`;
+  }
+  // A busy broker can close its connections before it answers with the error.
+  const instead =
+    measured === 0 && closed > 0 ? `; ${closed} failed because the broker closed the connection` : '';
+  return `${name}: ${pluralize(measured, 'write')} failed with ${error}, ${expected}${instead}`;
+}
