@@ -40,6 +40,8 @@ export interface PartitionStatus {
   lastError: string | null;
   /** How many attempts were not acknowledged about as fast as the fastest one. */
   slow: number;
+  /** The sum of the latencies of all acknowledged attempts. */
+  totalOkNs: number;
   /** Since when attempts are acknowledged without a noticeable pause, in ns since the run began; null while they are not. */
   steadySinceNs: number | null;
 }
@@ -109,6 +111,7 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     lastOkNs: null,
     lastError: null,
     slow: 0,
+    totalOkNs: 0,
     steadySinceNs: null,
   };
   const inFlight = new Map<string, { scheduledNs: number; invokedNs: number; answered: Promise<void> }>();
@@ -141,7 +144,10 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     inFlight.delete(value);
     status.inFlight = inFlight.size;
     const tookNs = clock.now() - sent.invokedNs;
-    if (attempt.outcome === 'ok') fastestNs = Math.min(fastestNs, tookNs);
+    if (attempt.outcome === 'ok') {
+      fastestNs = Math.min(fastestNs, tookNs);
+      status.totalOkNs += tookNs;
+    }
     if (attempt.outcome !== 'ok' || tookNs > 2 * fastestNs + usualJitterNs) status.slow++;
     if (isSent(attempt)) status.counts[attempt.outcome]++;
     if (attempt.outcome === 'ok' || isThrottled(attempt)) acknowledged();

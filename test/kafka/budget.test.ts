@@ -142,3 +142,21 @@ test('any clients stay within the limit, all get an answer, and the usage is wha
   });
   await fc.assert(property, { seed: 1, numRuns: 50 });
 });
+
+test('the place of a replaced handshake goes to one client only', async () => {
+  const connect = (priority: 'urgent' | 'ping') => {
+    const ended = new AbortController();
+    return budget.waitForTurn({
+      priority,
+      timeoutMs: 60_000,
+      signal: ended.signal,
+      abandon: () => ended.abort(),
+    });
+  };
+  for (let i = 0; i < 12; i++) void connect('urgent');
+  for (let i = 0; i < 20; i++) {
+    await vi.advanceTimersByTimeAsync(1_900);
+    void connect('ping');
+  }
+  expect(budget.takeUsage().handshakes).toBe(budgetLimits.handshakes);
+});

@@ -75,6 +75,8 @@ export class BrokerBudget {
   isWarmingUp = false;
   /** How many responses the broker has sent, on any connection. */
   responses = 0;
+  /** The fastest response, which consists mostly of the distance to the broker. */
+  roundTripMs = Infinity;
   readonly #server: string;
   readonly #connections = new Set<Permit>();
   /** Those in progress, the oldest first. */
@@ -100,9 +102,11 @@ export class BrokerBudget {
     const priority = areAllEqual ? 'probe' : request.priority;
     this.#waiters.push({ ...request, priority, sinceMs: performance.now(), resolve, reject });
     this.#waiters.sort((a, b) => getRank(a) - getRank(b));
-    request.signal?.addEventListener('abort', () => this.#admit(), { once: true });
-    this.#admit();
-    return await promise;
+    const admit = () => this.#admit();
+    request.signal?.addEventListener('abort', admit);
+    admit();
+    // Replacing a handshake aborts its signal. That must not give its place to a second client.
+    return await promise.finally(() => request.signal?.removeEventListener('abort', admit));
   }
 
   isConnecting(): boolean {
@@ -136,6 +140,11 @@ export class BrokerBudget {
     while (times[0]! <= atMs - 1_000) times.shift();
     this.#peak.requestsPerSecond = Math.max(this.#peak.requestsPerSecond, times.length);
     return atMs - nowMs;
+  }
+
+  countResponse(tookMs: number): void {
+    this.responses++;
+    this.roundTripMs = Math.min(this.roundTripMs, tookMs);
   }
 
   /** Returns the highest usage since the last call. */

@@ -147,11 +147,12 @@ export class BudgetedConnection extends Connection {
       else timer = setTimeout(() => this.giveUp(), this.#graceMs);
       callback(createTimeoutError());
     }, this.#options.requestTimeoutMs);
+    const sentMs = performance.now();
     this.#inFlight++;
     super.send(key, version, write, parse, hasRequestTags, hasResponseTags, (error, response) => {
       clearTimeout(timer);
       this.#inFlight--;
-      if (typeof response === 'object' && !error) this.#budget.responses++;
+      if (typeof response === 'object' && !error) this.#budget.countResponse(performance.now() - sentMs);
       if (!hasTimedOut)
         callback(error && this.failure instanceof TimeoutError ? this.failure : error, response);
       if (this.#queue.length > 0) queueMicrotask(() => this.#sendQueued());

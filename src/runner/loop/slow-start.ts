@@ -8,7 +8,7 @@ import { waitUntil } from '../../base/promises.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { thresholdIntervals } from '../../history/measures/windows.ts';
 import { getBudget } from '../../kafka/budget/broker-budget.ts';
-import type { Probe } from '../../workloads/probe.ts';
+import type { PartitionStatus, Probe } from '../../workloads/probe.ts';
 
 /** Outages of more than 2 s are still detected at this interval. */
 const slowStartIntervalMs = 400;
@@ -56,21 +56,49 @@ const trialMs = 2_000;
 const slowShare = 0.02;
 /** A single pause, such as a garbage collection, should not decide the rate of the whole run. */
 const trialsAtFirstRate = 3;
+/** Each partition may keep the cluster busy for this share of the time. */
+const busyShare = 0.04;
 
-/** Halves the interval until it is `wantedMs`, or goes back one step as soon as writes get slower. */
-export async function raiseRate(probe: Probe, wantedMs: number, signal: AbortSignal): Promise<void> {
+/** The part of each latency that is no work for the cluster. */
+export function getRoundTripMs({ access }: Cluster): number {
+  const fastestMs = Math.min(...access.bootstrapServers.map((server) => getBudget(server).roundTripMs));
+  return fastestMs === Infinity ? 0 : fastestMs;
+}
+
+/**
+ * Halves the interval until it is `wantedMs`, or until the writes would keep the cluster too busy. Goes back one step
+ * as soon as writes get slower.
+ */
+export async function raiseRate(
+  probe: Probe,
+  { wantedMs, roundTripMs }: { wantedMs: number; roundTripMs: number },
+  signal: AbortSignal,
+): Promise<void> {
   if (probe.intervalMs() <= wantedMs) return;
-  for (let trial = 1; !(await staysFast(probe, signal)); trial++) if (trial === trialsAtFirstRate) return;
-  while (probe.intervalMs() > wantedMs) {
+  let latencyMs: number | undefined;
+  for (let trial = 0; latencyMs === undefined && trial < trialsAtFirstRate; trial++)
+    latencyMs = await tryRate(probe, signal);
+  while (latencyMs !== undefined && probe.intervalMs() > wantedMs) {
     const lastMs = probe.intervalMs();
-    probe.changeInterval(Math.max(wantedMs, Math.floor(lastMs / 2)));
-    if (!(await staysFast(probe, signal))) return probe.changeInterval(lastMs);
+    const nextMs = Math.max(wantedMs, Math.floor(lastMs / 2));
+    if (latencyMs - roundTripMs > busyShare * nextMs) return;
+    probe.changeInterval(nextMs);
+    latencyMs = await tryRate(probe, signal);
+    if (latencyMs === undefined) probe.changeInterval(lastMs);
   }
 }
 
-async function staysFast(probe: Probe, signal: AbortSignal): Promise<boolean> {
-  const countSlow = () => probe.status().reduce((sum, { slow }) => sum + slow, 0);
+/** @returns the mean latency in ms; undefined if too many writes were slow */
+async function tryRate(probe: Probe, signal: AbortSignal): Promise<number | undefined> {
+  const startCounting = (read: (status: PartitionStatus) => number): (() => number) => {
+    const addUp = () => probe.status().reduce((sum, status) => sum + read(status), 0);
+    const before = addUp();
+    return () => addUp() - before;
+  };
+  const countSlow = startCounting(({ slow }) => slow);
+  const countOk = startCounting(({ counts }) => counts.ok);
+  const sumLatenciesNs = startCounting(({ totalOkNs }) => totalOkNs);
   const writes = (probe.status().length * trialMs) / probe.intervalMs();
-  const limit = countSlow() + slowShare * writes;
-  return !(await waitUntil(async () => countSlow() > limit, { atMostMs: trialMs, signal }));
+  const isSlow = await waitUntil(async () => countSlow() > slowShare * writes, { atMostMs: trialMs, signal });
+  return isSlow || countOk() === 0 ? undefined : sumLatenciesNs() / countOk() / 1e6;
 }

@@ -20,6 +20,7 @@ import { countProbedPartitions } from '../experiment/workload.ts';
 import type { Scene } from './scene.ts';
 import {
   chooseSlowInterval,
+  getRoundTripMs,
   raiseRate,
   setWarmingUp,
   waitForConnections,
@@ -90,14 +91,14 @@ export async function warmUpRun(
   if (isExisting(cluster)) {
     await waitForFirstWrites(probe, signal);
     await waitForConnections(cluster, signal);
-    await raiseRate(probe, wantedMs, signal);
+    await raiseRate(probe, { wantedMs, roundTripMs: getRoundTripMs(cluster) }, signal);
   }
   const isFixed = experiment.workload.intervalMs !== undefined && cluster.watched === undefined;
   await warmUp({ ...load, clock, atMostMs: experiment.warmUpAtMostMs, isFixed }, signal);
   setWarmingUp(cluster, false);
   const intervalMs = probe.intervalMs();
   if (isExisting(cluster) && intervalMs > wantedMs) {
-    const what = `some writes were slow during the warm-up, so the probe writes to each partition every ${intervalMs} ms instead of every ${wantedMs} ms, and detects only outages over ${formatDuration(getThresholdNs(intervalMs) / 1e6)}`;
+    const what = `a higher rate could slow down other clients of this cluster, so the probe writes to each partition every ${intervalMs} ms instead of every ${wantedMs} ms, and detects only outages over ${formatDuration(getThresholdNs(intervalMs) / 1e6)}`;
     emit({ kind: 'note', what, qualifiesFault: true });
   }
   return intervalMs;

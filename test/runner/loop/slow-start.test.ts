@@ -11,18 +11,31 @@ afterEach(() => {
 const { signal } = new AbortController();
 
 test.each([
-  { slowBelowMs: 0, intervals: [400, 200, 100, 60] },
-  { slowBelowMs: 150, intervals: [400, 200, 100, 200] },
-  { slowBelowMs: 1_000, intervals: [400] },
-])('a cluster that is slow below $slowBelowMs ms gets $intervals', async ({ slowBelowMs, intervals }) => {
+  ['fast', {}, [400, 200, 100, 60]],
+  ['slow at a high rate', { slowBelowMs: 150 }, [400, 200, 100, 200]],
+  ['always slow', { slowBelowMs: 1_000 }, [400]],
+  ['busy for 6 ms with each write', { latencyMs: 7 }, [400, 200]],
+  ['busy for 10 ms with each write', { latencyMs: 11 }, [400]],
+  ['fast, but far away', { latencyMs: 41, roundTripMs: 40 }, [400, 200, 100, 60]],
+])('the intervals for a cluster that is %s', async (_, cluster, intervals) => {
+  const { slowBelowMs, latencyMs, roundTripMs } = {
+    slowBelowMs: 0,
+    latencyMs: 2,
+    roundTripMs: 1,
+    ...cluster,
+  };
   const used = [400];
   let slow = 0;
   const probe = {
     intervalMs: () => used.at(-1),
     changeInterval: (ms: number) => void used.push(ms),
-    status: () => [{ slow: used.at(-1)! < slowBelowMs ? slow++ : slow }],
+    status() {
+      const ok = Math.floor(performance.now() / 100);
+      if (used.at(-1)! < slowBelowMs) slow++;
+      return [{ slow, counts: { ok }, totalOkNs: ok * latencyMs * 1e6 }];
+    },
   } as unknown as Probe;
-  await raiseRate(probe, 60, signal);
+  await raiseRate(probe, { wantedMs: 60, roundTripMs }, signal);
   expect(used).toEqual(intervals);
 });
 
