@@ -52,6 +52,7 @@ const mayImport = {
     'runner',
     'upgrade',
     'explore',
+    'analysis',
     'reports',
   ],
   watch: [...running, 'attached', 'docker', 'text', 'workloads', 'results', 'runner', 'reports', 'session'],

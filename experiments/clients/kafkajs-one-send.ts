@@ -21,6 +21,7 @@ export default defineExperiment({
   // The bug appears only if the next leader already leads another partition, so several partitions are tried. Killed leaders
   // would delay the answers of other brokers, and the result would depend on timing.
   allowOtherRoles: true,
+  variesByChance: true,
   method: [0, 1, 2, 0].flatMap(stopLeaderOf),
   expectations: [
     { name: 'a committed record is missing', measure: 'safety.lost', atLeast: 1 },

@@ -7,6 +7,7 @@ export default defineExperiment({
   modes: ['kraft'],
   // Metadata changes between backup and loss, as in a real cluster.
   workload: { administer: { intervalMs: 200 } },
+  variesByChance: true,
   method: [
     {
       do: 'inject',

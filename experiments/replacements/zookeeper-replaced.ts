@@ -8,6 +8,8 @@ export default defineExperiment({
   suites: ['replacements'],
   sizes: { spares: ['zookeeper'] },
   workload: { administer: {} },
+  // Its outages depend on which ZooKeeper server each broker happens to try next.
+  variesByChance: true,
   method: [
     { do: 'inject', fault: 'kill', target: 'zookeeper-follower' },
     { do: 'await-writable', atMostMs: 60_000 },

@@ -9,6 +9,8 @@ export default defineExperiment({
   // broker available.
   settings: { broker: { 'num.io.threads': '32' } },
   workload: { administer: { intervalMs: 1_000 } },
+  // Its outages depend on which ZooKeeper server each broker happens to try next.
+  variesByChance: true,
   method: [
     { do: 'inject', fault: 'pause', target: 'zookeeper-leader' },
     { do: 'wait', durationMs: 25_000 },

@@ -1,10 +1,12 @@
 /** Finds the step at which a measure became worse, between a good and a bad end. */
+
 import type { Measure } from '../results/measures.ts';
 import type { Results } from '../results/results.ts';
+import { isDuration } from '../text/quantity.ts';
 import { matchCells } from './compare/cells.ts';
-import { findBrokenGuarantees } from './compare/compare.ts';
 import { compareValues, judgeAll, runsNeeded, type Threshold } from './compare/judge.ts';
-import { comparedMeasures, getCommonThresholdMs, readValues } from './compare/measures.ts';
+import { getCommonThresholdMs, listComparedMeasures, readValues } from './compare/measures.ts';
+import { findBrokenGuarantees } from './compare/new-damage.ts';
 
 /** One comparison at a time needs four runs on each side. */
 export const firstRuns = runsNeeded(1);
@@ -23,8 +25,8 @@ export function compareMeasure(
   const [cell] = matchCells(base.results, head.results).both;
   if (cell === undefined) return 'unclear';
   if (findBrokenGuarantees(cell).length > 0) return 'worse';
-  const known = comparedMeasures.find((each) => each.measure === measure);
-  const compared = known ?? { measure, label: measure, unit: /Ms$/.test(measure) ? 'ms' : 'times' };
+  const known = listComparedMeasures(cell.head).find((each) => each.measure === measure);
+  const compared = known ?? { measure, label: measure, unit: isDuration(measure) ? 'ms' : 'times' };
   const thresholdMs = getCommonThresholdMs([...cell.base, ...cell.head], compared);
   const [before, after] = [cell.base, cell.head].map((runs) => readValues(runs, compared, thresholdMs));
   if (before!.length === 0 || after!.length === 0) return 'unclear';

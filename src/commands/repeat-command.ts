@@ -6,7 +6,18 @@ import type { TypedCommand } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 
 /** These select other runs, name a folder that is now in use, or give a consent that the next reader must give again. */
-const notRepeated = ['--suite', '--repeat', '--parallel', '--shard', '--out', '--json', '--keep', '--yes'];
+const notRepeated = [
+  '--suite',
+  '--repeat',
+  '--parallel',
+  '--shard',
+  '--out',
+  '--json',
+  '--keep',
+  '--yes',
+  '--since',
+  '--accept-worse',
+];
 
 interface Repeated {
   /** The arguments before the options. */

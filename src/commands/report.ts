@@ -3,6 +3,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { compareFolders } from '../analysis/compare/compare.ts';
+import { readStoredBaseline, storeBaseline } from '../analysis/gate/baseline-file.ts';
+import { getNightOutcome } from '../analysis/gate/gate.ts';
+import { readBaseline } from '../analysis/gate/read-baseline.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { formatAlerts } from '../reports/alerts.ts';
@@ -12,8 +15,8 @@ import { formatResults } from '../reports/terminal.ts';
 import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../reports/upgrade/files.ts';
 import { writeReports } from '../reports/write-reports.ts';
 import { copyMasked } from '../results/copy-masked.ts';
-import { formatOutcomeCounts, getFinalResults, getSuiteOutcome } from '../results/outcomes.ts';
-import { mergeResults, readResults } from '../results/read-results.ts';
+import { formatOutcomeCounts, getFinalResults } from '../results/outcomes.ts';
+import { findSuites, mergeResults, readResults } from '../results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../results/results.ts';
 import { maskFolder } from '../results/run-folder.ts';
 import { serializeRun } from '../results/run-json.ts';
@@ -25,7 +28,7 @@ import type { Command } from './definitions/index.ts';
 
 /**
  * Prints the runs that did not pass, with the reason.
- * @returns the exit status: that of the worst outcome
+ * @returns the exit status: that of the worst outcome, or of the gate for results of `run --since`
  */
 export const report: Command<'report'> = async ({ dir: folders, out, since, title }, { say }) => {
   if (folders.length > 1 && out === undefined) {
@@ -40,7 +43,9 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const merged = out === undefined ? sources[0]!.results : mergeResults(sources.map((each) => each.results));
   const copies = merged.results.map((each) => ({ ...each, folder: maskFolder(each) }));
   const results = { ...merged, what: title ?? merged.what, ...(out !== undefined && { results: copies }) };
-  const previous = since === undefined ? undefined : readResults(since, 'not run');
+  const stored = results.isGated ? readStoredBaseline(folders.flatMap(findSuites)) : undefined;
+  const previous = since === undefined ? stored : readBaseline(since, folders[0], 'not run');
+  const compared = previous && compareFolders(previous, results);
   using target =
     out === undefined
       ? await lockResultsFolder(resolve(folders[0]!))
@@ -50,18 +55,19 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
   const rehearsal = request && readRehearsal(folders[0]!, request, merged.results);
   writeInto(folder, () => {
+    if (out !== undefined && stored !== undefined) storeBaseline(folder, stored);
     if (out !== undefined) copyRuns(sources, folder, results, say);
     if (rehearsal !== undefined) writeUpgradeDocuments(folder, rehearsal);
     writeReports(folder, results, { previous, experiments });
   });
   if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
-  if (previous !== undefined) process.stdout.write(formatWorsened(compareFolders(previous, results)));
+  if (compared !== undefined) process.stdout.write(formatWorsened(compared));
   const notPassed = getFinalResults(results.results).filter(({ outcome }) => outcome !== 'passed');
   if (notPassed.length > 0) process.stdout.write(formatResults(notPassed));
   else if (previous !== undefined) process.stdout.write('\n');
   process.stdout.write(formatAlerts(results.results));
-  printTotals({ suite: results, folder, hasReports: true });
-  return exitStatus[getSuiteOutcome(results.results)];
+  printTotals({ suite: results, folder, hasReports: true, compared });
+  return exitStatus[getNightOutcome(results, compared)];
 };
 
 /** Results with the folder of their files. */
@@ -115,14 +121,14 @@ function copyRuns(sources: readonly Source[], to: string, { results, ...about }:
 
 /** Prints the totals of several runs, where the report is, and on GitHub annotations for runs that did not pass. */
 export function printTotals(
-  { suite, folder, hasReports }: Omit<EndedSuite, 'status'>,
+  { suite, folder, hasReports, compared }: Omit<EndedSuite, 'status'>,
   stream: NodeJS.WritableStream = process.stdout,
 ): void {
   const path = shortenPath(folder);
   const lines = [
     ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}`] : []),
     hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
-    ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite) : []),
+    ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),
   ];
   stream.write(`${lines.join('\n')}\n`);
 }

@@ -7,6 +7,7 @@ import type { Driver, RuleFile } from '../cluster/driver.ts';
 import { modeNames } from '../cluster/mode.ts';
 import { formatSettings } from '../cluster/settings.ts';
 import { formatAlerts } from '../reports/alerts.ts';
+import { formatWorsened } from '../reports/compare/worsened.ts';
 import { formatRows } from '../reports/rows.ts';
 import { formatResults } from '../reports/terminal.ts';
 import { loadExperiments } from '../request/arguments.ts';
@@ -31,6 +32,7 @@ import { listVersions } from '../runner/method.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { planSharing, type Sharing } from '../runner/suite/share-clusters.ts';
 import { leaveOutUnfitClients } from '../runner/suite/unfit-clients.ts';
+import { readGate } from '../session/gate-options.ts';
 import {
   type ChosenCluster,
   readRunningCluster,
@@ -67,8 +69,9 @@ export async function runSelected(
   const { out, yes, parallel, retry = true, keep = false, verbose, json } = request;
   const selection = await selectExperiments(request.experiment, request.suite);
   const cluster = await chooseCluster(request, selection.experiments, say);
-  const { runs, shard } = await planRuns(request, selection, cluster, say, variation);
+  const { runs, whole, shard } = await planRuns(request, selection, cluster, say, variation);
   const rules = readAlerts(request);
+  const gate = readGate(request, whole, say);
   const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
   if (request.dryRun) {
     process.stdout.write(describeSession(wanted, runs, cluster));
@@ -90,6 +93,7 @@ export async function runSelected(
   const ended = await session.run(planned, driver, {
     parallel,
     shard,
+    gate,
     retry: retry && !keep,
     keep,
     hasSummary: true,
@@ -99,8 +103,10 @@ export async function runSelected(
   const { format = formatResults } = variation;
   if (json) process.stdout.write(`${JSON.stringify({ ...about, folder: ended.folder, results }, null, 2)}\n`);
   else process.stdout.write(format(results, { verbose }) + formatAlerts(results));
-  printUnchecked(runs, cluster.kafkaVersion, json ? process.stderr : process.stdout);
-  printTotals(ended, json ? process.stderr : process.stdout);
+  const stream = json ? process.stderr : process.stdout;
+  printUnchecked(runs, cluster.kafkaVersion, stream);
+  if (ended.compared !== undefined) stream.write(`${formatWorsened(ended.compared)}\n`);
+  printTotals(ended, stream);
   return { status: ended.status, results };
 }
 
@@ -216,7 +222,7 @@ async function planRuns(
       'runs with --app cannot be parallel, because all copies of your application would use the same address; remove --parallel',
     );
   }
-  return { runs, shard };
+  return { runs, whole, shard };
 }
 
 /** @throws UsageError if the experiment has no application */

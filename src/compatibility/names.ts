@@ -99,3 +99,14 @@ function rename(value: unknown, field: string): unknown {
   const kept = Object.entries(value).filter(([name]) => !removedFields.includes(name));
   return Object.fromEntries(kept.map(([name, each]) => [renameField(name), rename(each, name)]));
 }
+
+/** Earlier versions did not store `variesByChance`. These of their experiments did vary. */
+export const variedByChance = (experiment: string): boolean =>
+  [
+    'random-faults',
+    'kafkajs-one-send',
+    'metadata-backup',
+    'zk-pause',
+    'zk-restart-all',
+    'zookeeper-replaced',
+  ].includes(experiment) || experiment.startsWith('migration-');

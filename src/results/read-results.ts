@@ -205,7 +205,9 @@ export function removeCopies(results: readonly Result[]): Result[] {
 export function mergeResults(all: readonly Results[]): Results {
   const [first] = all as [Results, ...Results[]];
   const startedAt = all.map((each) => each.startedAt).sort()[0]!;
-  const { shard, ...about } = first;
+  const { shard, isGated: _, ...common } = first;
+  const accepted = [...new Set(all.flatMap((each) => each.accepted ?? []))];
+  const about = { ...common, ...(all.every(({ isGated }) => isGated) && { isGated: true, accepted }) };
   const areShards = all.every((each) => each.what === first.what && each.shard?.of === shard?.of);
   if (shard !== undefined && areShards) return { ...about, startedAt, results: mergeShards(all, shard.of) };
 

@@ -34,6 +34,8 @@ const listedRun = plannedRun.extend({
   folder: z.string(),
   /** The command that repeats this run, without the name of the program; missing if it is unknown. */
   command: z.string().optional(),
+  /** It was not planned: `run --since` repeated a run that looked worse. */
+  isRepetition: z.boolean().optional(),
   /** The run itself, if the suite is packed into one file and has no folders. */
   run: z.preprocess(translate, runSchema).optional(),
 });
@@ -73,6 +75,10 @@ const suite = z.object({
   /** The part of the plan that one of several machines executes. */
   shard: z.object({ index: z.int().positive(), of: z.int().positive() }).optional(),
   sweep: sweep.optional(),
+  /** It was made with `run --since`: its folder has a baseline, and the gate decides its exit status. */
+  isGated: z.boolean().optional(),
+  /** Experiments whose results replace their baseline, even if they are worse. */
+  accepted: z.array(z.string()).optional(),
 });
 
 export const suiteSchema = z.object({

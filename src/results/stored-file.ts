@@ -36,3 +36,14 @@ function readJson(path: string): unknown {
     throw new UsageError(`${path} cannot be read: ${(error as Error).message}`);
   }
 }
+
+/** @returns undefined if `read` finds a damaged file */
+export function unlessDamaged<T>(read: () => T, report?: (error: UsageError) => void): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    report?.(error);
+    return undefined;
+  }
+}

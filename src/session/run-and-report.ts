@@ -1,23 +1,29 @@
 /** Executes the runs of a session, and writes their reports. */
+
 import { availableParallelism } from 'node:os';
+import { type ComparedFolders, compareFolders } from '../analysis/compare/compare.ts';
+import { storeBaseline } from '../analysis/gate/baseline-file.ts';
+import { getNightOutcome, needsRepetition } from '../analysis/gate/gate.ts';
 import { exitStatus } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { progress } from '../reports/suite/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../reports/write-reports.ts';
-import { getSuiteOutcome } from '../results/outcomes.ts';
 import type { Results } from '../results/results.ts';
 import { observeOtherClusters } from '../runner/disturbances/other-clusters.ts';
 import { listOtherVersions } from '../runner/experiment/experiment.ts';
 import { loadAbout } from '../runner/experiment/load.ts';
 import { runSuite, type Suite, type SuiteReporter, storeResults } from '../runner/suite/run-suite.ts';
 import { display } from './display.ts';
+import { type Gate, planRepetition } from './gate-options.ts';
 import { writeInto } from './results-folder.ts';
 
 export interface EndedSuite {
   suite: Results;
   folder: string;
   hasReports: boolean;
-  /** The exit status: the worst outcome, or inconclusive after an interruption or without reports. */
+  /** With a gate: the results against their baseline. */
+  compared?: ComparedFolders | undefined;
+  /** The exit status: that of the gate or else the worst outcome, or inconclusive after an interruption or without reports. */
   status: number;
 }
 
@@ -27,7 +33,7 @@ export interface EndedSuite {
  * @throws EnvironmentError if the folder is not writable, or an image is missing
  */
 export async function runAndReport(
-  request: Suite,
+  { gate, ...request }: Suite & { gate?: Gate | undefined },
   say: Say,
   signal: AbortSignal,
   begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
@@ -44,6 +50,7 @@ export async function runAndReport(
   await observeOtherClusters(request.driver, say)();
 
   writeInto(folder, () => {
+    if (gate !== undefined) storeBaseline(folder, gate.baseline);
     storeResults(request, completed);
     reserveSpace(folder);
   });
@@ -53,16 +60,22 @@ export async function runAndReport(
       if (planned.length > 1) say(progress(newest, results, { planned: planned.length, parallel }));
     },
   };
-  const results = await runSuite(request, reporter, signal);
+  const findRepetition: Suite['findRepetition'] = (each, newest, results) =>
+    gate && needsRepetition(gate.baseline, { ...about, results: [...results] }, newest)
+      ? planRepetition(each, gate)
+      : undefined;
+  const results = await runSuite({ ...request, findRepetition }, reporter, signal);
+  const suite = { ...about, results };
 
   const hasReports = tryToWrite(() => {
     releaseSpace(folder);
     storeResults(request, results);
-    writeReports(folder, { ...about, results }, { experiments });
+    writeReports(folder, suite, { experiments, previous: gate?.baseline });
   }, say);
   const isComplete = hasReports && !signal.aborted;
-  const status = isComplete ? exitStatus[getSuiteOutcome(results)] : exitStatus.inconclusive;
-  return { suite: { ...about, results }, folder, hasReports, status };
+  const compared = gate && compareFolders(gate.baseline, suite);
+  const status = isComplete ? exitStatus[getNightOutcome(suite, compared)] : exitStatus.inconclusive;
+  return { suite, folder, hasReports, compared, status };
 }
 
 /** Provides all Kafka versions that the experiments use, before a cluster boots. */

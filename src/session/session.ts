@@ -18,6 +18,7 @@ import { dryRun } from '../runner/suite/dry-run.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import type { Suite, SuiteReporter } from '../runner/suite/run-suite.ts';
 import { type Sharing, shareClusters } from '../runner/suite/share-clusters.ts';
+import type { Gate } from './gate-options.ts';
 import { createResultsFolder, lockResultsFolder, refuseUsedFolder, shortenPath } from './results-folder.ts';
 import { type EndedSuite, runAndReport } from './run-and-report.ts';
 
@@ -37,6 +38,7 @@ type SuiteOptions = {
   [Name in 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep']?: Results[Name] | undefined;
 } & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
     folder?: string;
+    gate?: Gate | undefined;
     retry?: boolean | undefined;
     /** Shows each run; by default in the terminal. */
     begin?: SuiteReporter['begin'];
@@ -69,7 +71,12 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
     run(planned: readonly Planned[], driver: Driver, options: SuiteOptions = {}): Promise<EndedSuite> {
       const { what = request.what, startedAt = now.toISOString(), parallel = 1, ...others } = options;
       const { shard, sweep, folder = path, retry = true, begin, ...rest } = others;
-      const about = { what, startedAt, seed, parallel, ...(shard && { shard }), ...(sweep && { sweep }) };
+      const about = {
+        ...{ what, startedAt, seed, parallel },
+        ...(shard && { shard }),
+        ...(sweep && { sweep }),
+        ...(rest.gate && { isGated: true, accepted: rest.gate.accepted }),
+      };
       return runAndReport({ ...rest, planned, driver, about, folder, retry }, say, signal, begin);
     },
     [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),

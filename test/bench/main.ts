@@ -6,6 +6,7 @@ import { benchBoot } from './boot.ts';
 import { benchConnections, benchNeighbour } from './budget.ts';
 import { benchCalibrate } from './calibrate.ts';
 import { benchCheck } from './check.ts';
+import { benchGate } from './gate.ts';
 import { benchLargeCluster } from './large-cluster.ts';
 import { benchLoad } from './load.ts';
 import { benchProbe } from './probe.ts';
@@ -16,6 +17,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   calibrate: benchCalibrate,
   check: benchCheck,
   connections: benchConnections,
+  gate: benchGate,
   'large-cluster': benchLargeCluster,
   load: benchLoad,
   neighbour: benchNeighbour,

@@ -7,7 +7,7 @@
  */
 
 import { findFaultDurationMs } from '../../results/fault-duration.ts';
-import { nameLoad } from '../../results/load-name.ts';
+import { getIdentity } from '../../results/identity.ts';
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import type { Result } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -59,10 +59,12 @@ export function cellName({ experiment, mode, variant }: Cell): string {
 /** @param sides the results of one experiment and mode in BASE and in HEAD */
 function groupIntoCells(sides: readonly (readonly Result[])[]) {
   const readSettings = ({ set = [] }: Result) => set.toSorted().join(' ') || '(no settings)';
-  const readLoad = ({ run }: Result) => `load ${nameLoad(run!) ?? 'none'}`;
+  const readIdentity = Object.keys(getIdentity(sides.flat()[0]!.run!)).map(
+    (name) => (result: Result) => `${name} ${getIdentity(result.run!)[name] ?? 'none'}`,
+  );
   // A longer fault causes a longer outage, which is no regression.
   const hasOtherDurations = new Set(sides.flat().map(findFaultDurationMs)).size > 1;
-  const properties = [({ kafkaVersion }: Result) => kafkaVersion, readSettings, readLoad].filter(
+  const properties = [({ kafkaVersion }: Result) => kafkaVersion, readSettings, ...readIdentity].filter(
     (read) =>
       sides.some((side) => new Set(side.map(read)).size > 1) || (read === readSettings && hasOtherDurations),
   );
@@ -81,6 +83,8 @@ function groupIntoCells(sides: readonly (readonly Result[])[]) {
       variant: variantOf(first!),
       base: base.map(({ run }) => run!),
       head: head.map(({ run }) => run!),
+      /** The runs of `head` that took place because an earlier one looked worse. */
+      repetitions: head.filter(({ isRepetition }) => isRepetition).map(({ run }) => run!),
       /** The settings of the runs, each `role:key=value`. */
       set: { base: settingsOf(base), head: settingsOf(head) },
     };
@@ -110,7 +114,9 @@ export function findDifferences({ base, head, set }: Cell): string[] {
 
 /** Facts about the runs by name, each with all its values. */
 function readFacts(runs: readonly Run[], set: readonly string[]): Map<string, string> {
-  const facts = runs.flatMap(listFacts);
+  // A baseline keeps the configuration of its newest runs only.
+  const configured = runs.filter(({ cluster }) => Object.keys(cluster.effectiveConfig).length > 0);
+  const facts = (configured.length > 0 ? configured : runs).flatMap(listFacts);
   const reported = new Set(facts.map(([name]) => name));
   // The value that a broker reports is the effective one.
   const unreported = set.map(nameAndValue).filter(([name]) => !reported.has(name));
@@ -120,7 +126,8 @@ function readFacts(runs: readonly Run[], set: readonly string[]): Map<string, st
   );
 }
 
-function listFacts({ kafkaVersion, harness, client, workload, cluster, load }: Run): [string, string][] {
+function listFacts(run: Run): [string, string][] {
+  const { kafkaVersion, harness, client, workload, cluster } = run;
   const roles = Map.groupBy(
     cluster.nodes.flatMap((node) => node.roles),
     (role) => role,
@@ -136,9 +143,7 @@ function listFacts({ kafkaVersion, harness, client, workload, cluster, load }: R
     ['acks', workload.acks],
     ['probe interval', `${workload.intervalMs} ms`],
     ['partitions', String(workload.partitions)],
-    ['applications', workload.applications.map((each) => each.client).join(', ') || 'none'],
-    ['load', nameLoad({ load }) ?? 'none'],
-    ['pipeline', workload.pipeline?.known ?? workload.pipeline?.command ?? 'none'],
+    ...Object.entries(getIdentity(run)),
     ...[...roles].map(([role, nodes]): [string, string] => [`${role} nodes`, String(nodes.length)]),
     ...settings.map(([key, value]): [string, string] => [key, value ?? '(not set)']),
   ];

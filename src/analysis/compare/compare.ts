@@ -1,56 +1,132 @@
-/** Compares two folders of results: the measures of each common cell, Kafka's guarantees, and the expectations. */
+/** Compares two folders of results: the metrics of each common cell, the guarantees, and the statements. */
 
-import { guarantees } from '../../results/guarantees.ts';
-import { getFinalResults, isOverloaded } from '../../results/outcomes.ts';
+import { isTooSlowForBaseline } from '../../results/outcomes.ts';
 import type { Results } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
 import { countRuns } from '../run-counts.ts';
-import { mean } from '../statistics/bootstrap.ts';
-import { mannWhitney } from '../statistics/significance.ts';
 import { type Cell, findDifferences, matchCells } from './cells.ts';
-import { type Comparison, compareValues, judgeAll, significanceLevel, type Threshold } from './judge.ts';
+import { listGaps } from './gaps.ts';
+import { type Comparison, compareValues, type JudgedComparison, judgeAll, type Threshold } from './judge.ts';
+import { getCommonThresholdMs, listComparedMeasures, listOutages, readValues } from './measures.ts';
 import {
-  comparedMeasures,
-  getCommonThresholdMs,
-  isRandom,
-  listClientMeasures,
-  readValues,
-} from './measures.ts';
-import { compareOverall, judgeOverall } from './overall.ts';
+  type BrokenGuarantee,
+  findBrokenGuarantees,
+  findNewFailures,
+  type NewFailure,
+} from './new-damage.ts';
+import { compareOverall, type JudgedOverall, judgeOverall } from './overall.ts';
+import { findLongerOutage, type LongerOutage } from './usual-range.ts';
 
 export const defaultThreshold: Threshold = { percent: 10, ms: 250 };
 
 export type ComparedFolders = ReturnType<typeof compareFolders>;
-export type ComparedCell = ComparedFolders['cells'][number];
+
+export interface ComparedCell {
+  cell: Cell;
+  comparisons: JudgedComparison[];
+  longerOutages: LongerOutage[];
+  brokenGuarantees: BrokenGuarantee[];
+  newFailures: NewFailure[];
+  differences: string[];
+  /** The user has accepted whatever got worse in it. */
+  isAccepted: boolean;
+  /** What looks worse is repeated, as in `run --since`. */
+  isRepeatable: boolean;
+}
 
 export function compareFolders(base: Results, head: Results, threshold = defaultThreshold) {
   const { both, onlyBase, onlyHead, differing } = matchCells(base.results, head.results);
-  const compared = both.map((cell) => ({ cell, own: compareCell(cell, threshold) }));
-  const all = compared.flatMap(({ own }) => own);
-  const together = compareOverall(all, threshold);
+  const isAccepted = ({ experiment }: Cell): boolean => head.accepted?.includes(experiment) ?? false;
+  const isRepeatable = head.isGated ?? false;
+  const measured = both.map((cell) => ({ cell, ...compareMetrics(cell, threshold) }));
+  const counted = measured
+    .filter(({ cell }) => !isAccepted(cell) && !cell.head.some(isTooSlowForBaseline))
+    .flatMap((each) => each.comparisons);
+  const together = compareOverall(counted, threshold);
   const { comparisons, otherPs, ...judgement } = judgeAll(
-    all,
+    measured.flatMap((each) => each.comparisons),
     together.map(({ p }) => p),
   );
   const overall = together.map((each, i) => judgeOverall(each, otherPs[i]!));
-  const cells = compared.map(({ cell, own }) => ({
-    cell,
-    comparisons: comparisons.splice(0, own.length),
-    brokenGuarantees: findBrokenGuarantees(cell),
-    newFailures: findNewFailures(cell),
-    differences: findDifferences(cell),
-  }));
-  const sides = { base: summarizeSide(base), head: summarizeSide(head) };
-  return { ...sides, cells, overall, onlyBase, onlyHead, differing, ...judgement };
+  const cells = measured.map(
+    (each): ComparedCell => ({
+      ...each,
+      ...findDamage(each.cell),
+      comparisons: comparisons.splice(0, each.comparisons.length),
+      differences: findDifferences(each.cell),
+      isAccepted: isAccepted(each.cell),
+      isRepeatable,
+    }),
+  );
+  // Damage needs no baseline. Only a first night that was made without a gate is taken as it is.
+  const newCells = [...onlyHead, ...new Set(differing.map((each) => each.head))].map(
+    (cell): ComparedCell => ({
+      ...{
+        cell,
+        comparisons: [],
+        longerOutages: [],
+        differences: [],
+        isAccepted: isAccepted(cell),
+        isRepeatable,
+      },
+      ...(isRepeatable || both.length > 0 ? findDamage(cell) : { brokenGuarantees: [], newFailures: [] }),
+    }),
+  );
+  const suspects = [...cells, ...newCells].filter(isSuspect).length;
+  return {
+    ...{ base: summarizeSide(base), head: summarizeSide(head) },
+    ...{ cells, newCells, overall, onlyBase, onlyHead, differing, ...judgement },
+    gaps: listGaps(base, head, { common: both.length, missing: onlyBase.length, suspects }),
+  };
 }
 
-function summarizeSide({ what, startedAt, results }: Results) {
-  return { what, startedAt, runs: countRuns(results) };
+function summarizeSide({ what, startedAt, shard, isGated, results }: Results) {
+  return { what, startedAt, shard, isGated, runs: countRuns(results) };
 }
 
-/** Guarantees that HEAD broke, expectations that fail now, and the measures in which it is worse. The report of a suite shows them, too. */
+const findDamage = (cell: Cell): Pick<ComparedCell, 'brokenGuarantees' | 'newFailures'> => ({
+  brokenGuarantees: findBrokenGuarantees(cell),
+  newFailures: findNewFailures(cell),
+});
+
+function compareMetrics(
+  { base, head, repetitions, set }: Cell,
+  threshold: Threshold,
+): { comparisons: Comparison[]; longerOutages: LongerOutage[] } {
+  const outages = listOutages(head);
+  const hasChanged = base[0]!.kafkaVersion !== head[0]!.kafkaVersion || set.base.join() !== set.head.join();
+  const longerOutages = outages.flatMap(
+    (metric) => findLongerOutage(metric, { base, head, hasChanged }, threshold) ?? [],
+  );
+  const shorterOutages = outages.flatMap(
+    (metric) => findLongerOutage(metric, { base: head, head: base, hasChanged }, threshold) ?? [],
+  );
+  const certain = [...longerOutages, ...shorterOutages].filter(({ state }) => state === 'worse');
+  // Only bad runs are repeated, which would bias the statistical tests.
+  const planned = head.filter((run) => !repetitions.includes(run));
+  const comparisons = listComparedMeasures(head).flatMap((measure) => {
+    const thresholdMs = getCommonThresholdMs([...base, ...head], measure);
+    const before = readValues(base, measure, thresholdMs);
+    const after = readValues(planned, measure, thresholdMs);
+    if (before.length === 0 || after.length === 0) return [];
+    const proof = certain.find(({ metric }) => metric.measure === measure.measure);
+    const byRange = proof && (longerOutages.includes(proof) ? 'worse' : 'better');
+    return compareValues(measure, before, after, threshold, byRange);
+  });
+  return { comparisons, longerOutages };
+}
+
+function isSuspect(compared: ComparedCell): boolean {
+  const { cell, longerOutages, newFailures, isAccepted } = compared;
+  if (isAccepted || listWorse(compared).length > 0) return false;
+  if (newFailures.length > 0 && cell.head.length === 1) return true;
+  return longerOutages.some(({ state }) => state === 'suspect' || state === 'overloaded');
+}
+
+/** Guarantees that HEAD broke, statements that fail now, and the metrics in which it is worse. */
 export function listWorse(compared: ComparedCell): string[] {
-  const { brokenGuarantees, comparisons } = compared;
+  const { brokenGuarantees, comparisons, isAccepted } = compared;
+  if (isAccepted) return [];
   const worse = comparisons.filter(({ verdict }) => verdict === 'worse');
   return [
     ...brokenGuarantees.map(({ violation }) => violation),
@@ -59,98 +135,27 @@ export function listWorse(compared: ComparedCell): string[] {
   ];
 }
 
-/** The expectations that fail in HEAD and not in BASE, in at least half of the runs. A rare failure may be chance. */
-export function listCertainFailures({ cell, newFailures, comparisons }: ComparedCell) {
+/** For each run of HEAD whose cell is worse, what `list` says about that cell. */
+export function mapWorseRuns(compared: ComparedFolders | undefined, list = listWorse): Map<Run, string[]> {
+  const cells = compared === undefined ? [] : [...compared.cells, ...compared.newCells];
+  const worse = cells.filter((each) => listWorse(each).length > 0);
+  return new Map(worse.flatMap((each) => each.cell.head.map((run) => [run, list(each)])));
+}
+
+/** A rare failure may be chance. It has to occur in half of the runs, and twice if it can be repeated. */
+export function listCertainFailures(compared: ComparedCell): NewFailure[] {
+  const { cell, newFailures, comparisons, isRepeatable } = compared;
   const failMoreOften = comparisons.some(
     ({ measure, verdict }) => measure.measure === 'outcome' && verdict === 'worse',
   );
-  return newFailures.filter(({ runs }) => failMoreOften || 2 * runs >= cell.head.length);
+  const neededRuns = Math.max(isRepeatable ? 2 : 1, cell.head.length / 2);
+  return newFailures.filter(({ runs }) => failMoreOften || runs >= neededRuns);
 }
 
-export function isWorse({ cells, overall }: ComparedFolders): boolean {
-  return (
-    cells.some((cell) => listWorse(cell).length > 0) || overall.some(({ verdict }) => verdict === 'worse')
-  );
-}
+/** Outages that are longer in most experiments. Other durations change in that way on any slower machine. */
+export const listOverallWorse = ({ overall }: Pick<ComparedFolders, 'overall'>): JudgedOverall[] =>
+  overall.filter(({ verdict, measure }) => verdict === 'worse' && measure.role === 'outage');
 
-function compareCell({ experiment, base, head }: Cell, threshold: Threshold): Comparison[] {
-  const runs = [...base, ...head];
-  // A machine without free processor time makes outages twice as long.
-  const dependsOnChance = isRandom(experiment) || runs.some(isOverloaded);
-  return [...comparedMeasures, ...listClientMeasures(runs)].flatMap((measure) => {
-    const thresholdMs = getCommonThresholdMs(runs, measure);
-    const before = readValues(base, measure, thresholdMs);
-    const after = readValues(head, measure, thresholdMs);
-    return before.length === 0 || after.length === 0
-      ? []
-      : compareValues(measure, before, after, threshold, { dependsOnChance });
-  });
-}
-
-/** Expectations that failed in HEAD although no run of BASE failed, with the number of failed runs. */
-function findNewFailures({ base, head }: Cell): { name: string; runs: number }[] {
-  if (base.some(({ outcome }) => outcome === 'failed')) return [];
-  const failed = head.flatMap(({ expectations }) =>
-    expectations.filter(({ outcome }) => outcome === 'failed'),
-  );
-  return [...Map.groupBy(failed, ({ name }) => name)].map(([name, { length }]) => ({ name, runs: length }));
-}
-
-type Finding = (typeof guarantees)[string]['finding'];
-
-export type Findings = ReturnType<typeof countFindings>;
-
-/**
- * Guarantees that HEAD broke and no run of BASE did. They need no statistics: one lost record is proof. The opposite proves
- * nothing, so HEAD is never better.
- */
-export function findBrokenGuarantees(cell: Cell) {
-  return Object.values(guarantees).flatMap(({ finding, violation: [noun, rest] }) => {
-    const [base, head] = [countFindings(cell.base, finding), countFindings(cell.head, finding)];
-    const isNew = base.runs > 0 && base.count === 0 && head.count > 0;
-    return isNew ? { violation: `${noun}s ${rest}`, base, head } : [];
-  });
-}
-
-function countFindings(runs: readonly Run[], finding: Finding) {
-  const counts = runs
-    .filter((run) => isGuaranteed(finding, run))
-    .flatMap(({ safety }) => safety[finding] ?? []);
-  return {
-    count: counts.reduce((a, b) => a + b, 0),
-    affectedRuns: counts.filter((count) => count > 0).length,
-    /** The runs that checked the guarantee. */
-    runs: counts.length,
-  };
-}
-
-/** Records may be lost without acks=all, and retries may write duplicates without idempotence. */
-function isGuaranteed(finding: Finding, { workload }: Run): boolean {
-  const { acks, applications } = workload;
-  if (finding === 'lost')
-    return [acks, ...applications.map((each) => each.acks)].every((each) => each === 'all');
-  if (finding !== 'duplicates') return true;
-  // Java producers are idempotent by default.
-  return applications.every(({ client, idempotent = client.startsWith('java') }) => idempotent);
-}
-
-/**
- * Whether HEAD has more inconclusive runs than chance explains, of one experiment or of all. They are not compared, so a cluster that
- * never becomes healthy again would look fine.
- */
-export function hasMoreInconclusiveRuns(base: Results, head: Results): boolean {
-  const group = ({ results }: Results) =>
-    Map.groupBy(getFinalResults(results), ({ experiment, mode }) => `${experiment} ${mode}`);
-  const after = group(head);
-  const common = [...group(base)].flatMap(([name, runs]) => {
-    const later = after.get(name);
-    return later === undefined ? [] : [{ before: runs, after: later }];
-  });
-  const all = { before: common.flatMap((each) => each.before), after: common.flatMap((each) => each.after) };
-  return [...common, all].some((each) => {
-    const [was, is] = [each.before, each.after].map((runs) =>
-      runs.map(({ outcome }) => Number(outcome === 'inconclusive')),
-    ) as [number[], number[]];
-    return was.length > 0 && mean(is) > mean(was) && mannWhitney(was, is).p < significanceLevel;
-  });
-}
+export const isWorse = ({ cells, newCells, overall }: ComparedFolders): boolean =>
+  [...cells, ...newCells].some((cell) => listWorse(cell).length > 0) ||
+  listOverallWorse({ overall }).length > 0;

@@ -17,7 +17,7 @@ export interface Threshold {
 
 /** Worst first. */
 export const verdicts = ['worse', 'better', 'inconclusive', 'no difference'] as const;
-export type Verdict = (typeof verdicts)[number];
+export type Rating = (typeof verdicts)[number];
 
 /** Why the runs are inconclusive. */
 type Doubt = 'too few runs' | 'may be chance' | 'may be too small' | 'ongoing' | 'machine stalled';
@@ -30,16 +30,17 @@ export type Comparison = ReturnType<typeof compareValues>;
 export interface JudgedComparison extends Comparison {
   /** After the correction; null without a test, because no result could be significant. */
   adjustedP: number | null;
-  verdict: Verdict;
+  verdict: Rating;
   doubt?: Doubt;
 }
 
+/** @param byRange what the usual range has already proved (usual-range.ts) */
 export function compareValues(
   measure: ComparedMeasure,
   before: readonly MeasuredValue[],
   after: readonly MeasuredValue[],
   { percent, ms }: Threshold,
-  { dependsOnChance = false } = {},
+  byRange?: 'worse' | 'better',
 ) {
   const [base, head] = [createSample(before), createSample(after)];
   const tendencyOf = (u: number) => Math.sign((base.values.length * head.values.length) / 2 - u);
@@ -62,8 +63,7 @@ export function compareValues(
     head,
     /** Whether both sides have the same values, in any order. */
     isSame: sorted(base) === sorted(head),
-    isBeyondChance:
-      !dependsOnChance && (isBeyondChance(measure, before, after) || isBeyondChance(measure, after, before)),
+    byRange,
     /** Smaller differences are irrelevant. */
     margin: Math.max(relative, measure.unit === 'ms' ? ms : 1),
     difference: medianDifference(base.values, head.values),
@@ -72,18 +72,6 @@ export function compareValues(
     /** What made p greater than that of the measured values, if anything did. */
     ...(p > measured.p && { pDoubt: doubt }),
   };
-}
-
-/** Whether every outage of one side was that much longer than every one of the other. */
-function isBeyondChance(
-  { beyondChance }: ComparedMeasure,
-  shorter: readonly MeasuredValue[],
-  longer: readonly MeasuredValue[],
-): boolean {
-  if (beyondChance === undefined) return false;
-  const longest = Math.max(...shorter.map(greatestPossible));
-  const shortest = Math.min(...longer.map(({ value }) => value));
-  return shortest - longest >= beyondChance.ms && shortest >= beyondChance.ratio * longest;
 }
 
 function createSample(measured: readonly MeasuredValue[]) {
@@ -142,15 +130,15 @@ export function runsNeeded(tests: number): number {
 }
 
 function judge(
-  { measure, base, head, isSame, isBeyondChance, margin, difference, tendency, pDoubt }: Comparison,
+  { measure, base, head, isSame, byRange, margin, difference, tendency, pDoubt }: Comparison,
   adjustedP: number | null,
   hasEnoughRuns: boolean,
 ): Pick<JudgedComparison, 'verdict' | 'doubt'> {
   const { value, from, to } = difference;
   const inconclusive = (doubt: Doubt) => ({ verdict: 'inconclusive', doubt }) as const;
   const mayBeGreater = [base, head].some(({ median, maxMedian }) => maxMedian - median >= margin);
+  if (byRange !== undefined) return { verdict: byRange };
   if (isSame && !mayBeGreater) return { verdict: 'no difference' };
-  if (isBeyondChance && Math.abs(value) >= margin) return { verdict: tendency > 0 ? 'worse' : 'better' };
   const isSignificant = adjustedP !== null && adjustedP < significanceLevel;
   // The median outcome is "passed" even if 9 of 20 runs failed.
   if (measure.measure === 'outcome' && isSignificant) return { verdict: tendency > 0 ? 'worse' : 'better' };

@@ -1,76 +1,33 @@
-/**
- * The measures that a comparison tests. For all of them less is better. There are few because each further test makes it harder to
- * find a difference in the others.
- */
+/** The metrics that a comparison tests, and their values in runs. */
+
 import {
   getComparableValue,
+  getLowerBound,
   getThresholdMs,
   getUpperBound,
   isOutageOngoing,
   type Measure,
 } from '../../results/measures.ts';
+import { listMetrics, type Metric } from '../../results/metrics.ts';
 import type { Run } from '../../results/run-json.ts';
 
-export interface ComparedMeasure {
-  /** The path in run.json. */
-  measure: Measure | 'outcome';
-  label: string;
-  unit: 'ms' | 'times';
-  /** A difference by at least so much is no chance, even between single runs. */
-  beyondChance?: { ms: number; ratio: number };
-}
+/** A metric, or the outcome of the runs. */
+export type ComparedMeasure = Omit<Metric, 'measure'> & { measure: Measure | 'outcome' };
 
-/** Whether the outages of an experiment depend on chance, such as on where a random fault strikes. */
-export const isRandom = (experiment: string): boolean =>
-  /^(random-faults|kafkajs-one-send|metadata-backup|migration-.*)$/.test(experiment);
+const failedRuns: ComparedMeasure = { measure: 'outcome', label: 'failed runs', unit: 'times' };
 
-/** Of 3,440 pairs of stored runs of the same experiment in the same cluster, the writes of one differ by so much. */
-const beyondChance = { ms: 5_000, ratio: 2 };
-
-export const comparedMeasures: readonly ComparedMeasure[] = [
-  {
-    measure: 'produce.longestMs',
-    label: 'writes unavailable',
-    unit: 'ms',
-    beyondChance,
-  },
-  { measure: 'produce.unavailableMs', label: 'writes unavailable in total', unit: 'ms' },
-  { measure: 'consume.longestMs', label: 'reads unavailable', unit: 'ms' },
-  { measure: 'groups.kafkajs.longestMs', label: 'kafkajs group waited', unit: 'ms' },
-  { measure: 'admin.longestMs', label: 'administration unavailable', unit: 'ms' },
-  { measure: 'newClients.longestMs', label: 'new clients unavailable', unit: 'ms' },
-  { measure: 'pipeline.silenceMs', label: 'pipeline without output', unit: 'ms' },
-  { measure: 'app.longestMs', label: 'application unavailable', unit: 'ms' },
-  { measure: 'recovery.fullIsrMs', label: 'time to full ISR', unit: 'ms' },
-  { measure: 'load.before.p99Ms', label: 'p99 latency of the load before the fault', unit: 'ms' },
-  { measure: 'load.catchUpMs', label: 'catch-up of a broker', unit: 'ms' },
-  { measure: 'load.producers.caughtUpMs', label: 'catch-up of the producers', unit: 'ms' },
-  { measure: 'actions.createTopicsMs', label: 'topic creation', unit: 'ms' },
-  { measure: 'controllers.changes', label: 'controller changes', unit: 'times' },
-  { measure: 'replication.isrShrinks', label: 'ISR shrinks', unit: 'times' },
-  { measure: 'outcome', label: 'failed runs', unit: 'times' },
+const collectMetrics = (runs: readonly Run[]): Metric[] => [
+  ...new Map(runs.flatMap((run) => listMetrics(run)).map((metric) => [metric.measure, metric])).values(),
 ];
 
-/** The outages of the client libraries that the runs used besides the probe, and of their consumer groups. */
-export function listClientMeasures(runs: readonly Run[]): ComparedMeasure[] {
-  const clients = new Set(runs.flatMap(({ clients }) => Object.keys(clients)));
-  const groups = new Set(runs.flatMap(({ groups }) => Object.keys(groups)));
-  const known = new Set<string>(comparedMeasures.map(({ measure }) => measure));
-  return [
-    ...Array.from(clients, (name) => ({
-      measure: `clients.${name}.produce.longestMs` as const,
-      label: `${name} could not write`,
-      unit: 'ms' as const,
-      // Of the libraries in the stored runs, only this one differs by so much with the same settings.
-      ...(name !== 'platformatic' && { beyondChance }),
-    })),
-    ...Array.from(groups, (name) => ({
-      measure: `groups.${name}.longestMs` as const,
-      label: `${name} group waited`,
-      unit: 'ms' as const,
-    })),
-  ].filter(({ measure }) => !known.has(measure));
-}
+/** Guarantees need no test, and each further test makes it harder to find a difference in the others. */
+export const listComparedMeasures = (runs: readonly Run[]): ComparedMeasure[] => [
+  ...collectMetrics(runs).filter(({ role }) => role !== 'guarantee'),
+  failedRuns,
+];
+
+export const listOutages = (runs: readonly Run[]): Metric[] =>
+  collectMetrics(runs).filter(({ role }) => role === 'outage');
 
 /** The shortest outage that each of the runs can notice, in ms. A busy machine probes less often. */
 export function getCommonThresholdMs(runs: readonly Run[], { measure }: ComparedMeasure): number {
@@ -85,6 +42,8 @@ export interface MeasuredValue {
   ongoing: boolean;
   /** The greatest possible value, if the test machine stalled and may have missed a longer outage. */
   max?: number;
+  /** The smallest possible value, if a stall or the budget may have prolonged the outage. */
+  min?: number;
 }
 
 /**
@@ -100,12 +59,11 @@ export function readValues(
     return runs.map(({ outcome }) => ({ value: outcome === 'failed' ? 1 : 0, ongoing: false }));
   }
   return runs.flatMap((run): MeasuredValue[] => {
-    // A run without faults has no recovery. It must not count as a recovery that never happened.
-    if (run.faults.length === 0 && measure.startsWith('recovery.')) return [];
     const value = getComparableValue(run, measure, thresholdMs);
     if (value === null) return [];
     if (value === Infinity || isOutageOngoing(run, measure)) return [{ value, ongoing: true }];
     const max = getUpperBound(run, measure, value);
-    return [{ value, ongoing: false, ...(max > value && { max }) }];
+    const min = Math.ceil(getLowerBound(run, measure, value));
+    return [{ value, ongoing: false, ...(max > value && { max }), ...(min < value && { min }) }];
   });
 }

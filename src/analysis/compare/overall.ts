@@ -4,7 +4,7 @@
  */
 import { computeMedianInterval, type MedianInterval } from '../../results/median.ts';
 import { signTest } from '../statistics/significance.ts';
-import { type Comparison, type Sample, significanceLevel, type Threshold, type Verdict } from './judge.ts';
+import { type Comparison, type Rating, type Sample, significanceLevel, type Threshold } from './judge.ts';
 import type { ComparedMeasure } from './measures.ts';
 
 /** With fewer cells, the interval has less than 95 % confidence. */
@@ -22,7 +22,7 @@ export interface OverallComparison {
 }
 
 export interface JudgedOverall extends OverallComparison {
-  verdict: Verdict;
+  verdict: Rating;
 }
 
 type Median = Pick<Sample, 'median' | 'ongoing'>;

@@ -61,6 +61,8 @@ const medianDraws = 10_000;
 /** The interval of the median of `head` minus the median of `base`. Values may be infinite. */
 export function medianDifference(base: readonly number[], head: readonly number[]): Interval {
   const value = subtract(computeMedianInterval(head).median, computeMedianInterval(base).median);
+  // All draws would be the same. That is true for most comparisons of a night.
+  if (new Set(base).size === 1 && new Set(head).size === 1) return { value, from: value, to: value };
   const [baseMedians, headMedians] = [drawMedians(base, 1), drawMedians(head, 2)];
   return { value, ...percentiles(headMedians.map((median, draw) => subtract(median, baseMedians[draw]!))) };
 }

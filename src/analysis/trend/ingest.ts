@@ -1,14 +1,15 @@
 /** Copies results into the trend database, each run once: also if its folder is moved, copied, merged or deleted. */
+
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
-import { UsageError } from '../../base/errors.ts';
 import { nameLoad } from '../../results/load-name.ts';
 import { getEarliestMs, isOutageOngoing, listValues } from '../../results/measures.ts';
 import { findSuiteFile, readResultList, readRun } from '../../results/read-results.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../results/repeats.ts';
 import type { Result, Results } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
+import { unlessDamaged } from '../../results/stored-file.ts';
 
 /**
  * Adds the runs that the database does not have yet. Reports and skips runs and folders that cannot be read.
@@ -63,16 +64,6 @@ export function readNights(folders: readonly string[]): Map<string, string> {
     return suite === undefined ? [] : { ...suite, folder };
   });
   return new Map([...assignNights(suites)].map(([{ folder }, night]) => [folder, night]));
-}
-
-export function unlessDamaged<T>(read: () => T, report?: (error: UsageError) => void): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    report?.(error);
-    return undefined;
-  }
 }
 
 type Suite = Pick<Results, 'what' | 'seed' | 'startedAt' | 'shard'>;

@@ -1,8 +1,13 @@
-/** The last night against the one before, by the rule of `compare`. The database has too little of a run for that, so it needs their folders. */
+/** The last night against its baseline, by the rule of the gate. The database has too little of a run for that, so it needs their folders. */
+
 import { mergeResults, readResultList, readResults } from '../../results/read-results.ts';
-import type { Result } from '../../results/results.ts';
+import type { Result, Results } from '../../results/results.ts';
+import { unlessDamaged } from '../../results/stored-file.ts';
 import { type ComparedFolders, compareFolders } from '../compare/compare.ts';
-import { readNights, unlessDamaged } from './ingest.ts';
+import { keptNights } from '../gate/baseline.ts';
+import { readStoredBaseline } from '../gate/baseline-file.ts';
+import { buildBaseline } from '../gate/read-baseline.ts';
+import { readNights } from './ingest.ts';
 
 export interface LastNights {
   /** When the nights began. */
@@ -21,6 +26,7 @@ export function compareLastNights(
 ): LastNights | undefined {
   const nights = Map.groupBy(readNights(folders), ([, night]) => night);
   const foldersOf = (night: string) => nights.get(night)!.map(([folder]) => folder);
+  const nameOf = (night: string) => readResultList(foldersOf(night)[0]!).what;
   const listExperiments = (night: string) =>
     foldersOf(night).flatMap((folder) =>
       readResultList(folder)
@@ -35,9 +41,13 @@ export function compareLastNights(
     (night) => night < last && listExperiments(night).some((name) => experiments.has(name)),
   );
   if (before === undefined) return undefined;
-  const read = (night: string) => {
-    const suite = mergeResults(foldersOf(night).map((folder) => readResults(folder)));
-    return { ...suite, results: suite.results.filter(isWanted) };
-  };
-  return unlessDamaged(() => ({ last, before, compared: compareFolders(read(before), read(last)) }));
+  const select = (suite: Results): Results => ({ ...suite, results: suite.results.filter(isWanted) });
+  return unlessDamaged(() => {
+    const night = mergeResults(foldersOf(last).map((folder) => readResults(folder)));
+    const isSameJob = (earlier: string) => earlier < last && nameOf(earlier) === nameOf(before);
+    const baseline = night.isGated
+      ? readStoredBaseline(foldersOf(last))
+      : buildBaseline(newestFirst.filter(isSameJob).slice(0, keptNights).flatMap(foldersOf));
+    return { last, before, compared: compareFolders(select(baseline), select(night)) };
+  });
 }

@@ -56,6 +56,16 @@ export const experimentCommands = {
           'leave the cluster running after the last run, so that you can inspect it; "down" removes it',
         ),
       },
+      'Nightly runs:': {
+        since: text(
+          '<dir>',
+          'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 only if something got worse. On the first night, the folder may be missing',
+        ),
+        acceptWorse: list(
+          '<names>',
+          'use the new results of these experiments as their baseline, even if they are worse; a comma-separated list, or "all"',
+        ),
+      },
       'Cluster:': { ...bothModes, ...testCluster },
       'Your own cluster:': ownCluster,
       'Clients:': clients,
@@ -87,6 +97,7 @@ export const experimentCommands = {
       'run pause-leader --fault-for 20s',
       'run kill-leader --load 10MB/s',
       'run --suite smoke --out results/smoke',
+      'run --suite nightly --since nights --out nights/tuesday',
     ],
   },
   sweep: {

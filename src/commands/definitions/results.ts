@@ -21,9 +21,12 @@ export const resultCommands = {
   },
   compare: {
     summary: 'Compare two results folders, and show what got better or worse.',
-    arguments: { '<base>': 'folder with the old results', '<head>': 'folder with the new results' },
+    arguments: {
+      '<base>': 'folder with the old results, of one night or of several',
+      '<head>': 'folder with the new results',
+    },
     options: {
-      gate: yes('exit with status 1 if anything got worse; for CI'),
+      gate: yes('exit with status 1 if anything got worse, and with 2 if runs are missing; for CI'),
       all: yes('also show the experiments whose results did not change'),
       smallestPercent: option(
         '<n>',

@@ -38,8 +38,11 @@ export function reportSections(compared: ComparedFolders, all: boolean, isBrief 
     formatList(only.map(cellName), ', ', all),
   );
   const footer = [
-    hidden.length > 0 &&
-      `${pluralize(hidden.length, 'experiment')} without changes: ${countVerdicts(hidden.flatMap(({ comparisons }) => comparisons))} (--all shows them)`,
+    ...Array.from(
+      Map.groupBy(hidden, ({ comparisons }) => comparisons.some(({ verdict }) => verdict === 'inconclusive')),
+      ([isOpen, some]) =>
+        `${pluralize(some.length, 'experiment')} ${isOpen ? 'with inconclusive differences' : 'without changes'}: ${countVerdicts(some.flatMap(({ comparisons }) => comparisons))} (--all shows them)`,
+    ),
     describeTooFewRuns(compared),
     onlyBase !== '' && `only in BASE: ${onlyBase}`,
     onlyHead !== '' && `only in HEAD: ${onlyHead}`,
@@ -198,10 +201,10 @@ function worstCellFirst(a: ComparedCell, b: ComparedCell): number {
   return getSeverity(a) - getSeverity(b) || worstFirst(worst!, otherWorst!);
 }
 
-function getSeverity({ brokenGuarantees, newFailures, comparisons }: ComparedCell): number {
+function getSeverity({ brokenGuarantees, newFailures, comparisons, longerOutages }: ComparedCell): number {
   if (brokenGuarantees.length > 0) return 0;
   if (comparisons.some(({ verdict }) => verdict === 'worse')) return 1;
-  return newFailures.length > 0 ? 2 : 3;
+  return newFailures.length > 0 || longerOutages.some(({ state }) => state === 'suspect') ? 2 : 3;
 }
 
 /** By verdict, then by the size of the difference relative to its margin. */

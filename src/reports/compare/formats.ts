@@ -1,9 +1,10 @@
 /** The numbers and verdicts of a comparison as text. */
 
 import { getPatienceMs } from '../../analysis/compare/cells.ts';
-import type { ComparedFolders, Findings } from '../../analysis/compare/compare.ts';
+import type { ComparedFolders } from '../../analysis/compare/compare.ts';
 import { type JudgedComparison, type Sample, significanceLevel } from '../../analysis/compare/judge.ts';
 import type { ComparedMeasure } from '../../analysis/compare/measures.ts';
+import type { Violations } from '../../analysis/compare/new-damage.ts';
 import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
 import type { MedianInterval } from '../../results/median.ts';
 import { formatCount, formatDuration, formatInterval, pluralize } from '../../text/words.ts';
@@ -54,9 +55,8 @@ export function formatVerdict(comparison: JudgedComparison, neededRuns: number):
   const bound = formatValue(margin, measure);
   if (verdict === 'no difference') return `${verdict}: ${isSame ? 'same values' : `within ± ${bound}`}`;
   if (doubt === undefined) {
-    const { beyondChance } = measure;
-    if (beyondChance === undefined || (adjustedP !== null && adjustedP < significanceLevel)) return verdict;
-    return `${verdict}: by at least ${formatDuration(beyondChance.ms)} and a factor of ${beyondChance.ratio} in every run`;
+    const isSignificant = adjustedP !== null && adjustedP < significanceLevel;
+    return isSignificant ? verdict : `${verdict}: outside the usual range`;
   }
   const reasons = {
     'too few runs': `${formatSizes(base.values.length, head.values.length)}, each side needs at least ${neededRuns} runs`,
@@ -82,7 +82,8 @@ export function formatNeededRuns({
 }
 
 /** "3 in 2 of 8 runs", "none in 8 runs". */
-export function formatFindings({ count, affectedRuns, runs }: Findings): string {
+export function formatFindings({ count, affectedRuns, runs }: Violations): string {
+  if (runs === 0) return 'not checked';
   return `${count === 0 ? 'none in' : `${formatCount(count)} in ${affectedRuns} of`} ${pluralize(runs, 'run')}`;
 }
 

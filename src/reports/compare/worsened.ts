@@ -1,12 +1,21 @@
-/** What got worse since earlier results, in the first lines of a report: the worst first, and which settings are different. */
-import { cellName } from '../../analysis/compare/cells.ts';
+/** What got worse since earlier results, in the first lines of a report: with the numbers, and the settings that changed. */
+
+import { type Cell, cellName } from '../../analysis/compare/cells.ts';
 import {
   type ComparedCell,
   type ComparedFolders,
   listCertainFailures,
+  listOverallWorse,
+  listWorse,
 } from '../../analysis/compare/compare.ts';
-import { pluralize, shortenList, wrapParagraph } from '../../text/words.ts';
-import { formatMedian } from './formats.ts';
+import type { MeasuredValue } from '../../analysis/compare/measures.ts';
+import { listFailed, listViolated, type NewFailure } from '../../analysis/compare/new-damage.ts';
+import type { LongerOutage } from '../../analysis/compare/usual-range.ts';
+import { getValue } from '../../results/measures.ts';
+import { formatTime } from '../../results/outages.ts';
+import { isTooSlowForBaseline } from '../../results/outcomes.ts';
+import { formatCount, formatRange, pluralize, shortenList, wrapText } from '../../text/words.ts';
+import { explainDiffering, formatMedian, formatMedianDifference } from './formats.ts';
 
 /** More differences, such as all defaults of another version of Kafka, are only counted. */
 const mostDifferences = 3;
@@ -14,60 +23,170 @@ const mostDifferences = 3;
 /** For the terminal. */
 export function formatWorsened(compared: ComparedFolders): string {
   const [answer, ...others] = listWorsened(compared);
-  if (answer === undefined) return '';
-  return `${[answer, ...others.map((line) => `  ${line}`)].map(wrapParagraph).join('\n')}\n`;
+  const details = others.map((line) => `  ${wrapText(line, 76).join('\n    ')}`);
+  return `${[...wrapText(answer!, 80), ...details].join('\n')}\n`;
 }
 
 /** "kill-leader kraft: writes unavailable 28.7 s instead of 11.6 s". The first line is the answer. */
-export function listWorsened({ cells, onlyBase }: Pick<ComparedFolders, 'cells' | 'onlyBase'>): string[] {
-  if (cells.length === 0) return ['No experiment could be compared with the earlier results.'];
-  const worse = cells.flatMap((compared) => {
-    const what = listWorsenedOf(compared);
-    return what.length === 0 ? [] : [{ compared, line: `${cellName(compared.cell)}: ${what.join('; ')}` }];
-  });
-  const count = pluralize(cells.length, 'experiment');
-  const changed = describeDifferences(worse.length > 0 ? worse.map(({ compared }) => compared) : cells);
-  const doubtful = cells.filter(mayBeWorse).length;
-  const nothing =
-    doubtful === 0
-      ? `Nothing got worse in ${count}.`
-      : `Nothing got significantly worse in ${count}. In ${doubtful} of them, an outage was longer than before, but that may be due to chance.`;
+export function listWorsened(compared: ComparedFolders): string[] {
+  const all = [...compared.cells, ...compared.newCells];
+  const judged = all.filter(({ isAccepted }) => !isAccepted);
+  const accepted = all.filter(({ isAccepted }) => isAccepted);
+  const worse = compared.cells.filter((each) => listWorse(each).length > 0);
   return [
-    worse.length === 0 ? nothing : `Worse than before: ${worse.length} of ${count}.`,
-    ...worse.map(({ line }) => line),
-    ...(onlyBase.length === 0
-      ? []
-      : [`No conclusive run this time: ${shortenList(onlyBase.map(cellName).join(', '))}`]),
-    ...(changed === undefined ? [] : [`Changed since then: ${changed}`]),
+    answer(compared),
+    ...describeCells('', judged, listWorsenedOf),
+    ...listOverallWorse(compared).map(
+      ({ measure, difference, cells }) =>
+        `${measure.label}: ${formatMedianDifference(difference, measure, true)} across ${cells} experiments`,
+    ),
+    ...describeDifferences(worse.length > 0 ? worse : compared.cells),
+    ...describeCells('Accepted: ', accepted, listAccepted),
+    ...describeCells('Undecided: ', judged, listUndecided),
+    ...describeCells('Failed as before: ', judged, listKnownFailures),
+    ...listUnchecked(compared),
   ];
 }
 
-const mayBeWorse = ({ comparisons }: ComparedCell): boolean =>
-  comparisons.some(
-    ({ verdict, measure, difference, margin }) =>
-      verdict === 'inconclusive' && measure.unit === 'ms' && difference.value >= margin,
+function answer(compared: ComparedFolders): string {
+  const { cells, newCells, gaps } = compared;
+  const all = [...cells, ...newCells];
+  const worse = all.filter((each) => listWorse(each).length > 0).length;
+  const share = `${worse} of ${pluralize(all.length, 'experiment')}`;
+  const incomplete = gaps.length === 0 ? '' : ` Also, ${gaps.join(', and ')}.`;
+  if (worse > 0 && cells.length === 0) return `There is no baseline yet, but ${share} failed.${incomplete}`;
+  if (worse > 0) return `Worse than before: ${share}.${incomplete}`;
+  if (listOverallWorse(compared).length > 0)
+    return `Worse than before: most outages are longer.${incomplete}`;
+  if (gaps.length > 0) return `Cannot tell whether anything got worse: ${gaps.join(', and ')}.`;
+  if (cells.length === 0) return 'There is no baseline yet, so no outage was compared.';
+  const count = pluralize(cells.length, 'experiment');
+  const except = all.some(({ isAccepted }) => isAccepted) ? ', except for what you accepted' : '';
+  const hasDoubts = all.some(
+    (each) => !each.isAccepted && (listUndecided(each).length > 0 || isErratic(each)),
   );
+  return `${hasDoubts ? 'Nothing was proved worse' : 'Nothing got worse'} in ${count}${except}.`;
+}
+
+function describeCells(
+  prefix: string,
+  cells: readonly ComparedCell[],
+  list: (cell: ComparedCell) => string[],
+): string[] {
+  return cells.flatMap((each) => {
+    const phrases = list(each);
+    return phrases.length === 0 ? [] : `${prefix}${cellName(each.cell)}: ${phrases.join('; ')}`;
+  });
+}
 
 /** "writes unavailable 28.7 s instead of 11.6 s". */
 export function listWorsenedOf(compared: ComparedCell): string[] {
-  const { cell, brokenGuarantees, comparisons } = compared;
-  const failed = listCertainFailures(compared).map(({ name, runs }) => {
-    const { length } = cell.head;
-    return `"${name}" failed${length === 1 ? '' : ` in ${runs} of ${length} runs`} (new failure)`;
+  const { cell, brokenGuarantees, comparisons, longerOutages } = compared;
+  const damage = brokenGuarantees.map(({ violation, base, head }) => {
+    const before = base.runs === 0 ? '' : ` instead of ${formatCount(Math.ceil(base.count / base.runs))}`;
+    return `${violation}: ${formatCount(head.count)}${before}`;
   });
   const longer = comparisons
-    .filter(({ verdict, measure }) => verdict === 'worse' && measure.measure !== 'outcome')
+    .filter(({ verdict }) => verdict === 'worse')
     .map(({ measure, base, head }) => {
+      const outage = longerOutages.find(({ metric }) => metric.measure === measure.measure);
+      if (outage !== undefined) return describeOutage(outage);
       return `${measure.label} ${formatMedian(head, measure)} instead of ${formatMedian(base, measure)}`;
     });
-  return [...brokenGuarantees.map(({ violation }) => `${violation} (new violation)`), ...failed, ...longer];
+  return [...damage, ...listCertainFailures(compared).map((each) => describeFailure(each, cell)), ...longer];
 }
 
-/** Those that all of these cells have: one cause for all of them. */
-function describeDifferences(cells: readonly ComparedCell[]): string | undefined {
-  const common = cells[0]!.differences.filter((each) =>
-    cells.every(({ differences }) => differences.includes(each)),
+const describeFailure = ({ name, runs }: NewFailure, { head: { length } }: Cell): string =>
+  `"${name}" failed${length === 1 ? '' : ` in ${runs} of ${length} runs`} (new failure)`;
+
+const describeOutage = ({ metric, before, now }: LongerOutage): string =>
+  `${metric.label} ${formatExtremes(now)} instead of ${formatExtremes(before)}`;
+
+/** "8.6 s", "17.1 to 17.6 s". */
+function formatExtremes(values: readonly MeasuredValue[]): string {
+  const sorted = values.map(({ value, ongoing }) => ({ ms: value, ongoing })).sort((a, b) => a.ms - b.ms);
+  const [from, to] = [sorted[0]!, sorted.at(-1)!];
+  return formatTime(from) === formatTime(to) ? formatTime(to) : formatRange(from, to, formatTime);
+}
+
+const doubts: Partial<Record<LongerOutage['state'], string>> = {
+  suspect: 'needs another run',
+  unconfirmed: 'not in every run',
+  overloaded: 'the test machine was overloaded',
+};
+
+/** What looks worse, but may be due to chance. */
+function listUndecided(compared: ComparedCell): string[] {
+  const { cell, longerOutages, newFailures } = compared;
+  if (listWorse(compared).length > 0) return [];
+  return [
+    ...newFailures.map((each) => describeFailure(each, cell)),
+    ...longerOutages.flatMap((each) =>
+      each.state in doubts ? `${describeOutage(each)} (${doubts[each.state]})` : [],
+    ),
+  ];
+}
+
+/** It is not repeated, so everything that looks worse is listed. */
+const listAccepted = (compared: ComparedCell): string[] => [
+  ...new Set([
+    ...listWorsenedOf(compared),
+    ...compared.newFailures.map((each) => describeFailure(each, compared.cell)),
+    ...compared.longerOutages.map(describeOutage),
+  ]),
+];
+
+const isErratic = (compared: ComparedCell): boolean =>
+  listWorse(compared).length === 0 && compared.longerOutages.some(({ state }) => state === 'erratic');
+
+function listKnownFailures({ cell: { base, head }, brokenGuarantees }: ComparedCell): string[] {
+  const known = new Set(base.flatMap(listFailed)).intersection(new Set(head.flatMap(listFailed)));
+  const damage = listViolated(head[0]!)
+    .filter(({ label }) => !brokenGuarantees.some(({ violation }) => violation === label))
+    .map(({ label, measure }) => `${label}: ${formatCount(getValue(head[0]!, measure)!)}`);
+  return [...damage, ...Array.from(known, (name) => `"${name}"`)];
+}
+
+function listUnchecked({ head, cells, newCells, onlyBase, onlyHead, differing }: ComparedFolders): string[] {
+  const name = (what: string, some: readonly Cell[]): string[] =>
+    some.length === 0 ? [] : [`${what}: ${shortenList(some.map(cellName).join(', '))}`];
+  const overloaded = [...cells, ...newCells]
+    .map(({ cell }) => cell)
+    .filter((cell) => cell.head.every(isTooSlowForBaseline));
+  return [
+    ...describeErratic(cells.filter((each) => !each.isAccepted && isErratic(each))),
+    // A baseline also has the experiments of other shards, and those that were removed.
+    ...name('No conclusive run this time', head.shard || head.isGated ? [] : onlyBase),
+    ...name('No baseline yet', cells.length === 0 ? [] : onlyHead),
+    ...name('Cannot serve as a baseline, because the test machine was overloaded', overloaded),
+    ...[explainDiffering(differing) ?? []].flat(),
+  ];
+}
+
+/** A night has dozens of them, so only the longest is shown. */
+function describeErratic(cells: readonly ComparedCell[]): string[] {
+  const [longest, ...others] = cells
+    .flatMap(({ cell, longerOutages }) => longerOutages.map((outage) => ({ cell, ...outage })))
+    .filter(({ state }) => state === 'erratic')
+    .sort((a, b) => b.now[0]!.value - a.now[0]!.value);
+  if (longest === undefined) return [];
+  const more = others.length === 0 ? '' : `, and ${pluralize(others.length, 'similar case')}`;
+  return [
+    `Undecided: ${cellName(longest.cell)}: ${describeOutage(longest)}${more}. Such outages can vary this much by chance.`,
+  ];
+}
+
+/** Those that most of these cells have come first, because they are the likeliest cause. */
+function describeDifferences(cells: readonly ComparedCell[]): string[] {
+  const byText = Map.groupBy(
+    cells.flatMap(({ differences }) => differences),
+    (text) => text,
   );
-  if (common.length === 0) return undefined;
-  return shortenList(common.join(', '), mostDifferences);
+  const common = [...byText]
+    .filter(([, { length }]) => 3 * length >= cells.length)
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([text]) => text);
+  return common.length === 0
+    ? []
+    : [`Changed since then: ${shortenList(common.join(', '), mostDifferences)}`];
 }

@@ -1,7 +1,7 @@
 /** The data of report.html: everything that the page shows and nothing else, so that a whole night stays one small file. */
 
-import { type ComparedFolders, compareFolders, listWorse } from '../../analysis/compare/compare.ts';
-import type { JudgedOverall } from '../../analysis/compare/overall.ts';
+import { type ComparedFolders, compareFolders, mapWorseRuns } from '../../analysis/compare/compare.ts';
+import { getGateOutcome } from '../../analysis/gate/gate.ts';
 import { analyzeTradeoff, comparableSweep } from '../../analysis/tradeoff/recommend.ts';
 import { programName } from '../../base/program-name.ts';
 import { getFinalResults } from '../../results/outcomes.ts';
@@ -10,7 +10,7 @@ import type { Run } from '../../results/run-json.ts';
 import type { Table } from '../../text/table.ts';
 import { alertTables } from '../alerts.ts';
 import type { Shape } from '../charts/svg.ts';
-import { explainDiffering, formatMedianDifference } from '../compare/formats.ts';
+import { listWorsened } from '../compare/worsened.ts';
 import type { Row } from '../rows.ts';
 import { listMeasures } from '../run/measures.ts';
 import { explainReasons, summarizeRun } from '../run/summary.ts';
@@ -83,8 +83,9 @@ export interface Change {
 interface PreviousSuite {
   startedAt: string;
   results: PagePrevious[];
-  /** Which outages became longer or shorter in most experiments. */
-  overall: Change[];
+  /** The answer of the gate, and its reasons. */
+  lines: string[];
+  outcome: Run['outcome'];
 }
 
 export interface PageData extends Omit<Results, 'results'> {
@@ -116,12 +117,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   const names = new Set(results.results.map(({ experiment }) => experiment));
   const known = [...experiments].filter(([name]) => names.has(name));
   const compared = previous && compareFolders(previous, results);
-  const worse = new Map(
-    (compared?.cells ?? []).flatMap((each) => {
-      const found = listWorse(each);
-      return found.length === 0 ? [] : each.cell.head.map((run) => [run, found] as const);
-    }),
-  );
+  const worse = mapWorseRuns(compared);
   return {
     ...results,
     results: results.results.map((result) => ({
@@ -155,17 +151,12 @@ function runParts(run: Run, configs: Settings[]): Partial<PageResult> {
 }
 
 function describePrevious({ startedAt, results }: Results, compared: ComparedFolders): PreviousSuite {
-  const overall = compared.overall.flatMap(describeOverall);
-  const notCompared = explainDiffering(compared.differing);
-  if (notCompared !== undefined) overall.push({ text: notCompared, isWorse: false });
-  return { startedAt, results: getFinalResults(results).map(previousResult), overall };
-}
-
-function describeOverall({ measure, cells, difference, verdict }: JudgedOverall): Change[] {
-  if (verdict !== 'worse' && verdict !== 'better') return [];
-  const change = formatMedianDifference(difference, measure, true);
-  const text = `${measure.label}: ${change} across ${cells} experiments`;
-  return [{ text, isWorse: verdict === 'worse' }];
+  return {
+    startedAt,
+    results: getFinalResults(results).map(previousResult),
+    lines: listWorsened(compared),
+    outcome: getGateOutcome(compared),
+  };
 }
 
 function previousResult({ experiment, mode, kafkaVersion, n, set, outcome }: Result): PagePrevious {

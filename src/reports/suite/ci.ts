@@ -2,48 +2,101 @@
  * Results for CI servers: `junit.xml`, and annotations for GitHub Actions. Failed runs are failures, inconclusive ones and those
  * that were not run are errors or warnings, so that nobody takes silence for success.
  */
-import type { ComparedFolders } from '../../analysis/compare/compare.ts';
+
+import { type ComparedFolders, mapWorseRuns } from '../../analysis/compare/compare.ts';
+import { getGateOutcome } from '../../analysis/gate/gate.ts';
 import { getFinalResults, nameVariant } from '../../results/outcomes.ts';
 import { explainOutcome } from '../../results/reasons.ts';
 import type { Result, Results } from '../../results/results.ts';
 import { escapeXml } from '../../text/markup.ts';
-import { listWorsenedOf } from '../compare/worsened.ts';
+import { listWorsened, listWorsenedOf } from '../compare/worsened.ts';
 import { formatRows, labelRows } from '../rows.ts';
 import { detailRun } from '../run/details.ts';
 import { summarizeRun } from '../run/summary.ts';
 
+interface TestCase {
+  suite: string;
+  name: string;
+  tookMs: number;
+  /** Missing if it passed. */
+  problem: 'failure' | 'error' | 'skipped' | undefined;
+  message: string;
+  text: string;
+}
+
+const problems = { passed: undefined, failed: 'failure', inconclusive: 'error', 'not run': 'error' } as const;
+
 /**
- * A test case for each run, in a suite for each experiment.
+ * A test case for each run, in a suite for each experiment. The gate of `run --since` is a test case of its own.
  * @param compared the results and earlier ones: the output of a run begins with what got worse
  */
-export function junitXml({ what, startedAt, results }: Results, compared?: ComparedFolders): string {
-  const last = new Set(getFinalResults(results));
-  const worsened = new Map(
-    compared?.cells.flatMap((each) => {
-      const worse = listWorsenedOf(each);
-      return each.cell.head.map((run) => [run, worse]);
-    }),
+export function junitXml(suite: Results, compared?: ComparedFolders): string {
+  const cases = [...listGateCases(suite, compared), ...listRunCases(suite, compared)];
+  const suites = Array.from(
+    Map.groupBy(cases, (each) => each.suite),
+    ([name, own]) =>
+      element(
+        'testsuite',
+        { name, timestamp: suite.startedAt, ...totals(own) },
+        own.map(formatCase).join('\n'),
+      ),
   );
-  const suites = [...Map.groupBy(results, ({ experiment }) => experiment)].map(([name, each]) => {
-    const names = nameCases(each);
-    const cases = each.map((result, i) => {
-      const worse = result.run && worsened.get(result.run);
-      return testCase(result, names[i]!, last.has(result), worse);
-    });
-    return element('testsuite', { name, timestamp: startedAt, ...totals(each, last) }, cases.join('\n'));
-  });
-  const root = element('testsuites', { name: what, ...totals(results, last) }, suites.join('\n'));
+  const root = element('testsuites', { name: suite.what, ...totals(cases) }, suites.join('\n'));
   return `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n`;
 }
 
-function totals(results: readonly Result[], last: ReadonlySet<Result>) {
-  const counted = results.filter((result) => last.has(result));
+function listGateCases({ isGated }: Results, compared: ComparedFolders | undefined): TestCase[] {
+  if (!isGated || compared === undefined) return [];
+  const lines = listWorsened(compared);
+  const problem = problems[getGateOutcome(compared)];
+  return [
+    {
+      suite: 'gate',
+      name: 'nothing got worse',
+      tookMs: 0,
+      problem,
+      message: lines[0]!,
+      text: lines.join('\n'),
+    },
+  ];
+}
+
+function listRunCases(suite: Results, compared: ComparedFolders | undefined): TestCase[] {
+  const counted = new Set(selectCounted(suite, compared));
+  const worsened = mapWorseRuns(compared, listWorsenedOf);
+  return [...Map.groupBy(suite.results, ({ experiment }) => experiment).values()].flatMap((same) => {
+    const names = nameCases(same);
+    return same.map((result, i) => {
+      const { experiment, tookMs, outcome, reason = '', run } = result;
+      const change = labelRows('Worse than before', run && worsened.get(run));
+      return {
+        suite: experiment,
+        name: names[i]!,
+        tookMs,
+        problem: counted.has(result) ? problems[outcome] : 'skipped',
+        message: explainOutcome(result) || outcome,
+        text: run === undefined ? reason : formatRows([...change, ...summarizeRun(run), ...detailRun(run)]),
+      };
+    });
+  });
+}
+
+/** The final attempts. A failure that the gate lets pass must not turn the CI server red either. */
+function selectCounted({ isGated, results }: Results, compared: ComparedFolders | undefined): Result[] {
+  const worse = mapWorseRuns(compared);
+  return getFinalResults(results).filter(
+    ({ outcome, run }) => !(isGated && compared && outcome === 'failed' && !worse.has(run!)),
+  );
+}
+
+function totals(cases: readonly TestCase[]) {
+  const count = (wanted: TestCase['problem']) => cases.filter(({ problem }) => problem === wanted).length;
   return {
-    tests: results.length,
-    failures: counted.filter(({ outcome }) => outcome === 'failed').length,
-    errors: counted.filter(({ outcome }) => outcome === 'inconclusive' || outcome === 'not run').length,
-    skipped: results.length - counted.length,
-    time: seconds(results.reduce((total, { tookMs }) => total + tookMs, 0)),
+    tests: cases.length,
+    failures: count('failure'),
+    errors: count('error'),
+    skipped: count('skipped'),
+    time: seconds(cases.reduce((total, { tookMs }) => total + tookMs, 0)),
   };
 }
 
@@ -56,20 +109,14 @@ function nameCases(results: readonly Result[]): string[] {
   );
 }
 
-function testCase(result: Result, name: string, isFinal: boolean, worse: readonly string[] = []): string {
-  const { experiment, tookMs, outcome, reason, run } = result;
-  const change = labelRows('Worse than before', worse);
-  const text =
-    run === undefined ? (reason ?? '') : formatRows([...change, ...summarizeRun(run), ...detailRun(run)]);
-  const message = explainOutcome(result) || outcome;
-  const tag = !isFinal ? 'skipped' : outcome === 'failed' ? 'failure' : 'error';
+function formatCase({ suite, name, tookMs, problem, message, text }: TestCase): string {
   const body = [
-    ...(isFinal && outcome === 'passed'
+    ...(problem === undefined
       ? []
-      : [element(tag, { message }, tag === 'skipped' ? '' : escapeXml(text))]),
+      : [element(problem, { message }, problem === 'skipped' ? '' : escapeXml(text))]),
     ...(text === '' ? [] : [element('system-out', {}, escapeXml(text))]),
   ];
-  return element('testcase', { classname: experiment, name, time: seconds(tookMs) }, body.join('\n'));
+  return element('testcase', { classname: suite, name, time: seconds(tookMs) }, body.join('\n'));
 }
 
 const seconds = (ms: number) => (ms / 1000).toFixed(3);
@@ -84,11 +131,14 @@ function element(name: string, attributes: Record<string, string | number>, cont
 const shownByGithub = 10;
 
 /** The runs that did not pass, in the format that GitHub's runner reads from the output of a job. */
-export function githubAnnotations({ results }: Results): string[] {
-  const final = getFinalResults(results);
+export function githubAnnotations(suite: Results, compared?: ComparedFolders): string[] {
+  const gate = listGateCases(suite, compared)
+    .filter(({ problem }) => problem === 'failure')
+    .map(({ text }) => `::error title=Worse than before::${escapeData(text)}`);
+  const final = selectCounted(suite, compared);
   const failed = final.filter(({ outcome }) => outcome === 'failed');
   const unclear = final.filter(({ outcome }) => outcome !== 'failed' && outcome !== 'passed');
-  return [...annotate('error', failed), ...annotate('warning', unclear)];
+  return [...gate, ...annotate('error', failed), ...annotate('warning', unclear)];
 }
 
 /** If there are too many runs, the last annotation names the rest. */

@@ -21,7 +21,7 @@ export function progress(
   const silence = run?.pipeline?.silenceMs ? `, no output for ${formatDuration(run.pipeline.silenceMs)}` : '';
   // A run that ended with an error has printed it, or its summary will.
   const reason = run === undefined && newest.tookMs > 0 ? '' : explainOutcome(newest);
-  const done = getFinalResults(results).length;
+  const done = getFinalResults(results).filter(({ isRepetition }) => !isRepetition).length;
   const tookMs = results.reduce((sum, each) => sum + each.tookMs, 0);
   const leftMs = ((tookMs / done) * (planned - done)) / parallel;
   const left = done < planned && tookMs > 0 ? `; about ${formatLongDuration(leftMs)} left` : '';

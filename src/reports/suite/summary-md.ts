@@ -1,5 +1,7 @@
 /** `summary.md`: a suite on one screen, for a pull request or the summary page of a CI job. The worst runs come first. */
+
 import type { ComparedFolders } from '../../analysis/compare/compare.ts';
+import { getGateOutcome } from '../../analysis/gate/gate.ts';
 import { findFaultDurationMs } from '../../results/fault-duration.ts';
 import { formatOutageOfPartitions, groupOutages } from '../../results/outages.ts';
 import {
@@ -50,6 +52,11 @@ import { describeTime } from './time-spent.ts';
 
 const signs = { passed: '✅', failed: '❌', inconclusive: '❔', 'not run': '⏹️' } as const;
 
+function nameGateOutcome(compared: ComparedFolders): string {
+  const passed = compared.cells.length === 0 ? 'no baseline yet' : '✅ no regression found';
+  return { passed, failed: '❌ regression', inconclusive: '❔ incomplete' }[getGateOutcome(compared)];
+}
+
 /** @param compared the suite and earlier results */
 export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const { what, startedAt, seed, parallel, results } = suite;
@@ -59,8 +66,9 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const time = describeTime(results);
   const reasons = explainProblems(sortWorstFirst(results));
   const sweep = sweepMarkdown(suite);
+  const gate = suite.isGated && compared ? `${nameGateOutcome(compared)}; ` : '';
   const parts = [
-    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${findOnlyVerdict(results) ?? formatOutcomeCounts(results)}`,
+    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${gate}${findOnlyVerdict(results) ?? formatOutcomeCounts(results)}`,
     `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
     ...(retries === 0
       ? []

@@ -1,6 +1,5 @@
 /** Trends as tables for the terminal. */
 import { styleText } from 'node:util';
-import { comparedMeasures } from '../../analysis/compare/measures.ts';
 import type { LastNights } from '../../analysis/trend/last-nights.ts';
 import { type Night, previousNights, type Series } from '../../analysis/trend/series.ts';
 import type { Measure } from '../../results/measures.ts';
@@ -76,7 +75,7 @@ export function formatTrends(all: readonly Series[], measure: Measure): string {
 
 /** "writes unavailable (produce.longestMs)". */
 function nameMeasure(measure: Measure): string {
-  const label = comparedMeasures.find((each) => each.measure === measure)?.label;
+  const label = measure === 'produce.longestMs' ? 'writes unavailable' : undefined;
   return label === undefined ? measure : `${label} (${measure})`;
 }
 

@@ -75,6 +75,8 @@ export function migration(input: MigrationInput): ExperimentInput {
     suites: ['upgrades'],
     ...about,
     modes: ['zk-to-kraft'],
+    // A fault can strike at any moment of a phase.
+    variesByChance: Object.keys({ ...meanwhile, ...meanwhileFirst }).length > 0,
     workload: { administer: { intervalMs: 1_000 }, newClients: { intervalMs: 1_000 }, ...about.workload },
     ...(topics !== undefined && { topic: usualTopic }),
     method: [

@@ -18,6 +18,8 @@ export interface Planned {
   mode: Mode;
   /** Number of the repetition, from 1. */
   n: number;
+  /** It repeats a run that looked worse than its baseline. */
+  isRepetition?: boolean;
   /** The settings that name the run, each `role:key=value`. Only `settings` has the hidden values. */
   set?: readonly string[];
   /** Those of the experiment, and on top of them those of the request. */

@@ -26,6 +26,8 @@ export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
   completed?: readonly Result[] | undefined;
   /** @returns why a run should be skipped, considering the results so far; undefined if it should not */
   findSkipReason?: (planned: Planned, results: readonly Result[]) => string | undefined;
+  /** @returns a further run that has to follow this one at once */
+  findRepetition?: (planned: Planned, newest: Result, results: readonly Result[]) => Planned | undefined;
 }
 
 /** Follows the progress of a suite. */
@@ -60,6 +62,7 @@ export async function runSuite(
   const describe = (each: Planned, attempt: number) => ({
     ...withExperimentName(each),
     ...(each.command !== undefined && { command: each.command }),
+    ...(each.isRepetition && { isRepetition: true }),
     kafkaVersion,
     attempt,
     folder: runFolder(withExperimentName(each), kafkaVersion, attempt),
@@ -77,6 +80,7 @@ export async function runSuite(
     const shown = reporter.begin(`${experiment.name} ${mode} ${kafkaVersion}${at}`);
     const display = { ...shown, say: maskLines(shown.say), progress: maskLines(shown.progress) };
     if (attempt > 1) display.say('the run was inconclusive, so it is repeated');
+    else if (each.isRepetition) display.say('the run looked worse than usual, so it is repeated');
     const description = describe(each, attempt);
     const ownFolder = join(folder, description.folder);
     const began = performance.now();
@@ -127,6 +131,9 @@ export async function runSuite(
       for (let attempt = Math.max(0, ...before) + 1; stopReason === undefined; attempt++) {
         const result = await attemptOne(next, attempt);
         store(result);
+        const isPlannedAgain = queue.some((each) => areRepeats(each, next));
+        const repetition = isPlannedAgain ? undefined : suite.findRepetition?.(next, result, results);
+        if (repetition !== undefined) queue.unshift(repetition);
         const isLast = attempt >= maxAttempts || invalid.has(next) || signal.aborted;
         if (!retry || isConclusive(result) || isLast) break;
       }
@@ -189,5 +196,8 @@ function isComplete({ index }: Planned, results: readonly Result[], retry: boole
   const attempts = results.filter((result) => result.index === index);
   return attempts.some((result) => isConclusive(result) || result.attempt >= (retry ? maxAttempts : 1));
 }
+
+const areRepeats = (a: Planned, b: Planned): boolean =>
+  a.experiment.name === b.experiment.name && a.mode === b.mode;
 
 const byPlan = (a: Result, b: Result) => a.index - b.index || a.attempt - b.attempt;

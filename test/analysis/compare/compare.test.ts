@@ -1,12 +1,8 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { matchCells } from '../../../src/analysis/compare/cells.ts';
-import {
-  compareFolders,
-  findBrokenGuarantees,
-  isWorse,
-  listWorse,
-} from '../../../src/analysis/compare/compare.ts';
+import { compareFolders, isWorse, listWorse } from '../../../src/analysis/compare/compare.ts';
+import { findBrokenGuarantees } from '../../../src/analysis/compare/new-damage.ts';
 import {
   reportInMarkdown,
   reportInTerminal,
@@ -101,6 +97,12 @@ test('one lost record makes HEAD worse, and the report shows it first', () => {
   kill-leader kraft  acknowledged records  none in 1 run  3 in 1 of 1 run  worse
                      lost
 `);
+});
+
+test('a loss counts in an experiment that BASE does not have', () => {
+  const lost = { safety: { ...literalRun().safety, lost: 3 } };
+  const head = folder(repeats([9_200]), repeats([9_200], { mode: 'zk' }, lost));
+  expect(isWorse(compareFolders(folder(repeats([9_200])), head))).toBe(true);
 });
 
 describe('an expectation that passed in every run of BASE', () => {
@@ -243,25 +245,21 @@ test('allows repeated deliveries', () => {
 });
 
 test('reports neither guarantees that BASE broke too nor those that only BASE broke', () => {
-  expect(broken(runs([none, { lost: 1 }]), runs([{ lost: 500 }]))).toEqual([]);
+  expect(broken(runs([none, { lost: 1 }]), runs([{ lost: 50 }]))).toEqual([]);
   expect(broken(runs([{ lost: 500 }]), runs([none]))).toEqual([]);
 });
 
-test('needs runs of BASE that checked the guarantee', () => {
-  expect(broken(runs([{ divergent: null }]), runs([{ divergent: 4 }]))).toEqual([]);
+test('reports a known loss that has become much larger', () => {
+  expect(broken(runs([{ lost: 1 }]), runs([{ lost: 500 }]))).toHaveLength(1);
+});
+
+test('a violation is new even if BASE could not check the guarantee', () => {
+  expect(broken(runs([{ divergent: null }]), runs([{ divergent: 4 }]))).toHaveLength(1);
   expect(broken(runs([{ divergent: null }, { divergent: 0 }]), runs([{ divergent: 4 }]))).toHaveLength(1);
 });
 
-test('allows lost records without acks=all', () => {
-  const application = { client: 'kafkajs', intervalMs: 100, idempotent: true } as const;
-  for (const workload of [
-    { acks: '1' },
-    { acks: 'all', applications: [{ ...application, acks: '0' }] },
-  ] as const) {
-    const applications = 'applications' in workload ? [...workload.applications] : [];
-    const all = { ...workload, applications };
-    expect(broken(runs([none], all), runs([{ lost: 3 }], all))).toEqual([]);
-  }
+test('a loss counts even if somebody has changed acks', () => {
+  expect(broken(runs([none]), runs([{ lost: 3 }], { acks: '1' }))).toHaveLength(1);
 });
 
 test('allows duplicates without idempotence', () => {
@@ -289,7 +287,7 @@ test('a single outage twice as long makes HEAD worse, unless the machine had no 
   };
   expect(isWorse(compareFolders(base, headOn(0.8)))).toBe(true);
   expect(reportInMarkdown(reportSections(compareFolders(base, headOn(0.8)), false))).toContain(
-    '| – | ❌ worse: by at least 5.0 s and a factor of 2 in every run |',
+    '| – | ❌ worse: outside the usual range |',
   );
   expect(isWorse(compareFolders(base, headOn(0.99)))).toBe(false);
 });

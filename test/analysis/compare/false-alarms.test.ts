@@ -1,4 +1,5 @@
 /** Simulates nights with and without a real difference to count false alarms. */
+
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { describe, expect, test } from 'vitest';
@@ -8,7 +9,8 @@ import {
   judgeAll,
   significanceLevel,
 } from '../../../src/analysis/compare/judge.ts';
-import { type ComparedMeasure, comparedMeasures } from '../../../src/analysis/compare/measures.ts';
+import type { ComparedMeasure } from '../../../src/analysis/compare/measures.ts';
+import { comparedMeasures } from './literal-runs.ts';
 
 /** Every difference is relevant, so that only the significance tests prevent false alarms. */
 const threshold = { percent: 0, ms: 0 };

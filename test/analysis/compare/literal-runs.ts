@@ -1,4 +1,5 @@
 /** Results of repeated runs for tests of comparisons. */
+import { listComparedMeasures } from '../../../src/analysis/compare/measures.ts';
 import type { Result, Results } from '../../../src/results/results.ts';
 import type { Run } from '../../../src/results/run-json.ts';
 import { literalResult, literalResults, literalRun } from '../../results/literal-results.ts';
@@ -23,3 +24,5 @@ export function folder(...results: Result[][]): Results {
 
 export const nineSeconds = [8412, 8377, 8590, 8466, 8501, 8399, 8420, 8450];
 export const fourSeconds = [3412, 3384, 3604, 3487, 3529, 3434, 3462, 3499];
+
+export const comparedMeasures = listComparedMeasures([literalRun()]);

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import {
   type ComparedMeasure,
-  comparedMeasures,
+  listComparedMeasures,
   readValues,
 } from '../../../src/analysis/compare/measures.ts';
 import { explainUnknownMeasure } from '../../../src/results/measures.ts';
 import type { Run } from '../../../src/results/run-json.ts';
 import { literalRun } from '../../results/literal-results.ts';
+import { comparedMeasures } from './literal-runs.ts';
 
 const values = (measure: ComparedMeasure['measure'], ...runs: Run[]) =>
   readValues(runs, comparedMeasures.find((each) => each.measure === measure)!).map(({ value, ongoing }) =>
@@ -26,7 +27,8 @@ test('skips runs that did not measure the value', () => {
 test('a recovery that never happened is infinite; a run without faults has none', () => {
   const never = { recovery: { ...literalRun().recovery, fullIsrMs: null } };
   expect(values('recovery.fullIsrMs', literalRun(never), literalRun())).toEqual(['≥ Infinity', 16_300]);
-  expect(values('recovery.fullIsrMs', literalRun({ ...never, faults: [] }))).toEqual([]);
+  const withoutFaults = listComparedMeasures([literalRun({ ...never, faults: [] })]);
+  expect(withoutFaults.map(({ measure }) => measure)).not.toContain('recovery.fullIsrMs');
 });
 
 test('an outage is ongoing if the run ended before it did', () => {

@@ -3,18 +3,19 @@ import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { describe, expect, test } from 'vitest';
 import { compareFolders, defaultThreshold, isWorse } from '../../../src/analysis/compare/compare.ts';
 import { judgeAll, significanceLevel } from '../../../src/analysis/compare/judge.ts';
-import { comparedMeasures } from '../../../src/analysis/compare/measures.ts';
 import { compareOverall, judgeOverall } from '../../../src/analysis/compare/overall.ts';
 import { signTest } from '../../../src/analysis/statistics/significance.ts';
 import { readResults } from '../../../src/results/read-results.ts';
-import { folder, repeats } from './literal-runs.ts';
+import { comparedMeasures, folder, repeats } from './literal-runs.ts';
 
 const [writes] = comparedMeasures;
 const nightOf = (outagesMs: readonly number[]) =>
   folder(...outagesMs.map((ms, i) => repeats([ms], { experiment: `experiment-${i}` })));
 const usual = Array.from({ length: 20 }, (_, i) => 2_000 + 500 * i);
 const summarize = (base: readonly number[], head: readonly number[]) =>
-  compareFolders(nightOf(base), nightOf(head)).overall.find(({ measure }) => measure === writes);
+  compareFolders(nightOf(base), nightOf(head)).overall.find(
+    ({ measure }) => measure.measure === writes!.measure,
+  );
 
 test('the sign test counts how many differences are on each side', () => {
   expect(signTest([1, 2, 3, 4, 5, 6])).toBe(2 / 64);
@@ -85,7 +86,7 @@ test('two real nights of one day do not differ in their outages', () => {
   const read = (name: string) =>
     readResults(new URL(`../../../results/reference/nightly/${name}`, import.meta.url).pathname);
   const { overall } = compareFolders(read('2026-11-29'), read('2026-11-29-2'));
-  expect(overall.find(({ measure }) => measure === writes)).toMatchObject({
+  expect(overall.find(({ measure }) => measure.measure === writes!.measure)).toMatchObject({
     cells: 74,
     verdict: 'no difference',
   });

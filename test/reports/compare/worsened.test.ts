@@ -16,7 +16,7 @@ test.each([
     'an outage that may be longer by chance',
     [8_000, 9_000],
     [12_000, 9_000],
-    'Nothing got significantly worse in 2 experiments. In 1 of them, an outage was longer than before, but that may be due to chance.',
+    'Nothing was proved worse in 2 experiments.',
   ],
   [
     'an outage that is longer for certain',
@@ -24,7 +24,12 @@ test.each([
     [30_000, 9_000],
     'Worse than before: 1 of 2 experiments.',
   ],
-  ['other experiments', [], [8_000], 'No experiment could be compared with the earlier results.'],
+  [
+    'other experiments',
+    [],
+    [8_000],
+    'Cannot tell whether anything got worse: no experiment could be compared with the earlier results.',
+  ],
 ])('the first line about %s', (_, before, now, answer) => {
   expect(since(before, now)[0]).toBe(answer);
 });

@@ -53,11 +53,11 @@ describe('changeOf', () => {
       night((i) => 9_000 + 100 * i),
       night((i) => 6_000 + 90 * i),
     );
-    expect(data.previous!.overall[0]).toEqual({
-      text: 'writes unavailable: +3.1 s (+3.0 to +3.1 s) across 12 experiments',
-      isWorse: true,
-    });
-    expect(compare(night(Number), night(Number)).previous!.overall).toEqual([]);
+    expect(data.previous!.lines).toContain(
+      'writes unavailable: +3.1 s (+3.0 to +3.1 s) across 12 experiments',
+    );
+    expect(data.previous!.outcome).toBe('failed');
+    expect(compare(night(Number), night(Number)).previous!.outcome).toBe('passed');
   });
 
   it('calls a run new that the earlier results do not have', () => {

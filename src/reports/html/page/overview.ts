@@ -54,17 +54,22 @@ function heading({ what, startedAt, seed, parallel, results, previous, leftOut }
     `${formatLongDuration(tookMs)} of run time`,
     `Kafka ${versions.join(', ')}`,
     `seed ${seed}`,
-    ...(previous === null ? [] : [`compared with ${formatUtc(previous.startedAt)}`]),
+    ...(previous?.results.length ? [`compared with ${formatUtc(previous.startedAt)}`] : []),
   ];
   return h(
     'header',
     h('h1', shortenList(what)),
     h('p', { class: 'under' }, facts.join(' · ')),
-    ...(previous?.overall ?? []).map(({ text, isWorse }) =>
-      h('p', h('span', { class: isWorse ? 'change worse' : 'change' }, text)),
-    ),
+    previous !== null && gateAnswer(previous),
     leftOut.length > 0 && aside(`To keep this file small, it leaves out ${leftOut.join(', ')}.`),
   );
+}
+
+function gateAnswer({
+  lines: [answer, ...reasons],
+  outcome,
+}: NonNullable<PageData['previous']>): HTMLElement {
+  return h('div', { class: `reasons ${outcomeClass(outcome)}` }, list([h('b', answer), ...reasons]));
 }
 
 /** How many runs passed, how many of them needed a second attempt, and how many became worse. */

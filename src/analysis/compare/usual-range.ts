@@ -1,0 +1,103 @@
+/**
+ * Judges an outage by the range that earlier runs had. Unlike a statistical test, this works with a single run:
+ * most outages are set by a timeout, and so they vary little. `npm run bench -- gate` checks the limits on
+ * stored runs.
+ */
+
+import { getThresholdMs } from '../../results/measures.ts';
+import { computeMedianInterval } from '../../results/median.ts';
+import type { Metric } from '../../results/metrics.ts';
+import { isTooSlowForBaseline } from '../../results/outcomes.ts';
+import type { Run } from '../../results/run-json.ts';
+import type { Threshold } from './judge.ts';
+import { type MeasuredValue, readValues } from './measures.ts';
+import { getNaturalSpreadMs, type Sides } from './natural-spread.ts';
+
+/** Compared with the median of the earlier runs. */
+const unusual = { ratio: 1.3, ms: 2_000 };
+/** Compared with the longest of the earlier runs. Such an outage needs no repetition. */
+const certain = { ratio: 1.75, ms: 5_000 };
+/** A length that earlier runs had is usual, even if their median is much shorter. */
+const seenBeforeRatio = 1.1;
+/** If an outage varies by chance, the probability that 5 runs in a row exceed 10 earlier ones is 1 in 3,003. */
+export const againstChance = { earlierRuns: 10, runs: 5 };
+/** The share of several runs that has to agree. */
+const majority = 0.75;
+
+export interface LongerOutage {
+  metric: Metric;
+  /**
+   * - `worse`: chance does not explain it.
+   * - `suspect`: another run can decide.
+   * - `unconfirmed`: other runs were as usual.
+   * - `erratic`: it is within the natural spread.
+   * - `overloaded`: the test machine may have caused it.
+   */
+  state: 'worse' | 'suspect' | 'unconfirmed' | 'erratic' | 'overloaded';
+  before: MeasuredValue[];
+  now: MeasuredValue[];
+}
+
+/** @returns undefined if no run of `head` had an unusually long outage, or if one side has no value */
+export function findLongerOutage(
+  metric: Metric,
+  { base, head, hasChanged }: Sides,
+  threshold: Threshold,
+): LongerOutage | undefined {
+  const [earlier, later] = [preferReliable(base), preferReliable(head)];
+  const [before, now] = [readValues(earlier, metric), readValues(later, metric)];
+  if (before.length === 0) return undefined;
+  const usualMs = before.map(getLengthMs).sort((a, b) => a - b);
+  const longestMs = usualMs.at(-1)!;
+  const limitMs = Math.max(computeLimitMs(usualMs, threshold), getUnseenMs(metric, earlier));
+  const countOver = (ms: number): number => now.filter((each) => getLengthMs(each) > ms).length;
+  if (countOver(limitMs) === 0) return undefined;
+
+  const chanceLimitMs = limitMs + getNaturalSpreadMs(metric, { base: earlier, head: later, hasChanged });
+  const isOverloaded = areExplainedByStalls(now, usualMs) || later.some(isTooSlowForBaseline);
+  const rate = (state: LongerOutage['state']): LongerOutage => ({ metric, state, before, now });
+  const rateAgreeing = (isProved: boolean) =>
+    rate(isOverloaded ? 'overloaded' : isProved ? 'worse' : 'suspect');
+
+  if (countOver(chanceLimitMs) >= majority * now.length)
+    return rateAgreeing(now.length > 1 || now[0]!.value > exceed(longestMs, certain));
+  if (before.length >= againstChance.earlierRuns && countOver(Math.max(limitMs, longestMs)) === now.length)
+    return rateAgreeing(now.length >= againstChance.runs);
+  if (countOver(chanceLimitMs) > 0) return rate('unconfirmed');
+  return countOver(longestMs) > 0 ? rate('erratic') : undefined;
+}
+
+/** All of these runs may have missed an outage of this length, because they probed rarely or their machine stalled. */
+function getUnseenMs(metric: Metric, runs: readonly Run[]): number {
+  const getOwnMs = (run: Run) =>
+    Math.max(getThresholdMs(run, metric.measure), readValues([run], metric)[0]?.max ?? 0);
+  return Math.min(...runs.map(getOwnMs));
+}
+
+/** Runs on an overloaded machine are used only if there are no others. */
+function preferReliable(runs: readonly Run[]): readonly Run[] {
+  const reliable = runs.filter((run) => !isTooSlowForBaseline(run));
+  return reliable.length > 0 ? reliable : runs;
+}
+
+const areExplainedByStalls = (now: readonly MeasuredValue[], usualMs: readonly number[]): boolean =>
+  now.every(({ min = Infinity }) => min <= computeMedianInterval(usualMs).median + unusual.ms / 2);
+
+/** An outage that never ended is infinite, unless it is only a short pause in the last moment of the run. */
+const getLengthMs = ({ value, ongoing }: MeasuredValue): number =>
+  ongoing && value > unusual.ms ? Infinity : value;
+
+const exceed = (usualMs: number, { ratio, ms }: typeof unusual): number =>
+  Math.max(ratio * usualMs, usualMs + ms);
+
+/** @param usualMs in ascending order */
+function computeLimitMs(usualMs: readonly number[], { percent, ms }: Threshold): number {
+  const { median } = computeMedianInterval(usualMs);
+  // A single outlier must not hide regressions for as long as it is in the baseline.
+  const seenMs = usualMs.at(usualMs.length > 2 ? -2 : -1)!;
+  return Math.max(
+    exceed(median, unusual),
+    exceed(median, { ratio: 1 + percent / 100, ms }),
+    seenBeforeRatio * seenMs,
+  );
+}

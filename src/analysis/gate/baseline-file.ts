@@ -1,0 +1,32 @@
+/**
+ * `run --since` stores its baseline beside its results, as a packed suite. So the folder of one night is all that the
+ * next night needs, and `report` gives the same answer later.
+ */
+
+import { renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { mergeResults } from '../../results/read-results.ts';
+import { listResults, type Results, suiteSchema, suiteSchemaVersion } from '../../results/results.ts';
+import { readStored } from '../../results/stored-file.ts';
+
+const fileName = 'baseline.json.gz';
+
+/**
+ * @param folders the parts of one night. Shards have the same baseline, unless one of them could not fetch it.
+ * @throws UsageError if a file is missing or damaged
+ */
+export function readStoredBaseline(folders: readonly string[]): Results {
+  const all = folders.map((each) =>
+    listResults(readStored(join(each, fileName), suiteSchema, suiteSchemaVersion)),
+  );
+  const filled = all.filter(({ results }) => results.length > 0);
+  return filled.length === 0 ? all[0]! : mergeResults(filled);
+}
+
+export function storeBaseline(folder: string, { results: runs, ...about }: Results): void {
+  const path = join(folder, fileName);
+  const suite = { schema: suiteSchemaVersion, ...about, kafkaVersion: '', planned: [], runs };
+  writeFileSync(`${path}.new`, gzipSync(JSON.stringify(suite)));
+  renameSync(`${path}.new`, path);
+}

@@ -1,0 +1,74 @@
+/** The baseline: the recent runs of each experiment that show what is usual. A regression never joins it by waiting. */
+import { getIdentity } from '../../results/identity.ts';
+import { isTooSlowForBaseline } from '../../results/outcomes.ts';
+import { getRepeatKey } from '../../results/repeats.ts';
+import type { Result, Results } from '../../results/results.ts';
+import type { Run } from '../../results/run-json.ts';
+import { type ComparedCell, compareFolders, listOverallWorse, listWorse } from '../compare/compare.ts';
+import { listFailed, listViolated } from '../compare/new-damage.ts';
+import { againstChance } from '../compare/usual-range.ts';
+
+export const keptNights = againstChance.earlierRuns;
+
+/** @returns the baseline for the night after `night` */
+export function advanceBaseline(baseline: Results, night: Results): Results {
+  const compared = compareFolders(baseline, night);
+  const isOverallWorse = listOverallWorse(compared).length > 0;
+  const byRun = new Map([...baseline.results, ...night.results].map((result) => [result.run, result]));
+  const findResults = (runs: readonly Run[]): Result[] => runs.map((run) => byRun.get(run)!);
+
+  const advanced = [...compared.cells, ...compared.newCells].flatMap((each) => {
+    const earlier = findResults(each.cell.base);
+    const latest = findResults(selectUsualRuns(each));
+    if (latest.length === 0 || (isOverallWorse && !each.isAccepted)) return earlier;
+    const isReplaced = each.isAccepted && hasGrown(each);
+    const isKept = (result: Result) => !isReplaced && isStillUsual(result, latest);
+    const all = [...earlier.filter(isKept).map(dropConfiguration), ...latest];
+    return all.slice(-keptNights * latest.length);
+  });
+  const unmatched = [...compared.onlyBase, ...compared.differing.map(({ base }) => base)];
+  const untouched = findResults(unmatched.flatMap(({ base }) => base));
+  const results = [...untouched, ...advanced].map((result, index) => ({ ...result, index, attempt: 1 }));
+  const { what, startedAt, seed, parallel } = night;
+  return { what, startedAt, seed, parallel, results };
+}
+
+/** `--accept-worse all` should not cost the other experiments their baseline. */
+const hasGrown = ({ comparisons }: ComparedCell): boolean =>
+  comparisons.some(
+    ({ verdict, measure, difference, margin }) =>
+      verdict === 'worse' || (measure.role === 'outage' && difference.value >= margin),
+  );
+
+/** The runs of HEAD that may join the baseline. */
+function selectUsualRuns(compared: ComparedCell): Run[] {
+  const { cell, isAccepted, longerOutages, newFailures } = compared;
+  const reliable = cell.head.filter((run) => !isTooSlowForBaseline(run));
+  if (isAccepted) return reliable;
+  if (listWorse(compared).length > 0 || longerOutages.some(({ state }) => state !== 'erratic')) return [];
+  // Otherwise, a failure by chance would excuse a real one in the next night.
+  return reliable.filter((run) => !newFailures.some(({ name }) => listFailed(run).includes(name)));
+}
+
+/** An earlier run is outdated if the setup has changed, or if it has a defect that is fixed now. */
+function isStillUsual(earlier: Result, latest: readonly Result[]): boolean {
+  const defects = new Set(latest.flatMap(listDefects));
+  return (
+    describeSetup(earlier) === describeSetup(latest[0]!) &&
+    listDefects(earlier).every((defect) => defects.has(defect))
+  );
+}
+
+const describeSetup = (result: Result): string =>
+  JSON.stringify([getRepeatKey(result), getIdentity(result.run!)]);
+
+const listDefects = ({ run }: Result): string[] => [
+  ...listFailed(run!),
+  ...listViolated(run!).map(({ measure }) => measure),
+];
+
+/** The configuration is the largest part of a run, and only the newest one is compared. */
+const dropConfiguration = ({ run, ...result }: Result): Result => ({
+  ...result,
+  run: { ...run!, cluster: { ...run!.cluster, effectiveConfig: {} } },
+});

@@ -1,0 +1,141 @@
+/**
+ * How often the gate is wrong, counted on the stored runs. Each case is a baseline of one run, tonight's run, and a
+ * repetition if the gate asks for one: three different runs of the same setup.
+ */
+
+import { join, relative } from 'node:path';
+import { compareFolders, defaultThreshold, listWorse } from '../../src/analysis/compare/compare.ts';
+import { listOutages } from '../../src/analysis/compare/measures.ts';
+import { findLongerOutage } from '../../src/analysis/compare/usual-range.ts';
+import { needsRepetition } from '../../src/analysis/gate/gate.ts';
+import { emptyBaseline } from '../../src/analysis/gate/read-baseline.ts';
+import { variedByChance } from '../../src/compatibility/names.ts';
+import { listWorsenedOf } from '../../src/reports/compare/worsened.ts';
+import { getIdentity } from '../../src/results/identity.ts';
+import { getValue } from '../../src/results/measures.ts';
+import { filterConclusive, isTooSlowForBaseline } from '../../src/results/outcomes.ts';
+import { findSuites, readResults, removeCopies } from '../../src/results/read-results.ts';
+import { getRepeatKey } from '../../src/results/repeats.ts';
+import type { Result, Results } from '../../src/results/results.ts';
+import { withValue } from '../analysis/gate/worsen.ts';
+
+const reference = join(import.meta.dirname, '../../results/reference');
+/** The limits of the gate were chosen with these runs. */
+const isForTuning = (folder: string) =>
+  /^(nightly\/2026-11|other-runs|clients|unavailable)/.test(relative(reference, folder));
+const runsPerNight = 130;
+/** Otherwise, the setup with 40 runs would take nearly all the time. */
+const mostRunsPerSetup = 8;
+
+export async function benchGate(_repeats: number, which = 'held-out'): Promise<boolean> {
+  const folders = findSuites(reference).filter((folder) => isForTuning(folder) === (which === 'tuning'));
+  const runs = removeCopies(folders.flatMap((folder) => filterConclusive(readResults(folder).results)));
+  const reliable = runs.filter(({ run }) => !isTooSlowForBaseline(run!));
+  const setups = [...Map.groupBy(reliable, describeSetup).values()]
+    .filter(({ length }) => length > 1)
+    .map((same) => same.slice(0, mostRunsPerSetup));
+  console.log(`${which}: ${setups.flat().length} runs of ${setups.length} setups`);
+  console.table({
+    'without a repetition': countFalseAlarms(setups, 2),
+    'with a repetition': countFalseAlarms(setups, 3),
+  });
+  console.table(countDetections(setups));
+  return true;
+}
+
+/** Experiments were edited over time, which shows in their faults, their workload or their expectations. */
+function describeSetup(result: Result): string {
+  const { workload, faults, expectations, cluster } = result.run!;
+  return JSON.stringify([
+    ...[getRepeatKey(result), getIdentity(result.run!), workload.probeTimeoutMs, workload.partitions],
+    ...[cluster.nodes.length, faults.map(({ kind }) => kind), expectations.map(({ measure }) => measure)],
+  ]);
+}
+
+/** All ordered selections of `size` different runs. */
+const arrange = (runs: readonly Result[], size: number): Result[][] =>
+  size === 0
+    ? [[]]
+    : runs.flatMap((run, i) => arrange(runs.toSpliced(i, 1), size - 1).map((rest) => [run, ...rest]));
+
+const asSuite = (...results: Result[]): Results => ({
+  ...emptyBaseline,
+  isGated: results.length > 1,
+  results: results.map((result, index) => ({ ...result, index, isRepetition: index > 0 })),
+});
+const mean = (values: readonly number[]) => values.reduce((a, b) => a + b, 0) / values.length;
+const formatShare = (share: number) => `${(100 * share).toFixed(1)} %`;
+
+/** Each setup has the same weight, as in a night. */
+function countFalseAlarms(setups: readonly Result[][], size: number) {
+  const alarms = new Set<string>();
+  const judge = ([base, tonight, repetition]: Result[]) => {
+    const isRepeated = needsRepetition(asSuite(base!), asSuite(tonight!), tonight!);
+    const night = isRepeated && repetition ? asSuite(tonight!, repetition) : asSuite(tonight!);
+    const [cell] = compareFolders(asSuite(base!), night).cells;
+    const isRed = listWorse(cell!).length > 0;
+    if (isRed) alarms.add(`${base!.experiment} ${base!.mode}: ${listWorsenedOf(cell!).join('; ')}`);
+    return { isRed, isRepeated };
+  };
+  const cases = setups.filter(({ length }) => length >= size).map((runs) => arrange(runs, size).map(judge));
+  const getShare = (key: 'isRed' | 'isRepeated') =>
+    mean(cases.map((own) => mean(own.map((each) => Number(each[key])))));
+  console.log(`False alarms with ${size} runs:`, [...alarms]);
+  return {
+    setups: cases.length,
+    cases: cases.flat().length,
+    red: cases.flat().filter(({ isRed }) => isRed).length,
+    'looked worse': formatShare(getShare('isRepeated')),
+    'red nights': formatShare(1 - (1 - getShare('isRed')) ** runsPerNight),
+  };
+}
+
+const lengthen = (ms: number) => Math.max(1.5 * ms, ms + 3_000);
+
+/**
+ * Makes one outage 50 % and at least 3 s longer, in tonight's run and in its repetition: longer than in the baseline,
+ * or longer than it was in each of the two runs. The second is harder, because chance can cancel a part of it.
+ */
+function countDetections(setups: readonly Result[][]) {
+  const cases = setups.flatMap((runs) =>
+    arrange(runs, 3).flatMap(([base, ...later]) =>
+      listOutages([base!.run!]).flatMap((metric) => {
+        const read = ({ run }: Result) => getValue(run!, metric.measure);
+        const values = [base!, ...later].map(read);
+        if (values.includes(null) || values.every((ms) => ms === 0)) return [];
+        const isFound = (from: (result: Result) => Result) => {
+          const longer = later.map((each) =>
+            withValue(each.run!, metric.measure, lengthen(read(from(each))!)),
+          );
+          return (
+            findLongerOutage(
+              metric,
+              { base: [base!.run!], head: longer, hasChanged: false },
+              defaultThreshold,
+            )?.state === 'worse'
+          );
+        };
+        const isRandom = base!.run!.variesByChance ?? variedByChance(base!.experiment);
+        const kind = metric.chanceMs || isRandom ? 'varies by chance' : metric.measure.split('.')[0]!;
+        return { runs, kind, found: [isFound(() => base!), isFound((each) => each)] };
+      }),
+    ),
+  );
+  const summarize = (own: typeof cases) => {
+    const bySetup = [...Map.groupBy(own, ({ runs }) => runs).values()];
+    const getShare = (i: number) =>
+      formatShare(mean(bySetup.map((same) => mean(same.map(({ found }) => Number(found[i]))))));
+    return {
+      setups: bySetup.length,
+      cases: own.length,
+      'than the baseline': getShare(0),
+      'than itself': getShare(1),
+    };
+  };
+  const byKind = Map.groupBy(cases, ({ kind }) => kind);
+  byKind.set(
+    'all that do not vary',
+    cases.filter(({ kind }) => kind !== 'varies by chance'),
+  );
+  return Object.fromEntries(Array.from(byKind, ([kind, own]) => [kind, summarize(own)]));
+}
