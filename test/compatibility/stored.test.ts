@@ -1,7 +1,8 @@
 /**
  * Files that this version and earlier ones have stored, packed by the version of their run.json. The first two have the same runs of one
  * night, a history and a trend database; the first one has a sweep, too, and the second one an upgrade. The third one has a single run,
- * a history, a trend database, an upgrade, a search and a cluster.yaml.
+ * a history, a trend database, an upgrade, a search and a cluster.yaml. run-3-features has the histories of runs with a load, with a
+ * pipeline, and on Kubernetes.
  */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,7 +29,7 @@ const allVersions = [...versions, 'run-3'] as const;
 const root = mkdtempSync(join(tmpdir(), 'kafka-chaos-stored-'));
 
 beforeAll(async () => {
-  for (const version of allVersions) {
+  for (const version of [...allVersions, 'run-3-features']) {
     const archive = gunzipSync(readFileSync(join(import.meta.dirname, `${version}.tar.gz`)));
     for (const { header, content } of await readArchive(Readable.from([archive]))) {
       if (header.type !== 'file') continue;
@@ -70,9 +71,12 @@ test('the first sweeps measured the outage of writes', () => {
   expect(results).toHaveLength(6);
 });
 
-test.each(allVersions)('%s has a history that gives the numbers of its run.json', async (version) => {
+test.each([
+  ...allVersions.map((version) => `${version}/history`),
+  ...['load', 'pipeline', 'pod'].map((name) => `run-3-features/${name}`),
+])('%s has a history that gives the numbers of its run.json', async (folder) => {
   const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  expect(await check({ dir: join(root, version, 'history') }, terminalOf())).toBe(0);
+  expect(await check({ dir: join(root, folder) }, terminalOf())).toBe(0);
   expect(print.mock.calls.join('')).toContain('run.json has the same numbers as the recomputed results');
   print.mockRestore();
 });
