@@ -5,8 +5,9 @@ import type { Results } from '../results/results.ts';
 import { isDuration } from '../text/quantity.ts';
 import { matchCells } from './compare/cells.ts';
 import { compareValues, judgeAll, runsNeeded, type Threshold } from './compare/judge.ts';
-import { getCommonThresholdMs, listComparedMeasures, readValues } from './compare/measures.ts';
+import { getCommonThresholdMs, listComparedMeasures, listOutages, readValues } from './compare/measures.ts';
 import { findBrokenGuarantees } from './compare/new-damage.ts';
+import { findLongerOutage } from './compare/usual-range.ts';
 
 /** One comparison at a time needs four runs on each side. */
 export const firstRuns = runsNeeded(1);
@@ -25,6 +26,9 @@ export function compareMeasure(
   const [cell] = matchCells(base.results, head.results).both;
   if (cell === undefined) return 'unclear';
   if (findBrokenGuarantees(cell).length > 0) return 'worse';
+  const outage = listOutages(cell.head).find((each) => each.measure === measure);
+  if (outage && findLongerOutage(outage, { ...cell, hasChanged: true }, threshold)?.state === 'worse')
+    return 'worse';
   const known = listComparedMeasures(cell.head).find((each) => each.measure === measure);
   const compared = known ?? { measure, label: measure, unit: isDuration(measure) ? 'ms' : 'times' };
   const thresholdMs = getCommonThresholdMs([...cell.base, ...cell.head], compared);

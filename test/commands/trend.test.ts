@@ -75,7 +75,7 @@ test('begins with what got worse since the last night that had the same experime
   writeNight(join(results, '26'), 26, resultsOf(26, [{ experiment: 'other', longestMs: 500 }]));
   writeNight(join(results, '27'), 27, resultsOf(27, [{ longestMs: 28_700 }]));
   await call(undefined, { mode: ['kraft'] });
-  expect(printed()[0]).toMatch(/^Worse than before: 1 of 1 experiment.\n.*28\.7 s instead of 9\.2 s/);
+  expect(printed()[0]).toMatch(/^Worse than before: 1 of 1 experiment.\n.*28\.7 s instead of 8\.0 to 9\.2 s/);
 });
 
 test('creates the database in the folder of the results by default', async () => {

@@ -41,7 +41,10 @@ export function compareLastNights(
     (night) => night < last && listExperiments(night).some((name) => experiments.has(name)),
   );
   if (before === undefined) return undefined;
-  const select = (suite: Results): Results => ({ ...suite, results: suite.results.filter(isWanted) });
+  const select = (suite: Results): Results => ({
+    ...suite,
+    results: suite.results.filter((each) => isWanted(each) && experiments.has(each.experiment)),
+  });
   return unlessDamaged(() => {
     const night = mergeResults(foldersOf(last).map((folder) => readResults(folder)));
     const isSameJob = (earlier: string) => earlier < last && nameOf(earlier) === nameOf(before);
