@@ -7,14 +7,14 @@ import type { ExperimentResult, RunOptions } from './library/run-experiments.ts'
 import type { ClusterOptions } from './library/start-cluster.ts';
 import type { WatchClusterOptions, WatchedChange } from './library/watch-cluster.ts';
 import { measureHistory as measure } from './results/measure-history.ts';
-import type { MeasureOptions } from './results/measure-options.ts';
+import type { MeasureOptions } from './features/measure-options.ts';
 import type { ExperimentInput } from './runner/experiment/experiment.ts';
 import { guardCall } from './secrets/guard-call.ts';
 
 export { migrationPhases } from './cluster/migration.ts';
 export type { FaultKind } from './faults/index.ts';
 export type { Entry, Event, Operation } from './history/entry.ts';
-export { readHistory } from './history/reader.ts';
+export { readHistory } from './results/read-history.ts';
 export type { AttachOptions } from './library/attach-cluster.ts';
 export type { ChaosCluster, TopicOptions, TopicRecord } from './library/cluster.ts';
 export type { InjectedFault } from './library/inject.ts';
@@ -34,7 +34,7 @@ export {
   type UpgradeOptions as UpgradeAsked,
 } from './runner/rehearsal/upgrade-experiment.ts';
 export { defineStudy, type StudyInput } from './runner/sweep/study.ts';
-export type { NumberedInput, PipelineRecord, RecordFunctions } from './workloads/pipeline-harness/records.ts';
+export type { NumberedInput, PipelineRecord, RecordFunctions } from './features/pipeline/run/records.ts';
 
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(

@@ -16,7 +16,7 @@ import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../results/fault-duration.ts';
 import type { Result } from '../results/results.ts';
-import { adaptToRun, readRuleFiles } from '../runner/alerts/rule-files.ts';
+import { adaptToRun, readRuleFiles } from '../features/alerts/run/rule-files.ts';
 import { missedApplication, missesApplication } from '../runner/experiment/application-reach.ts';
 import { appOutage } from '../runner/experiment/expectation.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';

@@ -1,5 +1,5 @@
 /** Finds a client that does not come back after the faults: one of `--client`, its consumer group, or the application of `--app`. */
-import { isOngoing } from '../results/outages.ts';
+import { isOngoing } from '../history/measures/outages.ts';
 import { isOverloaded } from '../results/outcomes.ts';
 import type { Run } from '../results/run-json.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';

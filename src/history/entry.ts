@@ -1,8 +1,8 @@
 /** The entries of a history: operations of clients, and events. Times are nanoseconds since the run began. */
 import type { BudgetUsage } from '../cluster/budget.ts';
 import type { MigrationPhase } from '../cluster/migration.ts';
-import type { LoadEventBody } from './load-events.ts';
-import type { PipelineEventBody } from './pipeline-events.ts';
+import type { LoadEventBody } from '../features/load/events.ts';
+import type { PipelineEventBody } from '../features/pipeline/events.ts';
 
 export const outcomes = ['ok', 'fail', 'unknown'] as const;
 export type OperationOutcome = (typeof outcomes)[number];

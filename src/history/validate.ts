@@ -13,7 +13,7 @@ import {
   pipelineStates,
   statementNames,
 } from './entry.ts';
-import { instanceSignals } from './pipeline-events.ts';
+import { instanceSignals } from '../features/pipeline/events.ts';
 
 /** The type of a field, or its allowed values. A time is a finite number, negative if it was before the run. */
 type Type =

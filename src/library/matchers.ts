@@ -1,6 +1,6 @@
 /** The verdicts of the matchers for test runners, with the messages of their failures. */
 
-import { explainCause } from '../results/pipeline-causes.ts';
+import { explainCause } from '../features/pipeline/explain-cause.ts';
 import { formatDuration } from '../text/words.ts';
 import type { TopicRecord } from './cluster.ts';
 import type { PipelineResult } from './pipeline.ts';

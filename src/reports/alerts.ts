@@ -1,5 +1,5 @@
 /** What alerts noticed in a suite: a matrix of failures and alerts, and the alerts that nobody can trust. */
-import type { Alert } from '../history/measures/alerts.ts';
+import type { Alert } from '../features/alerts/measure.ts';
 import { getFinalResults } from '../results/outcomes.ts';
 import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';

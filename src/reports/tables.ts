@@ -1,6 +1,6 @@
 /** The cells of tables about runs, and the clients of one run side by side. */
 
-import { formatNoOutage, formatOutage, getLongestOutage, type MeasuredTime } from '../results/outages.ts';
+import { formatNoOutage, formatOutage, getLongestOutage, type MeasuredTime } from '../history/measures/outages.ts';
 import { countOutcomes, filterConclusive } from '../results/outcomes.ts';
 import {
   computeSpread,

@@ -1,6 +1,6 @@
 /** Options that describe the background load. */
 import { UsageError } from '../base/errors.ts';
-import { loadSchema } from '../runner/experiment/background-load.ts';
+import { loadSchema } from '../features/load/run/options.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { LoadFlags } from './shared-options.ts';
 

@@ -2,7 +2,7 @@
  * Computes run.json from a history, after a run and for `check`.
  */
 import { renameExperiment } from '../compatibility/names.ts';
-import { readHeader, readHistory } from '../history/reader.ts';
+import { readHeader, readHistory } from './read-history.ts';
 import { isDisturbed } from './checks/availability.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';

@@ -1,4 +1,4 @@
-import { nameLoad } from './load-name.ts';
+import { nameLoad } from '../features/load/name.ts';
 import type { Run } from './run-json.ts';
 
 /** What a run used besides the cluster and the probe, by name. Runs that differ in it are not repeats of each other. */

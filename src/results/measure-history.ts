@@ -12,10 +12,10 @@ import { measureControllers } from '../history/measures/elections.ts';
 import { measureFaultRecoveries } from '../history/measures/fault-recoveries.ts';
 import { trackInjection } from '../history/measures/faults.ts';
 import { combineFolds, type Fold, mapResult } from '../history/measures/fold.ts';
-import { measureGroup } from '../history/measures/group.ts';
+import { measureGroup } from '../features/clients/measure-group.ts';
 import { measureParts } from '../history/measures/index.ts';
 import { measureLag } from '../history/measures/lag.ts';
-import type { Load } from '../history/measures/load/index.ts';
+import type { Load } from '../features/load/measure/index.ts';
 import { countOperations } from '../history/measures/outcomes.ts';
 import type { NamedNode } from '../history/measures/recovery.ts';
 import { collectRemarks } from '../history/measures/run-events.ts';
@@ -31,7 +31,7 @@ import {
 } from '../history/measures/workload.ts';
 import { createWriteLedger, type WriteLedger } from '../history/write-ledger.ts';
 import { explainDelays } from './client-delays.ts';
-import type { MeasureOptions } from './measure-options.ts';
+import type { MeasureOptions } from '../features/measure-options.ts';
 
 /**
  * Measures a history, and checks its records.

@@ -9,7 +9,7 @@ import { merge, nsPerMs, type Span, toSpan } from '../history/measures/time.ts';
 import { type Availability, sumOutages } from '../history/measures/windows.ts';
 import { suggestNames } from '../text/suggest.ts';
 import { getOutageMs, isMeasuredTopicFragile, listFragileTopics } from './fragile-topics.ts';
-import { isOngoing } from './outages.ts';
+import { isOngoing } from '../history/measures/outages.ts';
 import { type Run, runSchema } from './run-json.ts';
 
 /** Settings of the run, and the state of the test machine: numbers that do not measure Kafka. */

@@ -1,6 +1,6 @@
 /** Outcomes of the runs of a suite, for all reports. */
 
-import { describeMachineLimit } from '../history/measures/load/samples.ts';
+import { describeMachineLimit } from '../features/load/measure/samples.ts';
 import type { Result } from './results.ts';
 import type { Run } from './run-json.ts';
 

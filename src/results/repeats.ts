@@ -3,7 +3,7 @@
  */
 import { formatRange, pluralize } from '../text/words.ts';
 import { computeMedianInterval } from './median.ts';
-import { formatTime, type MeasuredTime } from './outages.ts';
+import { formatTime, type MeasuredTime } from '../history/measures/outages.ts';
 import type { Run } from './run-json.ts';
 
 interface Repeat {

@@ -12,7 +12,7 @@ import { client } from '../history/measures/client.ts';
 import { delays } from '../history/measures/delays.ts';
 import { controllers } from '../history/measures/elections.ts';
 import { faultRecoveries } from '../history/measures/fault-recoveries.ts';
-import { group } from '../history/measures/group.ts';
+import { group } from '../features/clients/measure-group.ts';
 import { partSchemas } from '../history/measures/index.ts';
 import { latencies } from '../history/measures/latency.ts';
 import { errorCounts } from '../history/measures/outcomes.ts';

@@ -5,12 +5,12 @@ import { combineFolds, type Fold } from '../history/measures/fold.ts';
 import { stalls } from '../history/measures/stalls.ts';
 import { ceilMs, getCompletedNs, nsPerMs } from '../history/measures/time.ts';
 import { filterWorkload, probeWorkload } from '../history/measures/workload.ts';
-import { readHeader, readHistory } from '../history/reader.ts';
+import { readHeader, readHistory } from './read-history.ts';
 import { parseRunFacts } from './run-facts.ts';
 import { buildScatter, countErrorsOverTime, keepHeaviest, measureLagOverTime } from './timeline/charts.ts';
 import { buildLanes } from './timeline/lanes.ts';
-import { trackLoad } from './timeline/load.ts';
-import { trackPipeline } from './timeline/pipeline.ts';
+import { trackLoad } from '../features/load/timeline.ts';
+import { trackPipeline } from '../features/pipeline/timeline.ts';
 import { type Lane, type LeadershipStep, type Timeline, timelineVersion } from './timeline/timeline-json.ts';
 
 export type { LaneState, Timeline } from './timeline/timeline-json.ts';

@@ -7,7 +7,7 @@ import { createTopology } from '../cluster/topology.ts';
 import { readResults } from '../results/read-results.ts';
 import type { Result, Results } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
-import { toShape } from '../runner/experiment/background-load.ts';
+import { toShape } from '../features/load/run/options.ts';
 import { hasSameSettings, type Planned } from '../runner/suite/plan.ts';
 
 export const readEarlierResults = (folder: string | undefined): Results | undefined =>

@@ -10,7 +10,7 @@ import { findNodes, type Topology } from '../cluster/topology.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import type { ClusterFlags } from '../request/shared-options.ts';
-import { describeLoad } from '../runner/experiment/background-load.ts';
+import { describeLoad } from '../features/load/run/options.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/experiment/fits.ts';
 import { describeUse } from '../runner/fault-use.ts';

@@ -2,7 +2,7 @@
 import type { Properties } from '../kafka/inventory.ts';
 import type { Stock } from '../kafka/stock.ts';
 import { hasTopicId } from '../kafka/topic-ids.ts';
-import type { Gap } from '../results/checks/statement.ts';
+import type { Gap } from '../features/statement.ts';
 
 /** @returns both stocks without the parts that either of them lacks, and these parts */
 export function findCommonGround(

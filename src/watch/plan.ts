@@ -25,7 +25,7 @@ import {
 import { chooseSlowInterval } from '../runner/loop/slow-start.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
-import { requireTopic } from '../workloads/pipeline-harness/topics.ts';
+import { requireTopic } from '../features/pipeline/run/topics.ts';
 import { type FoundCluster, findCluster } from './find-cluster.ts';
 import { explainUnsupported } from './needed-requests.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';

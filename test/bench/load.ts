@@ -19,7 +19,7 @@ import { followLog } from '../../src/docker/logs.ts';
 import { startNodeProcess } from '../../src/docker/node-process.ts';
 import { openAdmin } from '../../src/kafka/admin.ts';
 import { formatBytes, formatRate } from '../../src/text/bytes.ts';
-import { driveGenerators, spawnGenerator } from '../../src/workloads/load/generator.ts';
+import { driveGenerators, spawnGenerator } from '../../src/features/load/run/generator.ts';
 
 const [topic, partitions, recordBytes] = ['load', 6, 1_000];
 const [warmUpSeconds, measuredSeconds] = [15, 10];

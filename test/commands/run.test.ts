@@ -7,7 +7,7 @@ import { alerts } from '../../src/commands/alerts.ts';
 import type { TypedCommand } from '../../src/commands/definitions/definition.ts';
 import type { Request } from '../../src/commands/definitions/index.ts';
 import { run } from '../../src/commands/run.ts';
-import type { Alert } from '../../src/history/measures/alerts.ts';
+import type { Alert } from '../../src/features/alerts/measure.ts';
 import type { Result } from '../../src/results/results.ts';
 import { runAndReport } from '../../src/session/run-and-report.ts';
 import { literalResult, literalRun } from '../results/literal-results.ts';

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
-import { readHistory } from '../../src/history/reader.ts';
+import { readHistory } from '../../src/results/read-history.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import { docker, listResources } from './engine.ts';
 import { execute, resultsFolder, start } from './program.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Alert } from '../../src/history/measures/alerts.ts';
+import type { Alert } from '../../src/features/alerts/measure.ts';
 import { alertTables, findUnnoticed, formatAlerts } from '../../src/reports/alerts.ts';
 import { literalResult, literalRun } from '../results/literal-results.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { getLongestOutage, type MeasuredTime } from '../../src/results/outages.ts';
+import { getLongestOutage, type MeasuredTime } from '../../src/history/measures/outages.ts';
 import { countOutcomes } from '../../src/results/outcomes.ts';
 import {
   computeSpread,

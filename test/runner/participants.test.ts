@@ -2,8 +2,8 @@ import './staged-run.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { rawProducer } from '../../src/kafka/raw-producer.ts';
-import { startWriter } from '../../src/workloads/application.ts';
-import { startPipeline } from '../../src/workloads/pipeline-harness/pipeline.ts';
+import { startWriter } from '../../src/features/clients/run/application.ts';
+import { startPipeline } from '../../src/features/pipeline/run/pipeline.ts';
 import { everybody, fail, stageRun } from './staged-run.ts';
 
 const { applications, app, pipeline } = everybody;

@@ -24,8 +24,8 @@ import { ask, socketPath } from '../../src/library/background.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import { type ExperimentInput, parseExperiment } from '../../src/runner/experiment/experiment.ts';
 import { maskText } from '../../src/secrets/mask-text.ts';
-import { startApp } from '../../src/workloads/app.ts';
-import { startWriter } from '../../src/workloads/application.ts';
+import { startApp } from '../../src/features/app/run/app.ts';
+import { startWriter } from '../../src/features/clients/run/application.ts';
 import { read as readClientConfig } from '../access/scene.ts';
 import { terminalOf } from '../commands/quiet-terminal.ts';
 import { passTime, type Stage, stageRun } from '../runner/staged-run.ts';
@@ -265,7 +265,7 @@ test('the files of an upgrade have no secret', async () => {
 test('the command and the output of a --client program show no secret', async () => {
   simulateCluster();
   const actual = await vi.importActual<{ startWriter: typeof startWriter }>(
-    '../../src/workloads/application.ts',
+    '../../src/features/clients/run/application.ts',
   );
   vi.mocked(startWriter).mockImplementation(actual.startWriter);
   vi.useRealTimers();

@@ -16,7 +16,7 @@ import { createSpreadTopic } from '../../src/watch/placement.ts';
 import type { WatchPlan, WatchRequest } from '../../src/watch/plan.ts';
 import { openWatchJournal } from '../../src/watch/running-watches.ts';
 import { type Changer, watchChange } from '../../src/watch/watch-change.ts';
-import { startPipeline } from '../../src/workloads/pipeline-harness/pipeline.ts';
+import { startPipeline } from '../../src/features/pipeline/run/pipeline.ts';
 import { everybody, fail, passTime, stageRun } from '../runner/staged-run.ts';
 
 vi.mock('../../src/kafka/stock.ts');

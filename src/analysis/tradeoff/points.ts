@@ -10,7 +10,7 @@ import {
   type Measure,
 } from '../../results/measures.ts';
 import { computeMedianInterval } from '../../results/median.ts';
-import type { MeasuredTime } from '../../results/outages.ts';
+import type { MeasuredTime } from '../../history/measures/outages.ts';
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import { explainOutcome } from '../../results/reasons.ts';
 import { computeSpread, type Spread } from '../../results/repeats.ts';

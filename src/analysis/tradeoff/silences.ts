@@ -3,7 +3,7 @@
  * costs an election.
  */
 import { computeMedianInterval } from '../../results/median.ts';
-import { isOngoing, type MeasuredTime } from '../../results/outages.ts';
+import { isOngoing, type MeasuredTime } from '../../history/measures/outages.ts';
 import { computeSpread, type Spread } from '../../results/repeats.ts';
 import type { Run } from '../../results/run-json.ts';
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
-import { nameLoad } from '../../results/load-name.ts';
+import { nameLoad } from '../../features/load/name.ts';
 import { getEarliestMs, isOutageOngoing, listValues } from '../../results/measures.ts';
 import { findSuiteFile, readResultList, readRun } from '../../results/read-results.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../results/repeats.ts';

@@ -6,7 +6,7 @@ import type { Kubectl } from './kubectl.ts';
 import type { Pod } from './pod.ts';
 
 /** Where compose/kubernetes/Dockerfile puts it. */
-const generator = '/opt/kafka-chaos/dist/src/workloads/load/program.js';
+const generator = '/opt/kafka-chaos/dist/src/features/load/run/program.js';
 const container = 'load';
 const startsWithinMs = 300_000;
 /** Removes a Job whose pods never started, if kafka-chaos was killed meanwhile. */

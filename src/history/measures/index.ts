@@ -4,14 +4,14 @@
  */
 
 import type { z } from 'zod';
-import { checkPipeline, pipeline } from '../checkers/pipeline.ts';
-import { alerts, measureAlerts } from './alerts.ts';
+import { checkPipeline, pipeline } from '../../features/pipeline/measure/index.ts';
+import { alerts, measureAlerts } from '../../features/alerts/measure.ts';
 import { budget, measureBudget } from './budget.ts';
 import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
 import { combineFolds, type Fold } from './fold.ts';
-import { load, measureLoad } from './load/index.ts';
+import { load, measureLoad } from '../../features/load/measure/index.ts';
 import { ensemble, heap, measureEnsemble, measureHeap, measureProcesses, processes } from './nodes.ts';
 import { measureOtherTopics, otherTopics } from './other-topics.ts';
 import {

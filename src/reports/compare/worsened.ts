@@ -12,7 +12,7 @@ import type { MeasuredValue } from '../../analysis/compare/measures.ts';
 import { listFailed, listViolated, type NewFailure } from '../../analysis/compare/new-damage.ts';
 import type { LongerOutage } from '../../analysis/compare/usual-range.ts';
 import { getValue } from '../../results/measures.ts';
-import { formatTime } from '../../results/outages.ts';
+import { formatTime } from '../../history/measures/outages.ts';
 import { isTooSlowForBaseline } from '../../results/outcomes.ts';
 import { formatCount, formatRange, pluralize, shortenList, wrapText } from '../../text/words.ts';
 import { explainDiffering, formatMedian, formatMedianDifference } from './formats.ts';

@@ -1,7 +1,7 @@
 /** Parts of a run as phrases. The HTML page uses them too, so nothing here may import a module of Node's. */
 
 import type { RunCounts } from '../../analysis/run-counts.ts';
-import type { Alert } from '../../history/measures/alerts.ts';
+import type { Alert } from '../../features/alerts/measure.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatLongDuration, pluralize } from '../../text/words.ts';
 import { brokerName, type WithNodes } from './names.ts';

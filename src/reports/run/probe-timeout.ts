@@ -3,7 +3,7 @@
  * respond, so its outage is longer. This file finds the runs in which that matters, and has the warning about it.
  */
 import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
-import { formatTime, getLongestOutage } from '../../results/outages.ts';
+import { formatTime, getLongestOutage } from '../../history/measures/outages.ts';
 import { computeSpread } from '../../results/repeats.ts';
 import type { Run } from '../../results/run-json.ts';
 import { labelRows, type Row } from '../rows.ts';

@@ -1,6 +1,6 @@
 /** Runs of one experiment side by side, for a terminal: the damage, what happened in which order, and each reason once. */
 import { hasEffect } from '../../history/fault-effects.ts';
-import type { MeasuredTime } from '../../results/outages.ts';
+import type { MeasuredTime } from '../../history/measures/outages.ts';
 import { filterConclusive } from '../../results/outcomes.ts';
 import { computeSpread, getRecoveryTime, groupRepeats } from '../../results/repeats.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -18,7 +18,7 @@ import {
   sortAppFirst,
 } from '../tables.ts';
 import { isOfKafkajsGroup } from './delays.ts';
-import { listLoadRows } from './load-table.ts';
+import { listLoadRows } from '../../features/load/table.ts';
 import { nameCluster, nameRecords, outageLabels } from './names.ts';
 import { summarizeBesideTable } from './summary.ts';
 

@@ -2,7 +2,7 @@
 
 import { hasEffect } from '../../history/fault-effects.ts';
 import { describeThrottling } from '../../results/checks/throttling.ts';
-import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../results/outages.ts';
+import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../history/measures/outages.ts';
 import { listReasons } from '../../results/reasons.ts';
 import type { Run } from '../../results/run-json.ts';
 import {
@@ -16,16 +16,16 @@ import { getRecoveryAfter, groupOutagesByFault, listFaultStartsMs } from '../../
 import { hasMinimum } from '../../text/quantity.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
-import { summarizeApplication } from './application.ts';
+import { summarizeApplication } from '../../features/app/summary.ts';
 import { describeBudget, describeWidenedBounds } from './budget.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions, describeAlerts } from './describe.ts';
 import { listFaultRows } from './fault-rows.ts';
-import { describeLoadOutage, summarizeLoad, summarizeLoadBesideTable } from './load.ts';
+import { describeLoadOutage, summarizeLoad, summarizeLoadBesideTable } from '../../features/load/summary.ts';
 import { findingNames, nameRecords, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
-import { summarizePipeline } from './pipeline.ts';
+import { summarizePipeline } from '../../features/pipeline/summary.ts';
 import { summarizeProbeTimeout } from './probe-timeout.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeTestMachine } from './test-machine.ts';

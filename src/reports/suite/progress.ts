@@ -1,6 +1,6 @@
 /** How far a suite is, as a line after each of its runs. */
 
-import { formatOutage } from '../../results/outages.ts';
+import { formatOutage } from '../../history/measures/outages.ts';
 import { getFinalResults, nameVariant } from '../../results/outcomes.ts';
 import { explainOutcome } from '../../results/reasons.ts';
 import type { Result } from '../../results/results.ts';

@@ -3,7 +3,7 @@
 import type { ComparedFolders } from '../../analysis/compare/compare.ts';
 import { getGateOutcome } from '../../analysis/gate/gate.ts';
 import { findFaultDurationMs } from '../../results/fault-duration.ts';
-import { formatOutageOfPartitions, groupOutages } from '../../results/outages.ts';
+import { formatOutageOfPartitions, groupOutages } from '../../history/measures/outages.ts';
 import {
   formatOutcomeCounts,
   getFinalResults,
@@ -34,7 +34,7 @@ import {
   hasEarlyAppOutage,
   hasUnjudgedAppOutage,
   noAppLimit,
-} from '../run/application.ts';
+} from '../../features/app/summary.ts';
 import { nameCluster, nameRecords, outageLabels } from '../run/names.ts';
 import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from '../run/probe-timeout.ts';
 import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';

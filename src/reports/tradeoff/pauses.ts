@@ -14,7 +14,7 @@ import {
 } from '../../analysis/tradeoff/points.ts';
 import { hasPauses, type RecommendedByPause, type Tradeoff } from '../../analysis/tradeoff/recommend.ts';
 import type { SilenceEffect } from '../../analysis/tradeoff/silences.ts';
-import { formatTime } from '../../results/outages.ts';
+import { formatTime } from '../../history/measures/outages.ts';
 import type { Table } from '../../text/table.ts';
 import { formatDuration, formatKnown } from '../../text/words.ts';
 

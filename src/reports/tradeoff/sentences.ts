@@ -18,7 +18,7 @@ import {
   parseSetting,
   type SettingValue,
 } from '../../analysis/tradeoff/setting-values.ts';
-import { formatTime } from '../../results/outages.ts';
+import { formatTime } from '../../history/measures/outages.ts';
 import type { Spread } from '../../results/repeats.ts';
 import { type Results, type Sweep, usualMeasures } from '../../results/results.ts';
 import { formatCount, formatDuration, formatInterval, formatRange, pluralize } from '../../text/words.ts';

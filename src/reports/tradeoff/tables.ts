@@ -10,7 +10,7 @@ import {
 } from '../../analysis/tradeoff/points.ts';
 import { dominates, type Tradeoff } from '../../analysis/tradeoff/recommend.ts';
 import { formatValue } from '../../analysis/tradeoff/setting-values.ts';
-import { formatTime } from '../../results/outages.ts';
+import { formatTime } from '../../history/measures/outages.ts';
 import { isDuration } from '../../text/quantity.ts';
 import type { Table } from '../../text/table.ts';
 import { formatDuration, formatKnown } from '../../text/words.ts';

@@ -1,6 +1,6 @@
 /** The content of the document for the people who have to approve the real upgrade. They do not know kafka-chaos. */
 import { modeNames } from '../../cluster/mode.ts';
-import type { Statement } from '../../results/checks/statement.ts';
+import type { Statement } from '../../features/statement.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
 import type { Rehearsal } from '../../results/upgrade/rehearsal.ts';

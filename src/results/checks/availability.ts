@@ -4,9 +4,9 @@ import type { Window } from '../../history/measures/windows.ts';
 import { formatDuration, pluralize } from '../../text/words.ts';
 import { isMeasuredTopicFragile } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
-import { isOngoing } from '../outages.ts';
+import { isOngoing } from '../../history/measures/outages.ts';
 import { statements } from './findings.ts';
-import type { Statement } from './statement.ts';
+import type { Statement } from '../../features/statement.ts';
 import { findLongestOutage, formatWindow, getReads } from './unavailability.ts';
 
 /** What the user accepts, in ms. */

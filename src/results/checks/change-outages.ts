@@ -9,7 +9,7 @@ import { getOutageMs, isMeasuredTopicFragile, type Topic } from '../fragile-topi
 import type { MeasuredRun } from '../measures.ts';
 import type { Run } from '../run-json.ts';
 import { checkOutages, checkReads, checkWrites, type Judged, outageAdvice } from './availability.ts';
-import type { Statement } from './statement.ts';
+import type { Statement } from '../../features/statement.ts';
 import { describeFragileTopics } from './topics.ts';
 import { findLongestOutage } from './unavailability.ts';
 

@@ -16,8 +16,8 @@ import {
 import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
 import { claiming, type Decision, decide } from './decision.ts';
 import { checkStatement } from './findings.ts';
-import { listPipelineChecks } from './pipeline.ts';
-import type { Statement } from './statement.ts';
+import { listPipelineChecks } from '../../features/pipeline/statements.ts';
+import type { Statement } from '../../features/statement.ts';
 import { checkThrottling } from './throttling.ts';
 
 export function judgeChange(run: MeasuredRun, change: MeasuredChange): Decision {

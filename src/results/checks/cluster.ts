@@ -3,7 +3,7 @@
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { guarantees } from '../guarantees.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Statement } from './statement.ts';
+import type { Statement } from '../../features/statement.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
 
 export function checkHealthBefore({ phases, harness }: MeasuredRun): Statement {

@@ -1,6 +1,6 @@
 /** The verdict that follows from a list of statements. It claims only what was proved. */
 import type { Run } from '../run-json.ts';
-import type { Gap, Statement } from './statement.ts';
+import type { Gap, Statement } from '../../features/statement.ts';
 
 export type Decision = NonNullable<Run['decision']>;
 

@@ -6,9 +6,9 @@ import { formatBound, formatMeasure, isDuration } from '../../text/quantity.ts';
 import { pluralize } from '../../text/words.ts';
 import type { UndecidedRun } from '../measures.ts';
 import { explainMachineLimit, isCatchUpLimited, isOverloaded } from '../outcomes.ts';
-import { describePipelineFailure } from '../pipeline-failure.ts';
+import { describePipelineFailure } from '../../features/pipeline/failure.ts';
 import type { Run } from '../run-json.ts';
-import type { Statement } from './statement.ts';
+import type { Statement } from '../../features/statement.ts';
 
 export function listExperimentStatements(run: UndecidedRun): Statement[] {
   return [checkUndisturbed(run), ...run.expectations.map((each) => stateExpectation(each, run))];

@@ -3,7 +3,7 @@
 import { formatDuration, shortenList } from '../../text/words.ts';
 import { getOutageMs, isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Statement } from './statement.ts';
+import type { Statement } from '../../features/statement.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
 export function checkTopics(run: MeasuredRun): Statement {

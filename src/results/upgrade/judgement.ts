@@ -19,9 +19,9 @@ import {
 } from '../checks/cluster.ts';
 import { claiming, type Decision, decide } from '../checks/decision.ts';
 import { listExperimentStatements } from '../checks/experiment.ts';
-import { listLoadChecks } from '../checks/load.ts';
-import { listPipelineChecks } from '../checks/pipeline.ts';
-import type { Statement } from '../checks/statement.ts';
+import { listLoadChecks } from '../../features/load/statements.ts';
+import { listPipelineChecks } from '../../features/pipeline/statements.ts';
+import type { Statement } from '../../features/statement.ts';
 import { checkTopics } from '../checks/topics.ts';
 import { findLongestOutage, formatWindow } from '../checks/unavailability.ts';
 import type { MeasuredRun, UndecidedRun } from '../measures.ts';

@@ -2,7 +2,7 @@
 
 import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
 import { pluralize } from '../../text/words.ts';
-import type { Statement } from '../checks/statement.ts';
+import type { Statement } from '../../features/statement.ts';
 import type { Execution } from './execution.ts';
 import {
   type FailedStep,

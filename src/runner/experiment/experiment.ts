@@ -16,7 +16,7 @@ import { zonesSchema } from '../../cluster/zones.ts';
 import { checkExpectation } from '../../results/expectations.ts';
 import { parseData } from '../../text/parse-data.ts';
 import { listFaultNeeds, listVersions, stepSchema, validateMethod } from '../method.ts';
-import { expectOfLoad } from './background-load.ts';
+import { expectOfLoad } from '../../features/load/run/options.ts';
 import { kebabCase, milliseconds } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';
 import { expectGuarantee } from './pipeline.ts';

@@ -9,8 +9,8 @@ import {
   functionNames,
   type RecordFunctions,
   refuseAsyncFunctions,
-} from '../../workloads/pipeline-harness/records.ts';
-import { validateTemplate } from '../../workloads/pipeline-harness/template.ts';
+} from '../../features/pipeline/run/records.ts';
+import { validateTemplate } from '../../features/pipeline/run/template.ts';
 import { loadDefaultExport } from './data-file.ts';
 
 const isModule = (record: string): boolean => /\.[mc]?[jt]s$/.test(record) && !record.includes('{id}');

@@ -3,13 +3,13 @@ import { z } from 'zod';
 import type { Say } from '../../base/say.ts';
 import { guarantees } from '../../history/entry.ts';
 import { findPipeline, pipelineNames } from '../../pipelines/index.ts';
-import type { PipelineOptions } from '../../workloads/pipeline-harness/pipeline.ts';
-import { usualTemplate } from '../../workloads/pipeline-harness/template.ts';
+import type { PipelineOptions } from '../../features/pipeline/run/pipeline.ts';
+import { usualTemplate } from '../../features/pipeline/run/template.ts';
 import { milliseconds } from './data-file.ts';
 import type { WrittenExpectation } from './expectation.ts';
 import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-record.ts';
 
-export { maxPartitions } from '../../workloads/pipeline-harness/topics.ts';
+export { maxPartitions } from '../../features/pipeline/run/topics.ts';
 
 const topic = z.string().regex(/^[\w.-]{1,249}$/, 'is not a valid topic name');
 

@@ -7,7 +7,7 @@ import type { ClientLibrary, ClientRole, ClientSettings } from '../../clients/li
 import type { Settings } from '../../cluster/settings.ts';
 import { findNodes, type Topology } from '../../cluster/topology.ts';
 import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
-import { loadSchema } from './background-load.ts';
+import { loadSchema } from '../../features/load/run/options.ts';
 import { milliseconds } from './data-file.ts';
 import { pipelineSchema } from './pipeline.ts';
 

@@ -2,7 +2,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { findLibrary } from '../../clients/index.ts';
-import { type ApplicationOptions, startReader, startWriter } from '../../workloads/application.ts';
+import { type ApplicationOptions, startReader, startWriter } from '../../features/clients/run/application.ts';
 import { type Application, hasOwnGroup, mergeClientSettings } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import { asReader, asWriter, type ParticipantKind } from './participant.ts';

@@ -1,7 +1,7 @@
 /** Producers and consumers that keep the cluster busy. */
 import { findNodes } from '../../cluster/topology.ts';
-import { startLoad } from '../../workloads/load/load.ts';
-import { toShape } from '../experiment/background-load.ts';
+import { startLoad } from '../../features/load/run/load.ts';
+import { toShape } from '../../features/load/run/options.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { describeTopic } from '../experiment/topic.ts';
 import { allSteps } from '../method.ts';

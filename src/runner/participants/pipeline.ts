@@ -1,6 +1,6 @@
 /** An application that reads one topic and writes another. */
 import { join as joinPath } from 'node:path';
-import { type PipelineOptions, startPipeline } from '../../workloads/pipeline-harness/pipeline.ts';
+import { type PipelineOptions, startPipeline } from '../../features/pipeline/run/pipeline.ts';
 import { preparePipeline } from '../experiment/pipeline.ts';
 import { mergeClientSettings } from '../experiment/workload.ts';
 import type { ParticipantKind } from './participant.ts';

@@ -3,7 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { compareVersions, explainUnsupported, type Mode } from '../../cluster/mode.ts';
 import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../../cluster/upgrade-plan.ts';
-import { comparedMs } from '../../history/measures/load/phase.ts';
+import { comparedMs } from '../../features/load/measure/phase.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
 import { intact, type WrittenExpectation } from '../experiment/expectation.ts';
 import { checkExperiment, type Experiment, type ExperimentInput } from '../experiment/experiment.ts';

@@ -11,7 +11,7 @@ import { maskData } from '../../secrets/mask-data.ts';
 import { maskText } from '../../secrets/mask-text.ts';
 import { boundOf, formatBound } from '../../text/quantity.ts';
 import { pluralize, wrapText } from '../../text/words.ts';
-import { describeLoad } from '../experiment/background-load.ts';
+import { describeLoad } from '../../features/load/run/options.ts';
 import { isExpected, type WrittenExpectation } from '../experiment/expectation.ts';
 import { listExpectations } from '../experiment/experiment.ts';
 import { changeFaultDuration, describeUnchecked } from '../experiment/fault-duration.ts';

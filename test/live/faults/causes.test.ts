@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { startCluster } from '../../../src/index.ts';
 import { javaProgram } from '../../../src/pipelines/java-program.ts';
-import { explainCause } from '../../../src/results/pipeline-causes.ts';
+import { explainCause } from '../../../src/features/pipeline/explain-cause.ts';
 
 const fixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));
 const inJava = (...words: string[]) => javaProgram(fixture('Service.java'), ...words)(() => {});

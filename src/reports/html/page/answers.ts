@@ -1,7 +1,7 @@
 /** What happened to the user's own application and pipeline, in one line each. Every page shows this before the probe. */
-import { isOngoing } from '../../../results/outages.ts';
+import { isOngoing } from '../../../history/measures/outages.ts';
 import { formatCount, formatDuration, pluralize } from '../../../text/words.ts';
-import { hasEarlyAppOutage, hasUnjudgedAppOutage } from '../../run/application.ts';
+import { hasEarlyAppOutage, hasUnjudgedAppOutage } from '../../../features/app/summary.ts';
 import type { PageRun } from '../page-data.ts';
 import { type Child, h } from './dom.ts';
 

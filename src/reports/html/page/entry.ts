@@ -1,6 +1,6 @@
 /** The cells of the overview: one run, or several repeats of a run. */
 
-import { getLongestOutage } from '../../../results/outages.ts';
+import { getLongestOutage } from '../../../history/measures/outages.ts';
 import {
   filterConclusive,
   getFinalResults,

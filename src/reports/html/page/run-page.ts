@@ -6,7 +6,7 @@ import type { Row } from '../../rows.ts';
 import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/details.ts';
 import { nameCluster } from '../../run/names.ts';
-import { summarizePipeline } from '../../run/pipeline.ts';
+import { summarizePipeline } from '../../../features/pipeline/summary.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { answerList, listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';

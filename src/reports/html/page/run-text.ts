@@ -3,7 +3,7 @@
 import { defaultSizes } from '../../../cluster/mode.ts';
 import type { Window } from '../../../history/measures/windows.ts';
 import { findLongestOutage } from '../../../results/checks/unavailability.ts';
-import { formatTime, isOngoing } from '../../../results/outages.ts';
+import { formatTime, isOngoing } from '../../../history/measures/outages.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
 import type { Service } from '../../../results/services.ts';
 import { formatCount, formatDuration } from '../../../text/words.ts';

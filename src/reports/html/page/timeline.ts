@@ -23,7 +23,7 @@ import {
   stateNames,
   steadyMs,
 } from './event-rows.ts';
-import { loadCharts } from './load-charts.ts';
+import { loadCharts } from './line-chart.ts';
 import {
   errorChart,
   isrChart,

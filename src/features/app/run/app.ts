@@ -1,0 +1,53 @@
+/** The user's own application beside the probe: the run calls an address that shows whether its users are served. */
+import { readLoggedWaits } from '../../../clients/logged-waits.ts';
+import { createEmit, type RunClock } from '../../../history/clock.ts';
+import type { Entry } from '../../../history/entry.ts';
+import { startCalls } from '../../../workloads/calls.ts';
+import { fetchHealth } from '../../../workloads/fetch-health.ts';
+import type { RunningWorkload } from '../../../workloads/open-loop.ts';
+import { type ProgramOptions, requireAnswer, startProgram } from '../../../workloads/program.ts';
+
+interface AppOptions extends Omit<ProgramOptions, 'command'> {
+  /** Missing for an application that runs already. */
+  command?: string | undefined;
+  intervalMs: number;
+  record(entry: Entry): void;
+}
+
+const callTimeoutMs = 10_000;
+
+/** Returns when the address answers. Throws like `startProgram`. */
+export async function startApp(
+  clock: RunClock,
+  { command, intervalMs, record, ...options }: AppOptions,
+): Promise<RunningWorkload> {
+  const emit = createEmit(clock, record);
+  if (command === undefined) await requireAnswer(options.health, options.signal);
+  const program =
+    command === undefined
+      ? undefined
+      : await startProgram({
+          ...options,
+          command,
+          onLine(line) {
+            for (const wait of readLoggedWaits(line)) emit({ kind: 'app-wait', ...wait });
+          },
+          onRestart(reason) {
+            const what = `the application exited (${reason}) and was restarted`;
+            emit({ kind: 'note', what });
+          },
+        });
+  const calls = startCalls(clock, {
+    name: 'app',
+    intervalMs,
+    timeoutMs: callTimeoutMs,
+    record,
+    call: (signal) => fetchHealth(options.health, signal),
+  });
+  return {
+    async stop() {
+      await calls.stop();
+      await program?.stop();
+    },
+  };
+}

@@ -1,0 +1,63 @@
+/** Measures the consumer group of a client library, and checks what it received. */
+import { z } from 'zod';
+import { checkers } from '../../history/checkers/index.ts';
+import type { WriteLedger } from '../../history/write-ledger.ts';
+import { countRedeliveries, measureConsumption } from '../../history/measures/consumer.ts';
+import { combineFolds, type Fold, mapResult } from '../../history/measures/fold.ts';
+import { findings } from '../../history/measures/schema.ts';
+import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
+import { type Availability, availability } from '../../history/measures/windows.ts';
+
+const safety = z.object({
+  undelivered: findings('Acknowledged writes in the log that were never delivered to this group'),
+  skipped: findings(
+    'Records that this group skipped; null for a share group, which does not deliver in order',
+  ),
+  redelivered: findings('Repeated deliveries (allowed)'),
+});
+
+export const group = availability.extend({
+  safety: safety
+    .optional()
+    .describe(
+      'Checks for records that this group missed or received more than once; missing in files from older versions of kafka-chaos',
+    ),
+});
+
+type MeasuredGroup = Availability & { safety: z.output<typeof safety> };
+
+interface GroupOptions {
+  /** The name of its process. */
+  name: string;
+  isOrdered: boolean;
+  intervalMs: number;
+  partitions: readonly number[];
+  ledger: WriteLedger;
+}
+
+export function measureGroup({ name, isOrdered, ledger, ...options }: GroupOptions): Fold<MeasuredGroup> {
+  const folds = combineFolds({
+    service: ignoreWarmUp(measureConsumption(options)),
+    // Records of the warm-up must be delivered, too.
+    undelivered: checkers.undelivered(ledger),
+    skipped: checkers.skipped(ledger),
+    redelivered: countRedeliveries(ledger),
+  });
+  return mapResult(viewGroup(name, folds), ({ service, undelivered, skipped, redelivered }) => ({
+    ...service,
+    safety: { undelivered: undelivered.count, skipped: isOrdered ? skipped.count : null, redelivered },
+  }));
+}
+
+/** Shows the deliveries to this group as those to the group of the run, which are hidden. */
+function viewGroup<T>(name: string, fold: Fold<T>): Fold<T> {
+  return {
+    add(entry) {
+      if (entry.type === 'event') fold.add(entry);
+      else if (entry.kind === 'deliver') {
+        if (entry.process === name) fold.add({ ...entry, kind: 'consume' });
+      } else if (entry.kind !== 'consume') fold.add(entry);
+    },
+    result: fold.result,
+  };
+}

@@ -1,0 +1,103 @@
+/**
+ * An application: one client with the library's own retries writes to all partitions, and another one reads in a consumer group. It
+ * shows what users of the library notice during a fault.
+ */
+import { join } from 'node:path';
+import type { ClientLibrary, WriteOptions } from '../../../clients/library.ts';
+import { toOwnNames } from '../../../clients/library-settings.ts';
+import { readLoggedWaits } from '../../../clients/logged-waits.ts';
+import { createEmit, type RunClock } from '../../../history/clock.ts';
+import type { Entry } from '../../../history/entry.ts';
+import { nameGroup, type RunningGroup, startGroup } from '../../../workloads/consumer.ts';
+import { openLogFile } from '../../../workloads/log-file.ts';
+import type { RunningWorkload } from '../../../workloads/open-loop.ts';
+import { type ProbeOptions, startProbe } from '../../../workloads/probe.ts';
+
+export interface ApplicationOptions
+  extends Omit<
+      WriteOptions,
+      'name' | 'clientId' | 'log' | 'onCrash' | 'clock' | 'record' | 'drive' | 'settings'
+    >,
+    Pick<ProbeOptions, 'brokerAt'> {
+  library: ClientLibrary;
+  settings: Record<'producer' | 'consumer', WriteOptions['settings']>;
+  readUncommitted: boolean;
+  /** The group that every run has. */
+  groupOfRun: string;
+  /** For what the client logs. */
+  logFolder: string;
+  record(entry: Entry): void;
+  signal: AbortSignal;
+}
+
+export async function startWriter(clock: RunClock, options: ApplicationOptions): Promise<RunningWorkload> {
+  const { library, settings, record } = options;
+  const { name } = library;
+  const log = openClientLog(clock, options, 'writes');
+  const writer = await library.write!({
+    ...options,
+    name,
+    clock,
+    clientId: clientIdOf(name),
+    settings: toOwnNames(library, settings.producer),
+    log: log.write,
+    onCrash: log.onCrash,
+    // Applications do not stop sending while responses are missing.
+    drive: (producer) => startProbe(clock, { ...options, name, record, producer, maxInFlight: Infinity }),
+  });
+  return {
+    async stop() {
+      await writer.stop();
+      log.close();
+    },
+  };
+}
+
+export async function startReader(clock: RunClock, options: ApplicationOptions): Promise<RunningGroup> {
+  const { library, settings, record, signal } = options;
+  const { name } = library;
+  const log = openClientLog(clock, options, 'reads');
+  const groupId = nameGroup(name, options.groupOfRun);
+  return await startGroup(clock, {
+    kind: 'deliver',
+    process: name,
+    groupId,
+    record,
+    signal,
+    open: (reports, limit) =>
+      library.read!({
+        ...options,
+        ...reports,
+        groupId,
+        clientId: clientIdOf(name),
+        signal: limit,
+        log: log.write,
+        onCrash: log.onCrash,
+        settings: toOwnNames(library, settings.consumer),
+      }),
+  });
+}
+
+/** The log of a client. It records an event when the client logs that a broker did not answer in time, and when it crashes. */
+function openClientLog(
+  clock: RunClock,
+  { library, logFolder, record }: ApplicationOptions,
+  does: 'writes' | 'reads',
+) {
+  const role = does === 'writes' ? 'producer' : 'consumer';
+  const log = openLogFile(join(logFolder, `${library.name}-${role}.log`));
+  const emit = createEmit(clock, record);
+  const write = (line: string) => {
+    log.write(line);
+    if (library.timeoutInLog?.test(line)) emit({ kind: 'request-timeout', client: library.name, does });
+    if (!library.isProgram) return;
+    for (const wait of readLoggedWaits(line)) emit({ kind: 'app-wait', client: library.name, does, ...wait });
+  };
+  const onCrash = (error: Error): void => {
+    log.write(error.stack ?? String(error));
+    emit({ kind: 'note', what: `the ${library.name} ${role} threw an uncaught ${error}`, isCrash: true });
+  };
+  return { write, onCrash, close: log.close };
+}
+
+const clientIdOf = (name: string) => `kafka-chaos-${name}`;

@@ -1,0 +1,144 @@
+/** How long brokers needed to copy what they had missed of the load. */
+import { z } from 'zod';
+import type { EventOf } from '../../../history/entry.ts';
+import type { BrokerReplicas, LoadShape } from '../events.ts';
+import { countOrNull, ms, msOrNull } from '../../../history/measures/schema.ts';
+import { nsPerMs } from '../../../history/measures/time.ts';
+import { getShareOfBroker, isMachineSaturated } from './samples.ts';
+
+export const catchUp = z.object({
+  broker: z.int().describe('Id of the broker'),
+  fromMs: ms('When the broker returned, or got new replicas, counted from the start of the run'),
+  forMs: ms('How long its replicas were out of sync from then on'),
+  isFinished: z
+    .boolean()
+    .describe('false if the broker left again, or was still out of sync when the run ended'),
+  behindBytes: countOrNull(
+    'How far it was behind at first, in bytes; null if the broker did not report sizes',
+  ),
+  remainingBytes: countOrNull(
+    'How far it was behind at last, in bytes; null if the broker did not report sizes',
+  ),
+  predictedMs: msOrNull(
+    'The backlog divided by the spare capacity; null without a known capacity, if none is spare, or if only single replicas are copied',
+  ),
+  wasMachineSaturated: z.boolean().describe("Whether the test machine's CPUs limited the speed"),
+});
+export type CatchUp = z.output<typeof catchUp>;
+
+interface Episode {
+  broker: number;
+  fromNs: number;
+  toNs: number;
+  /** Whether the broker was offline before. */
+  hasReturned: boolean;
+  /** How many of its replicas were out of sync at first. */
+  replicas: number;
+  isFinished: boolean;
+  behindBytes: number | null;
+  remainingBytes: number | null;
+}
+
+/** @param healingsNs when the healing of faults began or ended */
+export function listCatchUps(
+  shape: LoadShape,
+  replicas: readonly EventOf<'load-replicas'>[],
+  samples: readonly EventOf<'load'>[],
+  healingsNs: readonly number[],
+): CatchUp[] {
+  const ids = new Set(replicas.flatMap(({ brokers }) => brokers.map(({ id }) => id)));
+  const episodes = [...ids].flatMap((id) => listEpisodes(id, replicas, healingsNs));
+  const spare = getSpareCapacity(shape) ?? 0;
+  return episodes
+    .sort((a, b) => a.fromNs - b.fromNs)
+    .map(({ fromNs, toNs, hasReturned: _, replicas, ...episode }) => {
+      const meanwhile = samples.filter(({ timeNs }) => timeNs > fromNs && timeNs <= toNs);
+      // What the producers still have to write reaches the broker, too.
+      const backlogBytes =
+        (episode.behindBytes ?? Number.NaN) + (meanwhile[0]?.backlogBytes ?? 0) * getShareOfBroker(shape);
+      // The rule assumes that all other brokers send. A single replica is copied from a single leader.
+      const isPredictable = spare > 0 && backlogBytes >= 0 && replicas >= shape.brokers - 1;
+      return {
+        ...episode,
+        fromMs: Math.round(fromNs / nsPerMs),
+        forMs: Math.round((toNs - fromNs) / nsPerMs),
+        predictedMs: isPredictable ? Math.round((backlogBytes / spare) * 1_000) : null,
+        wasMachineSaturated: canCatchUp(shape) && isMachineSaturated(meanwhile),
+      };
+    });
+}
+
+/**
+ * By how many bytes per second a returning broker can gain on the others. It has to receive its share of the load besides the backlog.
+ * And the other brokers, which lead all partitions meanwhile, have to send the load to all followers and consumers.
+ * @returns null without a known capacity
+ */
+export function getSpareCapacity(shape: LoadShape): number | null {
+  const { capacity, replicationThrottle, bytesPerSecond, brokers, replicationFactor, consumers } = shape;
+  if (capacity === null) return null;
+  const receiving =
+    Math.min(capacity, replicationThrottle ?? Infinity) - bytesPerSecond * getShareOfBroker(shape);
+  const sending = (brokers - 1) * capacity - bytesPerSecond * (replicationFactor - 1 + consumers);
+  return Math.min(receiving, sending);
+}
+
+/** False if the capacity or the throttle leaves nothing to spare, so that a faster test machine would not help. */
+export const canCatchUp = (shape: LoadShape): boolean => (getSpareCapacity(shape) ?? Infinity) > 0;
+
+function listEpisodes(
+  broker: number,
+  replicas: readonly EventOf<'load-replicas'>[],
+  healingsNs: readonly number[],
+): Episode[] {
+  const episodes: Episode[] = [];
+  let open: Episode | undefined;
+  let previous: { timeNs: number; isOnline: boolean } | undefined;
+  /** What it had when it last answered. */
+  let lastBytes: number | null = null;
+  for (const { timeNs, brokers } of replicas) {
+    const state = brokers.find(({ id }) => id === broker) ?? withoutReplicas;
+    const fromNs = previous?.timeNs ?? timeNs;
+    const hasReturned = previous?.isOnline === false && state.isOnline;
+    if (open !== undefined) {
+      // While a shutdown or a fault keeps the broker from copying, the catch-up has not begun.
+      const wasBlocked = !open.hasReturned && (open.remainingBytes ?? 0) >= (open.behindBytes ?? 0);
+      const isHealed = healingsNs.some((ns) => ns > fromNs && ns <= timeNs);
+      if (wasBlocked && (isHealed || !state.isOnline)) episodes.pop();
+      if (!state.isOnline || episodes.at(-1) !== open) open = undefined;
+    }
+    if (open === undefined && state.isOnline && (hasReturned || state.outOfSync > 0)) {
+      open = {
+        broker,
+        fromNs,
+        toNs: timeNs,
+        isFinished: false,
+        behindBytes: null,
+        remainingBytes: null,
+        hasReturned,
+        replicas: state.outOfSync,
+      };
+      episodes.push(open);
+    }
+    if (open !== undefined) {
+      if (state.bytes !== null && state.missingBytes !== null) {
+        // It begins to copy before it is seen in the metadata.
+        const copiedBytes = open.hasReturned ? Math.max(0, state.bytes - (lastBytes ?? state.bytes)) : 0;
+        open.behindBytes ??= state.missingBytes + copiedBytes;
+        open.remainingBytes = state.missingBytes;
+      }
+      open.toNs = timeNs;
+      open.isFinished = state.outOfSync === 0;
+      if (open.isFinished) open = undefined;
+    }
+    previous = { timeNs, isOnline: state.isOnline };
+    lastBytes = state.bytes ?? lastBytes;
+  }
+  return episodes;
+}
+
+const withoutReplicas: Omit<BrokerReplicas, 'id'> = {
+  isOnline: true,
+  outOfSync: 0,
+  bytes: 0,
+  missingBytes: 0,
+};

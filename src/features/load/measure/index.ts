@@ -1,0 +1,189 @@
+/**
+ * The measures of the background load. A run has three periods:
+ *
+ * - *before*: from the end of the warm-up to the first step of the method.
+ * - *during*: from then until the faults are healed, and no producer, consumer or replica of the load is behind.
+ * - *after*: the rest. A cluster that never catches up has no such period.
+ */
+import { z } from 'zod';
+import type { EventOf } from '../../../history/entry.ts';
+import { trackInjection } from '../../../history/measures/faults.ts';
+import { combineFolds, type Fold, listEvents, mapResult } from '../../../history/measures/fold.ts';
+import { count, countOrNull, ms, msOrNull } from '../../../history/measures/schema.ts';
+import { nsPerMs } from '../../../history/measures/time.ts';
+import { canCatchUp, catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
+import { findOverload, overload } from './overload.ts';
+import { comparedMs, loadPhase, measurePhase } from './phase.ts';
+import {
+  addErrors,
+  areConsumersBehind,
+  areProducersBehind,
+  getRate,
+  isMachineSaturated,
+  sum,
+} from './samples.ts';
+
+const caughtUp = (who: string) =>
+  msOrNull(
+    `Time from the first fault until ${who} had caught up; 0 if they never fell behind, and null if they never caught up`,
+  );
+
+export const load = z
+  .object({
+    requested: z
+      .object({
+        bytesPerSecond: count('Requested rate of the load, in bytes per second'),
+        recordBytes: count('Size of the value of each record, in bytes'),
+        partitions: count("Partitions of the load's topic"),
+        replicationFactor: count("Replication factor of the load's topic"),
+        brokers: count('Number of brokers'),
+        consumers: count('Consumers that each read the whole load'),
+        dataBytes: count('Data that was written before the run, in bytes'),
+        capacity: countOrNull(
+          "Limit of each broker's network in each direction, in bytes per second; null if none",
+        ),
+        replicationThrottle: countOrNull(
+          'Replication throttle of each broker, in bytes per second; null if none',
+        ),
+      })
+      .describe('The load that was requested'),
+    before: loadPhase.describe('Before the first fault'),
+    during: loadPhase.describe('From the first fault until everything had caught up'),
+    after: loadPhase.describe('After that; null if the cluster never caught up'),
+    producers: z.object({
+      backlogBytes: count('Largest amount of data that was due and not acknowledged, in bytes'),
+      behindMs: ms('Longest time for which a record was due and not acknowledged'),
+      outageMs: ms(
+        'Longest time in which a partition acknowledged no write of the load; up to 1 s too short',
+      ),
+      caughtUpMs: caughtUp("the load's producers"),
+    }),
+    consumers: z.object({
+      lagBytes: count("Largest lag of the load's consumers, in bytes"),
+      caughtUpMs: caughtUp("the load's consumers"),
+    }),
+    replicas: z.object({ caughtUpMs: caughtUp("the load's replicas") }),
+    spareBytesPerSecond: z
+      .number()
+      .nullable()
+      .describe(
+        'By how many bytes per second a returning broker can gain on the others, calculated from the capacity; null without one',
+      ),
+    catchUps: z.array(catchUp).describe('Every time that a broker had to catch up, in order'),
+    catchUpMs: msOrNull(
+      'Longest time that a broker needed to catch up; null if a replica was still out of sync at the end',
+    ),
+    stillBehind: count(
+      'How many of the three (producers, consumers and replicas) had not caught up when the run ended',
+    ),
+    overload,
+    machineLimit: countOrNull(
+      'The rate that the test machine reached, in bytes per second, if it kept the load from being written; otherwise null',
+    ),
+    acknowledged: count('Acknowledged records of the load, without those of the data'),
+    lost: count('Acknowledged records of the load whose offsets Kafka assigned again'),
+    errors: z.record(
+      z.string(),
+      count('Failed requests of the load, by the name of the error; FETCH_ marks those of consumers'),
+    ),
+  })
+  .nullable()
+  .describe('The background load; null if the run had none');
+export type Load = NonNullable<z.output<typeof load>>;
+
+type Sample = EventOf<'load'>;
+/** If the load has not caught up, this many seconds at the end show what held it back. */
+const lastSeconds = 10;
+
+export function measureLoad(): Fold<Load | null> {
+  const events = combineFolds({
+    began: listEvents('load-began'),
+    samples: listEvents('load'),
+    replicas: listEvents('load-replicas'),
+    cpus: listEvents('load-cpus'),
+    phases: listEvents('phase'),
+    injection: trackInjection(),
+    actions: listEvents('action'),
+    healings: listEvents('fault-healed'),
+  });
+  return mapResult(events, ({ began: [began], samples: all, cpus, phases, injection, ...found }) => {
+    if (began === undefined) return null;
+    const { type: _, kind: __, timeNs: ___, processors, ...requested } = began;
+    const listPhases = (name: string) =>
+      phases.filter((each) => each.name === name).map(({ timeNs }) => timeNs);
+    const [steadyNs = Infinity] = listPhases('steady');
+    const [recoveryNs = Infinity] = listPhases('recovery');
+    // Steps such as `seed` only prepare the cluster. What counts as "before" is the time that follows them.
+    const effectNs = Math.min(injection.tookEffectNs ?? Infinity, found.actions[0]?.timeNs ?? Infinity);
+    const beganNs = listPhases('fault').findLast((ns) => ns <= effectNs) ?? injection.beganNs ?? recoveryNs;
+    const isPrepared = beganNs > (injection.beganNs ?? Infinity) + comparedMs * nsPerMs;
+    const samples = all.filter(({ timeNs }) => timeNs > steadyNs);
+    const replicas = found.replicas.filter(({ timeNs }) => timeNs > steadyNs);
+
+    const behindUntilNs = {
+      producers: findEndNs(samples, areProducersBehind),
+      consumers: findEndNs(samples, (each) => areConsumersBehind(each, requested)),
+      replicas: findEndNs(replicas, ({ brokers }) => brokers.some(({ outOfSync }) => outOfSync > 0)),
+    };
+    const afterNs = Math.max(recoveryNs, ...Object.values(behindUntilNs));
+    const sinceFault = (ns: number) =>
+      ns === Infinity ? null : Math.max(0, Math.round((ns - (injection.tookEffectNs ?? beganNs)) / nsPerMs));
+    const measure = (fromNs: number, toNs: number) =>
+      measurePhase(
+        samples.filter(({ timeNs }) => timeNs > fromNs && timeNs <= toNs),
+        cpus,
+        processors,
+      );
+    const getMost = (read: (sample: Sample) => number) =>
+      samples.reduce((most, each) => Math.max(most, read(each)), 0);
+
+    const catchUps = listCatchUps(requested, replicas, samples, [
+      ...listPhases('healing'),
+      ...found.healings.map(({ timeNs }) => timeNs),
+    ]);
+    const overloaded = findOverload(samples, requested.bytesPerSecond);
+    const last = samples.slice(-lastSeconds);
+    const isHeldBack =
+      afterNs === Infinity && recoveryNs < Infinity && canCatchUp(requested) && isMachineSaturated(last);
+    return {
+      requested,
+      before: measure(isPrepared ? beganNs - comparedMs * nsPerMs : steadyNs, beganNs),
+      during: measure(beganNs, afterNs),
+      after: measure(afterNs, Infinity),
+      producers: {
+        backlogBytes: getMost(({ backlogBytes }) => backlogBytes),
+        behindMs: getMost(({ waitMs }) => waitMs),
+        outageMs: getMost(({ silentMs }) => silentMs),
+        caughtUpMs: sinceFault(behindUntilNs.producers),
+      },
+      consumers: {
+        lagBytes: getMost(({ lagBytes }) => lagBytes),
+        caughtUpMs: sinceFault(behindUntilNs.consumers),
+      },
+      replicas: { caughtUpMs: sinceFault(behindUntilNs.replicas) },
+      spareBytesPerSecond: getSpareCapacity(requested),
+      catchUps,
+      catchUpMs:
+        behindUntilNs.replicas === Infinity ? null : Math.max(0, ...catchUps.map(({ forMs }) => forMs)),
+      stillBehind: Object.values(behindUntilNs).filter((ns) => ns === Infinity).length,
+      overload: overloaded,
+      machineLimit: overloaded?.wasMachineSaturated
+        ? overloaded.bytesPerSecond
+        : isHeldBack
+          ? getRate(last)
+          : null,
+      acknowledged: sum(all.map(({ writtenBytes }) => writtenBytes)) / requested.recordBytes,
+      lost: sum(all.map(({ lostRecords }) => lostRecords)),
+      errors: addErrors(samples),
+    };
+  });
+}
+
+/** @returns when a state was over for good: Infinity if it never was, and -Infinity if it never began */
+function findEndNs<T extends { timeNs: number }>(
+  events: readonly T[],
+  isInState: (event: T) => boolean,
+): number {
+  const last = events.findLastIndex(isInState);
+  return last < 0 ? -Infinity : (events[last + 1]?.timeNs ?? Infinity);
+}

@@ -1,0 +1,59 @@
+/** What samples of the load mean, both while it runs and afterwards. */
+import { formatRate } from '../../../text/bytes.ts';
+import type { LoadSample, LoadShape } from '../events.ts';
+
+export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+export const getDurationMs = (samples: readonly LoadSample[]): number =>
+  sum(samples.map(({ forMs }) => forMs));
+
+export function addErrors(samples: readonly Pick<LoadSample, 'errors'>[]): Record<string, number> {
+  const byName = Map.groupBy(
+    samples.flatMap(({ errors }) => Object.entries(errors)),
+    ([name]) => name,
+  );
+  return Object.fromEntries(
+    Array.from(byName, ([name, counts]) => [name, sum(counts.map(([, times]) => times))]),
+  );
+}
+
+/** Acknowledged bytes per second. */
+export const getRate = (samples: readonly LoadSample[]): number =>
+  Math.round(
+    (sum(samples.map(({ writtenBytes }) => writtenBytes)) * 1_000) / Math.max(1, getDurationMs(samples)),
+  );
+
+/** Some records are always on their way. Clients are behind if more than a second of the load is. */
+export const areProducersBehind = ({ waitMs }: LoadSample): boolean => waitMs > 1_000;
+export const areConsumersBehind = (
+  { lagBytes }: LoadSample,
+  { bytesPerSecond, partitions, recordBytes }: LoadShape,
+): boolean => lagBytes > Math.max(bytesPerSecond, partitions * recordBytes);
+
+/** The share of the load that one broker stores. */
+export const getShareOfBroker = ({ replicationFactor, brokers }: LoadShape): number =>
+  replicationFactor / brokers;
+
+const saturatedFrom = 0.9;
+
+/** Whether the test machine could not have gone faster. */
+export const isMachineSaturated = (samples: readonly LoadSample[]): boolean =>
+  samples.length > 0 &&
+  sum(samples.map((each) => Math.max(each.machineBusy, each.generatorBusy))) >=
+    saturatedFrom * samples.length;
+
+/** After a fault, the backlog and a returning broker need as much again as the load itself. */
+export function describeMachineLimit(requested: number, reached: number): string {
+  const advised = formatRate(Number((Math.min(requested, reached) / 2).toPrecision(2))).replace(' ', '');
+  return `the test machine was the limit: its CPUs were saturated at ${formatRate(reached)}, with a load of ${formatRate(requested)} requested. Use --load ${advised} or less, which leaves room to catch up after a fault`;
+}
+
+/** @returns the latency that this share of the records did not exceed; null without records */
+export function getPercentile(samples: readonly LoadSample[], share: number): number | null {
+  const sorted = samples.flatMap(({ latencies }) => latencies).sort(([a], [b]) => a - b);
+  let remaining = share * sum(sorted.map(([, records]) => records));
+  for (const [ms, records] of sorted) {
+    remaining -= records;
+    if (remaining <= 0) return ms;
+  }
+  return null;
+}

@@ -1,0 +1,164 @@
+/** The background load of a run, from its topic to its end. */
+import { availableParallelism } from 'node:os';
+import { StartError } from '../../../base/errors.ts';
+import { waitUntil } from '../../../base/promises.ts';
+import type { Say } from '../../../base/say.ts';
+import { type Cluster, isExisting, withAbilities } from '../../../cluster/cluster.ts';
+import type { LoadControl } from '../../../cluster/load-control.ts';
+import type { Emit, RunClock } from '../../../history/clock.ts';
+import type { LoadSample, LoadShape, LoadTotals } from '../events.ts';
+import { areConsumersBehind, areProducersBehind } from '../measure/samples.ts';
+import type { Admin } from '../../../kafka/admin.ts';
+import { formatBytes, formatRate } from '../../../text/bytes.ts';
+import { trackProcessors } from '../../../workloads/observers/test-machine.ts';
+import { explainLackOfSpace } from './disk-space.ts';
+import { driveGenerators, spawnGenerator } from './generator.ts';
+import { observeBrokerCpus, observeReplicas } from './observe.ts';
+import { sampleReplicas } from './replicas.ts';
+import { createLoadTopic } from './topic.ts';
+import { judgeWarmUp } from './warm-up.ts';
+
+interface LoadContext {
+  cluster: Cluster;
+  admin: Admin;
+  clock: RunClock;
+  /** Records an event without showing it. */
+  emitQuietly: Emit;
+  emit: Emit;
+  progress: Say;
+  signal: AbortSignal;
+}
+
+interface LoadRequest {
+  shape: LoadShape;
+  topicConfig: Readonly<Record<string, string>>;
+  /** If it is given, the generators run in pods of this image. */
+  image: string | undefined;
+  /** For the check of the free disk space. */
+  expectedMs: number;
+}
+
+export interface RunningLoad extends LoadControl, AsyncDisposable {}
+
+/** While the load runs, the disks must have room for this many more seconds of it. */
+const spaceForSeconds = 10;
+const fillStallsAfterMs = 60_000;
+
+/**
+ * Returns when the topic is filled, and the cluster holds the rate.
+ * @throws StartError if the disks are too small, or the rate is too high
+ */
+export async function startLoad(context: LoadContext, request: LoadRequest): Promise<RunningLoad> {
+  const { cluster, admin, clock, emit, emitQuietly, progress, signal } = context;
+  const { shape, topicConfig, image } = request;
+  await using cleanUp = new AsyncDisposableStack();
+  const topic = await createLoadTopic(admin, shape, topicConfig, signal);
+  await requireSpace(context, topic, request);
+
+  if (image !== undefined) progress('starting the pods of the load');
+  const podCount = Math.min(shape.brokers, shape.partitions);
+  const pods = cleanUp.use(
+    image === undefined
+      ? undefined
+      : await withAbilities(cluster, 'loadPods').loadPods.start(image, podCount, signal),
+  );
+
+  const state = { behindAtNs: 0, isRunning: false };
+  const samples: LoadSample[] = [];
+  let failure: string | undefined;
+  const fail = (what: string) => {
+    if (failure === undefined && state.isRunning)
+      emit({ kind: 'trouble', ofMethod: true, task: 'environment', what });
+    failure ??= what;
+    void generator[Symbol.asyncDispose]();
+  };
+  const readProcessors = trackProcessors();
+  const onTotals = (totals: LoadTotals) => {
+    // Pods do not need the processors of this machine.
+    const machineBusy = pods ? 0 : Number((1 - (readProcessors()?.idle ?? 1)).toFixed(2));
+    const sample = { ...totals, machineBusy };
+    emitQuietly({ kind: 'load', ...sample });
+    if (!state.isRunning) samples.push(sample);
+    if (areProducersBehind(sample) || areConsumersBehind(sample, shape)) state.behindAtNs = clock.now();
+  };
+  const generator = cleanUp.use(
+    driveGenerators(
+      pods?.programs ?? [spawnGenerator()],
+      cluster.clientAccess,
+      { ...shape, topic },
+      {
+        onTotals,
+        onUsage: (usage) => emitQuietly({ kind: 'budget', of: 'load', ...usage }),
+        onFailure: fail,
+      },
+    ),
+  );
+
+  const end = new AbortController();
+  const observation = { clock, emit: emitQuietly, signal: end.signal };
+  const observers = [
+    observeBrokerCpus(cluster, observation),
+    observeReplicas(cluster, topic, observation, ({ brokers, disks }) => {
+      if (brokers.some(({ outOfSync }) => outOfSync > 0)) state.behindAtNs = clock.now();
+      const lack = explainLackOfSpace(disks, spaceForSeconds * shape.bytesPerSecond, isExisting(cluster));
+      if (lack !== undefined) fail(`the load was stopped, because ${lack}`);
+    }),
+  ];
+  cleanUp.defer(async () => {
+    end.abort();
+    await Promise.all(observers);
+  });
+
+  const waitFor = async <T>(check: () => T) => {
+    const checkUnlessFailed = async () => {
+      if (failure !== undefined) throw new StartError(failure);
+      return check();
+    };
+    return await waitUntil(checkUnlessFailed, { atMostMs: Infinity, signal });
+  };
+  if (shape.dataBytes > 0) progress(`writing ${formatBytes(shape.dataBytes)} of data`);
+  let filled = { bytes: 0, atNs: clock.now() };
+  await waitFor(() => {
+    const bytes = generator.getFilledBytes();
+    if (bytes > filled.bytes) filled = { bytes, atNs: clock.now() };
+    if (clock.now() - filled.atNs > fillStallsAfterMs * 1e6)
+      fail(`Kafka accepts no more data after ${formatBytes(bytes)}`);
+    return generator.isFilled();
+  });
+  if (shape.capacity !== null) await withAbilities(cluster, 'capacity').capacity.limit(shape.capacity);
+
+  progress(`starting a load of ${formatRate(shape.bytesPerSecond)}`);
+  emitQuietly({ kind: 'load-began', ...shape, processors: availableParallelism() });
+  readProcessors();
+  generator.run();
+  const verdict = await waitFor(() => judgeWarmUp(samples, shape));
+  if (typeof verdict === 'string') throw new StartError(verdict);
+  state.isRunning = true;
+
+  const resources = cleanUp.move();
+  return {
+    topic,
+    async waitUntilCaughtUp(atMostMs, forMs) {
+      const hasCaughtUp = async () => failure !== undefined || clock.now() - state.behindAtNs >= forMs * 1e6;
+      await waitUntil(hasCaughtUp, { atMostMs: atMostMs + forMs, signal });
+    },
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
+  };
+}
+
+async function requireSpace(
+  { cluster, admin, emit }: LoadContext,
+  topic: string,
+  { shape, expectedMs }: LoadRequest,
+): Promise<void> {
+  const { disks } = await sampleReplicas(admin, topic);
+  if (disks.length === 0) {
+    const what =
+      'the free disk space is not checked: that needs Kafka 3.3 or newer, and the permission to describe the cluster';
+    return emit({ kind: 'note', what });
+  }
+  const bytes = shape.dataBytes + (shape.bytesPerSecond * expectedMs) / 1_000;
+  const lack = explainLackOfSpace(disks, bytes, isExisting(cluster));
+  if (lack !== undefined)
+    throw new StartError(`${lack}; use a lower --load${shape.dataBytes > 0 ? ', or less --data' : ''}`);
+}

@@ -1,0 +1,95 @@
+/** The background load, as an experiment describes it. (load.ts loads experiments.) */
+import { z } from 'zod';
+import type { LoadShape } from '../events.ts';
+import { formatBytes, formatRate, parseBytes, parseRate } from '../../../text/bytes.ts';
+import { pluralize } from '../../../text/words.ts';
+import type { WrittenExpectation } from '../../../runner/experiment/expectation.ts';
+
+/** A number of bytes, or a text with a unit. */
+function quantity(
+  parse: typeof parseBytes,
+  format: typeof formatBytes,
+  example: string,
+  least: number,
+  most: number,
+) {
+  const error = `must be from ${format(least)} to ${format(most)}, written like ${example}`;
+  return z
+    .union([z.number(), z.string()])
+    .transform((value) => (typeof value === 'string' ? (parse(value) ?? -1) : value))
+    .pipe(z.int({ error }).min(least, { error }).max(most, { error }));
+}
+
+const rate = (least: number) => quantity(parseRate, formatRate, '10MB/s', least, 2e9);
+const between = (least: number, most: number) => {
+  const error = `must be a whole number from ${least} to ${most}`;
+  return z.int({ error }).min(least, { error }).max(most, { error });
+};
+
+export const loadSchema = z.strictObject({
+  /** How fast the producers write, such as `'10MB/s'`. It counts the values of the records. */
+  rate: rate(10e3),
+  /** The size of each value. */
+  recordSize: quantity(parseBytes, formatBytes, '1kB', 10, 900e3).default(1_000),
+  /** Default: two for each broker. */
+  partitions: between(1, 200).optional(),
+  /** Each consumer reads all records, like a consumer group of its own. */
+  consumers: between(0, 10).default(1),
+  /** How much is written before the run, such as `'1GB'`. */
+  data: quantity(parseBytes, formatBytes, '1GB', 0, 10e12).default(0),
+  /** What each broker can send, and what it can receive. Only in clusters that kafka-chaos starts. */
+  capacity: rate(1e6).optional(),
+  /** The replication throttle of every broker, for the topic of the load. Only in clusters that kafka-chaos starts. */
+  replicationThrottle: rate(10e3).optional(),
+  /** On Kubernetes, the image of kafka-chaos with which the load runs in one pod for each broker. */
+  image: z.string().min(1, { error: 'must name an image' }).optional(),
+});
+export type Load = z.output<typeof loadSchema>;
+
+export function toShape(load: Load, brokers: number, replicationFactor: number): LoadShape {
+  return {
+    bytesPerSecond: load.rate,
+    recordBytes: load.recordSize,
+    partitions: load.partitions ?? 2 * brokers,
+    replicationFactor,
+    brokers,
+    consumers: load.consumers,
+    dataBytes: load.data,
+    capacity: load.capacity ?? null,
+    replicationThrottle: load.replicationThrottle ?? null,
+  };
+}
+
+/** Lines for a dry run, and for the question before a run on the user's cluster. */
+export function describeLoad({
+  rate,
+  recordSize,
+  consumers,
+  data,
+  capacity,
+  replicationThrottle,
+  image,
+}: Load): string[] {
+  return [
+    ...(data === 0 ? [] : [`write ${formatBytes(data)} to a new topic, as fast as the cluster accepts it`]),
+    `write ${formatRate(rate)} (${formatBytes(rate * 60)} per minute, before replication) to ${data === 0 ? 'a new' : 'that'} topic in records of ${formatBytes(recordSize)}, and read it with ${pluralize(consumers, 'consumer')}`,
+    ...(image === undefined ? [] : [`run this load in a Job with one pod of ${image} for each broker`]),
+    ...(capacity === undefined
+      ? []
+      : [`limit each broker's network to ${formatRate(capacity)} in each direction`]),
+    ...(replicationThrottle === undefined
+      ? []
+      : [`throttle replication to ${formatRate(replicationThrottle)}`]),
+  ];
+}
+
+/** What a run with a load has to fulfil besides its own expectations, unless these say otherwise. */
+export function expectOfLoad(written: readonly WrittenExpectation[]): WrittenExpectation[] {
+  const mentions = (name: string) => written.some(({ measure }) => measure === name);
+  const noLoss = written.find(({ measure, equals }) => measure === 'safety.lost' && equals === 0);
+  const added: WrittenExpectation[] = [
+    { name: 'everything catches up with the load', measure: 'load.stillBehind', equals: 0 },
+    ...(noLoss ? [{ ...noLoss, name: 'no record of the load is lost', measure: 'load.lost' as const }] : []),
+  ];
+  return added.filter(({ measure }) => !mentions(measure));
+}

@@ -1,0 +1,124 @@
+/** What happened to the background load, as rows of a summary. */
+
+import type { CatchUp } from './measure/catch-up.ts';
+import type { Load } from './measure/index.ts';
+import type { LoadPhase } from './measure/phase.ts';
+import { findLongerLoadOutage } from './outage.ts';
+import type { Run } from '../../results/run-json.ts';
+import { formatBytes, formatRate } from '../../text/bytes.ts';
+import { hasMinimum } from '../../text/quantity.ts';
+import { formatCount, formatDuration } from '../../text/words.ts';
+import { labelRows, type Row } from '../../reports/rows.ts';
+import { brokerName } from '../../reports/run/names.ts';
+
+const mostCatchUps = 3;
+const limitedByMachine = "limited by the test machine's CPUs";
+
+export function summarizeLoad(run: Run): Row[] {
+  const { load } = run;
+  if (load === null) return [];
+  const longest = load.catchUps.toSorted(
+    (a, b) => Number(a.isFinished) - Number(b.isFinished) || b.forMs - a.forMs,
+  );
+  const shown = load.catchUps.filter((each) => longest.indexOf(each) < mostCatchUps);
+  const others = longest.slice(mostCatchUps);
+  return [
+    ...labelRows('Load', [
+      describeRequest(load),
+      `achieved ${describePhases(load, ({ bytesPerSecond }) => formatRate(bytesPerSecond))}`,
+    ]),
+    ...labelRows('Overloaded', describeOverload(run, load)),
+    ...labelRows('Load latency', [
+      `median ${describePhases(load, ({ p50Ms }) => formatLatency(p50Ms))}`,
+      `p99 ${describePhases(load, ({ p99Ms }) => formatLatency(p99Ms))}`,
+    ]),
+    ...labelRows('Catch-up', [
+      ...shown.map((each) => `${brokerName(run, each.broker)} ${describeCatchUp(each, load)}`),
+      ...(others.length === 0 ? [] : [`${others.length} more, of up to ${formatDuration(others[0]!.forMs)}`]),
+      ...describeClients(load),
+    ]),
+    ['Load records', `${formatCount(load.acknowledged)} acknowledged, ${formatCount(load.lost)} lost`],
+  ];
+}
+
+/** What a table of several runs does not say (load-table.ts). */
+export const summarizeLoadBesideTable = (run: Run): Row[] =>
+  run.load === null
+    ? []
+    : [
+        ['Load', describeRequest(run.load)],
+        ...labelRows('Overloaded', describeOverload(run, run.load)),
+        ...labelRows(
+          'Catch-up',
+          run.load.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ? limitedByMachine : [],
+        ),
+      ];
+
+const formatLatency = (ms: number | null) => (ms === null ? 'unknown' : formatDuration(ms));
+
+function describeRequest({
+  requested: { bytesPerSecond, dataBytes, capacity, replicationThrottle },
+}: Load): string {
+  return [
+    `${formatRate(bytesPerSecond)} requested`,
+    ...(dataBytes === 0 ? [] : [`on top of ${formatBytes(dataBytes)} of data`]),
+    ...(capacity === null ? [] : [`networks limited to ${formatRate(capacity)}`]),
+    ...(replicationThrottle === null ? [] : [`replication throttled to ${formatRate(replicationThrottle)}`]),
+  ].join(', ');
+}
+
+/** "12 ms before, 8.7 s during, 14 ms after". */
+function describePhases(load: Load, describe: (phase: NonNullable<LoadPhase>) => string): string {
+  return (['before', 'during', 'after'] as const)
+    .flatMap((name) => (load[name] === null ? [] : `${describe(load[name])} ${name}`))
+    .join(', ');
+}
+
+export function describeLoadOutage(run: Run): string[] {
+  const outageMs = findLongerLoadOutage(run);
+  return outageMs === undefined
+    ? []
+    : [`a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`];
+}
+
+function describeOverload({ expectations }: Run, { overload, requested }: Load): string[] {
+  // If the test machine was the limit, the reason for the outcome says so.
+  if (overload === null || overload.wasMachineSaturated) return [];
+  const rates = `${formatRate(overload.bytesPerSecond)} of ${formatRate(requested.bytesPerSecond)}`;
+  const isExpected = expectations.some(
+    ({ measure, bound }) => measure === 'load.overload.forMs' && hasMinimum(bound),
+  );
+  // Without a known capacity, the limit can also be on the way to the brokers.
+  const who = requested.capacity === null ? 'the brokers, or the network to them,' : 'the brokers';
+  return [
+    `${who} could not carry the load: for ${formatDuration(overload.forMs)}, they accepted only ${rates}${isExpected ? ' (expected)' : ''}`,
+  ];
+}
+
+function describeCatchUp(catchUp: CatchUp, { spareBytesPerSecond }: Load): string {
+  const { forMs, isFinished, behindBytes, remainingBytes, predictedMs, wasMachineSaturated } = catchUp;
+  const behind = behindBytes === null ? '' : `was ${formatBytes(behindBytes)} behind, and `;
+  const remaining = remainingBytes === null ? 'out of sync' : `${formatBytes(remainingBytes)} behind`;
+  const result = isFinished ? 'caught up in' : `was still ${remaining} after`;
+  const remarks = [
+    ...(predictedMs === null ? [] : [`predicted: ${formatDuration(predictedMs)}`]),
+    ...((spareBytesPerSecond ?? Infinity) > 0 ? [] : ['the load leaves no capacity for catching up']),
+    ...(wasMachineSaturated ? [limitedByMachine] : []),
+  ];
+  return `${behind}${result} ${formatDuration(forMs)}${remarks.length === 0 ? '' : ` (${remarks.join('; ')})`}`;
+}
+
+function describeClients({ producers, consumers, requested }: Load): string[] {
+  const describe = (who: string, bytes: number, caughtUpMs: number | null) => {
+    if (caughtUpMs === 0) return `${who} kept up`;
+    const end =
+      caughtUpMs === null
+        ? 'had not caught up at the end'
+        : `caught up ${formatDuration(caughtUpMs)} after the first fault`;
+    return `${who} were up to ${formatBytes(bytes)} behind, and ${end}`;
+  };
+  return [
+    describe('producers', producers.backlogBytes, producers.caughtUpMs),
+    ...(requested.consumers === 0 ? [] : [describe('consumers', consumers.lagBytes, consumers.caughtUpMs)]),
+  ];
+}

@@ -1,0 +1,65 @@
+/** What the evidence about a pipeline shows, and what usually fixes it. */
+import type { Cause } from './measure/cause.ts';
+import { formatCount, formatDuration } from '../../text/words.ts';
+
+export interface Explanation {
+  evidence: string;
+  advice: string;
+}
+
+export function explainCause(cause: Cause): Explanation {
+  const { kind, source, instance, waitedMs = 0, committedOffset = 0, outputOffset = 0 } = cause;
+  const offsets = `the group had committed offset ${formatCount(committedOffset)} of ${source}, and the output had reached offset ${formatCount(outputOffset)}`;
+  const waited = `stayed in the group for ${formatDuration(waitedMs)}, and its partitions waited for that long`;
+  switch (kind) {
+    case 'early-commit':
+      return {
+        evidence: `offsets are committed before the output is written: when an instance ended, ${offsets}`,
+        advice:
+          'Commit only after Kafka has acknowledged the output, and check every send for errors. This loss is typical of enable.auto.commit=true with an asynchronous producer.',
+      };
+    case 'no-commit-on-shutdown':
+      return {
+        evidence: `offsets are not committed on shutdown: after an instance had received SIGTERM, ${offsets}`,
+        advice: 'On SIGTERM, finish the current records, flush the producer, commit, and close the consumer.',
+      };
+    case 'no-commit-on-rebalance':
+      return {
+        evidence: `offsets are not committed when a rebalance revokes a partition: ${offsets}`,
+        advice:
+          'Flush the producer and commit in the callback for revoked partitions (onPartitionsRevoked in Java). In franz-go, use BlockRebalanceOnPoll. If your library has no such callback (kafka-go), commit more often.',
+      };
+    case 'crash-before-commit':
+      return {
+        evidence: `an instance crashed between its output and its commit: ${offsets}`,
+        advice:
+          'Commit the output and the offsets in one transaction. If duplicates are acceptable, use --expect at-least-once.',
+      };
+    case 'slow-handler':
+      return {
+        evidence:
+          'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms, or of a process that gets too little CPU time',
+        advice:
+          'Lower max.poll.records, or raise max.poll.interval.ms. If your library sends no heartbeats while the handler runs (kafkajs), call heartbeat() in the handler. But if the log shows that the application closed its consumer after an error, fix that error instead.',
+      };
+    case 'consumer-stopped':
+      return {
+        evidence:
+          'the consumer has left its group and has not returned, although the application is still running',
+        advice:
+          "Find the error that stopped the consumer in the application's log, and retry after it, or exit. Spring Kafka stops a listener after an authentication or authorization error, unless authExceptionRetryInterval is set. If the log has no such error, the handler may be blocked.",
+      };
+    case 'long-session':
+      return {
+        evidence: `the session timeout is long: after instance ${instance} had failed, its consumer ${waited}`,
+        advice:
+          'Lower session.timeout.ms, for example to 10 s. With group.protocol=consumer, lower group.consumer.session.timeout.ms on the brokers.',
+      };
+    case 'no-leave':
+      return {
+        evidence: `the consumer does not leave its group on shutdown: after instance ${instance} had exited, its consumer ${waited}`,
+        advice:
+          'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so restart them quickly, or lower session.timeout.ms.',
+      };
+  }
+}

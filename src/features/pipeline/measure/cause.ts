@@ -1,0 +1,33 @@
+/** A cause of what went wrong with a pipeline, and the evidence in which causes are looked for. */
+import { z } from 'zod';
+import type { Gap, JudgedInput } from './ledger.ts';
+import type { GroupHistory } from './group-history.ts';
+
+export const causeKinds = [
+  'early-commit',
+  'no-commit-on-shutdown',
+  'no-commit-on-rebalance',
+  'crash-before-commit',
+  'slow-handler',
+  'consumer-stopped',
+  'long-session',
+  'no-leave',
+] as const;
+
+export const cause = z.object({
+  kind: z.enum(causeKinds).describe('What the evidence shows; docs/guides/pipelines.md explains each kind'),
+  source: z.string().optional().describe('The input partition that shows it most clearly'),
+  committedOffset: z.int().optional().describe('The committed offset of that partition at that time'),
+  outputOffset: z.int().optional().describe('The offset after the last input that had been output by then'),
+  instance: z.int().optional().describe('The instance that was shut down, killed or frozen'),
+  waitedMs: z.number().optional().describe('How long its member stayed in the group afterwards, in ms'),
+});
+export type Cause = z.output<typeof cause>;
+
+export interface CauseEvidence extends GroupHistory {
+  /** In the order in which they were sent. */
+  inputs: readonly JudgedInput[];
+  lost: readonly JudgedInput[];
+  stalls: readonly Gap[];
+  isStuck: boolean;
+}

@@ -1,0 +1,50 @@
+/** Why a pipeline lost records, duplicated them, or stalled. A cause is named only if the history of its consumer group shows it. */
+import type { Entry } from '../../../history/entry.ts';
+import type { Fold } from '../../../history/measures/fold.ts';
+import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
+import { findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
+import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';
+
+/** The faults of a run, by what they can explain besides a mistake of the application. */
+export interface OtherFaults {
+  /** Brokers or networks were damaged or changed, so Kafka may have lost an output, a commit or a heartbeat. */
+  ofCluster: boolean;
+  /** Requests of the pipeline other than Produce were disturbed, so it may have been unable to commit. */
+  ofGroupRequests: boolean;
+}
+
+export function trackOtherFaults(): Fold<OtherFaults> {
+  const found = { ofCluster: false, ofGroupRequests: false };
+  return {
+    add(entry: Entry) {
+      if (entry.type !== 'event') return;
+      if (entry.kind === 'action' || entry.kind === 'change-began') found.ofCluster = true;
+      if (entry.kind !== 'fault-injected' || 'instance' in entry.evidence) return;
+      if (entry.evidence.of !== 'pipeline') found.ofCluster = true;
+      else if (entry.evidence.api !== 'Produce') found.ofGroupRequests = true;
+    },
+    result: () => found,
+  };
+}
+
+/** @returns at most one cause of each kind, the most harmful first */
+export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExactlyOnce: boolean): Cause[] {
+  const found = [
+    ...findEarlyCommits(evidence),
+    ...findMissingCommits(evidence),
+    ...findRemovedMembers(evidence),
+    ...findStoppedConsumer(evidence),
+    ...findLateLeaves(evidence),
+  ];
+  const isSlow = found.some(({ kind }) => kind === 'slow-handler');
+  const isProved = (kind: Cause['kind']): boolean => {
+    if (kind === 'consumer-stopped') return true;
+    if (faults.ofCluster) return false;
+    // A consumer that has dropped out of its group cannot commit, and may crash because of that.
+    if (isSlow && (kind === 'crash-before-commit' || kind === 'no-commit-on-rebalance')) return false;
+    // With at-least-once delivery, duplicates after a crash are no mistake.
+    if (kind === 'crash-before-commit') return isExactlyOnce;
+    return kind === 'long-session' || !faults.ofGroupRequests;
+  };
+  return causeKinds.filter(isProved).flatMap((kind) => found.find((each) => each.kind === kind) ?? []);
+}

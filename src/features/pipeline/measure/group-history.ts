@@ -1,0 +1,90 @@
+/** What happened to the consumer group of a pipeline, and to its instances. */
+import { isDeepStrictEqual } from 'node:util';
+import type { EventOf } from '../../../history/entry.ts';
+import type { InstanceSignal } from '../events.ts';
+import type { Fold } from '../../../history/measures/fold.ts';
+import { nsPerMs, type Span } from '../../../history/measures/time.ts';
+
+export type GroupState = EventOf<'pipeline-group'>;
+
+/** From the signal until the instance had exited, or was frozen. */
+export interface Interruption extends Span {
+  instance: number;
+  /** `exit` if the instance ended by itself. */
+  by: InstanceSignal | 'exit';
+}
+
+/** From one state in which every input partition has a consumer to the next such state. */
+export interface GroupChange extends Span {
+  before: GroupState;
+  /** The states that followed, up to and including the one that completed the change. */
+  later: GroupState[];
+  /** False if a static member has only taken over the partitions of its predecessor. */
+  isRebalance: boolean;
+}
+
+export interface GroupHistory {
+  /** Empty if the group is unknown. */
+  states: GroupState[];
+  changes: GroupChange[];
+  commits: EventOf<'pipeline-committed'>[];
+  interruptions: Interruption[];
+}
+
+/** The coordinator is polled, so a change can be recorded this much later than its effect on the output. */
+export const observationLagNs = 500 * nsPerMs;
+
+export function trackGroupHistory(): Fold<GroupHistory> {
+  const states: GroupState[] = [];
+  const commits: GroupHistory['commits'] = [];
+  const interruptions: Interruption[] = [];
+  return {
+    add(entry) {
+      if (entry.type !== 'event') return;
+      const toNs = entry.timeNs;
+      if (entry.kind === 'pipeline-group') states.push(entry);
+      if (entry.kind === 'pipeline-committed') commits.push(entry);
+      if (entry.kind === 'pipeline-interrupted')
+        interruptions.push({ instance: entry.instance, by: entry.signal, fromNs: entry.signalledNs, toNs });
+      if (entry.kind === 'pipeline-restarted')
+        interruptions.push({ instance: entry.instance, by: 'exit', fromNs: toNs, toNs });
+    },
+    result: () => ({ states, changes: listChanges(states), commits, interruptions }),
+  };
+}
+
+export const findOwner = ({ members }: GroupState, source: string): string | undefined =>
+  members.find(({ partitions }) => partitions.includes(source))?.id;
+
+/** Whether the consumer of a partition stayed in the group. With KIP-848, a consumer that drops out returns with the same id. */
+export const hasOwnerStayed = ({ before, later }: GroupChange, source: string): boolean =>
+  later.every(({ members }) => members.some(({ id }) => id === findOwner(before, source)));
+
+export const hasMoved = (change: GroupChange, source: string): boolean =>
+  !hasOwnerStayed(change, source) ||
+  findOwner(change.before, source) !== findOwner(change.later.at(-1)!, source);
+
+const listAssigned = ({ members }: GroupState): string[] => members.flatMap(({ partitions }) => partitions);
+
+const getAssignment = ({ members }: GroupState): object =>
+  Object.fromEntries(members.map(({ name, partitions }) => [name, partitions]));
+
+function listChanges(states: readonly GroupState[]): GroupChange[] {
+  const changes: GroupChange[] = [];
+  let settled: { state: GroupState; index: number } | undefined;
+  for (const [index, state] of states.entries()) {
+    // A cooperative rebalance is stable between its two rounds, while the revoked partitions have no consumer.
+    const isComplete = listAssigned(state).length >= (settled ? listAssigned(settled.state).length : 1);
+    if (!state.isStable || !isComplete) continue;
+    if (settled !== undefined) {
+      const before = settled.state;
+      const later = states.slice(settled.index + 1, index + 1);
+      const isRebalance = later.some(
+        (each) => !isDeepStrictEqual(getAssignment(before), getAssignment(each)),
+      );
+      changes.push({ before, later, fromNs: later[0]!.timeNs, toNs: state.timeNs, isRebalance });
+    }
+    settled = { state, index };
+  }
+  return changes;
+}

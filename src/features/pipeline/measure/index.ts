@@ -1,0 +1,216 @@
+/** Judges a pipeline by its records alone: did each input come out once, more often, or never? */
+import { z } from 'zod';
+import { type EventOf, guarantees, outputDefects, pipelineStates } from '../../../history/entry.ts';
+import { trackInjection } from '../../../history/measures/faults.ts';
+import type { Fold } from '../../../history/measures/fold.ts';
+import { cause } from './cause.ts';
+import { findCauses, trackOtherFaults } from './find-causes.ts';
+import { trackGroupHistory } from './group-history.ts';
+import {
+  getLongestMs,
+  isStall,
+  measureGroup,
+  measureStalls,
+  partitionStalls,
+  pipelineGroup,
+} from './stalls.ts';
+import { count, countOrNull, ms, msOrNull } from '../../../history/measures/schema.ts';
+import { ceilMs } from '../../../history/measures/time.ts';
+import { createPipelineLedger, type JudgedInput, listGaps } from './ledger.ts';
+
+const latency = (when: string) =>
+  z.object({
+    medianMs: msOrNull(`Median time from input to output for inputs sent ${when}; null if there were none`),
+    maxMs: msOrNull(`Longest time from input to output for inputs sent ${when}; null if there were none`),
+  });
+const period = z.object({
+  fromMs: ms('When the first lost input was sent, counted from the start of the run'),
+  toMs: ms('When the last lost input was sent, counted from the start of the run'),
+});
+
+export const pipeline = z
+  .object({
+    input: z.array(z.string()).describe('The topics that the pipeline reads'),
+    output: z.string().describe('The topic that the pipeline writes to'),
+    expect: z.enum(guarantees).describe('The delivery guarantee that the pipeline must meet'),
+    anyOrder: z.boolean().describe('Whether the pipeline may reorder records with the same key'),
+    state: z
+      .enum(pipelineStates)
+      .describe(
+        'State at the end: the pipeline had processed all inputs, had stopped producing output, or was still behind when kafka-chaos stopped waiting',
+      ),
+    inputs: count('Input records that are in the log and were expected in the output'),
+    violations: countOrNull('Violations of the expected delivery guarantee; null if unknown'),
+    lost: countOrNull(
+      'Number of input records that never appeared in the output; null if the pipeline had not caught up with its input by the end of the run',
+    ),
+    lostByKafka: count('Acknowledged inputs that Kafka lost before the pipeline read them'),
+    late: count(
+      'Number of input records that were not yet in the output when the run ended; 0 if the pipeline had caught up, because missing records then count as lost',
+    ),
+    malformed: count(
+      'Number of input records that produced only malformed output records. An output record is malformed if its value is empty, or if the id of the input record is not where it was before the first fault (in the key or in the value)',
+    ).default(0),
+    defect: z
+      .enum(outputDefects)
+      .nullable()
+      .default(null)
+      .describe(
+        'What was missing from the first malformed output record; null if no output record was malformed',
+      ),
+    duplicated: count('Inputs that appeared in the output more than once'),
+    maxCopies: count('The largest number of times that one input appeared in the output'),
+    reordered: countOrNull(
+      'Inputs that appeared in the output after a later input with the same key; null if no key appeared twice',
+    ),
+    aborted: countOrNull(
+      'Inputs from aborted transactions that appeared in the output; null if no aborted transaction was written, or if exactly-once is not expected',
+    ),
+    problems: z
+      .array(z.string())
+      .nullable()
+      .describe(`The problems that the user's "check" function found; null if there is no such function`),
+    lostSent: period.nullable().describe('When the first and the last lost input were sent'),
+    silenceMs: ms(
+      'The longest time in which the pipeline produced no output for one of its input partitions',
+    ),
+    partitions: z
+      .array(partitionStalls)
+      .default([])
+      .describe('The times without output from the first fault on, for each input partition'),
+    group: pipelineGroup
+      .nullable()
+      .default(null)
+      .describe(
+        "The pipeline's consumer group; null if it has none, or if kafka-chaos could not identify it",
+      ),
+    causes: z
+      .array(cause)
+      .default([])
+      .describe('Why records were lost or duplicated, or why the output stalled; empty without evidence'),
+    before: latency('before the first fault'),
+    during: latency('during the faults'),
+    after: latency('after the last fault was healed'),
+    restarts: count('Number of times that the application exited and was restarted'),
+  })
+  .nullable()
+  .describe('The application that reads one topic and writes another; null if there was none');
+export type MeasuredPipeline = NonNullable<z.output<typeof pipeline>>;
+
+export function checkPipeline(): Fold<MeasuredPipeline | null> {
+  const ledger = createPipelineLedger();
+  const injection = trackInjection();
+  const group = trackGroupHistory();
+  const otherFaults = trackOtherFaults();
+  let began: EventOf<'pipeline-began'> | undefined;
+  let ended: EventOf<'pipeline-ended'> | undefined;
+  let restarts = 0;
+  let lastNs = 0;
+  /** Of all outputs together, for pipelines whose outputs name no input. */
+  const anyOutput = { lastNs: 0, silenceNs: 0 };
+  return {
+    add(entry) {
+      injection.add(entry);
+      otherFaults.add(entry);
+      if (began !== undefined && ended === undefined) group.add(entry);
+      if (entry.type !== 'event') return;
+      if (entry.kind === 'pipeline-began') began = entry;
+      if (entry.kind === 'pipeline-ended') ended = entry;
+      if (entry.kind === 'pipeline-restarted' && began !== undefined && ended === undefined) restarts++;
+      if (entry.kind !== 'input' && entry.kind !== 'output') return;
+      ledger.add(entry);
+      lastNs = entry.timeNs;
+      if (entry.kind === 'output' || began === undefined) anyOutput.lastNs = entry.timeNs;
+      else if (entry.role === 'judged')
+        anyOutput.silenceNs = Math.max(anyOutput.silenceNs, entry.timeNs - anyOutput.lastNs);
+    },
+    result() {
+      if (began === undefined) return null;
+      const { input, output, expect, anyOrder } = began;
+      const { state = 'behind', absent = [], problems = null } = ended ?? {};
+      // Without an ending, nobody has looked for the inputs that have no acknowledgement.
+      const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
+      const named = problems === null ? inputs : [];
+      const missing = named.filter(({ copies, defect }) => copies === 0 && defect === undefined);
+      const malformed = named.filter(({ copies, defect }) => copies === 0 && defect !== undefined);
+      const isCaughtUp = state === 'caught-up';
+      const found = {
+        lost: isCaughtUp ? missing.length : null,
+        late: isCaughtUp ? 0 : missing.length,
+        malformed: malformed.length,
+        defect: malformed[0]?.defect ?? null,
+        duplicated: named.filter(({ copies }) => copies > 1).length,
+        maxCopies: named.reduce((most, { copies }) => Math.max(most, copies), 0),
+        reordered: countReordered(named),
+        aborted: problems === null && expect === 'exactly-once' ? ledger.countAborted() : null,
+      };
+      const violations = [
+        found.lost,
+        found.malformed,
+        state === 'stuck' ? Math.max(1, found.late) : 0,
+        expect === 'exactly-once' ? found.duplicated : 0,
+        anyOrder ? 0 : found.reordered,
+        found.aborted,
+        isCaughtUp ? problems?.length : 0,
+      ].reduce((sum: number, each) => sum + (each ?? 0), 0);
+      const { beganNs = Infinity, lastDoneNs = Infinity } = injection.result();
+      const sentIn = (fromNs: number, toNs: number) =>
+        measureLatency(named.filter(({ sentNs }) => sentNs >= fromNs && sentNs < toNs));
+      const gaps = listGaps(named, isCaughtUp ? undefined : lastNs);
+      // An application that has only just started can still be slow. Without a fault, all gaps count.
+      const sinceFault = gaps.filter(({ toNs }) => toNs > beganNs || beganNs === Infinity);
+      const history = group.result();
+      const evidence = {
+        ...history,
+        inputs: named,
+        lost: isCaughtUp ? missing : [],
+        stalls: gaps.filter(isStall),
+        isStuck: state === 'stuck',
+      };
+      return {
+        ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
+        inputs: inputs.length,
+        lostByKafka: ledger.countAcknowledged(absent),
+        violations: violations > 0 || (isCaughtUp && inputs.length > 0) ? violations : null,
+        lostSent: found.lost
+          ? { fromMs: ceilMs(missing[0]!.sentNs), toMs: ceilMs(missing.at(-1)!.sentNs) }
+          : null,
+        silenceMs: problems === null ? getLongestMs(gaps) : ceilMs(anyOutput.silenceNs),
+        partitions: measureStalls(sinceFault),
+        group: problems === null ? measureGroup(sinceFault, history) : null,
+        causes: findCauses(evidence, otherFaults.result(), expect === 'exactly-once'),
+        before: sentIn(0, beganNs),
+        during: sentIn(beganNs, lastDoneNs),
+        after: sentIn(lastDoneNs, Infinity),
+      };
+    },
+  };
+}
+
+/** Kafka has an order only within a partition, and readers rely on it only for one key. Further copies do not count. */
+function countReordered(inputs: readonly JudgedInput[]): number | null {
+  const placed = inputs.filter(({ offset, first }) => offset !== undefined && first !== undefined);
+  const groups = Map.groupBy(
+    placed,
+    ({ source, key, first }) => `${source} ${key} ${first!.partition} ${first!.key}`,
+  );
+  if (groups.size === placed.length) return null;
+  let reordered = 0;
+  for (const group of groups.values()) {
+    let latest: JudgedInput | undefined;
+    for (const input of group.sort((a, b) => a.first!.offset - b.first!.offset)) {
+      // Offsets are used again after an unclean election, and two inputs can overtake each other on their way to Kafka.
+      if (latest === undefined || input.sentNs > latest.sentNs) latest = input;
+      else if (input.offset! < latest.offset!) reordered++;
+    }
+  }
+  return reordered;
+}
+
+function measureLatency(inputs: readonly JudgedInput[]): MeasuredPipeline['before'] {
+  const times = inputs
+    .flatMap(({ sentNs, first }) => (first ? first.timeNs - sentNs : []))
+    .sort((a, b) => a - b);
+  if (times.length === 0) return { medianMs: null, maxMs: null };
+  return { medianMs: ceilMs(times[times.length >> 1]!), maxMs: ceilMs(times.at(-1)!) };
+}

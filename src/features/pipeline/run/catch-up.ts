@@ -1,0 +1,99 @@
+/** Waits until a pipeline has done all that it will do. Until then, a missing record is late, and not lost. */
+import { isDeepStrictEqual } from 'node:util';
+import { EnvironmentError } from '../../../base/errors.ts';
+import { waitUntil } from '../../../base/promises.ts';
+import type { BodyOf } from '../../../history/entry.ts';
+import type { PipelineParts } from './parts.ts';
+import type { PipelineRecord } from './records.ts';
+import { toPipelineRecord } from './topics.ts';
+
+type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
+
+/** A pipeline that still works after this many times the patience is behind. */
+const maxPatiences = 15;
+/** A retry can bring a missing record, or a duplicate, long after later records. It gets this share of the patience. */
+const shareOfStragglers = 1 / 4;
+/** So many inputs in a row take every way through a pipeline that repartitions them. */
+const inputsInRow = 100;
+
+/** Writes on, until a new input of each partition has come out: then the pipeline has passed all earlier ones. */
+export async function catchUp(parts: PipelineParts): Promise<Ending> {
+  const { inputs, outputs, inputTopics, progress, format, patienceMs, signal } = parts;
+  await outputs.followNewPartitions();
+  const [first, beganMs] = [progress.next(), performance.now()];
+  inputs.write('trailing');
+  const findState = async () => {
+    const behind = progress.listBehind(first);
+    if (behind.length === 0) return 'caught-up';
+    const silenceMs = Math.min(progress.getSilenceMs(behind), performance.now() - beganMs);
+    return silenceMs > patienceMs ? 'stuck' : undefined;
+  };
+  const state = (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
+  const behind = progress.listBehind(first);
+  if (state === 'stuck' && !progress.hasAcknowledged(behind))
+    throw new EnvironmentError(
+      `Kafka accepts no writes to ${behind.join(', ')}, so it is unknown whether the pipeline has caught up`,
+    );
+  // An inner step can still be stopped for a part of the records.
+  const isWhole = async () => progress.listMissing().length === 0 || progress.hasRow(first, inputsInRow);
+  if (state === 'caught-up') await waitUntil(isWhole, { atMostMs: patienceMs, pollMs: 250, signal });
+  await inputs.pause();
+
+  // Without an acknowledgement, and after a loss in Kafka, only the log knows whether an input exists.
+  // An open transaction of others would hide the inputs behind it from a reader of committed records.
+  const absent = new Set(progress.listMissing());
+  for (const topic of absent.size === 0 ? [] : inputTopics)
+    await topic.read('read_uncommitted', (record) =>
+      absent.delete(format.findInInput(toPipelineRecord(record)) ?? -1),
+    );
+  for (const number of absent) progress.forget(number);
+  const ending = { absent: [...absent], problems: null };
+  if (state !== 'caught-up') return { ...ending, state };
+
+  if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
+  let missing: number;
+  const hasFewer = async () => progress.listMissing().length < missing;
+  do missing = progress.listMissing().length;
+  while (await waitUntil(hasFewer, { atMostMs: shareOfStragglers * patienceMs, pollMs: 250, signal }));
+  // An open transaction can hide missing records, and duplicates.
+  if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
+  const stillMissing = new Set(progress.listMissing());
+  if (stillMissing.size > 0) await outputs.searchAgain(stillMissing);
+  return { ...ending, state };
+}
+
+/**
+ * The same for a pipeline whose outputs a function of the user checks. They are wrong only if the same problems stay for the whole
+ * patience, and the pipeline then still reacts to new inputs.
+ */
+export async function catchUpWithCheck(parts: PipelineParts): Promise<Ending> {
+  const { inputs, outputs, inputTopics, format, patienceMs, signal } = parts;
+  await inputs.pause();
+  const written: (PipelineRecord & { topic: string })[] = [];
+  for (const { name: topic, read } of inputTopics)
+    await read('read_committed', (record) => written.push({ ...toPipelineRecord(record), topic }));
+  let problems: string[] = [];
+  let changedMs = performance.now();
+  let seen = 0;
+  const isDecided = async () => {
+    const found = format.check!(written, outputs.kept);
+    // The user's phrases need not change while the pipeline works off a backlog.
+    const isWorking = found.length > 0 && outputs.kept.length > seen && outputs.kept.length < written.length;
+    seen = outputs.kept.length;
+    if (isWorking || !isDeepStrictEqual(found, problems)) [problems, changedMs] = [found, performance.now()];
+    if (performance.now() - changedMs <= (problems.length === 0 ? shareOfStragglers : 1) * patienceMs)
+      return false;
+    // An open transaction can hide further outputs.
+    return (
+      (await outputs.reachEnd(patienceMs, signal)) &&
+      isDeepStrictEqual(format.check!(written, outputs.kept), problems)
+    );
+  };
+  const limit = { atMostMs: maxPatiences * patienceMs, pollMs: 500, signal };
+  if (!(await waitUntil(isDecided, limit))) return { state: 'behind', absent: [], problems };
+  if (problems.length === 0) return { state: 'caught-up', absent: [], problems };
+  inputs.write('trailing');
+  const reacts = await waitUntil(outputs.expectEverywhere(), { atMostMs: patienceMs, signal });
+  await inputs.pause();
+  return { state: reacts ? 'caught-up' : 'stuck', absent: [], problems };
+}

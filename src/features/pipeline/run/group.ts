@@ -1,0 +1,87 @@
+/** Finds the consumer group of a pipeline, and records its members and its committed offsets. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Emit } from '../../../history/clock.ts';
+import type { Admin } from '../../../kafka/admin.ts';
+import { listForeignGroups } from '../../../kafka/foreign-clients.ts';
+import { describeGroups, type GroupMembers } from '../../../kafka/group-members.ts';
+import { fetchOffsets, findCoordinator } from '../../../kafka/group-offsets.ts';
+import { getTopic, namePartition } from '../../../kafka/partitions.ts';
+import { pause } from '../../../workloads/observers/observation.ts';
+
+const pollMs = 250;
+
+/**
+ * Call it before the application starts, because other applications may read the same topics.
+ * @returns a function that finds the group whose members are all new, and read the input; undefined unless there is exactly one
+ */
+export async function expectGroup(
+  admin: Admin,
+  input: readonly string[],
+): Promise<() => Promise<string | undefined>> {
+  const oldMembers = (await listForeignGroups(admin)).flatMap(({ members }) => members);
+  const oldIds = new Set(oldMembers.map(({ id }) => id));
+  return async () => {
+    const found = (await listForeignGroups(admin))
+      .map((group) => selectInput(group, input))
+      .filter(
+        ({ members }) =>
+          members.every(({ id }) => !oldIds.has(id)) &&
+          members.some(({ partitions }) => partitions.length > 0),
+      );
+    return found.length === 1 ? found[0]!.id : undefined;
+  };
+}
+
+/** Polls the coordinator of the group until the result is disposed. */
+export function observeGroup(
+  { connections }: Admin,
+  group: string,
+  input: readonly string[],
+  emit: Emit,
+): AsyncDisposable {
+  const stop = new AbortController();
+  const committed = new Map<string, number>();
+  let previous: GroupMembers | undefined;
+  let server: string | undefined;
+  const poll = async () => {
+    server ??= (await findCoordinator(connections, 'group', group)).server;
+    await connections.send(server, async (coordinator) => {
+      const [described] = await describeGroups(coordinator, [group]);
+      const current = described && selectInput(described, input);
+      if (current !== undefined && !isDeepStrictEqual(current, previous)) {
+        emit({ kind: 'pipeline-group', group, isStable: current.isStable, members: current.members });
+        previous = current;
+      }
+      for (const { topic, partition, offset } of await fetchOffsets(coordinator, group)) {
+        const source = namePartition(topic, partition);
+        if (!input.includes(topic) || committed.get(source) === offset) continue;
+        committed.set(source, offset);
+        emit({ kind: 'pipeline-committed', source, offset });
+      }
+    });
+  };
+  const observing = (async () => {
+    while (!stop.signal.aborted) {
+      // A fault can take the coordinator away.
+      await poll().catch(() => {
+        server = undefined;
+      });
+      await pause(pollMs, stop.signal);
+    }
+  })();
+  return {
+    async [Symbol.asyncDispose]() {
+      stop.abort();
+      await observing;
+    },
+  };
+}
+
+/** Keeps only the input partitions. Everything is sorted, so that equal states compare as equal. */
+function selectInput(group: GroupMembers, input: readonly string[]): GroupMembers {
+  const members = group.members.map((member) => ({
+    ...member,
+    partitions: member.partitions.filter((partition) => input.includes(getTopic(partition))).sort(),
+  }));
+  return { ...group, members: members.sort((a, b) => a.id.localeCompare(b.id)) };
+}

@@ -1,0 +1,99 @@
+/** Writes the inputs of a pipeline. Each is sent once, without retries, so the input has no duplicates of its own. */
+import { crc32 } from 'node:zlib';
+import type { Access } from '../../../cluster/access.ts';
+import type { RunClock } from '../../../history/clock.ts';
+import type { BodyOf, InputRole } from '../../../history/entry.ts';
+import { writeAborted } from '../../../kafka/aborted-records.ts';
+import { openKeyedProducer } from '../../../kafka/keyed-producer.ts';
+import { type Schedule, startSchedule } from '../../../workloads/schedule.ts';
+import type { RecordFormat } from './records.ts';
+
+export type Input = BodyOf<'input'>;
+
+interface InputOptions {
+  access: Access;
+  /** The number of partitions, by topic. */
+  topics: ReadonlyMap<string, number>;
+  format: RecordFormat;
+  /** Records a second. */
+  rate: number;
+  /** Is called before an input is sent: its output can come before its acknowledgement. */
+  onSend(input: Pick<Input, 'number' | 'role' | 'source'>): void;
+  onResult(input: Input): void;
+  onError(error: unknown): void;
+}
+
+/** Each attempt needs a connection. In an outage, further inputs are left out. */
+const maxInFlight = 16;
+
+export type Inputs = Awaited<ReturnType<typeof openInputs>>;
+
+export async function openInputs(clock: RunClock, options: InputOptions) {
+  const { access, topics, format, rate, onSend, onResult, onError } = options;
+  const producer = await openKeyedProducer(access, 'kafka-chaos-input', topics);
+  const inFlight = new Map<Promise<void>, string>();
+  let next = 0;
+  let schedule: Schedule | undefined;
+  let hasAcknowledged = false;
+  let lastError: string | undefined;
+  const prepare = (wanted: InputRole) => {
+    const number = next++;
+    const record = format.create(number);
+    const partition = producer.choosePartition(record);
+    const role = wanted !== 'aborted' && format.leavesOut(number) ? 'left-out' : wanted;
+    const input = { number, role, source: `${record.topic}-${partition}`, key: crc32(record.key) };
+    return {
+      record: { ...record, partition },
+      input: { kind: 'input', ...input, sentNs: clock.now() } as const,
+    };
+  };
+  const send = (role: InputRole) => {
+    const { record, input } = prepare(role);
+    if ([...inFlight.values()].filter((source) => source === input.source).length >= maxInFlight) return;
+    onSend(input);
+    const sending = producer.send(record).then(({ outcome, offset, error }) => {
+      inFlight.delete(sending);
+      hasAcknowledged ||= outcome === 'ok';
+      lastError = error?.name;
+      onResult({ ...input, outcome, ...(offset !== undefined && { offset }) });
+    });
+    inFlight.set(sending, input.source);
+  };
+  /** Returns when each input has its result. */
+  const pause = async () => {
+    schedule?.stop();
+    await Promise.all(inFlight.keys());
+  };
+  return {
+    /** From now on, writes inputs of this role. */
+    write(role: InputRole) {
+      schedule?.stop();
+      const intervalMs = 1_000 / rate;
+      const onDue = () => {
+        try {
+          send(role);
+        } catch (error) {
+          schedule?.stop();
+          onError(error);
+        }
+      };
+      schedule = startSchedule(clock, { intervalMs, checkEveryMs: intervalMs, onDue });
+    },
+    async writeAborted(count: number, signal: AbortSignal) {
+      const all = Array.from({ length: count }, () => prepare('aborted'));
+      await writeAborted(
+        access,
+        all.map(({ record }) => record),
+        signal,
+      );
+      for (const { input } of all) onResult({ ...input, outcome: 'ok' });
+    },
+    pause,
+    /** Kafka's last error, if it has acknowledged no input at all. */
+    findRefusal: (): string | undefined => (hasAcknowledged ? undefined : lastError),
+    async close() {
+      await pause();
+      await producer.close();
+    },
+  };
+}

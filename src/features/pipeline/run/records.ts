@@ -1,0 +1,165 @@
+/** How the inputs of a pipeline look, and how they are found again in its output. */
+import { randomInt } from 'node:crypto';
+import { isAsyncFunction } from 'node:util/types';
+import { UsageError } from '../../../base/errors.ts';
+import { fillTemplate, usualTemplate } from './template.ts';
+
+export interface PipelineRecord {
+  key: Buffer;
+  value: Buffer;
+  headers: Record<string, Buffer>;
+}
+
+export interface NumberedInput {
+  /** 15 digits that no other run uses. It fits a JSON number and a `long`. */
+  id: string;
+  /** From 0. */
+  number: number;
+  /** Each key comes again and again, but in no other run. */
+  key: string;
+}
+
+/** The part of an output that has the id of its input. */
+export type IdPlace = 'value' | 'key' | 'headers';
+
+type Bytes = string | Uint8Array;
+/** An id, or the number of an input. */
+type Found = string | number | bigint | { number: number };
+
+/** For inputs that a template cannot describe. All functions are optional, and none may be async. */
+export interface RecordFunctions {
+  /** Makes an input. By default it has the given key, and goes to the first input topic. */
+  create?(input: NumberedInput): {
+    value: Bytes;
+    key?: Bytes;
+    headers?: Record<string, Bytes>;
+    topic?: string;
+  };
+  /** The inputs for which an output stands; undefined for a record of others. */
+  find?(output: PipelineRecord): Found | readonly Found[] | undefined;
+  /** Whether the application leaves this input out on purpose. */
+  leavesOut?(input: NumberedInput): boolean;
+  /** For pipelines that count or join. @returns what is wrong with the outputs, a phrase each; none if they are right */
+  check?(
+    inputs: readonly (PipelineRecord & { topic: string })[],
+    outputs: readonly PipelineRecord[],
+  ): readonly string[];
+}
+
+export const functionNames = ['create', 'find', 'leavesOut', 'check'] as const;
+/** With it, teams can tell the inputs from real records. */
+const idHeader = 'kafka-chaos-id';
+const numberDigits = 8;
+/** Of one key. Inputs that follow each other closely are the first that parallel work swaps. */
+const inputsInRow = 2;
+
+export type RecordFormat = ReturnType<typeof createRecordFormat>;
+
+/**
+ * Its functions throw UsageError if a function of the user throws.
+ * @param prefix the first digits of all ids
+ */
+export function createRecordFormat(
+  wanted: string | RecordFunctions,
+  topics: readonly string[],
+  keys: number,
+  prefix = String(randomInt(2e6, 9e6)),
+) {
+  const functions = typeof wanted === 'string' ? {} : wanted;
+  const template = typeof wanted === 'string' ? wanted : usualTemplate;
+  refuseAsyncFunctions(functions);
+  const ids = new RegExp(`${prefix}\\d{${numberDigits}}`, 'g');
+  const describe = (number: number): NumberedInput => ({
+    id: `${prefix}${String(number).padStart(numberDigits, '0')}`,
+    number,
+    key: `key-${Math.floor(number / inputsInRow) % keys}-${prefix}`,
+  });
+  const fill = (input: NumberedInput): ReturnType<NonNullable<RecordFunctions['create']>> => ({
+    value: fillTemplate(template, input),
+  });
+  /** The value first: a join can have the headers of another input. */
+  const locate = ({ key, value, headers }: PipelineRecord) =>
+    [value, key, ...Object.values(headers)]
+      .map((bytes, index) => ({ index, found: bytes.toString('latin1').match(ids) }))
+      .find(({ found }) => found !== null);
+  const search = (output: PipelineRecord) => locate(output)?.found;
+  const readNumber = (found: Found) => {
+    if (typeof found === 'object') return [found.number];
+    return (
+      String(found)
+        .match(ids)
+        ?.map((id) => Number(id.slice(prefix.length))) ?? []
+    );
+  };
+  return {
+    /** After so many inputs, each key has had one. */
+    round: keys * inputsInRow,
+    create: (number: number) =>
+      blame('create', () => {
+        const input = describe(number);
+        const made = requireSync((functions.create ?? fill)(input));
+        const { value, key = input.key, headers, topic = topics[0]! } = { ...made };
+        if (!topics.includes(topic)) throw new Error(`${topic} is not an input topic`);
+        const all = Object.entries({ ...headers, [idHeader]: input.id });
+        return {
+          topic,
+          key: toBuffer('key', key),
+          value: toBuffer('value', value),
+          headers: Object.fromEntries(all.map(([name, bytes]) => [name, toBuffer(`header ${name}`, bytes)])),
+        };
+      }),
+    leavesOut: (number: number) =>
+      blame('leavesOut', () => requireSync(functions.leavesOut?.(describe(number))) ?? false),
+    /** The numbers of the inputs for which an output stands. */
+    findInOutput: (output: PipelineRecord): number[] =>
+      blame('find', () => [
+        ...new Set([requireSync((functions.find ?? search)(output)) ?? []].flat().flatMap(readNumber)),
+      ]),
+    hasFind: functions.find !== undefined,
+    /** Where an output has an id, whatever the user's function says. */
+    findPlace(output: PipelineRecord): IdPlace | undefined {
+      const located = locate(output);
+      return located && ((['value', 'key'] as const)[located.index] ?? 'headers');
+    },
+    findInInput: ({ headers }: PipelineRecord): number | undefined =>
+      readNumber(String(headers[idHeader]))[0],
+    check:
+      functions.check &&
+      (((...records) =>
+        blame('check', () =>
+          [...requireSync(functions.check!(...records))].map(String),
+        )) satisfies RecordFunctions['check']),
+  };
+}
+
+const syncAdvice =
+  'make the function synchronous. If it needs to load something, such as a schema, use await at the top level of the file';
+
+/** @throws UsageError for an async function, whose promise would be taken for its result */
+export function refuseAsyncFunctions(functions: RecordFunctions): void {
+  const name = functionNames.find((each) => isAsyncFunction(functions[each]));
+  if (name !== undefined) throw new UsageError(`your "${name}" function is async; ${syncAdvice}`);
+}
+
+function requireSync<T>(result: T): T {
+  if (!(result instanceof Promise)) return result;
+  // Its rejection would end the process.
+  result.catch(() => {});
+  throw new Error(`it returns a promise; ${syncAdvice}`);
+}
+
+function toBuffer(part: string, bytes: Bytes): Buffer {
+  try {
+    return Buffer.from(bytes);
+  } catch {
+    throw new Error(`the ${part} of the returned record is neither a string nor bytes`);
+  }
+}
+
+function blame<T>(name: (typeof functionNames)[number], call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    throw new UsageError(`your "${name}" function failed: ${(error as Error).message}`);
+  }
+}

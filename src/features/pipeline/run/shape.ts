@@ -1,0 +1,62 @@
+/** What the outputs of an application look like without a fault. The warm-up learns it, and later outputs are compared with it. */
+import { crc32 } from 'node:zlib';
+import type { OutputDefect } from '../../../history/entry.ts';
+import { formatCount, pluralize } from '../../../text/words.ts';
+import type { IdPlace, PipelineRecord } from './records.ts';
+
+export interface Shape {
+  /**
+   * Learns from an output, or compares it with what was learned.
+   * @param numbers of the inputs for which it stands
+   * @param place undefined if the user's function finds the id, and so decides alone which records count
+   */
+  inspect(
+    output: PipelineRecord,
+    numbers: readonly number[],
+    place: IdPlace | undefined,
+  ): OutputDefect | undefined;
+  /** Those of these inputs that have not come out while it learned. */
+  listMissing(numbers: readonly number[]): number[];
+  /** A sentence for the user if the application writes several outputs for these inputs by design. */
+  describeFanOut(numbers: readonly number[]): string | undefined;
+  endLearning(): void;
+}
+
+/** Equal copies of fewer inputs are duplicates, and are judged as such. */
+const shareOfFanOut = 0.9;
+
+export function trackShape(): Shape {
+  const outputs = new Map<number, { checksum: number; hasOtherIds: boolean }[]>();
+  const places = new Set<IdPlace | undefined>();
+  let hasEmptyValues = false;
+  let isLearning = true;
+  const findDefect = ({ value }: PipelineRecord, place: IdPlace): OutputDefect | undefined => {
+    if (value.length === 0 && !hasEmptyValues) return 'empty-value';
+    if (place === 'value' || places.has(place) || places.has('headers')) return undefined;
+    return places.has('key') ? 'no-id-in-key' : 'no-id-in-value';
+  };
+  return {
+    inspect(output, numbers, place) {
+      if (!isLearning) return place && findDefect(output, place);
+      places.add(place);
+      hasEmptyValues ||= output.value.length === 0;
+      const seen = { checksum: crc32(output.value, crc32(output.key)), hasOtherIds: numbers.length > 1 };
+      for (const number of numbers) outputs.set(number, [...(outputs.get(number) ?? []), seen]);
+      return undefined;
+    },
+    listMissing: (numbers) => numbers.filter((number) => !outputs.has(number)),
+    describeFanOut(numbers) {
+      const repeated = numbers.map((number) => outputs.get(number) ?? []).filter(({ length }) => length > 1);
+      const doDiffer = repeated.some((all) => all.some(({ checksum }) => checksum !== all[0]!.checksum));
+      if (!doDiffer && repeated.length <= shareOfFanOut * numbers.length) return undefined;
+      const some = `before any fault, ${formatCount(repeated.length)} of ${pluralize(numbers.length, 'input')}`;
+      return repeated.flat().some(({ hasOtherIds }) => hasOtherIds)
+        ? `${some} also appeared in the output record of another input, as in an envelope with "before" and "after" fields; write a "find" function (--record) that returns only the id of the input that caused the output record`
+        : `${some} had several outputs; if the application fans out on purpose, write a "find" function (--record) that returns the id for only one output of each input`;
+    },
+    endLearning() {
+      isLearning = false;
+      outputs.clear();
+    },
+  };
+}

@@ -1,0 +1,88 @@
+/** Before any fault: waits until a pipeline works, and checks that its records can be judged as the user described them. */
+import { EnvironmentError, UsageError } from '../../../base/errors.ts';
+import { waitUntil } from '../../../base/promises.ts';
+import { formatCount, formatDuration, pluralize } from '../../../text/words.ts';
+import type { PipelineParts } from './parts.ts';
+
+const defaultStartMs = 60_000;
+/** Enough to see an application that leaves out 2 % of its inputs. */
+const sampleSize = 200;
+/** At a low rate, the sample is smaller. */
+const sampleWithinMs = 10_000;
+
+/** Waits until a new input of each partition has come out. @returns whether that happened in time */
+export async function untilFlowing(
+  { outputs, progress, format, signal }: PipelineParts,
+  atMostMs: number,
+  check?: () => void,
+): Promise<boolean> {
+  const [first, hasNewOutputs] = [progress.next(), outputs.expectEverywhere()];
+  const isFlowing = async () => {
+    check?.();
+    // Before that, some partitions have had no input.
+    if (progress.next() <= format.round) return false;
+    return format.check === undefined ? progress.listBehind(first).length === 0 : await hasNewOutputs();
+  };
+  return await waitUntil(isFlowing, { atMostMs, signal });
+}
+
+/** @throws EnvironmentError with the last output of the application if no new inputs come out */
+export async function requireFlowing(parts: PipelineParts): Promise<void> {
+  const { app, outputs, progress, format, rate, patienceMs } = parts;
+  const { unreadable } = outputs;
+  const atMostMs = Math.max(patienceMs, defaultStartMs) + (1_000 * format.round) / rate;
+  const requireReadable = (failures: number) => {
+    if (failures > format.round && !progress.hasAny()) throw unreadable.error;
+  };
+  const requireStarting = () => {
+    app?.requireStarting();
+    // Records of others, for which the user's function fails, can come long before the first output.
+    requireReadable(unreadable.ownCount);
+  };
+  if (await untilFlowing(parts, atMostMs, requireStarting)) return await outputs.followNewPartitions();
+  requireReadable(unreadable.count);
+  const problem = explainSilence(parts, `within ${formatDuration(atMostMs)}`);
+  throw new EnvironmentError(app?.explain(problem) ?? problem);
+}
+
+function explainSilence({ inputs, outputs, progress, format }: PipelineParts, within: string): string {
+  const refusal = inputs.findRefusal();
+  if (refusal !== undefined) return `Kafka acknowledged no input ${within}: ${refusal}`;
+  if (!outputs.hasAny())
+    return `no output appeared in ${outputs.topic} ${within}; check the topic names, and that the application accepts the input records`;
+  const backlog = 'If the application is working through a backlog, raise --patience or lower --input-rate';
+  if (format.check === undefined && !progress.hasAny())
+    return `${outputs.topic} receives records, but none contains the id of an input; keep the id in the output, or write a "find" function (--record). ${backlog}`;
+  return `before any fault, new inputs from some partitions did not appear in ${outputs.topic} ${within}. ${backlog}; if the application filters records, write a "leavesOut" function (--record)`;
+}
+
+/**
+ * Follows the first judged inputs through the pipeline.
+ * @returns a sentence for the user if the application writes several outputs for an input
+ * @throws UsageError if it leaves out inputs
+ */
+export async function learnShape(parts: PipelineParts): Promise<string | undefined> {
+  const { outputs, progress, shape, patienceMs, signal } = parts;
+  const last = progress.next() + sampleSize;
+  await waitUntil(async () => progress.next() >= last, { atMostMs: sampleWithinMs, signal });
+  const sample = progress.listAcknowledged();
+  await requireFlowing(parts);
+  const isComplete = async () => shape.listMissing(sample).length === 0;
+  const isRead =
+    (await waitUntil(isComplete, { atMostMs: patienceMs, signal })) ||
+    (await outputs.reachEnd(patienceMs, signal));
+  if (!isRead)
+    throw new EnvironmentError(
+      `before any fault, ${outputs.topic} could not be read to the end; check whether it has an open transaction`,
+    );
+  const missing = shape.listMissing(sample).length;
+  const fanOut = shape.describeFanOut(sample);
+  shape.endLearning();
+  if (missing === 0) return fanOut;
+  const { count, error } = outputs.unreadable;
+  throw new UsageError(
+    `before any fault, ${formatCount(missing)} of ${pluralize(sample.length, 'input')} did not appear in ${outputs.topic} within ${formatDuration(patienceMs)}; ` +
+      'if the application filters these inputs, or sends them to a dead-letter topic, write a "leavesOut" function (--record). Otherwise, the application loses records even without a fault' +
+      (count === 0 ? '' : `. For ${pluralize(count, 'record')}, ${(error as Error).message}`),
+  );
+}

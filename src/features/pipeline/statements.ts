@@ -1,0 +1,93 @@
+/** The answer about a pipeline, in the same words for runs, tests, upgrades and changes. */
+import type { MeasuredPipeline } from './measure/index.ts';
+import type { OutputDefect } from '../../history/entry.ts';
+import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import type { Statement } from '../statement.ts';
+
+/** "at least once: 12 of 4,310 inputs appeared in the output twice". @param faultAtMs when the first fault took effect */
+export function describePipeline(
+  pipeline: MeasuredPipeline,
+  faultAtMs?: number,
+  fault = 'the fault',
+): string {
+  const { lostByKafka } = pipeline;
+  const ofKafka = `Kafka lost ${pluralize(lostByKafka, 'acknowledged input')}; for the remaining inputs: `;
+  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(pipeline, faultAtMs, fault)}`;
+}
+
+function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefined, fault: string): string {
+  const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
+    pipeline;
+  const { malformed, defect } = pipeline;
+  const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
+  if (inputs === 0) return 'not checked: no input record was written';
+  if (state === 'caught-up' && problems !== null) {
+    if (problems.length === 0)
+      return `correct in this run: your check function accepts the output of ${pluralize(inputs, 'input')}`;
+    const more = problems.length > shownProblems ? [`${problems.length - shownProblems} more`] : [];
+    return `wrong output: ${[...problems.slice(0, shownProblems), ...more].join('; ')}`;
+  }
+  const waiting =
+    problems === null
+      ? `${ofAll(late)} have not appeared in the output`
+      : 'the output that your check function expects is missing';
+  const pending =
+    (problems?.length ?? late) === 0
+      ? 'no output is missing, but kafka-chaos did not read the output topic to the end'
+      : `${waiting}, but may still arrive`;
+  const copies = `${ofAll(duplicated)} appeared in the output ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
+  const findings = [
+    ...(state === 'stuck' ? [`stuck: the pipeline stopped producing output, and ${waiting}`] : []),
+    ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
+    ...(defect ? [`wrong output: ${ofAll(malformed)} appeared ${defectPhrases[defect]}`] : []),
+    ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs, fault)}`] : []),
+    ...(duplicated > 0 ? [lost === 0 && !defect ? `at least once: ${copies}` : copies] : []),
+    ...(reordered && !pipeline.anyOrder
+      ? [`out of order: ${ofAll(reordered)} appeared in the output after a later input with the same key`]
+      : []),
+    ...(aborted
+      ? [
+          `${pluralize(aborted, 'input')} of an aborted transaction appeared in the output (set isolation.level=read_committed, and check that your library supports it)`,
+        ]
+      : []),
+  ];
+  const order =
+    reordered === 0
+      ? ', in order for each key'
+      : reordered === null
+        ? ', order not checked'
+        : ', in any order';
+  return findings.join('; ') || `exactly once in this run: ${pluralize(inputs, 'input')}${order}`;
+}
+
+const shownProblems = 3;
+const defectPhrases: Readonly<Record<OutputDefect, string>> = {
+  'empty-value': 'with an empty value',
+  'no-id-in-value': 'without their id in the value',
+  'no-id-in-key': 'without their id in the key',
+};
+
+function describePeriod(
+  { fromMs, toMs }: NonNullable<MeasuredPipeline['lostSent']>,
+  faultAtMs: number | undefined,
+  fault: string,
+): string {
+  const [from, to] = [fromMs, toMs].map((ms) =>
+    faultAtMs === undefined
+      ? `${formatDuration(ms)} after the start`
+      : `${formatDuration(Math.abs(ms - faultAtMs))} ${ms < faultAtMs ? 'before' : 'after'} ${fault}`,
+  );
+  return from === to ? `sent ${from}` : `all sent between ${from} and ${to}`;
+}
+
+/** None without a pipeline. */
+export function listPipelineChecks({ pipeline }: { pipeline: MeasuredPipeline | null }): Statement[] {
+  if (pipeline === null) return [];
+  const { expect, violations, lostByKafka } = pipeline;
+  // A pause has no limit, so a go has to name it.
+  const finding = `${describePipeline(pipeline)} (no output for up to ${formatDuration(pipeline.silenceMs)})`;
+  const check = { title: `Pipeline: ${expect.replaceAll('-', ' ')}`, finding };
+  const reasons = [`pipeline: ${finding}`];
+  if (violations || lostByKafka > 0) return [{ ...check, passed: false, failures: reasons }];
+  return [violations === null ? { ...check, passed: null, doubts: reasons } : { ...check, passed: true }];
+}

@@ -1,0 +1,69 @@
+/** When a pipeline paused, and when the inputs were sent that it lost or duplicated. The counts add up to those of run.json. */
+import type { EventOf } from '../../history/entry.ts';
+import type { Fold } from '../../history/measures/fold.ts';
+import { isStall } from './measure/stalls.ts';
+import { ceilMs, floorMs, merge, type Span } from '../../history/measures/time.ts';
+import { createPipelineLedger, type JudgedInput, listGaps } from './measure/ledger.ts';
+import { keepHeaviest } from '../../results/timeline/charts.ts';
+import type { InputCluster, PipelineOverTime } from '../../results/timeline/timeline-json.ts';
+
+const maxItems = 100;
+
+/** null if no input was judged. */
+export function trackPipeline(): Fold<PipelineOverTime | null> {
+  const ledger = createPipelineLedger();
+  const outputsNs: number[] = [];
+  let ended: EventOf<'pipeline-ended'> | undefined;
+  let lastNs = 0;
+  return {
+    add(entry) {
+      if (entry.type !== 'event') return;
+      if (entry.kind === 'pipeline-ended') ended = entry;
+      if (entry.kind !== 'input' && entry.kind !== 'output') return;
+      ledger.add(entry);
+      if (entry.kind === 'output') outputsNs.push(entry.timeNs);
+      lastNs = entry.timeNs;
+    },
+    result() {
+      const { state = 'behind', absent = [], problems = null } = ended ?? {};
+      const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
+      if (inputs.length === 0) return null;
+      const [fromNs, lastSentNs] = [inputs[0]!.sentNs, inputs.at(-1)!.sentNs];
+      // If the user's function judges the outputs, they do not say which input they belong to.
+      const named = problems === null ? inputs : [];
+      const gaps =
+        problems === null
+          ? listGaps(named, state === 'caught-up' ? undefined : lastNs)
+          : listBetween([fromNs, ...outputsNs.filter((ns) => ns > fromNs && ns < lastSentNs), lastSentNs]);
+      const pauses = merge(gaps.filter(isStall));
+      const absentOutputs = named.filter(({ copies }) => copies === 0);
+      return {
+        fromMs: floorMs(fromNs),
+        toMs: ceilMs(lastNs),
+        pauses: keepHeaviest(pauses, maxItems, (pause) => pause.toNs - pause.fromNs).map((pause) => ({
+          fromMs: floorMs(pause.fromNs),
+          toMs: ceilMs(pause.toNs),
+        })),
+        missing: clusterInputs(absentOutputs.filter(({ defect }) => defect === undefined)),
+        malformed: clusterInputs(absentOutputs.filter(({ defect }) => defect !== undefined)),
+        duplicated: clusterInputs(named.filter(({ copies }) => copies > 1)),
+      };
+    },
+  };
+}
+
+function listBetween(timesNs: readonly number[]): Span[] {
+  const sorted = timesNs.toSorted((a, b) => a - b);
+  return sorted.slice(1).map((toNs, i) => ({ fromNs: sorted[i]!, toNs }));
+}
+
+/** Joins inputs that were sent at most `gapMs` apart, with a larger gap if there would be too many clusters. */
+function clusterInputs(inputs: readonly JudgedInput[], gapMs = 1_000): InputCluster[] {
+  const clusters: InputCluster[] = [];
+  for (const { sentNs } of inputs) {
+    const [last, atMs] = [clusters.at(-1), ceilMs(sentNs)];
+    if (last === undefined || atMs - last.toMs > gapMs) clusters.push({ fromMs: atMs, toMs: atMs, count: 1 });
+    else Object.assign(last, { toMs: atMs, count: last.count + 1 });
+  }
+  return clusters.length <= maxItems ? clusters : clusterInputs(inputs, 2 * gapMs);
+}

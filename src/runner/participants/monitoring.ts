@@ -1,0 +1,42 @@
+/** Prometheus as a participant of a run: it gets the metrics of kafka_exporter, and reports its alerts and metrics at the end. */
+
+import { allSettledOrThrow } from '../../base/promises.ts';
+import type { Prometheus } from '../../cluster/abilities.ts';
+import type { EventBody } from '../../history/entry.ts';
+import type { Scene } from '../loop/scene.ts';
+import type { ParticipantKind } from './participant.ts';
+import { pushExporterMetrics } from '../../features/alerts/run/exporter-metrics.ts';
+import { readAlerts } from '../../features/alerts/run/read-alerts.ts';
+import { readMetrics } from '../../features/alerts/run/read-metrics.ts';
+
+export const monitoring: ParticipantKind = {
+  starts: 'beside-probe',
+  async start(scene, join) {
+    const { cluster, admin, topic, group } = scene;
+    if (cluster.prometheus === undefined) return;
+    const prometheus = await cluster.prometheus.start(scene.signal);
+    const end = new AbortController();
+    // Nobody waits for its end: requests to a broken cluster take long, and their errors are ignored.
+    void pushExporterMetrics(prometheus, { admin, topic, group }, end.signal);
+    join({
+      collect: () => recordAlerts(prometheus, scene),
+      [Symbol.asyncDispose]: async () => end.abort(),
+    });
+  },
+};
+
+/** Records alerts and metrics. If Prometheus does not respond, the run keeps its other results. */
+async function recordAlerts(
+  prometheus: Prometheus,
+  { clock, emitQuietly, report, signal }: Scene,
+): Promise<void> {
+  const events = await allSettledOrThrow([readAlerts(prometheus, clock), readMetrics(prometheus, clock)])
+    .then((found): EventBody[] => found.flat())
+    .catch(({ message }: Error): EventBody[] => {
+      signal.throwIfAborted();
+      const what = `the alerts could not be checked, because Prometheus does not respond: ${message}`;
+      report.say(what);
+      return [{ kind: 'note', what }];
+    });
+  for (const event of events) emitQuietly(event);
+}
