@@ -1,12 +1,12 @@
 /**
  * Which folder may import which, part of `npm test`. Every folder may import `base` and `secrets`.
  *
- *   needs a cluster:         cluster ← docker, kafka ← clients ← workloads, faults ← upgrade ← runner ← commands
- *   needs only a history:    cluster ← history ← results ← analysis ← reports ← commands
+ *   needs a cluster:         cluster ← docker, kafka ← clients ← workloads ← features/NAME/run, faults ← upgrade ← runner ← commands
+ *   needs only a history:    cluster ← history ← features ← results ← analysis ← reports ← commands
  */
 const history = ['cluster', 'history', 'text'];
 const running = ['cluster', 'kafka', 'history'];
-const results = [...history, 'results', 'compatibility'];
+const results = [...history, 'features', 'results', 'compatibility'];
 
 const mayImport = {
   base: [],
@@ -16,7 +16,8 @@ const mayImport = {
   access: ['cluster', 'text'],
   compatibility: [],
   history: ['cluster', 'text'],
-  results: [...history, 'compatibility'],
+  features: [...running, 'access', 'clients', 'text', 'workloads'],
+  results: [...history, 'features', 'compatibility'],
   analysis: results,
   reports: [...results, 'analysis', 'upgrade'],
   docker: ['access', 'cluster', 'kafka'],
@@ -24,11 +25,12 @@ const mayImport = {
   kafka: ['cluster', 'history', 'text'],
   clients: [...running, 'access', 'text'],
   workloads: [...running, 'clients', 'access', 'text'],
-  pipelines: [...running, 'access', 'clients', 'docker'],
+  pipelines: [...running, 'features', 'access', 'clients', 'docker'],
   faults: running,
   upgrade: [...running, 'faults', 'results', 'text'],
   runner: [
     ...running,
+    'features',
     'clients',
     'access',
     'text',
@@ -39,10 +41,11 @@ const mayImport = {
     'pipelines',
     'compatibility',
   ],
-  request: [...running, 'clients', 'runner', 'pipelines', 'upgrade', 'text'],
+  request: [...running, 'features', 'clients', 'runner', 'pipelines', 'upgrade', 'text'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
   session: [
     ...running,
+    'features',
     'docker',
     'attached',
     'text',
@@ -55,9 +58,21 @@ const mayImport = {
     'analysis',
     'reports',
   ],
-  watch: [...running, 'attached', 'docker', 'text', 'workloads', 'results', 'runner', 'reports', 'session'],
+  watch: [
+    ...running,
+    'features',
+    'attached',
+    'docker',
+    'text',
+    'workloads',
+    'results',
+    'runner',
+    'reports',
+    'session',
+  ],
   library: [
     ...running,
+    'features',
     'watch',
     'access',
     'docker',
@@ -72,6 +87,7 @@ const mayImport = {
   ],
   commands: [
     ...running,
+    'features',
     'watch',
     'pipelines',
     'request',
@@ -117,6 +133,19 @@ module.exports = {
       severity: 'error',
       from: {},
       to: { dependencyTypes: ['npm-no-pkg', 'unknown'] },
+    },
+    {
+      name: 'measuring-runs-nothing',
+      comment: 'only the folder run/ of a feature may need a cluster, so that check and report need none',
+      severity: 'error',
+      from: { path: '^src/(features|results|analysis|reports)/', pathNot: '^src/features/[^/]+/run/' },
+      to: { path: '^src/(features/[^/]+/run|access|clients|kafka|workloads)/' },
+    },
+    {
+      name: 'features-stay-apart',
+      severity: 'error',
+      from: { path: '^src/features/([^/]+)/' },
+      to: { path: '^src/features/[^/]+/', pathNot: '^src/features/$1/' },
     },
     {
       name: 'runs-need-a-session',

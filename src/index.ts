@@ -1,5 +1,6 @@
 /** What experiments, and programs that build on kafka-chaos, import. */
 import { addEarlierFields, type EarlierOptions, renameMeasureOptions } from './compatibility/measuring.ts';
+import type { MeasureOptions } from './features/measure-options.ts';
 import type { Entry } from './history/entry.ts';
 import type { AttachOptions } from './library/attach-cluster.ts';
 import type { ChaosCluster } from './library/cluster.ts';
@@ -7,14 +8,13 @@ import type { ExperimentResult, RunOptions } from './library/run-experiments.ts'
 import type { ClusterOptions } from './library/start-cluster.ts';
 import type { WatchClusterOptions, WatchedChange } from './library/watch-cluster.ts';
 import { measureHistory as measure } from './results/measure-history.ts';
-import type { MeasureOptions } from './features/measure-options.ts';
 import type { ExperimentInput } from './runner/experiment/experiment.ts';
 import { guardCall } from './secrets/guard-call.ts';
 
 export { migrationPhases } from './cluster/migration.ts';
 export type { FaultKind } from './faults/index.ts';
+export type { NumberedInput, PipelineRecord, RecordFunctions } from './features/pipeline/run/records.ts';
 export type { Entry, Event, Operation } from './history/entry.ts';
-export { readHistory } from './results/read-history.ts';
 export type { AttachOptions } from './library/attach-cluster.ts';
 export type { ChaosCluster, TopicOptions, TopicRecord } from './library/cluster.ts';
 export type { InjectedFault } from './library/inject.ts';
@@ -24,6 +24,7 @@ export type { ClusterOptions } from './library/start-cluster.ts';
 export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './library/target.ts';
 export type { Watch, WatchOptions, WatchResult } from './library/watch.ts';
 export type { ChangeResult, WatchClusterOptions, WatchedChange } from './library/watch-cluster.ts';
+export { readHistory } from './results/read-history.ts';
 export { type Run, runSchema } from './results/run-json.ts';
 export { intact } from './runner/experiment/expectation.ts';
 export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
@@ -34,7 +35,6 @@ export {
   type UpgradeOptions as UpgradeAsked,
 } from './runner/rehearsal/upgrade-experiment.ts';
 export { defineStudy, type StudyInput } from './runner/sweep/study.ts';
-export type { NumberedInput, PipelineRecord, RecordFunctions } from './features/pipeline/run/records.ts';
 
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(

@@ -19,6 +19,7 @@ import {
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
+import { formatMeasure } from '../results/format-measure.ts';
 import { getComparableValue, type Measure } from '../results/measures.ts';
 import { computeMedianInterval } from '../results/median.ts';
 import { getFinalResults } from '../results/outcomes.ts';
@@ -27,7 +28,6 @@ import type { Experiment } from '../runner/experiment/experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { describeSession, openSession, readKnownSettings, type Session } from '../session/session.ts';
-import { formatMeasure } from '../text/quantity.ts';
 import { pluralize } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
 

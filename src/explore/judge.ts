@@ -1,5 +1,5 @@
 /** The guarantees that hold whatever breaks, as long as every fault heals completely. */
-import { describeExpectation } from '../results/checks/experiment.ts';
+import { explainUnmet } from '../results/checks/experiment.ts';
 import type { Run } from '../results/run-json.ts';
 import { intact } from '../runner/experiment/expectation.ts';
 import { checkExperiment, type Experiment } from '../runner/experiment/experiment.ts';
@@ -52,14 +52,14 @@ export interface Judged {
 }
 
 export function judge(run: Run): Judged {
-  const { errors, harness, healed } = run;
+  const { harness, healed } = run;
   // The length of an outage does not tell whether a client came back.
   const expectations = run.expectations.filter(
     ({ measure = '' }) => !/^(clients|groups|app)\./.test(measure),
   );
   const failed = expectations.find(({ outcome }) => outcome === 'failed');
   if (failed !== undefined)
-    return { judgement: 'broken', guarantee: failed.name, what: describeExpectation(failed, errors) };
+    return { judgement: 'broken', guarantee: failed.name, what: explainUnmet(failed, run) };
   // A request that was not sent, because another fault prevented it, hides nothing.
   const troubles = harness.troubles.filter(({ task }) => task !== 'effect');
   const [trouble] = troubles;

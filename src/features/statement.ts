@@ -1,6 +1,6 @@
 /**
  * One statement about a run, with its evidence. It is proved, broken, or not checked. The verdict follows
- * from all statements: see decision.ts.
+ * from all statements: see results/checks/decision.ts.
  */
 export interface Statement {
   title: string;

@@ -1,8 +1,6 @@
 /** The entries of a history: operations of clients, and events. Times are nanoseconds since the run began. */
 import type { BudgetUsage } from '../cluster/budget.ts';
 import type { MigrationPhase } from '../cluster/migration.ts';
-import type { LoadEventBody } from '../features/load/events.ts';
-import type { PipelineEventBody } from '../features/pipeline/events.ts';
 
 export const outcomes = ['ok', 'fail', 'unknown'] as const;
 export type OperationOutcome = (typeof outcomes)[number];
@@ -61,6 +59,10 @@ export interface Operation {
 export type Event = { type: 'event'; timeNs: number } & EventBody;
 export type EventOf<Kind extends Event['kind']> = Extract<Event, { kind: Kind }>;
 export type BodyOf<Kind extends Event['kind']> = Extract<EventBody, { kind: Kind }>;
+
+/** Each feature adds its events to this interface, so that the history need not import any feature. */
+// biome-ignore lint/suspicious/noEmptyInterface: only an interface can be extended from another module
+export interface FeatureEvents {}
 
 export type EventBody =
   /**
@@ -258,71 +260,11 @@ export type EventBody =
   | { kind: 'heap'; node: string; liveBytes: number }
   /** A sample of a ZooKeeper ensemble: writes in its epoch, and processor time since the servers started. */
   | { kind: 'ensemble'; epoch: number; writes: number; processorMs: number }
-  /** What happened to an alert rule during the run, as Prometheus evaluated it. */
-  | {
-      kind: 'alert';
-      alert: string;
-      severity?: string;
-      /** How long the condition must be true before the alert fires. */
-      forMs: number;
-      /** When the condition was true, and when the alert began to fire. */
-      active: { fromNs: number; toNs: number; firingNs: number | null }[];
-      /** Series that the rule needs and that do not exist. */
-      missing: string[];
-      /** Prometheus could not evaluate the rule. */
-      error?: string;
-    }
-  /** A metric as Prometheus saw it: its value after each change, null while it had no data. */
-  | { kind: 'metric'; name: string; values: { atNs: number; value: number | null }[] }
-  /**
-   * An input of a pipeline was sent at `sentNs`, and has its result now. `source` is its topic and partition, and `key` a checksum
-   * of its key.
-   */
-  | {
-      kind: 'input';
-      number: number;
-      role: InputRole;
-      source: string;
-      key: number;
-      sentNs: number;
-      outcome: OperationOutcome;
-      offset?: number;
-    }
-  /** A committed record came out of a pipeline, for the inputs with these numbers. With a `defect`, it is no copy of them. */
-  | {
-      kind: 'output';
-      numbers: number[];
-      partition: number;
-      offset: number;
-      key: number;
-      defect?: OutputDefect;
-    }
-  | { kind: 'pipeline-began'; input: string[]; output: string; expect: Guarantee; anyOrder: boolean }
-  /** An instance of the application ended by itself. */
-  | { kind: 'pipeline-restarted'; instance: number; reason: string }
-  /** `absent` are inputs that have not come out, and are not in the log. `problems` are those of the user's function, if there is one. */
-  | {
-      kind: 'pipeline-ended';
-      state: (typeof pipelineStates)[number];
-      absent: number[];
-      problems: string[] | null;
-    }
-  | PipelineEventBody
-  | LoadEventBody
+  | FeatureEvents[keyof FeatureEvents]
   /** The test machine stalled: this program could not run, so the time does not count against Kafka. */
   | { kind: 'harness-stall'; fromNs: number; toNs: number }
   /** The load of the test machine. `idle` and `stolen` are shares of the time of all processors, 0 to 1. */
   | { kind: 'processors'; fromNs: number; toNs: number; idle: number; stolen: number };
-
-export const guarantees = ['exactly-once', 'at-least-once'] as const;
-export type Guarantee = (typeof guarantees)[number];
-export const pipelineStates = ['caught-up', 'stuck', 'behind'] as const;
-/** Only `judged` inputs have to come out, and `aborted` ones must not. `trailing` ones show that the pipeline has passed all others. */
-export const inputRoles = ['warm-up', 'judged', 'left-out', 'aborted', 'trailing'] as const;
-export type InputRole = (typeof inputRoles)[number];
-/** What an output lacks that all outputs had before any fault. */
-export const outputDefects = ['empty-value', 'no-id-in-value', 'no-id-in-key'] as const;
-export type OutputDefect = (typeof outputDefects)[number];
 
 /** What a verdict on a change says about the user's own topics, groups and clients. */
 export const statementNames = [

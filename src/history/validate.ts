@@ -4,16 +4,13 @@ import {
   brokerEvents,
   changeEndings,
   type EventBody,
+  type FeatureEvents,
   findingStates,
-  guarantees,
-  inputRoles,
   operationKinds,
   outcomes,
   phaseNames,
-  pipelineStates,
   statementNames,
 } from './entry.ts';
-import { instanceSignals } from '../features/pipeline/events.ts';
 
 /** The type of a field, or its allowed values. A time is a finite number, negative if it was before the run. */
 type Type =
@@ -33,7 +30,10 @@ const operationFields: Fields = {
   completedNs: 'time',
 };
 
-const eventFields: Record<EventBody['kind'], Fields> = {
+/** The fields that each kind of event must have. */
+export type EventFields<Body extends { kind: string } = { kind: string }> = Record<Body['kind'], Fields>;
+
+const eventFields: EventFields<Exclude<EventBody, FeatureEvents[keyof FeatureEvents]>> = {
   phase: { name: phaseNames },
   'links-damaged': { links: 'array' },
   'fault-injected': { fault: 'string', nodes: 'array', links: 'array', evidence: 'object' },
@@ -88,27 +88,6 @@ const eventFields: Record<EventBody['kind'], Fields> = {
   lag: { group: 'string', lag: 'number' },
   heap: { node: 'string', liveBytes: 'number' },
   ensemble: { epoch: 'number', writes: 'number', processorMs: 'number' },
-  alert: { alert: 'string', forMs: 'number', active: 'array', missing: 'array' },
-  metric: { name: 'string', values: 'array' },
-  input: {
-    number: 'number',
-    role: inputRoles,
-    source: 'string',
-    key: 'number',
-    sentNs: 'time',
-    outcome: outcomes,
-  },
-  output: { numbers: 'array', partition: 'number', offset: 'number', key: 'number' },
-  'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
-  'pipeline-restarted': { instance: 'number', reason: 'string' },
-  'pipeline-ended': { state: pipelineStates, absent: 'array' },
-  'pipeline-group': { group: 'string', isStable: 'boolean', members: 'array' },
-  'pipeline-committed': { source: 'string', offset: 'number' },
-  'pipeline-interrupted': { instance: 'number', signal: instanceSignals, signalledNs: 'time' },
-  'load-began': { bytesPerSecond: 'number', recordBytes: 'number', brokers: 'number' },
-  load: { forMs: 'number', writtenBytes: 'number', latencies: 'array', errors: 'object' },
-  'load-replicas': { brokers: 'array' },
-  'load-cpus': { usedMs: 'array' },
   'harness-stall': { fromNs: 'number', toNs: 'number' },
   processors: { fromNs: 'number', toNs: 'number', idle: 'number', stolen: 'number' },
 };
@@ -127,13 +106,16 @@ const optional = Object.entries<Type>({
 });
 
 /** Says why a value is not an entry, as the end of a sentence; undefined if it is one. */
-export function findEntryProblem(value: unknown): string | undefined {
+export function findEntryProblem(value: unknown, ofFeatures: EventFields = {}): string | undefined {
   if (typeof value !== 'object' || value === null) return 'it is not a JSON object';
   const entry = value as Record<string, unknown>;
   if (entry.type === 'operation') return findOperationProblem(entry);
   if (entry.type !== 'event') return `"${entry.type}" is not a known entry type`;
   if (!isOf(entry.timeNs, 'time')) return 'timeNs is not a valid time';
-  const required = requiredOfEvent.get(entry.kind as string);
+  const kind = entry.kind as string;
+  const required = Object.hasOwn(ofFeatures, kind)
+    ? Object.entries(ofFeatures[kind]!)
+    : requiredOfEvent.get(kind);
   return required === undefined
     ? `"${entry.kind}" is not a known kind of event`
     : findFieldProblem(entry, required);

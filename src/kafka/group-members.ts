@@ -1,7 +1,7 @@
 /** The members of consumer groups and their partitions, with the classic protocol and with that of KIP-848. */
 import type { Connection } from '@platformatic/kafka';
 import kafkajs from 'kafkajs';
-import type { GroupMember } from '../features/pipeline/events.ts';
+import type { GroupMember } from '../cluster/group-member.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import { namePartition } from './partitions.ts';
 import { errorNamesOf, getResponse, ifOffered } from './request.ts';

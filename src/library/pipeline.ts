@@ -1,17 +1,18 @@
 /** A pipeline in the test of another program, with the same records and the same verdict as in a run. */
 import { z } from 'zod';
 import type { FaultKind, ParametersOf } from '../faults/index.ts';
+import type { Guarantee } from '../features/pipeline/events.ts';
 import { checkPipeline, type MeasuredPipeline } from '../features/pipeline/measure/index.ts';
-import { startClock } from '../history/clock.ts';
-import type { Entry, EventBody, Evidence, Guarantee } from '../history/entry.ts';
-import type { TopicSpec } from '../kafka/topics.ts';
-import { describePipeline } from '../features/pipeline/statements.ts';
-import { pipelineFields } from '../runner/experiment/pipeline.ts';
-import { parseData } from '../text/parse-data.ts';
-import { formatDuration } from '../text/words.ts';
 import { startPipeline } from '../features/pipeline/run/pipeline.ts';
 import type { RecordFunctions } from '../features/pipeline/run/records.ts';
 import { usualTemplate, validateTemplate } from '../features/pipeline/run/template.ts';
+import { describePipeline } from '../features/pipeline/statements.ts';
+import { startClock } from '../history/clock.ts';
+import type { Entry, EventBody, Evidence } from '../history/entry.ts';
+import type { TopicSpec } from '../kafka/topics.ts';
+import { pipelineFields } from '../runner/experiment/pipeline.ts';
+import { parseData } from '../text/parse-data.ts';
+import { formatDuration } from '../text/words.ts';
 import type { FaultScene, InjectedFault } from './inject.ts';
 
 const optionsSchema = z.strictObject({

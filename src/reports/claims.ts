@@ -3,7 +3,7 @@ import { styleText } from 'node:util';
 import type { ClaimEvidence } from '../analysis/claims/claim.ts';
 import type { ClaimResult, ClaimVerdict, DecidedClaim } from '../analysis/claims/decide.ts';
 import { minRuns } from '../analysis/run-counts.ts';
-import { formatMeasure } from '../text/quantity.ts';
+import { formatMeasure } from '../results/format-measure.ts';
 import { layOutRows, markdownTable } from '../text/table.ts';
 import { formatInterval, pluralize } from '../text/words.ts';
 

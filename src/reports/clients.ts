@@ -1,7 +1,7 @@
 /** A matrix of failures and client libraries: how long each one could not write or read, and what happened to its records. */
 import { hasEffect } from '../history/fault-effects.ts';
-import type { Availability } from '../history/measures/windows.ts';
 import { getLongestOutage } from '../history/measures/outages.ts';
+import type { Availability } from '../history/measures/windows.ts';
 import { filterConclusive, getFinalResults } from '../results/outcomes.ts';
 import { computeSpread, formatSpreadParts } from '../results/repeats.ts';
 import type { Result } from '../results/results.ts';

@@ -1,6 +1,6 @@
 /** The cells of tables about runs, and the clients of one run side by side. */
 
-import { formatNoOutage, formatOutage, getLongestOutage, type MeasuredTime } from '../history/measures/outages.ts';
+import { formatNoOutage, formatOutage, getLongestOutage } from '../history/measures/outages.ts';
 import { countOutcomes, filterConclusive } from '../results/outcomes.ts';
 import {
   computeSpread,
@@ -15,7 +15,7 @@ import { getServiceAvailability, type Service } from '../results/services.ts';
 import { dividedTable } from '../text/table.ts';
 import { formatCount, formatDuration, formatKnown } from '../text/words.ts';
 import { type ClientRow, listClients, tabulateClients } from './run/clients.ts';
-import { isLossExpected } from './run/summary.ts';
+import { isLossExpected } from './run/expected-findings.ts';
 
 /** "passed", or "1 failed, 4 passed" for repeated runs. */
 export function formatOutcomes(results: readonly Pick<Result, 'outcome'>[]): string {
@@ -45,35 +45,6 @@ export function formatTotal(runs: readonly Run[], finding: 'acknowledged' | 'los
   const isExpected = finding === 'lost' && runs.some(isLossExpected);
   return `${formatFound(sumFindings(runs.map(({ safety }) => safety))[finding])}${isExpected ? ' (expected)' : ''}`;
 }
-
-type Column = readonly [head: string, format: (runs: readonly Run[]) => string];
-
-/** What happened to the inputs of pipelines: totals, and the median of the longest stall. Empty if none of the runs has a pipeline. */
-export function listPipelineColumns(all: readonly Run[]): Column[] {
-  if (all.every(({ pipeline }) => pipeline === null)) return [];
-  const total =
-    (count: (pipeline: NonNullable<Run['pipeline']>) => number | null) => (runs: readonly Run[]) => {
-      const counts = runs.flatMap(({ pipeline }) => (pipeline === null ? [] : [count(pipeline)]));
-      if (counts.length === 0) return '–';
-      const sum = counts.reduce<number>((a, b) => a + (b ?? 0), 0);
-      if (!counts.includes(null)) return formatCount(sum);
-      return sum === 0 ? 'unknown' : `≥ ${formatCount(sum)}`;
-    };
-  return [
-    [
-      'Pipeline inputs lost',
-      total(({ lost, lostByKafka }) => (lostByKafka > 0 ? (lost ?? 0) + lostByKafka : lost)),
-    ],
-    ['Pipeline inputs duplicated', total(({ duplicated }) => duplicated)],
-    [
-      'Longest pipeline stall',
-      (runs) => formatSpread(computeSpread(selectMeasured(runs).map(getLongestStall))),
-    ],
-  ];
-}
-
-const getLongestStall = ({ pipeline }: Run): MeasuredTime | null =>
-  pipeline && { ms: pipeline.silenceMs, ongoing: pipeline.state === 'stuck' };
 
 export const sortAppFirst = (services: readonly Service[]): Service[] =>
   services.toSorted((a, b) => Number(b === 'the application') - Number(a === 'the application'));

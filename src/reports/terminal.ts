@@ -10,16 +10,14 @@ import type { Result } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
 import { formatCount, formatDuration, formatLongDuration } from '../text/words.ts';
 import { formatRows, labelRows, type Row } from './rows.ts';
-import { summarizeApplication } from '../features/app/summary.ts';
 import { describeHappening, formatHappenings } from './run/change.ts';
-import { describeTrial, formatMegabytes } from './run/describe.ts';
-import { describeAction, detailRun } from './run/details.ts';
+import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';
+import { detailRun } from './run/details.ts';
 import { listMeasures } from './run/measures.ts';
 import { nameCluster, nameTargets } from './run/names.ts';
-import { summarizePipeline } from '../features/pipeline/summary.ts';
 import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from './run/probe-timeout.ts';
 import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
-import { summarizeRun } from './run/summary.ts';
+import { layOutSummary, listSummaryRows, summarizeRun } from './run/summary.ts';
 import { describeTime } from './suite/time-spent.ts';
 import { compareClients } from './tables.ts';
 
@@ -61,7 +59,8 @@ export function formatResults(results: readonly Result[], format: ResultsFormat 
 
 /** A run can pass although its pipeline duplicated records, or its application was unavailable. */
 function formatBriefly({ run, ...result }: Result): string {
-  const rows = run === undefined ? [] : [...summarizePipeline(run).slice(0, 1), ...summarizeApplication(run)];
+  const rows =
+    run === undefined ? [] : layOutSummary(listSummaryRows(run).filter(({ isEssential }) => isEssential));
   return [formatHeader(result), ...(rows.length === 0 ? [] : [formatTexts(rows)])].join('\n');
 }
 

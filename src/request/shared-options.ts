@@ -3,7 +3,7 @@
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../cluster/mode.ts';
-import { guarantees } from '../history/entry.ts';
+import { guarantees } from '../features/pipeline/events.ts';
 import { pipelineNames } from '../pipelines/index.ts';
 import { type FlagsOf, list, no, option, text, yes } from './option.ts';
 import {

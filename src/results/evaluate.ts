@@ -2,12 +2,12 @@
  * Computes run.json from a history, after a run and for `check`.
  */
 import { renameExperiment } from '../compatibility/names.ts';
-import { readHeader, readHistory } from './read-history.ts';
 import { isDisturbed } from './checks/availability.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
 import { measureHistory } from './measure-history.ts';
 import type { MeasuredRun } from './measures.ts';
+import { readHeader, readHistory } from './read-history.ts';
 import { parseRunFacts } from './run-facts.ts';
 import { type Run, runSchemaVersion } from './run-json.ts';
 import { buildTimeline } from './timeline.ts';

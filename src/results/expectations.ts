@@ -9,21 +9,24 @@
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import type { Outcome } from '../history/checkers/checker.ts';
-import { boundOf, isDuration } from '../text/quantity.ts';
+import { boundOf } from '../text/quantity.ts';
 import {
   explainUnknownMeasure,
   getEarliestMs,
   getLowerBound,
   getThresholdMs,
+  getTraits,
   getUpperBound,
   getValue,
+  isDuration,
   isNeverWhenNull,
   type Measure,
   type MeasuredRun,
   subtractOverBudget,
 } from './measures.ts';
-import { isCatchUpLimited, isOverloaded } from './outcomes.ts';
+import { isOverloaded } from './outcomes.ts';
 import type { Run } from './run-json.ts';
+import { includesLimitedCatchUp } from './strain.ts';
 
 /** Bounds of a measure. At least one is given, and the measure has to keep all of them. */
 export const storedExpectation = z.object({
@@ -69,9 +72,9 @@ export function judgeExpectations(
     const bounds = widenToThreshold(expectation, run);
     const outcome = judgeRange(bounds, least, most);
     const maximum = getMaximum(bounds);
-    const hasDamagedRecords = isAboutRecords(measure) && least > maximum;
+    const hasDamagedRecords = getTraits(measure).countsRecords && least > maximum;
     const isCausedByStalls = least > maximum && getLowerBound(run, measure, least) <= maximum;
-    const isCausedByCatchUp = least > maximum && dependsOnCatchUp(measure) && isCatchUpLimited(run);
+    const isCausedByCatchUp = least > maximum && isDuration(measure) && includesLimitedCatchUp(run, measure);
     const isExcusable =
       isDisturbed ||
       isCausedByStalls ||
@@ -95,23 +98,11 @@ export function judgeExpectations(
 const isCausedByBusyCpus = (run: MeasuredRun, measure: Measure, least: number, maximum: number) =>
   isDuration(measure) && isOverloaded(run) && least > maximum && least <= 2 * maximum;
 
-const dependsOnCatchUp = (measure: Measure): boolean =>
-  isDuration(measure) && (measure.startsWith('load.') || measure === 'recovery.fullIsrMs');
-
 /** Raises `atMost` to the shortest outage that the run can notice. */
 function widenToThreshold(expectation: Expectation, run: MeasuredRun): Expectation {
   const { atMost, measure } = expectation;
   if (atMost === undefined || atMost === 0) return expectation;
   return { ...expectation, atMost: Math.max(atMost, getThresholdMs(run, measure)) };
-}
-
-/** Whether a measure counts records, of all clients, of one application, or of one zone. */
-function isAboutRecords(measure: Measure): boolean {
-  return (
-    /^((clients|zones)\.[^.]+\.)?safety\./.test(measure) ||
-    measure === 'pipeline.violations' ||
-    measure === 'load.lost'
-  );
 }
 
 /** @param least the smallest possible value, and `most` the largest */

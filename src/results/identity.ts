@@ -1,9 +1,16 @@
-import { nameLoad } from '../features/load/name.ts';
-import type { Run } from './run-json.ts';
+import type { Workload } from '../features/context.ts';
+import { allFeatures, type FeatureResults } from './features.ts';
 
-/** What a run used besides the cluster and the probe, by name. Runs that differ in it are not repeats of each other. */
-export const getIdentity = (run: Run): Record<string, string> => ({
-  applications: run.workload.applications.map((each) => each.client).join(', ') || 'none',
-  load: nameLoad(run) ?? 'none',
-  pipeline: run.workload.pipeline?.known ?? run.workload.pipeline?.command ?? 'none',
-});
+/**
+ * What a run used besides the cluster and the probe, by name. Runs that differ in it are not repeats of each
+ * other. All runs have the same names.
+ */
+export function getIdentity(run: FeatureResults & { workload: Workload }): Record<string, string> {
+  const entries = allFeatures.flatMap(([name, { identity }]) =>
+    Object.entries(identity?.(run[name], run.workload) ?? {}),
+  );
+  return Object.fromEntries(entries.map(([name, value]) => [name, value || unused]));
+}
+
+/** The value for a feature that the run did not have. */
+export const unused = 'none';

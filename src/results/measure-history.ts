@@ -1,8 +1,11 @@
 /**
  * Measures everything in run.json that follows from the history, in one pass over the file.
  */
+
+import type { MeasureContext } from '../features/context.ts';
+import type { MeasureOptions } from '../features/measure-options.ts';
 import { checkers } from '../history/checkers/index.ts';
-import type { Entry, Operation } from '../history/entry.ts';
+import type { Entry } from '../history/entry.ts';
 import { sortByTime } from '../history/in-order.ts';
 import { measureAvailability } from '../history/measures/availability.ts';
 import { measureClient, measureWrites } from '../history/measures/client.ts';
@@ -11,14 +14,13 @@ import { collectDelayEvidence } from '../history/measures/delay-evidence.ts';
 import { measureControllers } from '../history/measures/elections.ts';
 import { measureFaultRecoveries } from '../history/measures/fault-recoveries.ts';
 import { trackInjection } from '../history/measures/faults.ts';
-import { combineFolds, type Fold, mapResult } from '../history/measures/fold.ts';
-import { measureGroup } from '../features/clients/measure-group.ts';
+import { combineFolds, combineNamed, mapResult } from '../history/measures/fold.ts';
 import { measureParts } from '../history/measures/index.ts';
 import { measureLag } from '../history/measures/lag.ts';
-import type { Load } from '../features/load/measure/index.ts';
 import { countOperations } from '../history/measures/outcomes.ts';
 import type { NamedNode } from '../history/measures/recovery.ts';
 import { collectRemarks } from '../history/measures/run-events.ts';
+import { measureService } from '../history/measures/service.ts';
 import { measureProcessorLoad, stalls } from '../history/measures/stalls.ts';
 import { ceilMs, floorMs, getCompletedNs } from '../history/measures/time.ts';
 import { ignoreWarmUp } from '../history/measures/warm-up.ts';
@@ -29,9 +31,10 @@ import {
   probeWorkload,
   zoneWorkloads,
 } from '../history/measures/workload.ts';
-import { createWriteLedger, type WriteLedger } from '../history/write-ledger.ts';
+import { createWriteLedger } from '../history/write-ledger.ts';
 import { explainDelays } from './client-delays.ts';
-import type { MeasureOptions } from '../features/measure-options.ts';
+import { measureFeatures } from './features.ts';
+import { findFullIsrMs } from './strain.ts';
 
 /**
  * Measures a history, and checks its records.
@@ -66,7 +69,6 @@ export async function measureHistory(
       lag,
       admin,
       newClients: measureService('connect', options.newClientsEveryMs),
-      app: measureService('call', options.appEveryMs),
       controllers: ignoreTopicQueries(
         measureControllers({ administration: () => admin.result()?.partitions[0] }),
       ),
@@ -82,7 +84,8 @@ export async function measureHistory(
   // Acknowledged records of the warm-up must not get lost either.
   const writes = countOperations('produce');
   const checks = Object.entries(checkers).map(([finding, create]) => ({ finding, checker: create(ledger) }));
-  const others = measureApplications({ ...options, partitions, nodes }, ledger);
+  const context = { ...options, partitions, nodes, readableEveryMs, ledger };
+  const others = combineFolds({ features: measureFeatures(context), zones: measureZones(context) });
   const folds = [writes, ...checks.map(({ checker }) => checker), others, measures];
 
   let lastNs = 0;
@@ -93,7 +96,7 @@ export async function measureHistory(
   }
 
   const measured = measures.result();
-  const { probe, reads, redelivered, app } = measured;
+  const { probe, reads, redelivered } = measured;
   const ofCluster = {
     produce: probe.produce,
     // Older histories have no fetches.
@@ -110,8 +113,8 @@ export async function measureHistory(
   const counts = Object.fromEntries(checked.map(({ finding, verdict }) => [finding, verdict.count]));
   const { undelivered = null, skipped = null } = counts;
   const kafkajs = { ...measured.consumption, safety: { undelivered, skipped, redelivered } };
-  const { zones, clients, groups } = others.result();
-  const felt = { ...ofCluster, app, clients, groups: { ...(consumer && { kafkajs }), ...groups } };
+  const { zones, features } = others.result();
+  const felt = { ...ofCluster, ...features, groups: { ...(consumer && { kafkajs }), ...features.groups } };
   return {
     isComplete,
     durationMs: ceilMs(lastNs),
@@ -121,7 +124,7 @@ export async function measureHistory(
     delays: explainDelays(felt, timeouts, measured.delayEvidence),
     errors: probe.errors,
     latencyMs: probe.latencyMs,
-    recovery: includeLoad(probe.recovery, measured.parts.load),
+    recovery: { ...probe.recovery, fullIsrMs: findFullIsrMs(features, probe.recovery.fullIsrMs) },
     ...(measured.faultRecoveries && { faultRecoveries: measured.faultRecoveries }),
     controllers: measured.controllers,
     safety: {
@@ -144,48 +147,18 @@ export async function measureHistory(
   };
 }
 
-/** The test topic is in sync long before the topic of a load, and "full ISR" has to mean both. */
-function includeLoad<Steps extends { fullIsrMs: number | null }>(recovery: Steps, load: Load | null): Steps {
-  if (load === null || recovery.fullIsrMs === null) return recovery;
-  const { caughtUpMs } = load.replicas;
-  return { ...recovery, fullIsrMs: caughtUpMs === null ? null : Math.max(recovery.fullIsrMs, caughtUpMs) };
-}
-
-/** Measures the clients besides the probe: applications with a client library, their consumer groups, and the clients in zones. */
-function measureApplications(
-  options: MeasureOptions & Required<Pick<MeasureOptions, 'partitions' | 'nodes'>>,
-  ledger: WriteLedger,
-) {
-  const { readableEveryMs = options.intervalMs, partitions, nodes, applications = [], zones } = options;
-  const measureWriter = (name: string, intervalMs: number) =>
-    measureClient({ name, intervalMs, partitions, nodes }, ledger);
-  const measureReader = (name: string, isOrdered = true) =>
-    measureGroup({ name, isOrdered, intervalMs: readableEveryMs, partitions, ledger });
+function measureZones({ zones, partitions, nodes, ledger }: MeasureContext) {
   const measureZone = (zone: string, intervalMs: number) => {
-    const writer = measureWriter(zoneWorkloads(zone).writer, intervalMs);
+    const writer = measureClient({ name: zoneWorkloads(zone).writer, intervalMs, partitions, nodes }, ledger);
     const consume = ignoreWarmUp(measureReads(zone, intervalMs, partitions));
     return mapResult(combineFolds({ writer, consume }), ({ writer, consume }) => ({ ...writer, consume }));
   };
-  const byName = <T>(folds: [name: string, fold: Fold<T>][]) =>
-    combineFolds<Record<string, T>>(Object.fromEntries(folds));
-  const writers = applications.filter(({ writes = true }) => writes);
-  const readers = applications.filter(({ reads }) => reads);
-  return combineFolds({
-    clients: byName(writers.map(({ client, intervalMs }) => [client, measureWriter(client, intervalMs)])),
-    groups: byName(readers.map(({ client, isOrdered }) => [client, measureReader(client, isOrdered)])),
-    zones: byName(zones?.names.map((zone) => [zone, measureZone(zone, zones.intervalMs)]) ?? []),
-  });
+  return combineNamed(zones?.names.map((zone) => [zone, measureZone(zone, zones.intervalMs)]) ?? []);
 }
 
 /** Reads of the probe in a zone, or those outside of all zones. */
 const measureReads = (zone: string | undefined, intervalMs: number, partitions: readonly number[]) =>
   filterReads(zone, measureAvailability({ kind: 'fetch', intervalMs, partitions }));
-
-/** The result is null if the run has no such client. */
-function measureService(kind: Operation['kind'], intervalMs: number | undefined): Fold<Availability | null> {
-  if (intervalMs === undefined) return { add() {}, result: () => null };
-  return ignoreTopicQueries(measureAvailability({ kind, intervalMs, partitions: [0] }));
-}
 
 function namedBrokers(ids: Readonly<Record<string, number>>): NamedNode[] {
   // Only combined nodes have this name.

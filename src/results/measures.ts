@@ -5,11 +5,12 @@
 
 import { z } from 'zod';
 import { docsPath } from '../base/installation.ts';
+import { isOngoing } from '../history/measures/outages.ts';
 import { merge, nsPerMs, type Span, toSpan } from '../history/measures/time.ts';
+import { type NumberPath, type Traits, traits } from '../history/measures/traits.ts';
 import { type Availability, sumOutages } from '../history/measures/windows.ts';
 import { suggestNames } from '../text/suggest.ts';
 import { getOutageMs, isMeasuredTopicFragile, listFragileTopics } from './fragile-topics.ts';
-import { isOngoing } from '../history/measures/outages.ts';
 import { type Run, runSchema } from './run-json.ts';
 
 /** Settings of the run, and the state of the test machine: numbers that do not measure Kafka. */
@@ -21,19 +22,11 @@ export type MeasuredRun = Omit<Run, 'outcome' | 'expectations'>;
 /** A run whose expectations are judged, but that has no outcome yet. */
 export type UndecidedRun = Omit<Run, 'outcome'>;
 
-/** The paths of all numbers in an object. */
-type NumberPath<T> = {
-  [Key in keyof T & string]: NonNullable<T[Key]> extends number
-    ? Key
-    : NonNullable<T[Key]> extends readonly unknown[] | string | boolean
-      ? never
-      : `${Key}.${NumberPath<NonNullable<T[Key]>>}`;
-}[keyof T & string];
-
 /** These are computed from other fields. */
 const computed = {
   'actions.createTopicsMs': {
     description: 'Time that the experiment spent creating topics, in ms',
+    unit: 'ms',
     compute({ actions }: MeasuredRun) {
       const creations = actions.filter(({ what }) => what === 'create-topics');
       return creations.length === 0 ? null : creations.reduce((sum, { tookMs }) => sum + tookMs, 0);
@@ -46,6 +39,7 @@ const computed = {
   'topics.longestOutageMs': {
     description:
       'The longest time in which one of your own topics could not be written to, in ms. Topics that cannot survive the loss of one broker do not count.',
+    unit: 'ms',
     compute: ({ otherTopics }: MeasuredRun) =>
       Math.max(
         0,
@@ -56,14 +50,15 @@ const computed = {
   },
   'safety.kept': {
     description: 'Acknowledged writes that were not lost',
+    countsRecords: true,
     compute: ({ safety: { acknowledged, lost } }: MeasuredRun) =>
       lost === null ? null : acknowledged - lost,
   },
-};
+} as const;
 
 export type Measure = NumberPath<Omit<Run, (typeof settings)[number]>> | keyof typeof computed;
 
-interface MeasureInfo {
+interface MeasureInfo extends Traits {
   /** `NAME` stands for the name of an error or of a client library. */
   path: string;
   description: string;
@@ -74,36 +69,60 @@ export const measures: readonly MeasureInfo[] = [
   ...Object.entries(runSchema.shape).flatMap(([name, field]) =>
     (settings as readonly string[]).includes(name) ? [] : listNumbers(field, name),
   ),
-  ...Object.entries(computed).map(([path, { description }]) => ({ path, description })),
+  ...Object.entries(computed).map(([path, { compute: _, ...declared }]) => ({ path, ...declared })),
 ];
 
-function listNumbers(schema: z.core.$ZodType, path: string, description = ''): MeasureInfo[] {
-  const about = z.globalRegistry.get(schema)?.description ?? description;
-  if (schema instanceof z.ZodNullable || schema instanceof z.ZodDefault)
-    return listNumbers(schema.unwrap(), path, about);
-  if (schema instanceof z.ZodRecord) return listNumbers(schema.valueType, `${path}.NAME`, about);
+/** @param outer what the schemas around this one declare, which overrides its own traits */
+function listNumbers(schema: z.core.$ZodType, path: string, outer?: MeasureInfo): MeasureInfo[] {
+  const description = z.globalRegistry.get(schema)?.description ?? outer?.description ?? '';
+  const info = { ...traits.get(schema), ...outer, path, description };
+  if (schema instanceof z.ZodNullable || schema instanceof z.ZodDefault || schema instanceof z.ZodOptional)
+    return listNumbers(schema.unwrap(), path, info);
+  if (schema instanceof z.ZodRecord) return listNumbers(schema.valueType, `${path}.NAME`, info);
   if (schema instanceof z.ZodObject)
     return Object.entries(schema.shape).flatMap(([name, field]) => listNumbers(field, `${path}.${name}`));
-  return schema instanceof z.ZodNumber ? [{ path, description: about }] : [];
+  return schema instanceof z.ZodNumber ? [info] : [];
 }
+
+const measuresByPart = Map.groupBy(
+  measures.map((info) => ({ info, keys: info.path.split('.') })),
+  ({ keys }) => keys[0],
+);
+
+function findMeasure(measure: string): MeasureInfo | undefined {
+  const wanted = measure.split('.');
+  const isWanted = (key: string, i: number) => (key === 'NAME' ? wanted[i] !== '' : key === wanted[i]);
+  const candidates = measuresByPart.get(wanted[0]) ?? [];
+  return candidates.find(({ keys }) => keys.length === wanted.length && keys.every(isWanted))?.info;
+}
+
+/** An unknown measure has none. The expectations of early versions do not name their measure. */
+export const getTraits = (measure = ''): Traits => findMeasure(measure) ?? {};
+
+export const isDuration = (measure: string | undefined): boolean => getTraits(measure).unit === 'ms';
+const isTotal = (measure: Measure): boolean => getTraits(measure).outages === 'total';
 
 /** Returns a sentence with similar measures if there is no measure of this name. */
 export function explainUnknownMeasure(text: string): string | undefined {
+  if (findMeasure(text) !== undefined) return undefined;
   const paths = measures.map(({ path }) => path);
-  if (paths.some((path) => new RegExp(`^${path.replaceAll('NAME', '[\\w-]+')}$`).test(text)))
-    return undefined;
   return `there is no measure "${text}"; ${suggestNames(text, paths) || `${docsPath('reference/metrics.md')} lists all measures`}`;
 }
 
+const listNames = (run: MeasuredRun): Measure[] =>
+  measures.flatMap(({ path }) => insertNames(run, path) as Measure[]);
+
 /** Lists every measure that the run has a value of. */
 export function listValues(run: MeasuredRun): { measure: Measure; value: number }[] {
-  return measures
-    .flatMap(({ path }) => insertNames(run, path))
-    .flatMap((path) => {
-      const value = getValue(run, path as Measure);
-      return value === null ? [] : [{ measure: path as Measure, value }];
-    });
+  return listNames(run).flatMap((measure) => {
+    const value = getValue(run, measure);
+    return value === null ? [] : [{ measure, value }];
+  });
 }
+
+/** Lists every measure whose event never came. */
+export const listNeverReached = (run: MeasuredRun): Measure[] =>
+  listNames(run).filter((measure) => getValue(run, measure) === null && isNeverWhenNull(run, measure));
 
 /** Replaces `NAME` by each name that the run has there. */
 function insertNames(run: MeasuredRun, path: string): string[] {
@@ -113,9 +132,12 @@ function insertNames(run: MeasuredRun, path: string): string[] {
   return names.flatMap((name) => insertNames(run, `${parent}.${name}${rest.join('.NAME')}`));
 }
 
-function read(run: MeasuredRun, path: string): unknown {
+/** @param levelsUp 1 for the object that contains the field */
+function read(run: MeasuredRun, path: string, levelsUp = 0): unknown {
+  const keys = path.split('.');
   let value: unknown = run;
-  for (const key of path.split('.')) value = (value as Record<string, unknown> | null | undefined)?.[key];
+  for (const key of keys.slice(0, keys.length - levelsUp))
+    value = (value as Record<string, unknown> | null | undefined)?.[key];
   return value;
 }
 
@@ -124,12 +146,11 @@ export function getValue(run: MeasuredRun, measure: Measure): number | null {
   if (measure in computed) return computed[measure as keyof typeof computed].compute(run);
   const value = read(run, measure);
   if (typeof value === 'number') return value;
-  if (measure.startsWith('load.errors.')) return run.load && 0;
-  const error = /^(?:clients\.(?<client>[\w-]+)\.)?errors\./.exec(measure);
-  if (error === null) return null;
-  const client = error.groups!.client;
-  const writes = (client === undefined ? run : run.clients[client])?.produce;
-  return writes !== undefined && writes.ok + writes.fail + writes.unknown > 0 ? 0 : null;
+  if (!getTraits(measure).countsErrors) return null;
+  const client = read(run, measure, 2) as { produce?: Availability } | null | undefined;
+  if (!client) return null;
+  const { produce: writes } = client;
+  return writes !== undefined && writes.ok + writes.fail + writes.unknown === 0 ? null : 0;
 }
 
 /**
@@ -141,24 +162,16 @@ export function getComparableValue(run: MeasuredRun, measure: Measure, threshold
   if (value === null) return isNeverWhenNull(run, measure) ? Infinity : null;
   const availability = findAvailability(run, measure);
   if (!availability || availability.thresholdMs >= thresholdMs) return value;
-  if (measure.endsWith('unavailableMs')) return sumOutages(availability.partitions, thresholdMs);
+  if (isTotal(measure)) return sumOutages(availability.partitions, thresholdMs);
   return value > thresholdMs ? value : 0;
 }
 
 /** Whether null means that the event never came. */
-export function isNeverWhenNull({ admin, load }: Pick<Run, 'admin' | 'load'>, measure: Measure): boolean {
-  return (
-    measure.startsWith('recovery.') ||
-    // Not every client library tells which broker answered, so clientMs may be unknown.
-    /^clients\.[\w-]+\.recovery\.(firstAck|steady)Ms$/.test(measure) ||
-    (/^load\..*(catchUp|caughtUp)Ms$/.test(measure) && load !== null) ||
-    measure === 'controllers.electedMs' ||
-    (measure === 'controllers.servesMs' && admin !== null)
-  );
+export function isNeverWhenNull(run: MeasuredRun, measure: Measure): boolean {
+  const { isAwaited = false, observedBy } = getTraits(measure);
+  return isAwaited && Boolean(observedBy === undefined ? read(run, measure, 1) : read(run, observedBy));
 }
 
-/** Steps that need three calm seconds, and the phase in which their observation ends. */
-const calmSteps = { steadyMs: 'catch-up', lagDrainedMs: 'final-read' } as const;
 const calmForMs = 3_000;
 
 /**
@@ -166,9 +179,9 @@ const calmForMs = 3_000;
  * seconds after a recovery may have begun shortly before the end.
  */
 export function getEarliestMs({ phases, faults, durationMs }: MeasuredRun, measure: Measure): number {
-  const step = measure.split('.').at(-1)!;
-  if (!(step in calmSteps) || faults.length === 0) return Infinity;
-  const last = phases.find(({ name }) => name === calmSteps[step as keyof typeof calmSteps]);
+  const { calmBefore } = getTraits(measure);
+  if (calmBefore === undefined || faults.length === 0) return Infinity;
+  const last = phases.find(({ name }) => name === calmBefore);
   return (last?.atMs ?? durationMs) - calmForMs - faults[0]!.injectedAtMs;
 }
 
@@ -187,7 +200,7 @@ export function getUpperBound(run: MeasuredRun, measure: Measure, measured: numb
   if (!availability) return measured;
   if (isOngoing(availability)) return Infinity;
   const { longestMaskedMs, totalMaskedMs, longestThrottledMs = 0, totalThrottledMs = 0 } = availability;
-  return measure.endsWith('unavailableMs')
+  return isTotal(measure)
     ? measured + totalMaskedMs + totalThrottledMs
     : Math.max(measured, longestMaskedMs, longestThrottledMs);
 }
@@ -202,7 +215,7 @@ export function getLowerBound(run: MeasuredRun, measure: Measure, measured: numb
       return sum + Math.max(0, overlapMs);
     }, 0);
   if (spans.length === 0) return measured;
-  const withoutStalls = measure.endsWith('unavailableMs')
+  const withoutStalls = isTotal(measure)
     ? measured - merge(spans).reduce((sum, span) => sum + getStalledMs(span), 0)
     : Math.max(...spans.map((span) => (span.toNs - span.fromNs) / nsPerMs - getStalledMs(span)));
   return Math.min(withoutStalls, subtractOverBudget(run, measure, measured));
@@ -217,7 +230,7 @@ export function subtractOverBudget(run: MeasuredRun, measure: Measure, measured:
     return { fromNs, toNs: toNs - (window.overBudgetMs ?? 0) * nsPerMs };
   });
   const getMs = ({ fromNs, toNs }: Span) => (toNs - fromNs) / nsPerMs;
-  return measure.endsWith('unavailableMs')
+  return isTotal(measure)
     ? merge(spans).reduce((sum, span) => sum + getMs(span), 0)
     : Math.max(...spans.map(getMs));
 }
@@ -229,6 +242,5 @@ export function getThresholdMs(run: MeasuredRun, measure: Measure): number {
 
 /** Finds the availability that a measure belongs to, if the measure is the length of outages. */
 function findAvailability(run: MeasuredRun, measure: Measure): Availability | null | undefined {
-  const [, parent] = /^(.+)\.(?:longestMs|unavailableMs)$/.exec(measure) ?? [];
-  return parent === undefined ? undefined : (read(run, parent) as Availability | null | undefined);
+  return getTraits(measure).outages && (read(run, measure, 1) as Availability | null | undefined);
 }

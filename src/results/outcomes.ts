@@ -1,6 +1,5 @@
 /** Outcomes of the runs of a suite, for all reports. */
 
-import { describeMachineLimit } from '../features/load/measure/samples.ts';
 import type { Result } from './results.ts';
 import type { Run } from './run-json.ts';
 
@@ -88,11 +87,3 @@ export const isProbeSlowed = ({ workload }: Pick<Run, 'workload'>): boolean =>
 /** Whether the durations of a run say more about the test machine than about Kafka. */
 export const isTooSlowForBaseline = (run: Pick<Run, 'harness' | 'workload'>): boolean =>
   isOverloaded(run) || isProbeSlowed(run);
-
-/** Whether a broker could have copied its backlog of the load faster on another machine. */
-export const isCatchUpLimited = ({ load }: Pick<Run, 'load'>): boolean =>
-  load?.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ?? false;
-
-/** Empty unless the test machine could not hold the load. */
-export const explainMachineLimit = ({ load }: Pick<Run, 'load'>): string[] =>
-  load?.machineLimit == null ? [] : [describeMachineLimit(load.requested.bytesPerSecond, load.machineLimit)];

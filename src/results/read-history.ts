@@ -8,11 +8,12 @@ import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { UsageError } from '../base/errors.ts';
 import { refuseNewer } from '../base/format-version.ts';
-import { maskData } from '../secrets/mask-data.ts';
 import type { Entry } from '../history/entry.ts';
 import { type JournalHeader, journalVersion } from '../history/journal.ts';
 import { maskEntry } from '../history/mask-entry.ts';
 import { findEntryProblem } from '../history/validate.ts';
+import { maskData } from '../secrets/mask-data.ts';
+import { featureEvents } from './features.ts';
 
 export interface ReadOptions {
   /** Stop where a crash cut off the file, instead of throwing. */
@@ -41,7 +42,7 @@ export async function* readHistory(path: string, options: ReadOptions = {}): Asy
         continue;
       }
       const entry = parse(line);
-      const problem = findEntryProblem(entry);
+      const problem = findEntryProblem(entry, featureEvents);
       if (problem === undefined) {
         yield maskEntry(entry as Entry);
         continue;

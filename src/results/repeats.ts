@@ -1,9 +1,10 @@
 /**
  * Repeats are runs of the same experiment, mode, Kafka version and settings. Their measurements are combined.
  */
+
+import { formatTime, type MeasuredTime } from '../history/measures/outages.ts';
 import { formatRange, pluralize } from '../text/words.ts';
 import { computeMedianInterval } from './median.ts';
-import { formatTime, type MeasuredTime } from '../history/measures/outages.ts';
 import type { Run } from './run-json.ts';
 
 interface Repeat {

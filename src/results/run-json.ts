@@ -12,7 +12,6 @@ import { client } from '../history/measures/client.ts';
 import { delays } from '../history/measures/delays.ts';
 import { controllers } from '../history/measures/elections.ts';
 import { faultRecoveries } from '../history/measures/fault-recoveries.ts';
-import { group } from '../features/clients/measure-group.ts';
 import { partSchemas } from '../history/measures/index.ts';
 import { latencies } from '../history/measures/latency.ts';
 import { errorCounts } from '../history/measures/outcomes.ts';
@@ -21,6 +20,7 @@ import { healed, remarks } from '../history/measures/run-events.ts';
 import { count, findings, ms, msOrNull } from '../history/measures/schema.ts';
 import { processorLoad, stallList } from '../history/measures/stalls.ts';
 import { availability, window } from '../history/measures/windows.ts';
+import { featureSchemas } from './features.ts';
 import { upgradeRequest } from './upgrade/request.ts';
 
 const acks = z.enum(['all', '1', '0']);
@@ -187,12 +187,6 @@ export const runSchema = z
       .describe(
         'Read availability, measured with fetch requests outside a consumer group; null if no fetch requests were sent',
       ),
-    groups: z
-      .record(z.string(), group)
-      .default({})
-      .describe(
-        'For each client library, the periods in which its consumer group waited for records that were already in the log',
-      ),
     admin: availability
       .nullable()
       .describe('Availability of admin requests; null if no admin requests were sent'),
@@ -201,18 +195,12 @@ export const runSchema = z
       .describe(
         'Availability for new clients, which know only the bootstrap servers; null if the run had no new clients',
       ),
-    app: availability
-      .nullable()
-      .default(null)
-      .describe("Availability of the user's own application; null if there was none"),
     errors: errorCounts.describe('Write attempts that were not acknowledged, counted by Kafka error name'),
     latencyMs: latencies.describe('Latency of acknowledged write attempts'),
     recovery,
     faultRecoveries,
     controllers,
-    clients: z
-      .record(z.string(), client)
-      .describe('Results of the test applications, by client library; unlike the probe, they retry'),
+    ...featureSchemas,
     zones: z
       .record(z.string(), client.extend({ consume: availability.describe('Read availability') }))
       .default({})

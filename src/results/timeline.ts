@@ -2,15 +2,15 @@
 import type { EventOf, NodeLogSign } from '../history/entry.ts';
 import { sortByTime } from '../history/in-order.ts';
 import { combineFolds, type Fold } from '../history/measures/fold.ts';
+import { keepHeaviest } from '../history/measures/keep-heaviest.ts';
 import { stalls } from '../history/measures/stalls.ts';
 import { ceilMs, getCompletedNs, nsPerMs } from '../history/measures/time.ts';
 import { filterWorkload, probeWorkload } from '../history/measures/workload.ts';
+import { trackFeatures } from './features.ts';
 import { readHeader, readHistory } from './read-history.ts';
 import { parseRunFacts } from './run-facts.ts';
-import { buildScatter, countErrorsOverTime, keepHeaviest, measureLagOverTime } from './timeline/charts.ts';
+import { buildScatter, countErrorsOverTime, measureLagOverTime } from './timeline/charts.ts';
 import { buildLanes } from './timeline/lanes.ts';
-import { trackLoad } from '../features/load/timeline.ts';
-import { trackPipeline } from '../features/pipeline/timeline.ts';
 import { type Lane, type LeadershipStep, type Timeline, timelineVersion } from './timeline/timeline-json.ts';
 
 export type { LaneState, Timeline } from './timeline/timeline-json.ts';
@@ -30,8 +30,7 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     lag: measureLagOverTime(),
     marks: collectMarks(),
     stalls: stalls(),
-    pipeline: trackPipeline(),
-    load: trackLoad(),
+    features: trackFeatures(),
   });
   let lastNs = 0;
   for await (const entry of sortByTime(readHistory(historyPath))) {
@@ -62,8 +61,7 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     errors: found.errors,
     lag: found.lag,
     metrics: marks.metrics,
-    ...(found.pipeline !== null && { pipeline: found.pipeline }),
-    ...(found.load !== null && { load: found.load }),
+    ...found.features,
     ...kept,
     leftOut: Object.fromEntries(
       Object.entries(kept)

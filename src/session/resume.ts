@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../base/errors.ts';
 import { createTopology } from '../cluster/topology.ts';
+import { toShape } from '../features/load/run/options.ts';
+import { getIdentity } from '../results/identity.ts';
 import { readResults } from '../results/read-results.ts';
 import type { Result, Results } from '../results/results.ts';
 import type { Run } from '../results/run-json.ts';
-import { toShape } from '../features/load/run/options.ts';
 import { hasSameSettings, type Planned } from '../runner/suite/plan.ts';
+import { maskData } from '../secrets/mask-data.ts';
 
 export const readEarlierResults = (folder: string | undefined): Results | undefined =>
   folder !== undefined && existsSync(join(folder, 'suite.json')) ? readResults(folder) : undefined;
@@ -37,19 +39,24 @@ const isResultOf = (planned: Planned | undefined, result: Result) =>
   hasSameSettings(planned, result) &&
   (result.run === undefined || isAsPlanned(result.run, planned));
 
-/** Whether a run had the planned load and nodes. Otherwise it cannot be compared with the remaining runs. */
-function isAsPlanned({ workload, cluster, load }: Run, { experiment, mode, sizes }: Planned): boolean {
-  const { acks, intervalMs = workload.intervalMs, applications } = experiment.workload;
-  const clientsOf = (items: readonly { client: string }[]) => items.map(({ client }) => client).join();
+/** Whether a run had the planned workload and nodes. Otherwise it cannot be compared with the remaining runs. */
+function isAsPlanned(run: Run, { experiment, mode, sizes }: Planned): boolean {
+  const { workload, cluster } = run;
+  const { acks, intervalMs = workload.intervalMs } = experiment.workload;
   const namesOf = (items: readonly { name: string }[]) => items.map(({ name }) => name).join();
-  const wanted = experiment.workload.load;
-  const { brokers = 0, replicationFactor = 0 } = load?.requested ?? {};
   return (
-    isDeepStrictEqual(load?.requested, wanted && toShape(wanted, brokers, replicationFactor)) &&
+    isDeepStrictEqual(getIdentity(run), getPlannedIdentity(run, experiment.workload)) &&
     (workload.topicPartitions ?? workload.partitions) === experiment.topic.partitions &&
     workload.acks === acks &&
     workload.intervalMs === intervalMs &&
-    clientsOf(workload.applications) === clientsOf(applications) &&
     namesOf(cluster.nodes) === namesOf(createTopology(mode, sizes).nodes)
   );
+}
+
+/** The identity that a run would have with this workload. Stored runs have their secrets masked. */
+function getPlannedIdentity(run: Run, workload: Planned['experiment']['workload']): Record<string, string> {
+  const { brokers = 0, replicationFactor = 0 } = run.load?.requested ?? {};
+  const requested = workload.load && toShape(workload.load, brokers, replicationFactor);
+  const load = requested === undefined ? null : { ...run.load!, requested };
+  return getIdentity({ ...run, ...maskData({ workload }), load });
 }

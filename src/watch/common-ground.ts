@@ -1,8 +1,9 @@
 /** An upgrade or a downgrade changes what the brokers can report. What they report only before or only after it is no difference. */
+
+import type { Gap } from '../features/statement.ts';
 import type { Properties } from '../kafka/inventory.ts';
 import type { Stock } from '../kafka/stock.ts';
 import { hasTopicId } from '../kafka/topic-ids.ts';
-import type { Gap } from '../features/statement.ts';
 
 /** @returns both stocks without the parts that either of them lacks, and these parts */
 export function findCommonGround(

@@ -5,6 +5,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { unknownRelease } from '../cluster/mode.ts';
 import { nameBroker } from '../cluster/watched.ts';
+import { requireTopic } from '../features/pipeline/run/topics.ts';
 import { getThresholdNs } from '../history/measures/windows.ts';
 import { openAdmin } from '../kafka/admin.ts';
 import { mayUseGroup } from '../kafka/group-offsets.ts';
@@ -25,7 +26,6 @@ import {
 import { chooseSlowInterval } from '../runner/loop/slow-start.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
-import { requireTopic } from '../features/pipeline/run/topics.ts';
 import { type FoundCluster, findCluster } from './find-cluster.ts';
 import { explainUnsupported } from './needed-requests.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';

@@ -17,9 +17,9 @@ import { ownerLabels } from '../../src/docker/engine/ownership.ts';
 import { prepareEnvironment } from '../../src/docker/environment.ts';
 import { followLog } from '../../src/docker/logs.ts';
 import { startNodeProcess } from '../../src/docker/node-process.ts';
+import { driveGenerators, spawnGenerator } from '../../src/features/load/run/generator.ts';
 import { openAdmin } from '../../src/kafka/admin.ts';
 import { formatBytes, formatRate } from '../../src/text/bytes.ts';
-import { driveGenerators, spawnGenerator } from '../../src/features/load/run/generator.ts';
 
 const [topic, partitions, recordBytes] = ['load', 6, 1_000];
 const [warmUpSeconds, measuredSeconds] = [15, 10];

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Mode } from '../../src/cluster/mode.ts';
-import { computeMedianInterval } from '../../src/results/median.ts';
 import { isOngoing } from '../../src/history/measures/outages.ts';
+import { computeMedianInterval } from '../../src/results/median.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import type { Result } from '../../src/results/results.ts';
 import type { Run } from '../../src/results/run-json.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatBound, formatMeasure } from '../../src/text/quantity.ts';
+import { formatBound, formatMeasure } from '../../src/results/format-measure.ts';
 
 test.each([
   ['produce.longestMs', 12_145.3, '12.1 s'],

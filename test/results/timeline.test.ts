@@ -5,11 +5,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import type { Entry } from '../../src/history/entry.ts';
 import { openJournal } from '../../src/history/journal.ts';
+import { keepHeaviest } from '../../src/history/measures/keep-heaviest.ts';
 import {
   buildScatter,
   chooseBinWidth,
   countErrorsOverTime,
-  keepHeaviest,
   measureLagOverTime,
 } from '../../src/results/timeline/charts.ts';
 import { buildLanes } from '../../src/results/timeline/lanes.ts';

@@ -1,9 +1,9 @@
 import './staged-run.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
-import { rawProducer } from '../../src/kafka/raw-producer.ts';
 import { startWriter } from '../../src/features/clients/run/application.ts';
 import { startPipeline } from '../../src/features/pipeline/run/pipeline.ts';
+import { rawProducer } from '../../src/kafka/raw-producer.ts';
 import { everybody, fail, stageRun } from './staged-run.ts';
 
 const { applications, app, pipeline } = everybody;

@@ -3,6 +3,7 @@ import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
+import { startPipeline } from '../../src/features/pipeline/run/pipeline.ts';
 import { readAll } from '../../src/kafka/final-reader.ts';
 import { rawProducer } from '../../src/kafka/raw-producer.ts';
 import { type Stock, takeStock } from '../../src/kafka/stock.ts';
@@ -16,7 +17,6 @@ import { createSpreadTopic } from '../../src/watch/placement.ts';
 import type { WatchPlan, WatchRequest } from '../../src/watch/plan.ts';
 import { openWatchJournal } from '../../src/watch/running-watches.ts';
 import { type Changer, watchChange } from '../../src/watch/watch-change.ts';
-import { startPipeline } from '../../src/features/pipeline/run/pipeline.ts';
 import { everybody, fail, passTime, stageRun } from '../runner/staged-run.ts';
 
 vi.mock('../../src/kafka/stock.ts');

@@ -2,6 +2,8 @@
  * The points of a sweep and their two measurements: how long an outage lasts after a fault (speed), and how often the cluster
  * fails over without a fault (steadiness).
  */
+
+import type { MeasuredTime } from '../../history/measures/outages.ts';
 import {
   getUpperBound,
   getValue,
@@ -10,7 +12,6 @@ import {
   type Measure,
 } from '../../results/measures.ts';
 import { computeMedianInterval } from '../../results/median.ts';
-import type { MeasuredTime } from '../../history/measures/outages.ts';
 import { filterConclusive, getFinalResults } from '../../results/outcomes.ts';
 import { explainOutcome } from '../../results/reasons.ts';
 import { computeSpread, type Spread } from '../../results/repeats.ts';

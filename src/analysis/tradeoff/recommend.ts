@@ -2,6 +2,8 @@
  * Recommends a point of a sweep: of the points within the limits, the one with the shortest outage. If the runs cannot distinguish
  * its outage from that of other points, Kafka's default or the steadiest of them is better. If the sweep paused brokers, pauses.ts chooses.
  */
+
+import { getIdentity } from '../../results/identity.ts';
 import type { Results, Sweep } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
 import { minRuns } from '../run-counts.ts';
@@ -81,12 +83,13 @@ export type Recommendation =
 export type Tradeoff = ReturnType<typeof analyzeTradeoff>;
 
 /**
- * The sweep of some results, if its points are comparable: same mode, version, load and nodes.
+ * The sweep of some results, if its points are comparable: same mode, version, workload and nodes.
  * @returns undefined if they differ, as in merged results, or if the results are not from a sweep
  */
 export function comparableSweep({ sweep, results }: Results): Sweep | undefined {
   const versions = new Set(results.map(({ mode, kafkaVersion }) => `${mode} ${kafkaVersion}`));
-  const areComparable = versions.size <= 1 && haveAllSame(results, describeLoad) && haveSamePatience(results);
+  const areComparable =
+    versions.size <= 1 && haveAllSame(results, describeSetup) && haveSamePatience(results);
   return areComparable ? sweep : undefined;
 }
 
@@ -101,10 +104,9 @@ function haveAllSame(results: Results['results'], read: (run: Run) => string | n
   );
 }
 
-function describeLoad({ workload, cluster, load }: Run): string {
-  const { partitions, acks, applications } = workload;
-  const [clients, nodes] = [applications.map(({ client }) => client), cluster.nodes.map(({ name }) => name)];
-  return JSON.stringify([partitions, acks, clients, nodes, load?.requested]);
+function describeSetup(run: Run): string {
+  const { partitions, acks } = run.workload;
+  return JSON.stringify([partitions, acks, run.cluster.nodes.map(({ name }) => name), getIdentity(run)]);
 }
 
 export function analyzeTradeoff(results: Results, sweep: Sweep, limits: Limits = {}) {

@@ -2,8 +2,9 @@
  * Silences of live nodes: pauses, such as garbage collections, and links that were cut for a while. One that is longer than the timeout
  * costs an election.
  */
-import { computeMedianInterval } from '../../results/median.ts';
+
 import { isOngoing, type MeasuredTime } from '../../history/measures/outages.ts';
+import { computeMedianInterval } from '../../results/median.ts';
 import { computeSpread, type Spread } from '../../results/repeats.ts';
 import type { Run } from '../../results/run-json.ts';
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
-import { nameLoad } from '../../features/load/name.ts';
+import { askFeatures } from '../../results/features.ts';
 import { getEarliestMs, isOutageOngoing, listValues } from '../../results/measures.ts';
 import { findSuiteFile, readResultList, readRun } from '../../results/read-results.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../results/repeats.ts';
@@ -161,13 +161,13 @@ function listMissedSteps(run: Run) {
 }
 
 function keyOf({ n, set = [] }: Result, run: Run): Record<(typeof key)[number], string | number> {
+  const ofFeatures = askFeatures(run, ({ setting }, result, name) => setting && `${name}=${setting(result)}`);
   return {
     started_at: run.startedAt,
     experiment: run.experiment,
     mode: run.mode,
     kafka_version: run.kafkaVersion,
-    // Runs with different loads belong to different series.
-    settings: [...set, ...(run.load === null ? [] : [`load=${nameLoad(run)}`])].join(' '),
+    settings: [...set, ...ofFeatures].join(' '),
     seed: run.seed,
     repeat: n,
   };

@@ -5,6 +5,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Mode } from '../../cluster/mode.ts';
 import { renameMeasure } from '../../compatibility/names.ts';
 import type { Outcome } from '../../history/checkers/checker.ts';
+import { allFeatures } from '../../results/features.ts';
 import { explainUnknownMeasure, type Measure } from '../../results/measures.ts';
 import { computeOpenMedian } from '../../results/median.ts';
 import { maskData } from '../../secrets/mask-data.ts';
@@ -68,10 +69,13 @@ export async function readPoints(db: DuckDBConnection, measure: Measure): Promis
   return maskPoints(rows.getRowObjectsJS() as unknown as TrendPoint[]);
 }
 
+const featureSettings = allFeatures.flatMap(([name, { setting }]) => (setting ? name : []));
+const beforeSetting = new RegExp(` (?=(?:[a-z]+:[^\\s=]+|${featureSettings.join('|')})=)`);
+
 /** Earlier versions stored all values. If such a run was added again with hidden values, it counts once. */
 function maskPoints(points: readonly TrendPoint[]): TrendPoint[] {
   const { set } = maskData({
-    set: points.map(({ settings }) => settings.split(/ (?=[a-z]+:[^\s=]+=|load=)/)),
+    set: points.map(({ settings }) => settings.split(beforeSetting)),
   });
   const masked = points.filter(({ settings }) => settings.includes(placeholder));
   const maskedStarts = new Set(masked.map(({ startedAt }) => startedAt.getTime()));

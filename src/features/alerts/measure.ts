@@ -40,8 +40,9 @@ export const alerts = z
   })
   .nullable()
   .describe('Alert rules that Prometheus evaluated during the run; null if there were none');
+export type Alerts = NonNullable<z.output<typeof alerts>>;
 
-export function measureAlerts(): Fold<z.output<typeof alerts>> {
+export function measureAlerts(): Fold<Alerts | null> {
   const folds = combineFolds({
     events: listEvents('alert'),
     phases: listEvents('phase'),

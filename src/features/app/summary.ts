@@ -1,21 +1,20 @@
 /** The rows of a run's summary about the user's application (`--app-health`). */
 
 import { formatOutage, isOngoing } from '../../history/measures/outages.ts';
-import type { Run } from '../../results/run-json.ts';
+import type { Availability } from '../../history/measures/windows.ts';
 import { hasMaximum } from '../../text/quantity.ts';
 import { formatDuration } from '../../text/words.ts';
-import { labelRows, type Row } from '../../reports/rows.ts';
-import { outageLabels } from '../../reports/run/names.ts';
+import type { JudgedContext } from '../context.ts';
+import { inTable, row, type SummaryRow } from '../view.ts';
 
+type RunWithApp = JudgedContext & { app: Availability | null };
+
+export const appOutageLabel = 'App unavailable';
 export const noAppLimit = 'no limit is set, so an outage of the application cannot fail the run';
 export const appLimitAdvice = 'set one with --max-outage';
 
 /** Whether the application had an outage that nothing judged. */
-export function hasUnjudgedAppOutage({
-  app,
-  change,
-  expectations,
-}: Pick<Run, 'app' | 'change' | 'expectations'>): boolean {
+export function hasUnjudgedAppOutage({ app, change, expectations }: RunWithApp): boolean {
   if (!app?.longestMs) return false;
   if (change !== null) return change.maxOutageMs === null;
   return !expectations.some(({ measure, bound }) => measure?.startsWith('app.') && hasMaximum(bound));
@@ -27,7 +26,7 @@ export const earlyAppOutage =
 /** An outage starts at the last success, which is a little before the fault that caused it. */
 const leadMs = 2_000;
 
-export function hasEarlyAppOutage({ app, faults: [first] }: Pick<Run, 'app' | 'faults'>): boolean {
+export function hasEarlyAppOutage({ app, faults: [first] }: RunWithApp): boolean {
   if (app === null || first === undefined) return false;
   return app.partitions.some(({ windows }) =>
     windows.some(({ fromMs }) => fromMs < first.injectedAtMs - leadMs),
@@ -35,18 +34,20 @@ export function hasEarlyAppOutage({ app, faults: [first] }: Pick<Run, 'app' | 'f
 }
 
 /** "35.5 s (the longest of 2 outages, 50.0 s in total)". */
-export function describeAppOutages(app: NonNullable<Run['app']>): string {
+export function describeAppOutages(app: Availability): string {
   const { length } = app.partitions.flatMap(({ windows }) => windows);
   const longest = `${formatOutage(app)}${isOngoing(app) ? ', still unavailable when the run ended' : ''}`;
   if (length < 2 || app.unavailableMs === null) return longest;
   return `${longest} (the longest of ${length} outages, ${formatDuration(app.unavailableMs)} in total)`;
 }
 
-export function summarizeApplication(run: Run): Row[] {
-  if (run.app === null) return [];
+export function summarizeApplication(app: Availability, context: JudgedContext): SummaryRow[] {
+  const run = { ...context, app };
+  // A table has only the longest outage.
+  const isInTable = app.unavailableMs === app.longestMs;
   return [
-    [outageLabels['the application'], describeAppOutages(run.app)],
-    ...labelRows('App health', hasEarlyAppOutage(run) ? earlyAppOutage : []),
-    ...labelRows('App limit', hasUnjudgedAppOutage(run) ? `${noAppLimit}; ${appLimitAdvice}` : []),
-  ];
+    row('app-outage', appOutageLabel, describeAppOutages(app), isInTable ? inTable : {}),
+    row('app-health', 'App health', hasEarlyAppOutage(run) ? earlyAppOutage : []),
+    row('app-limit', 'App limit', hasUnjudgedAppOutage(run) ? `${noAppLimit}; ${appLimitAdvice}` : []),
+  ].map((each) => ({ ...each, isEssential: true }));
 }

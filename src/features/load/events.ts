@@ -1,4 +1,5 @@
 /** The events of the background load. A history has no entry for its records, only totals. Rates are in bytes per second. */
+import type { EventFields } from '../../history/validate.ts';
 
 export interface LoadShape {
   /** Of the values of all records. */
@@ -61,3 +62,16 @@ export type LoadEventBody =
   | { kind: 'load-replicas'; brokers: BrokerReplicas[] }
   /** The processor time that each broker has used since it started. */
   | { kind: 'load-cpus'; usedMs: number[] };
+
+declare module '../../history/entry.ts' {
+  interface FeatureEvents {
+    load: LoadEventBody;
+  }
+}
+
+export const events: EventFields<LoadEventBody> = {
+  'load-began': { bytesPerSecond: 'number', recordBytes: 'number', brokers: 'number' },
+  load: { forMs: 'number', writtenBytes: 'number', latencies: 'array', errors: 'object' },
+  'load-replicas': { brokers: 'array' },
+  'load-cpus': { usedMs: 'array' },
+};

@@ -1,8 +1,8 @@
 import { formatBytes, formatRate } from '../../text/bytes.ts';
-import type { Run } from '../../results/run-json.ts';
+import type { Load } from './measure/index.ts';
 
 /** "10MB/s,data:1GB": tells different loads apart, without spaces, and without what has its default. */
-export function nameLoad({ load }: Pick<Run, 'load'>): string | undefined {
+export function nameLoad({ load }: { load: Load | null }): string | undefined {
   if (load === null) return undefined;
   const { bytesPerSecond, dataBytes, capacity, recordBytes, partitions, brokers, consumers } = load.requested;
   return [

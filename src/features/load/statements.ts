@@ -1,12 +1,13 @@
 /** Whether the cluster carried the load of an upgrade, and whether it is as fast as before. */
-import type { LoadPhase } from './measure/phase.ts';
+
 import { formatRate } from '../../text/bytes.ts';
 import { formatDuration, pluralize } from '../../text/words.ts';
-import { findLongerLoadOutage } from './outage.ts';
-import type { MeasuredRun } from '../../results/measures.ts';
-import { explainMachineLimit, isCatchUpLimited } from '../../results/outcomes.ts';
-import { isDisturbed } from '../../results/checks/availability.ts';
+import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
+import type { Load } from './measure/index.ts';
+import type { LoadPhase } from './measure/phase.ts';
+import { findLongerLoadOutage } from './outage.ts';
+import { getStrain } from './strain.ts';
 
 type Phase = NonNullable<LoadPhase>;
 
@@ -23,12 +24,10 @@ const compared = [
   { measure: 'cpuMsPerMb', name: 'CPU time for each MB' },
 ] as const;
 
-export function listLoadChecks(run: MeasuredRun, maxOutageMs: number): Statement[] {
-  const { load, harness } = run;
-  if (load === null) return [];
+export function listLoadStatements(load: Load, run: RunContext, maxOutageMs: number): Statement[] {
   const rate = formatRate(load.requested.bytesPerSecond);
   // A load that has been stopped, for example because the disk is nearly full, cannot catch up.
-  const wasStopped = harness.troubles.some(({ task }) => task === 'environment');
+  const wasStopped = run.harness.troubles.some(({ task }) => task === 'environment');
   const failures = [
     ...(load.lost > 0 ? [`${pluralize(load.lost, 'acknowledged record')} of the load lost`] : []),
     ...(load.stillBehind > 0 && load.machineLimit === null && !wasStopped
@@ -40,20 +39,24 @@ export function listLoadChecks(run: MeasuredRun, maxOutageMs: number): Statement
     passed: load.lost + load.stillBehind === 0,
     finding: failures.join('; ') || `producers were up to ${formatDuration(load.producers.behindMs)} behind`,
     failures,
-    doubts: explainMachineLimit({ load }),
+    doubts: [getStrain(load).machineLimit ?? []].flat(),
   };
-  return [carried, checkLoadWrites(run, maxOutageMs), checkSpeed(load.before, load.after, rate)];
+  return [carried, checkLoadWrites(load, run, maxOutageMs), checkSpeed(load.before, load.after, rate)];
 }
 
-function checkLoadWrites(run: MeasuredRun, maxOutageMs: number): Statement {
+function checkLoadWrites(load: Load, run: RunContext, maxOutageMs: number): Statement {
   const title = 'Writes of the load available throughout';
-  const outageMs = findLongerLoadOutage(run);
+  const outageMs = findLongerLoadOutage(load, run);
   if (outageMs === undefined)
     return { title, passed: true, finding: 'no longer outage than that of the probe' };
   const finding = `a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`;
   if (outageMs <= maxOutageMs) return { title, passed: true, finding, claims: [finding] };
   const reasons = [`${finding} (limit ${formatDuration(maxOutageMs)})`];
-  if (isDisturbed(run) || isCatchUpLimited(run))
+  if (
+    run.harness.noiseBeforeFault.length > 0 ||
+    load.machineLimit !== null ||
+    getStrain(load).isCatchUpLimited
+  )
     return {
       title,
       passed: null,

@@ -1,58 +1,54 @@
 /** What happened to the background load, as rows of a summary. */
 
+import { brokerName } from '../../cluster/broker-name.ts';
+import { formatBytes, formatRate } from '../../text/bytes.ts';
+import { hasMinimum } from '../../text/quantity.ts';
+import { formatCount, formatDuration } from '../../text/words.ts';
+import type { JudgedContext } from '../context.ts';
+import { inTable, row, type SummaryParts } from '../view.ts';
 import type { CatchUp } from './measure/catch-up.ts';
 import type { Load } from './measure/index.ts';
 import type { LoadPhase } from './measure/phase.ts';
 import { findLongerLoadOutage } from './outage.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatBytes, formatRate } from '../../text/bytes.ts';
-import { hasMinimum } from '../../text/quantity.ts';
-import { formatCount, formatDuration } from '../../text/words.ts';
-import { labelRows, type Row } from '../../reports/rows.ts';
-import { brokerName } from '../../reports/run/names.ts';
+import { getStrain } from './strain.ts';
 
 const mostCatchUps = 3;
 const limitedByMachine = "limited by the test machine's CPUs";
 
-export function summarizeLoad(run: Run): Row[] {
-  const { load } = run;
-  if (load === null) return [];
+export function summarizeLoad(load: Load, run: JudgedContext): SummaryParts {
   const longest = load.catchUps.toSorted(
     (a, b) => Number(a.isFinished) - Number(b.isFinished) || b.forMs - a.forMs,
   );
   const shown = load.catchUps.filter((each) => longest.indexOf(each) < mostCatchUps);
   const others = longest.slice(mostCatchUps);
-  return [
-    ...labelRows('Load', [
-      describeRequest(load),
-      `achieved ${describePhases(load, ({ bytesPerSecond }) => formatRate(bytesPerSecond))}`,
-    ]),
-    ...labelRows('Overloaded', describeOverload(run, load)),
-    ...labelRows('Load latency', [
-      `median ${describePhases(load, ({ p50Ms }) => formatLatency(p50Ms))}`,
-      `p99 ${describePhases(load, ({ p99Ms }) => formatLatency(p99Ms))}`,
-    ]),
-    ...labelRows('Catch-up', [
-      ...shown.map((each) => `${brokerName(run, each.broker)} ${describeCatchUp(each, load)}`),
-      ...(others.length === 0 ? [] : [`${others.length} more, of up to ${formatDuration(others[0]!.forMs)}`]),
-      ...describeClients(load),
-    ]),
-    ['Load records', `${formatCount(load.acknowledged)} acknowledged, ${formatCount(load.lost)} lost`],
+  const catchUps = [
+    ...shown.map((each) => `${brokerName(run, each.broker)} ${describeCatchUp(each, load)}`),
+    ...(others.length === 0 ? [] : [`${others.length} more, of up to ${formatDuration(others[0]!.forMs)}`]),
+    ...describeClients(load),
   ];
+  const request = describeRequest(load);
+  const achieved = `achieved ${describePhases(load, ({ bytesPerSecond }) => formatRate(bytesPerSecond))}`;
+  const latencies = [
+    `median ${describePhases(load, ({ p50Ms }) => formatLatency(p50Ms))}`,
+    `p99 ${describePhases(load, ({ p99Ms }) => formatLatency(p99Ms))}`,
+  ];
+  return {
+    outages: [row('load-outage', 'Load unavailable', describeOutage(load, run))],
+    records: [
+      row('load-rate', 'Load', [request, achieved], { besideTable: [request] }),
+      row('load-overload', 'Overloaded', describeOverload(run, load)),
+      row('load-latency', 'Load latency', latencies, inTable),
+      row('load-catch-up', 'Catch-up', catchUps, {
+        besideTable: getStrain(load).isCatchUpLimited ? [limitedByMachine] : [],
+      }),
+      row('load-records', 'Load records', describeRecords(load), inTable),
+    ],
+  };
 }
 
-/** What a table of several runs does not say (load-table.ts). */
-export const summarizeLoadBesideTable = (run: Run): Row[] =>
-  run.load === null
-    ? []
-    : [
-        ['Load', describeRequest(run.load)],
-        ...labelRows('Overloaded', describeOverload(run, run.load)),
-        ...labelRows(
-          'Catch-up',
-          run.load.catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated) ? limitedByMachine : [],
-        ),
-      ];
+function describeRecords({ acknowledged, lost }: Load): string {
+  return `${formatCount(acknowledged)} acknowledged, ${formatCount(lost)} lost`;
+}
 
 const formatLatency = (ms: number | null) => (ms === null ? 'unknown' : formatDuration(ms));
 
@@ -74,14 +70,14 @@ function describePhases(load: Load, describe: (phase: NonNullable<LoadPhase>) =>
     .join(', ');
 }
 
-export function describeLoadOutage(run: Run): string[] {
-  const outageMs = findLongerLoadOutage(run);
+function describeOutage(load: Load, run: JudgedContext): string[] {
+  const outageMs = findLongerLoadOutage(load, run);
   return outageMs === undefined
     ? []
     : [`a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`];
 }
 
-function describeOverload({ expectations }: Run, { overload, requested }: Load): string[] {
+function describeOverload({ expectations }: JudgedContext, { overload, requested }: Load): string[] {
   // If the test machine was the limit, the reason for the outcome says so.
   if (overload === null || overload.wasMachineSaturated) return [];
   const rates = `${formatRate(overload.bytesPerSecond)} of ${formatRate(requested.bytesPerSecond)}`;

@@ -1,8 +1,26 @@
 /** The background load over time. */
 import { combineFolds, type Fold, listEvents, mapResult } from '../../history/measures/fold.ts';
-import { getPercentile, getRate, sum } from './measure/samples.ts';
 import { nsPerMs } from '../../history/measures/time.ts';
-import type { LoadOverTime } from '../../results/timeline/timeline-json.ts';
+import { getPercentile, getRate, sum } from './measure/samples.ts';
+
+/** The background load in a period of a second or more. */
+export interface LoadPoint {
+  fromMs: number;
+  toMs: number;
+  /** Acknowledged. */
+  bytesPerSecond: number;
+  /** Of the writes that were acknowledged in the period; null if there were none. */
+  p99Ms: number | null;
+  /** What producers, consumers and the replicas of online brokers have to catch up on. */
+  backlogBytes: number;
+  lagBytes: number;
+  missingBytes: number;
+}
+
+export interface LoadOverTime {
+  requestedBytesPerSecond: number;
+  points: LoadPoint[];
+}
 
 const maxPoints = 600;
 

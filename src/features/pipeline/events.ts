@@ -1,21 +1,83 @@
-/** What a history records about the instances of a pipeline and about its consumer group. */
+/** What a history records about a pipeline: its inputs and outputs, its instances and its consumer group. */
 
-export interface GroupMember {
-  /** The member id. It changes when an instance restarts, or when the group has removed the member. */
-  id: string;
-  /** The `group.instance.id` of a static member, and otherwise the member id. */
-  name: string;
-  /** Such as `orders-0`. Older brokers report none during a rebalance. */
-  partitions: string[];
-}
+import type { GroupMember } from '../../cluster/group-member.ts';
+import { type OperationOutcome, outcomes } from '../../history/entry.ts';
+import type { EventFields } from '../../history/validate.ts';
 
 export const instanceSignals = ['SIGTERM', 'SIGKILL', 'SIGSTOP'] as const;
 export type InstanceSignal = (typeof instanceSignals)[number];
 
+export const guarantees = ['exactly-once', 'at-least-once'] as const;
+export type Guarantee = (typeof guarantees)[number];
+export const pipelineStates = ['caught-up', 'stuck', 'behind'] as const;
+/** Only `judged` inputs have to come out, and `aborted` ones must not. `trailing` ones show that the pipeline has passed all others. */
+export const inputRoles = ['warm-up', 'judged', 'left-out', 'aborted', 'trailing'] as const;
+export type InputRole = (typeof inputRoles)[number];
+/** What an output lacks that all outputs had before any fault. */
+export const outputDefects = ['empty-value', 'no-id-in-value', 'no-id-in-key'] as const;
+export type OutputDefect = (typeof outputDefects)[number];
+
 export type PipelineEventBody =
+  /**
+   * An input of a pipeline was sent at `sentNs`, and has its result now. `source` is its topic and partition, and `key` a checksum
+   * of its key.
+   */
+  | {
+      kind: 'input';
+      number: number;
+      role: InputRole;
+      source: string;
+      key: number;
+      sentNs: number;
+      outcome: OperationOutcome;
+      offset?: number;
+    }
+  /** A committed record came out of a pipeline, for the inputs with these numbers. With a `defect`, it is no copy of them. */
+  | {
+      kind: 'output';
+      numbers: number[];
+      partition: number;
+      offset: number;
+      key: number;
+      defect?: OutputDefect;
+    }
+  | { kind: 'pipeline-began'; input: string[]; output: string; expect: Guarantee; anyOrder: boolean }
+  /** An instance of the application ended by itself. */
+  | { kind: 'pipeline-restarted'; instance: number; reason: string }
+  /** `absent` are inputs that have not come out, and are not in the log. `problems` are those of the user's function, if there is one. */
+  | {
+      kind: 'pipeline-ended';
+      state: (typeof pipelineStates)[number];
+      absent: number[];
+      problems: string[] | null;
+    }
   /** The members of the pipeline's group or their input partitions have changed, as its coordinator reports them. */
   | { kind: 'pipeline-group'; group: string; isStable: boolean; members: GroupMember[] }
   /** The committed offset of that group has changed for the input partition `source`. */
   | { kind: 'pipeline-committed'; source: string; offset: number }
   /** An instance got a signal at `signalledNs`, and has now exited or is frozen. */
   | { kind: 'pipeline-interrupted'; instance: number; signal: InstanceSignal; signalledNs: number };
+
+declare module '../../history/entry.ts' {
+  interface FeatureEvents {
+    pipeline: PipelineEventBody;
+  }
+}
+
+export const events: EventFields<PipelineEventBody> = {
+  input: {
+    number: 'number',
+    role: inputRoles,
+    source: 'string',
+    key: 'number',
+    sentNs: 'time',
+    outcome: outcomes,
+  },
+  output: { numbers: 'array', partition: 'number', offset: 'number', key: 'number' },
+  'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
+  'pipeline-restarted': { instance: 'number', reason: 'string' },
+  'pipeline-ended': { state: pipelineStates, absent: 'array' },
+  'pipeline-group': { group: 'string', isStable: 'boolean', members: 'array' },
+  'pipeline-committed': { source: 'string', offset: 'number' },
+  'pipeline-interrupted': { instance: 'number', signal: instanceSignals, signalledNs: 'time' },
+};

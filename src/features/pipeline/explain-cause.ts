@@ -1,6 +1,7 @@
 /** What the evidence about a pipeline shows, and what usually fixes it. */
-import type { Cause } from './measure/cause.ts';
+
 import { formatCount, formatDuration } from '../../text/words.ts';
+import type { Cause } from './measure/cause.ts';
 
 export interface Explanation {
   evidence: string;

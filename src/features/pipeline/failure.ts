@@ -1,5 +1,5 @@
-import type { MeasuredPipeline } from './measure/index.ts';
 import { formatCount, pluralize } from '../../text/words.ts';
+import type { MeasuredPipeline } from './measure/index.ts';
 
 /** "the pipeline lost 232 of 4,310 inputs"; undefined if it broke its guarantee in another way than by losses, duplicates or being stuck. */
 export function describePipelineFailure(pipeline: MeasuredPipeline): string | undefined {

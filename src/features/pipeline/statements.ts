@@ -1,8 +1,10 @@
 /** The answer about a pipeline, in the same words for runs, tests, upgrades and changes. */
-import type { MeasuredPipeline } from './measure/index.ts';
-import type { OutputDefect } from '../../history/entry.ts';
+
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
+import type { OutputDefect } from './events.ts';
+import type { MeasuredPipeline } from './measure/index.ts';
 
 /** "at least once: 12 of 4,310 inputs appeared in the output twice". @param faultAtMs when the first fault took effect */
 export function describePipeline(
@@ -80,14 +82,14 @@ function describePeriod(
   return from === to ? `sent ${from}` : `all sent between ${from} and ${to}`;
 }
 
-/** None without a pipeline. */
-export function listPipelineChecks({ pipeline }: { pipeline: MeasuredPipeline | null }): Statement[] {
-  if (pipeline === null) return [];
+export function listPipelineStatements(pipeline: MeasuredPipeline, { change }: RunContext): Statement[] {
   const { expect, violations, lostByKafka } = pipeline;
   // A pause has no limit, so a go has to name it.
   const finding = `${describePipeline(pipeline)} (no output for up to ${formatDuration(pipeline.silenceMs)})`;
   const check = { title: `Pipeline: ${expect.replaceAll('-', ' ')}`, finding };
   const reasons = [`pipeline: ${finding}`];
   if (violations || lostByKafka > 0) return [{ ...check, passed: false, failures: reasons }];
-  return [violations === null ? { ...check, passed: null, doubts: reasons } : { ...check, passed: true }];
+  if (violations === null) return [{ ...check, passed: null, doubts: reasons }];
+  // The summary of a watch has the same words in a row of their own.
+  return [{ ...check, passed: true, claims: change === null ? reasons : [] }];
 }

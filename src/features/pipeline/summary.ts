@@ -1,12 +1,16 @@
 /** The rows of a run's summary about its pipeline. */
-import { describePipeline } from './statements.ts';
-import { explainCause } from './explain-cause.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration, formatRange, pluralize } from '../../text/words.ts';
-import { labelRows, type Row } from '../../reports/rows.ts';
 
-export function summarizePipeline({ pipeline, faults, actions, change }: Omit<Run, 'cluster'>): Row[] {
-  if (pipeline === null) return [];
+import { formatDuration, formatRange, pluralize } from '../../text/words.ts';
+import type { RunContext } from '../context.ts';
+import { row, type SummaryRow } from '../view.ts';
+import { explainCause } from './explain-cause.ts';
+import type { MeasuredPipeline } from './measure/index.ts';
+import { describePipeline } from './statements.ts';
+
+export function summarizePipeline(
+  pipeline: MeasuredPipeline,
+  { faults, actions, change }: RunContext,
+): SummaryRow[] {
   const { before, during, after, restarts, state } = pipeline;
   const isChange = change !== null || actions.length > 0;
   const hasSeveral = !isChange && faults.length > 1;
@@ -19,34 +23,39 @@ export function summarizePipeline({ pipeline, faults, actions, change }: Omit<Ru
   const ofAll = state === 'caught-up' ? '' : '; inputs with no output yet are not included';
   const restarted = `exited ${pluralize(restarts, 'time')} and was restarted`;
   return [
-    [
+    row(
+      'pipeline-result',
       'Pipeline',
       describePipeline(pipeline, faults[0]?.injectedAtMs, faults.length > 1 ? 'fault 1' : 'the fault'),
-    ],
-    ...pipeline.causes.map(explainCause).flatMap(({ evidence, advice }): Row[] => [
-      ['Cause', evidence],
-      ['What to do', advice],
-    ]),
+      { isEssential: true },
+    ),
+    ...pipeline.causes
+      .map(explainCause)
+      .flatMap(({ evidence, advice }) => [
+        row('pipeline-cause', 'Cause', evidence),
+        row('pipeline-advice', 'What to do', advice),
+      ]),
     ...describeStalls(pipeline),
-    ...labelRows('Pipeline latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
-    ...labelRows('Application', restarts === 0 ? [] : restarted),
+    row('pipeline-latency', 'Pipeline latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
+    row('pipeline-restarts', 'Application', restarts === 0 ? [] : restarted),
   ];
 }
 
-function describeStalls({ silenceMs, partitions, group }: NonNullable<Run['pipeline']>): Row[] {
+function describeStalls({ silenceMs, partitions, group }: MeasuredPipeline): SummaryRow[] {
   const longest = `the records of one input partition produced no output for ${formatDuration(silenceMs)}`;
-  if (group === null || (group.rebalances === 0 && group.movedMs === 0)) return [['Longest stall', longest]];
+  if (group === null || (group.rebalances === 0 && group.movedMs === 0))
+    return [row('pipeline-stall', 'Longest stall', longest)];
   const formatStall = (ms: number) => (ms === 0 ? 'none over 1 s' : formatDuration(ms));
   const totalsMs = partitions.map(({ totalMs }) => totalMs).filter((totalMs) => totalMs > 0);
   const [leastMs, mostMs] = [Math.min(...totalsMs), Math.max(...totalsMs)];
   const total = leastMs === mostMs ? formatDuration(mostMs) : formatRange(leastMs, mostMs, formatDuration);
   const stalled = `${totalsMs.length} of ${pluralize(partitions.length, 'input partition')}`;
   return [
-    ...labelRows('Longest stall', [
+    row('pipeline-stall', 'Longest stall', [
       `${formatStall(group.movedMs)} on partitions that lost or changed their consumer`,
       `${formatStall(group.keptMs)} on partitions that kept their consumer`,
     ]),
-    ...labelRows('Stalled in total', totalsMs.length === 0 ? [] : `${stalled}, for ${total} each`),
-    ['Rebalances', `${group.rebalances}`],
+    row('pipeline-stalled', 'Stalled in total', totalsMs.length === 0 ? [] : `${stalled}, for ${total} each`),
+    row('pipeline-rebalances', 'Rebalances', `${group.rebalances}`),
   ];
 }

@@ -1,11 +1,30 @@
 /** When a pipeline paused, and when the inputs were sent that it lost or duplicated. The counts add up to those of run.json. */
 import type { EventOf } from '../../history/entry.ts';
 import type { Fold } from '../../history/measures/fold.ts';
-import { isStall } from './measure/stalls.ts';
+import { keepHeaviest } from '../../history/measures/keep-heaviest.ts';
 import { ceilMs, floorMs, merge, type Span } from '../../history/measures/time.ts';
 import { createPipelineLedger, type JudgedInput, listGaps } from './measure/ledger.ts';
-import { keepHeaviest } from '../../results/timeline/charts.ts';
-import type { InputCluster, PipelineOverTime } from '../../results/timeline/timeline-json.ts';
+import { isStall } from './measure/stalls.ts';
+
+/** Inputs with the same finding that were sent close together, from the first to the last. */
+export interface InputCluster {
+  fromMs: number;
+  toMs: number;
+  count: number;
+}
+
+/** What became of the inputs of a pipeline, by the time at which they were sent. */
+export interface PipelineOverTime {
+  /** From the first input to the last input or output. */
+  fromMs: number;
+  toMs: number;
+  /** Periods in which at least one input partition produced no output. */
+  pauses: { fromMs: number; toMs: number }[];
+  /** Inputs that did not come out: lost if the pipeline caught up, otherwise they may still come. */
+  missing: InputCluster[];
+  malformed: InputCluster[];
+  duplicated: InputCluster[];
+}
 
 const maxItems = 100;
 

@@ -12,6 +12,7 @@ import { findings, msOrNull } from './schema.ts';
 import { countReorderedSends } from './send-order.ts';
 import { measureSteadyService } from './steady.ts';
 import { ceilMs } from './time.ts';
+import { withTraits } from './traits.ts';
 import { ignoreWarmUp } from './warm-up.ts';
 import { availability } from './windows.ts';
 import { filterWorkload } from './workload.ts';
@@ -25,7 +26,11 @@ export const client = z.object({
   longestSendMs: msOrNull(
     "This client's longest send, from its scheduled time until it was acknowledged or failed",
   ),
-  recovery: recovery.pick({ clientMs: true, firstAckMs: true, steadyMs: true }),
+  recovery: z.object({
+    // Not every client library tells which broker answered.
+    clientMs: withTraits(recovery.shape.clientMs, { isAwaited: false }),
+    ...recovery.pick({ firstAckMs: true, steadyMs: true }).shape,
+  }),
   safety: z.object({
     lost: findings("This client's acknowledged records that are not in the log"),
     duplicates: findings("Extra copies of this client's records in the log"),

@@ -20,6 +20,10 @@ export function combineFolds<T>(folds: { [Name in keyof T]: Fold<T[Name]> }): Fo
   };
 }
 
+/** The same for folds whose names are known only at run time. */
+export const combineNamed = <T>(folds: [name: string, fold: Fold<T>][]): Fold<Record<string, T>> =>
+  combineFolds<Record<string, T>>(Object.fromEntries(folds));
+
 export function mapResult<T, U>(fold: Fold<T>, map: (result: T) => U): Fold<U> {
   return { add: fold.add, result: () => map(fold.result()) };
 }

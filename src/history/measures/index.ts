@@ -4,14 +4,11 @@
  */
 
 import type { z } from 'zod';
-import { checkPipeline, pipeline } from '../../features/pipeline/measure/index.ts';
-import { alerts, measureAlerts } from '../../features/alerts/measure.ts';
 import { budget, measureBudget } from './budget.ts';
 import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
 import { combineFolds, type Fold } from './fold.ts';
-import { load, measureLoad } from '../../features/load/measure/index.ts';
 import { ensemble, heap, measureEnsemble, measureHeap, measureProcesses, processes } from './nodes.ts';
 import { measureOtherTopics, otherTopics } from './other-topics.ts';
 import {
@@ -36,10 +33,7 @@ export const parts = {
   ensemble: part(ensemble, measureEnsemble),
   inventory: part(inventory, collectInventory),
   trials: part(trials, collectTrials),
-  alerts: part(alerts, measureAlerts),
-  pipeline: part(pipeline, checkPipeline),
   otherTopics: part(otherTopics, measureOtherTopics),
-  load: part(load, measureLoad),
   budget: part(budget, measureBudget),
 };
 

@@ -4,6 +4,7 @@ import { trackInjection } from './faults.ts';
 import { type Fold, listEvents, mapResult } from './fold.ts';
 import { count, countOrNull, ms, sinceMethodBegan } from './schema.ts';
 import { ceilMs } from './time.ts';
+import { withTraits } from './traits.ts';
 
 export const processes = z
   .object({
@@ -68,13 +69,19 @@ export function measureProcesses(): Fold<ProcessLives> {
 export const heap = z
   .object({
     node: z.string().describe('The node that was the active controller at the last measurement of the heap'),
-    liveBytes: count('Heap usage of the active controller after a full garbage collection, in bytes'),
-    grownBytes: z
-      .int()
-      .nullable()
-      .describe(
-        'Growth of the heap since the first measurement on the same node, in bytes; null if there was only one measurement',
-      ),
+    liveBytes: withTraits(
+      count('Heap usage of the active controller after a full garbage collection, in bytes'),
+      { unit: 'bytes' },
+    ),
+    grownBytes: withTraits(
+      z
+        .int()
+        .nullable()
+        .describe(
+          'Growth of the heap since the first measurement on the same node, in bytes; null if there was only one measurement',
+        ),
+      { unit: 'bytes' },
+    ),
   })
   .nullable()
   .describe('Heap of the active controller; null if it was not measured');

@@ -1,6 +1,6 @@
 /** The longest outage of a service in a run, and its text in all reports. */
 import { formatDuration } from '../../text/words.ts';
-import type { Run } from '../../results/run-json.ts';
+import type { Availability } from './windows.ts';
 
 export interface MeasuredTime {
   /** Infinity if an expected event was not seen. */
@@ -10,12 +10,12 @@ export interface MeasuredTime {
 }
 
 /** Whether an outage of any partition was not over at the end of the measurement. */
-export function isOngoing({ partitions }: Pick<Run['produce'], 'partitions'>): boolean {
+export function isOngoing({ partitions }: Pick<Availability, 'partitions'>): boolean {
   return partitions.some(({ windows }) => windows.some(({ ongoing }) => ongoing));
 }
 
 /** The longest outage of any partition; null if it is unknown. */
-export function getLongestOutage(availability: Run['produce']): MeasuredTime | null {
+export function getLongestOutage(availability: Availability): MeasuredTime | null {
   const { longestMs } = availability;
   return longestMs === null ? null : { ms: longestMs, ongoing: isOngoing(availability) };
 }
@@ -25,7 +25,7 @@ export const formatTime = ({ ms, ongoing }: MeasuredTime) =>
   ms === Infinity ? 'not seen' : `${ongoing ? '≥ ' : ''}${formatDuration(ms)}`;
 
 /** "8.7 s"; "≥ 8.7 s" if it had not ended; "none over 250 ms" without an outage. */
-export function formatOutage(availability: Run['produce']): string {
+export function formatOutage(availability: Availability): string {
   const longest = getLongestOutage(availability);
   if (longest === null) return 'unknown';
   return longest.ms === 0 ? formatNoOutage([availability]) : formatTime(longest);
@@ -37,7 +37,7 @@ const alike = { ms: 1_000, share: 0.1 };
 const maxGroups = 3;
 
 /** The longest outage of each group of partitions that were unavailable for about as long, the longest first. */
-export function groupOutages({ partitions }: Pick<Run['produce'], 'partitions'>): {
+export function groupOutages({ partitions }: Pick<Availability, 'partitions'>): {
   longest: MeasuredTime;
   partitions: number;
   /** The other outages of the group can be much shorter. */
@@ -64,7 +64,7 @@ export function groupOutages({ partitions }: Pick<Run['produce'], 'partitions'>)
 
 /** "8.7 s on 3 of 3 partitions", or "22.0 s on 1 of 3 partitions, 8.1 s on 2" if they differ. */
 export function formatOutageOfPartitions(
-  availability: Pick<Run['produce'], 'partitions'>,
+  availability: Pick<Availability, 'partitions'>,
   partitions = 'partitions',
 ): string {
   return groupOutages(availability)
@@ -77,7 +77,7 @@ export function formatOutageOfPartitions(
 
 /** "none over 250 ms": shorter outages cannot be seen. A busy machine, a quota or a long interval raises the number. */
 export function formatNoOutage(
-  served: readonly Pick<Run['produce'], 'thresholdMs' | 'longestMaskedMs' | 'longestThrottledMs'>[],
+  served: readonly Pick<Availability, 'thresholdMs' | 'longestMaskedMs' | 'longestThrottledMs'>[],
 ): string {
   const resolutionMs = Math.max(
     0,

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Operation } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { count } from './schema.ts';
+import { withTraits } from './traits.ts';
 
 export const operationCounts = z.object({
   ok: count('Operations that succeeded'),
@@ -42,7 +43,7 @@ export const isSent = ({ error }: Pick<Operation, 'error'>): boolean => !notSent
 /** Whether a quota kept the probe from writing or reading. */
 export const isThrottled = ({ error }: Pick<Operation, 'error'>): boolean => error?.name === 'THROTTLED';
 
-export const errorCounts = z.record(z.string(), z.int().nonnegative());
+export const errorCounts = withTraits(z.record(z.string(), z.int().nonnegative()), { countsErrors: true });
 /** By Kafka's name of the error. */
 type ErrorCounts = z.output<typeof errorCounts>;
 

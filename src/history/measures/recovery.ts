@@ -40,9 +40,10 @@ export const recovery = z
     firstAckMs: recoveryStep('all partitions acknowledged writes again'),
     steadyMs: recoveryStep(
       'the success rate and the latency of writes were back to normal (and then stayed normal for three seconds)',
+      { calmBefore: 'catch-up' },
     ),
     fullIsrMs: recoveryStep('all replicas were in sync again'),
-    lagDrainedMs: recoveryStep('the consumer group caught up'),
+    lagDrainedMs: recoveryStep('the consumer group caught up', { calmBefore: 'final-read' }),
   })
   .describe('When each step of the recovery was reached');
 export type Recovery = z.output<typeof recovery>;

@@ -7,6 +7,7 @@ import { type OperationCounts, operationCounts } from './outcomes.ts';
 import { ms, msOrNull } from './schema.ts';
 import type { Stalls } from './stalls.ts';
 import { ceilMs, floorMs, merge, nsPerMs, type Span, toSpan } from './time.ts';
+import { withTraits } from './traits.ts';
 
 export const window = z
   .object({
@@ -43,9 +44,13 @@ export const availability = z.object({
     'The threshold for outages: a gap between successful operations counts as an outage only if it is longer than this',
   ),
   partitions: z.array(partitionAvailability),
-  longestMs: msOrNull('The longest outage of any partition; null if a partition was not observed'),
-  unavailableMs: msOrNull(
-    'Total time in which at least one partition was unavailable (an upper bound); null if unknown',
+  longestMs: withTraits(
+    msOrNull('The longest outage of any partition; null if a partition was not observed'),
+    { outages: 'longest' },
+  ),
+  unavailableMs: withTraits(
+    msOrNull('Total time in which at least one partition was unavailable (an upper bound); null if unknown'),
+    { outages: 'total' },
   ),
   longestMaskedMs: ms(
     'The longest gap between successful operations that was not counted as an outage because the test machine stalled (such a gap may hide a real outage)',

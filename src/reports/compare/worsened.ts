@@ -11,8 +11,8 @@ import {
 import type { MeasuredValue } from '../../analysis/compare/measures.ts';
 import { listFailed, listViolated, type NewFailure } from '../../analysis/compare/new-damage.ts';
 import type { LongerOutage } from '../../analysis/compare/usual-range.ts';
-import { getValue } from '../../results/measures.ts';
 import { formatTime } from '../../history/measures/outages.ts';
+import { getValue } from '../../results/measures.ts';
 import { isTooSlowForBaseline } from '../../results/outcomes.ts';
 import { formatCount, formatRange, pluralize, shortenList, wrapText } from '../../text/words.ts';
 import { explainDiffering, formatMedian, formatMedianDifference } from './formats.ts';

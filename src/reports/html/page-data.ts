@@ -13,7 +13,7 @@ import type { Shape } from '../charts/svg.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import type { Row } from '../rows.ts';
 import { listMeasures } from '../run/measures.ts';
-import { explainReasons, summarizeRun } from '../run/summary.ts';
+import { explainReasons } from '../run/summary.ts';
 import { addUpTime } from '../suite/time-spent.ts';
 import { tradeoffChart } from '../tradeoff/chart.ts';
 import { lossTable } from '../tradeoff/pauses.ts';
@@ -26,6 +26,7 @@ import {
 } from '../tradeoff/sentences.ts';
 import { detailTables, type HeatMap, heatMapsOf, tradeoffTable } from '../tradeoff/tables.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
+import { type DrawnTimeline, type RunView, viewRun } from './run-view.ts';
 
 type Settings = Record<string, string | null>;
 
@@ -37,15 +38,17 @@ interface PageConfig {
   nodes: Record<string, Settings>;
 }
 
-export type PageRun = Omit<Run, 'cluster'> & { cluster: Omit<Run['cluster'], 'effectiveConfig'> };
+export type PageRun = Omit<Run, 'cluster'> & {
+  cluster: Omit<Run['cluster'], 'effectiveConfig'>;
+  view: RunView;
+};
 
 export interface PageResult extends Omit<Result, 'run'> {
   run?: PageRun | undefined;
+  timeline?: DrawnTimeline | undefined;
   config?: PageConfig | undefined;
   /** Why the run did not pass. */
   reasons: string[];
-  /** The summary of a finished run, as the terminal shows it. */
-  summary?: Row[] | undefined;
   /** All measures, by part of run.json. */
   measures?: Row[] | undefined;
   nodeLogs?: NodeLogExcerpt[] | undefined;
@@ -120,12 +123,12 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   const worse = mapWorseRuns(compared);
   return {
     ...results,
-    results: results.results.map((result) => ({
+    results: results.results.map(({ run, ...result }) => ({
       ...result,
       reasons: result.reason === undefined ? [] : [result.reason],
-      ...(result.run !== undefined && runParts(result.run, configs)),
+      ...(run !== undefined && runParts(run, configs)),
       subject: experiments.get(result.experiment)?.subject,
-      worse: result.run && worse.get(result.run),
+      worse: run && worse.get(run),
     })),
     configs,
     experiments: Object.fromEntries(known.map(([name, { shows }]) => [name, { shows }])),
@@ -140,12 +143,10 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
 
 function runParts(run: Run, configs: Settings[]): Partial<PageResult> {
   const { effectiveConfig, ...cluster } = run.cluster;
-  const reasons = explainReasons(run);
   return {
-    run: { ...run, cluster },
+    run: { ...run, cluster, view: viewRun(run) },
     config: pageConfig(Object.entries(effectiveConfig), configs),
-    reasons: reasons.map(([, text]) => text),
-    summary: summarizeRun(run).slice(reasons.length),
+    reasons: explainReasons(run).map(([, text]) => text),
     measures: listMeasures(run),
   };
 }

@@ -13,6 +13,7 @@ import { findOnlyVerdict } from '../run/verdict-word.ts';
 import { htmlFile } from './html-file.ts';
 import type { NodeLogExcerpt } from './log-excerpts.ts';
 import { type PageData, type PageOptions, type PageResult, pageData } from './page-data.ts';
+import { drawFeatures } from './run-view.ts';
 
 /** In characters. With the scripts, the file stays below 3 MB. */
 const maxDataLength = 2_700_000;
@@ -71,7 +72,7 @@ function compressToFit(data: PageData, { addTimeline, readNodeLogs }: RunFiles):
     const has = (wanted: 'nodeLogs' | 'timeline', result: PageResult) =>
       !omitted.some(({ part, concerns }) => part === wanted && concerns(result));
     const complete = (result: PageResult): PageResult => ({
-      ...(has('timeline', result) ? addTimeline(result) : { ...result, timeline: undefined }),
+      ...(has('timeline', result) ? addDrawings(addTimeline(result)) : { ...result, timeline: undefined }),
       folder: maskFolder(result),
       nodeLogs: has('nodeLogs', result) ? readNodeLogs(result) : undefined,
     });
@@ -79,6 +80,11 @@ function compressToFit(data: PageData, { addTimeline, readNodeLogs }: RunFiles):
     const text = compress(about, complete, count < omissions.length ? maxDataLength : Infinity);
     if (text !== undefined) return text;
   }
+}
+
+function addDrawings(result: PageResult): PageResult {
+  const { run, timeline } = result;
+  return { ...result, timeline: run && timeline && drawFeatures(run, timeline) };
 }
 
 /** Compressed together, because runs are similar. */

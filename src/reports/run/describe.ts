@@ -1,10 +1,9 @@
 /** Parts of a run as phrases. The HTML page uses them too, so nothing here may import a module of Node's. */
 
 import type { RunCounts } from '../../analysis/run-counts.ts';
-import type { Alert } from '../../features/alerts/measure.ts';
+import { brokerName, type WithNodes } from '../../cluster/broker-name.ts';
 import type { Run } from '../../results/run-json.ts';
-import { formatLongDuration, pluralize } from '../../text/words.ts';
-import { brokerName, type WithNodes } from './names.ts';
+import { formatDuration, pluralize } from '../../text/words.ts';
 
 const actionPhrases: Record<Run['actions'][number]['what'], string> = {
   command: 'ran a command',
@@ -78,35 +77,47 @@ export function describeFirstLoss(run: Pick<Run, 'verdicts'> & WithNodes): strin
   ];
 }
 
-const formatAfter = ({ name, afterMs }: Alert) => `${name} after ${formatLongDuration(afterMs ?? 0)}`;
-
-/** "fired: KafkaBrokerDown after 4 s; would fire: KafkaUnderReplicated after 5 min 2 s". */
-export function describeAlerts({ alerts, faults }: Pick<Run, 'alerts' | 'faults'>): string | undefined {
-  if (alerts === null) return undefined;
-  const select = (state: Alert['state']) =>
-    alerts.rules
-      .filter((rule) => rule.state === state)
-      .toSorted((a, b) => (a.afterMs ?? 0) - (b.afterMs ?? 0));
-  const parts = [
-    ['fired', select('fired').map(formatAfter)],
-    ['would fire if the fault lasted', select('pending').map(formatAfter)],
-    ['false alarm', select('false alarm').map(({ name }) => name)],
-  ] as const;
-  const texts = parts
-    .filter(([, names]) => names.length > 0)
-    .map(([what, names]) => `${what}: ${names.join(', ')}`);
-  const { withoutData } = alerts;
-  const hasTimes = select('fired').length + select('pending').length > 0;
-  return [
-    ...(texts.length === 0 ? [`none of ${pluralize(alerts.rules.length, 'alert')} fired`] : texts),
-    ...(hasTimes && faults.length > 1 ? ['times are measured from fault 1'] : []),
-    ...(withoutData === 0 ? [] : [`${pluralize(withoutData, 'alert')} without data`]),
-  ].join('; ');
-}
-
 /** "2 inconclusive, 1 not run"; empty if all runs are conclusive. */
 export function describeUnusedRuns({ inconclusive, notRun }: RunCounts): string {
   return [inconclusive > 0 ? `${inconclusive} inconclusive` : [], notRun > 0 ? `${notRun} not run` : []]
     .flat()
     .join(', ');
+}
+
+export function describeAction({
+  what,
+  phase,
+  detail,
+  tookMs,
+}: Omit<Run['actions'][number], 'atMs'>): string {
+  return `${what}${phase === undefined ? '' : ` ${phase}`}: ${detail} (${formatDuration(tookMs)})`;
+}
+
+export function describeChanges({
+  controllers,
+  replication,
+  faults,
+}: Pick<Run, 'controllers' | 'replication' | 'faults'>): string[] {
+  const { changes, electedMs, servesMs } = controllers;
+  const { isrShrinks, leaderChanges } = replication;
+  const when = [
+    ...(electedMs === null ? [] : [`elected after ${formatDuration(electedMs)}`]),
+    ...(servesMs === null ? [] : [`active after ${formatDuration(servesMs)}`]),
+    ...(faults.length > 1 && (electedMs ?? servesMs) !== null ? ['measured from fault 1'] : []),
+  ].join(', ');
+  const texts = [
+    ...(changes ? [`${pluralize(changes, 'new controller')}${when === '' ? '' : ` (${when})`}`] : []),
+    ...(leaderChanges ? [pluralize(leaderChanges, 'partition leader change')] : []),
+    ...(isrShrinks ? [pluralize(isrShrinks, 'ISR shrink')] : []),
+  ];
+  return texts.length === 0 ? [] : [texts.join(', ')];
+}
+
+export function describeStalls({ harness: { stalls } }: Pick<Run, 'harness'>): string[] {
+  if (stalls.length === 0) return [];
+  const lengths = stalls.map(({ fromMs, toMs }) => toMs - fromMs);
+  const totalMs = lengths.reduce((a, b) => a + b);
+  return [
+    `stalled ${pluralize(stalls.length, 'time')}, for ${formatDuration(totalMs)} in total (longest stall: ${formatDuration(Math.max(...lengths))}); this makes the measured outages less precise`,
+  ];
 }

@@ -3,10 +3,17 @@
 import { findLongestOutage } from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
 import { getServiceAvailability, listServices, type Service } from '../../results/services.ts';
-import { formatCount, formatCounts, formatDuration, pluralize } from '../../text/words.ts';
+import { formatCount, formatCounts, formatDuration } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { describeBudget } from './budget.ts';
-import { describeFirstLoss, describeServerLoad, describeTrial } from './describe.ts';
+import {
+  describeAction,
+  describeChanges,
+  describeFirstLoss,
+  describeServerLoad,
+  describeStalls,
+  describeTrial,
+} from './describe.ts';
 import { nameTargets } from './names.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeRecords } from './summary.ts';
@@ -43,15 +50,6 @@ export function detailRun(run: Run): Row[] {
   return rows.flatMap(([label, texts]) => labelRows(label, texts));
 }
 
-export function describeAction({
-  what,
-  phase,
-  detail,
-  tookMs,
-}: Omit<Run['actions'][number], 'atMs'>): string {
-  return `${what}${phase === undefined ? '' : ` ${phase}`}: ${detail} (${formatDuration(tookMs)})`;
-}
-
 /** "kill: …", or one of several faults: "fault 2, kill broker-1: …". */
 function describeEvidence(fault: Run['faults'][number], index: number, all: Run['faults']): string {
   const name =
@@ -81,34 +79,5 @@ function describeBounds(run: Run, service: Service): string[] {
     return [`${service}: at least ${formatDuration(longest.atMostMs)}, still unavailable when the run ended`];
   return [
     `${service}: at least ${formatDuration(longest.atLeastMs)}, at most ${formatDuration(longest.atMostMs)}`,
-  ];
-}
-
-export function describeChanges({
-  controllers,
-  replication,
-  faults,
-}: Pick<Run, 'controllers' | 'replication' | 'faults'>): string[] {
-  const { changes, electedMs, servesMs } = controllers;
-  const { isrShrinks, leaderChanges } = replication;
-  const when = [
-    ...(electedMs === null ? [] : [`elected after ${formatDuration(electedMs)}`]),
-    ...(servesMs === null ? [] : [`active after ${formatDuration(servesMs)}`]),
-    ...(faults.length > 1 && (electedMs ?? servesMs) !== null ? ['measured from fault 1'] : []),
-  ].join(', ');
-  const texts = [
-    ...(changes ? [`${pluralize(changes, 'new controller')}${when === '' ? '' : ` (${when})`}`] : []),
-    ...(leaderChanges ? [pluralize(leaderChanges, 'partition leader change')] : []),
-    ...(isrShrinks ? [pluralize(isrShrinks, 'ISR shrink')] : []),
-  ];
-  return texts.length === 0 ? [] : [texts.join(', ')];
-}
-
-export function describeStalls({ harness: { stalls } }: Pick<Run, 'harness'>): string[] {
-  if (stalls.length === 0) return [];
-  const lengths = stalls.map(({ fromMs, toMs }) => toMs - fromMs);
-  const totalMs = lengths.reduce((a, b) => a + b);
-  return [
-    `stalled ${pluralize(stalls.length, 'time')}, for ${formatDuration(totalMs)} in total (longest stall: ${formatDuration(Math.max(...lengths))}); this makes the measured outages less precise`,
   ];
 }

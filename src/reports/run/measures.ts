@@ -1,7 +1,8 @@
 /** All measures of a run, with their names for expectations. A new measure appears here by itself. */
+
+import { formatMeasure } from '../../results/format-measure.ts';
 import { listValues } from '../../results/measures.ts';
 import type { Run } from '../../results/run-json.ts';
-import { formatMeasure } from '../../text/quantity.ts';
 import type { Row } from '../rows.ts';
 
 /** One row for each part of run.json: `replication` with "isrShrinks 3, leaderChanges 1". Measures that are 0 are left out. */

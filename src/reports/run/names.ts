@@ -1,5 +1,6 @@
 /** How reports name the parts of a run. */
 import { modeNames, unknownRelease } from '../../cluster/mode.ts';
+import { appOutageLabel } from '../../features/app/summary.ts';
 import type { Run } from '../../results/run-json.ts';
 import type { Service } from '../../results/services.ts';
 import type { FaultRange } from '../../results/several-faults.ts';
@@ -15,14 +16,8 @@ export const outageLabels: Record<Service, string> = {
   'kafkajs group': 'kafkajs group waited',
   administration: 'Admin unavailable',
   'new clients': 'New clients failed',
-  'the application': 'App unavailable',
+  'the application': appOutageLabel,
 };
-
-/** Beside the user's own records or outages, or a load, those of kafka-chaos must not be mistaken for them. */
-export const nameRecords = (runs: readonly Pick<Run, 'change' | 'pipeline' | 'app' | 'load'>[]): string =>
-  runs.some(({ change, pipeline, app, load }) => change ?? pipeline ?? app ?? load)
-    ? 'Test records'
-    : 'Records';
 
 /** "broker-1, broker-2", "clients->broker-3", "4 links of broker-3"; empty for a fault of the whole cluster. */
 export function nameTargets({ nodes, links }: Pick<Run['faults'][number], 'nodes' | 'links'>): string {
@@ -41,14 +36,6 @@ export function nameFaults({ first, last }: FaultRange): string {
 export function nameTimeOfFaults(range: FaultRange): string {
   if (range.last === 0) return 'before fault 1';
   return `${range.first === range.last ? 'after' : 'during'} ${nameFaults(range)}`;
-}
-
-export type WithNodes = { cluster: Pick<Run['cluster'], 'nodes'> };
-
-export function brokerName({ cluster }: WithNodes, id: number | null): string {
-  if (id === null) return 'no leader';
-  const node = cluster.nodes.find((each) => each.id === id && each.roles.includes('broker'));
-  return node?.name ?? `broker ${id}`;
 }
 
 export const recoverySteps = [

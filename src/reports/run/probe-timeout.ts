@@ -2,8 +2,9 @@
  * The probe times out early and then looks up the leader again. A client with default settings keeps waiting for a broker that does not
  * respond, so its outage is longer. This file finds the runs in which that matters, and has the warning about it.
  */
-import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
+
 import { formatTime, getLongestOutage } from '../../history/measures/outages.ts';
+import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
 import { computeSpread } from '../../results/repeats.ts';
 import type { Run } from '../../results/run-json.ts';
 import { labelRows, type Row } from '../rows.ts';

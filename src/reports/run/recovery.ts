@@ -2,6 +2,7 @@
 import type { RecoveryStep } from '../../results/repeats.ts';
 import type { Run } from '../../results/run-json.ts';
 import { getRecoveryAfter, selectFaults } from '../../results/several-faults.ts';
+import { isStrained } from '../../results/strain.ts';
 import { formatDuration, formatKnown } from '../../text/words.ts';
 import { recoverySteps } from './names.ts';
 
@@ -14,11 +15,11 @@ export function describeRecovery(run: Run, hasDetails = false): string[] {
   if (run.faults.length === 1) return [describeOnlyFault(run, hasDetails)];
   const numbers = hasDetails ? run.faults.map((_, index) => index + 1) : selectFaults(run);
   return numbers.flatMap((number) => {
-    // The recovery from one of several faults is that of the test topic, which is in sync long before a load.
+    // The recovery from one of several faults is that of the test topic alone.
     const { fullIsrMs, ...others } = getRecoveryAfter(run, number);
     const steps = formatSteps({
       ...others,
-      ...(run.load === null && fullIsrMs !== undefined && { fullIsrMs }),
+      ...(!isStrained(run) && fullIsrMs !== undefined && { fullIsrMs }),
     });
     return steps === '' ? [] : `after fault ${number}: ${steps}`;
   });

@@ -6,20 +6,21 @@ import { computeSpread, getRecoveryTime, groupRepeats } from '../../results/repe
 import type { Run } from '../../results/run-json.ts';
 import { listServices } from '../../results/services.ts';
 import { getRecoveryAfter, type RecoveryAfterFault, selectFaults } from '../../results/several-faults.ts';
+import { isStrained } from '../../results/strain.ts';
+import { nameRecords } from '../../results/test-records.ts';
 import { dividedTable } from '../../text/table.ts';
+import { listFigureGroups, listLeadingColumns } from '../figures.ts';
 import { labelRows, type Row } from '../rows.ts';
 import {
   formatOutages,
   formatOutcomes,
   formatSpread,
   formatTotal,
-  listPipelineColumns,
   selectMeasured,
   sortAppFirst,
 } from '../tables.ts';
 import { isOfKafkajsGroup } from './delays.ts';
-import { listLoadRows } from '../../features/load/table.ts';
-import { nameCluster, nameRecords, outageLabels } from './names.ts';
+import { nameCluster, outageLabels } from './names.ts';
 import { summarizeBesideTable } from './summary.ts';
 
 /** Whether any run was repeated. An inconclusive attempt and its retry are no repeats. */
@@ -33,20 +34,21 @@ export function compareRuns(runs: readonly Run[]): string {
   const row = (name: string, format: (column: Run[]) => string) => [name, ...columns.map(format)];
   // The group of a single fault is an event. As a length, its waiting would seem to be a part of the outage.
   const hasOneFault = runs.every(({ faults }) => faults.length === 1);
-  const loadRows = listLoadRows(runs).map(([name, format]) => row(`  ${name}`, format));
+  const section = (title: string, rows: string[][]) =>
+    rows.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...rows];
   const rows = [
     ...(runs.every(({ outcome }) => outcome === 'passed') ? [] : [row('Result', formatResult)]),
-    ...listPipelineColumns(runs).map(([name, format]) => row(name, format)),
+    ...listLeadingColumns(runs).map(([name, format]) => row(name, format)),
     ...sortAppFirst(listServices(runs, hasOneFault ? ['kafkajs group'] : [])).map((service) =>
       row(outageLabels[service], (column) => formatOutages(column, service)),
     ),
     row(`${nameRecords(runs)} lost`, (column) => formatTotal(column, 'lost')),
     row(`${nameRecords(runs)} acknowledged`, (column) => formatTotal(column, 'acknowledged')),
-    ...listSections(runs).flatMap(([title, events]) => {
-      const times = tabulateEvents(columns, events);
-      return times.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...times];
+    ...listSections(runs).flatMap(([title, events]) => section(title, tabulateEvents(columns, events))),
+    ...listFigureGroups(runs).flatMap(({ title, columns: figures }) => {
+      const indented = figures.map(([name, format]) => row(`  ${name}`, format));
+      return title === undefined ? [] : section(title, indented);
     }),
-    ...(loadRows.length === 0 ? [] : [row('', () => ''), row('Load', () => ''), ...loadRows]),
   ];
   return dividedTable({ heads: row('', ([first]) => nameCluster(first!)), rows });
 }
@@ -89,10 +91,8 @@ function listSections(runs: readonly Run[]): [title: string, events: RunEvent[]]
     return [['After the fault', listEvents(runs.filter(isBroken))]];
   }
   const numbers = [...new Set(runs.flatMap(selectFaults))].sort((a, b) => a - b);
-  // The recovery from one of several faults is that of the test topic, which is in sync long before a load.
-  const steps = stepNames.filter(
-    ([, step]) => step !== 'fullIsrMs' || runs.every(({ load }) => load === null),
-  );
+  // The recovery from one of several faults is that of the test topic alone.
+  const steps = stepNames.filter(([, step]) => step !== 'fullIsrMs' || !runs.some(isStrained));
   return numbers.map((number) => [
     `After fault ${number}`,
     steps.map(([name, step]) => [

@@ -1,8 +1,10 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
+import { inTable, row, type SummaryParts, type SummaryRow } from '../../features/view.ts';
 import { hasEffect } from '../../history/fault-effects.ts';
-import { describeThrottling } from '../../results/checks/throttling.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../history/measures/outages.ts';
+import { describeThrottling } from '../../results/checks/throttling.ts';
+import { askFeatures } from '../../results/features.ts';
 import { listReasons } from '../../results/reasons.ts';
 import type { Run } from '../../results/run-json.ts';
 import {
@@ -13,67 +15,88 @@ import {
   type Service,
 } from '../../results/services.ts';
 import { getRecoveryAfter, groupOutagesByFault, listFaultStartsMs } from '../../results/several-faults.ts';
-import { hasMinimum } from '../../text/quantity.ts';
+import { nameRecords } from '../../results/test-records.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
-import { summarizeApplication } from '../../features/app/summary.ts';
 import { describeBudget, describeWidenedBounds } from './budget.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, getOwnMs, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
-import { describeActions, describeAlerts } from './describe.ts';
+import { describeActions } from './describe.ts';
+import { listExpectedFindings } from './expected-findings.ts';
 import { listFaultRows } from './fault-rows.ts';
-import { describeLoadOutage, summarizeLoad, summarizeLoadBesideTable } from '../../features/load/summary.ts';
-import { findingNames, nameRecords, nameTimeOfFaults, outageLabels } from './names.ts';
+import { findingNames, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
-import { summarizePipeline } from '../../features/pipeline/summary.ts';
 import { summarizeProbeTimeout } from './probe-timeout.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeTestMachine } from './test-machine.ts';
 import { findVerdictWord } from './verdict-word.ts';
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
-export function summarizeRun(run: Run, listDelays: (run: Run) => string[] = describeDelays): Row[] {
-  const { faults, predicted, change } = run;
+export const summarizeRun = (run: Run): Row[] => layOutSummary(listSummaryRows(run));
+
+/** What a table of several runs does not say about a run. It leaves out times that differ from run to run. */
+export const summarizeBesideTable = (run: Run): Row[] =>
+  listSummaryRows(run).flatMap(({ label, texts, besideTable = texts }) => labelRows(label, besideTable));
+
+export const layOutSummary = (rows: readonly SummaryRow[]): Row[] =>
+  rows.flatMap(({ label, texts }) => labelRows(label, texts));
+
+export const listFeatureRows = (run: Run, place: keyof SummaryParts): SummaryRow[] =>
+  askFeatures(run, ({ summary }, result) => summary?.(result, run)[place]);
+
+export function listSummaryRows(run: Run): SummaryRow[] {
+  const { faults, predicted, change, produce } = run;
   const actions = describeActions(run);
-  const delays = run.delays.filter((delay) => isKafkajsWanted(run) || !isOfKafkajsGroup(delay));
+  const delayed = {
+    ...run,
+    delays: run.delays.filter((delay) => isKafkajsWanted(run) || !isOfKafkajsGroup(delay)),
+  };
   const hasFaultRow = change === null && (faults.length > 0 || actions === undefined);
+  const isIntact = listFindings(run, false).every(({ number }) => number === 0);
+  const isAsPredicted = (produce.longestMs ?? 0) <= (predicted?.atMostMs ?? Infinity);
+  const notes = run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? what : []));
   return [
     // The reasons for one verdict share its label.
-    ...explainReasons(run).map(
-      ([label, text], i): Row => [run.decision !== undefined && i > 0 ? '' : label, text],
+    ...explainReasons(run).map(([label, text], i) =>
+      row('reason', run.decision !== undefined && i > 0 ? '' : label, text),
     ),
-    ...(change === null ? [] : introduceChange(run, change)),
-    ...(hasFaultRow ? listFaultRows(run) : []),
-    ...labelRows(
-      'Note',
-      run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? what : [])),
-    ),
-    ...labelRows('Actions', actions),
-    ...labelRows('Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
-    ...summarizePipeline(run),
-    ...summarizeApplication(run),
+    ...addId('change', change === null ? [] : introduceChange(run, change)),
+    ...addId('fault', hasFaultRow ? listFaultRows(run) : []),
+    row('notes', 'Note', notes),
+    row('actions', 'Actions', actions),
+    row('commands', 'Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
+    ...listFeatureRows(run, 'own'),
+    ...explainWritesBesideTable(run),
     ...listServices([run], ['the application'])
       .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
-      .flatMap((service) => labelRows(outageLabels[service], describeOutages(run, service))),
-    ...labelRows('Load unavailable', describeLoadOutage(run)),
-    ...labelRows('Precision', describeWidenedBounds(run)),
-    ...labelRows('Throttled', describeThrottling(run)),
-    ...summarizeProbeTimeout(run),
-    ...labelRows('Groups waited', describeGroups(run)),
-    ...labelRows('Clients in zones', describeZones(run)),
-    ...labelRows('Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run)),
-    ...labelRows('Client delays', listDelays({ ...run, delays })),
-    ...labelRows('Client crashed', describeCrashes(run)),
-    [nameRecords([run]), describeRecords(run)],
-    ...summarizeLoad(run),
-    ...describeOtherTopics(run),
-    ...(change === null ? [] : describeDifferences(run, change)),
-    ...labelRows('Budget used', change === null ? [] : describeBudget(run)),
-    ...labelRows('Alerts', describeAlerts(run)),
-    ...labelRows('Expected', predicted === null ? [] : describePrediction(run, predicted)),
-    ...labelRows('Test machine', describeTestMachine(run)),
+      .map((service) => row('outage', outageLabels[service], describeOutages(run, service), inTable)),
+    ...listFeatureRows(run, 'outages'),
+    row('precision', 'Precision', describeWidenedBounds(run)),
+    row('throttling', 'Throttled', describeThrottling(run)),
+    ...addId('probe-timeout', summarizeProbeTimeout(run)),
+    ...listFeatureRows(run, 'clients'),
+    row('zones', 'Clients in zones', describeZones(run)),
+    row('recovery', 'Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run), inTable),
+    row('delays', 'Client delays', describeDelays(delayed), { besideTable: summarizeDelays(delayed) }),
+    row('crashes', 'Client crashed', describeCrashes(run)),
+    row('records', nameRecords([run]), describeRecords(run), isIntact ? inTable : {}),
+    ...listFeatureRows(run, 'records'),
+    ...addId('other-topics', describeOtherTopics(run)),
+    ...addId('differences', change === null ? [] : describeDifferences(run, change)),
+    row('budget', 'Budget used', change === null ? [] : describeBudget(run)),
+    ...listFeatureRows(run, 'last'),
+    row(
+      'prediction',
+      'Expected',
+      predicted === null ? [] : describePrediction(run, predicted),
+      isAsPredicted ? inTable : {},
+    ),
+    row('test-machine', 'Test machine', describeTestMachine(run)),
   ];
 }
+
+const addId = (id: string, rows: readonly Row[]): SummaryRow[] =>
+  rows.map(([label, text]) => row(id, label, text));
 
 /** Kafka has nothing to recover from. */
 const isOfPipeline = ({ evidence }: Run['faults'][number]) =>
@@ -86,49 +109,19 @@ function isGroupSaid({ groups, delays }: Run): boolean {
   return waitedMs === 0 || (delay !== undefined && waitedMs - getOwnMs(delay) < 1_000);
 }
 
-/** What a table of several runs does not say about a run that passed. It has no times if they differ from run to run anyway. */
-export function summarizeBesideTable(run: Run): Row[] {
-  const { produce, predicted, app } = run;
-  const isIntact = listFindings(run, false).every(({ number }) => number === 0);
-  // The table has only the longest outage.
-  const hasAppTotal = app !== null && app.unavailableMs !== app.longestMs;
-  const isAsPredicted = predicted === null || (produce.longestMs ?? 0) <= predicted.atMostMs;
-  const known = new Set<string>([
-    ...listServices([run], hasAppTotal ? ['the application'] : []).map((service) => outageLabels[service]),
-    'Recovery',
-    ...summarizeLoad(run).map(([label]) => label),
-    ...(isIntact ? [nameRecords([run])] : []),
-    ...(isAsPredicted ? ['Expected'] : []),
-  ]);
+/** A table has the length of the write outage, but not its reasons. */
+function explainWritesBesideTable(run: Run): SummaryRow[] {
+  const { produce, predicted } = run;
   const outages = describeOutages(run, 'writes');
   const partitions =
     run.faults.length > 1 ? outages : outages[0]!.replace(`${formatOutage(produce)} on `, 'on ');
   const timeout = run.recovery.detectedMs === null ? undefined : findTimeout(predicted);
-  const reasons = [
-    ...labelRows('Session timeout', timeout?.includes('session') ? timeout : []),
-    ...labelRows('Write outage', produce.longestMs ? partitions : []),
+  return [
+    row('session-timeout', 'Session timeout', [], {
+      besideTable: timeout?.includes('session') ? [timeout] : [],
+    }),
+    row('write-outage', 'Write outage', [], { besideTable: produce.longestMs ? [partitions].flat() : [] }),
   ];
-  let label = '';
-  const rows = summarizeRun(run, summarizeDelays).flatMap((row) => {
-    // A row without a label continues the one before it.
-    label = row[0] || label;
-    if (row[0] === outageLabels.writes) return reasons;
-    return known.has(label) ? [] : [row];
-  });
-  return [...rows, ...summarizeLoadBesideTable(run)];
-}
-
-/** "java-share 14.7 s, 3 records redelivered": the groups of applications. */
-function describeGroups({ groups }: Run): string[] {
-  const { kafkajs: _, ...ofApplications } = groups;
-  return Object.entries(ofApplications).map(([client, group]) => {
-    const { undelivered, redelivered } = group.safety ?? {};
-    const records = [
-      ...(undelivered ? [`${pluralize(undelivered, 'record')} not delivered`] : []),
-      ...(redelivered ? [`${pluralize(redelivered, 'record')} redelivered`] : []),
-    ];
-    return [`${client} ${formatOutage(group)}`, ...records].join(', ');
-  });
 }
 
 function describeCrashes({ harness: { notes } }: Run): string[] {
@@ -252,15 +245,6 @@ function listFindings({ safety }: Run, hasDetails: boolean) {
       return number !== 0 && (hasDetails || (number !== null && key !== 'redelivered'));
     });
 }
-
-/** The keys of `safety` whose findings the experiment demands: some experiments must lose records. */
-export function listExpectedFindings({ expectations }: Pick<Run, 'expectations'>): string[] {
-  return expectations
-    .filter(({ bound, outcome }) => outcome === 'passed' && hasMinimum(bound))
-    .flatMap(({ measure = '' }) => /^safety\.(\w+)$/.exec(measure)?.[1] ?? []);
-}
-
-export const isLossExpected = (run: Pick<Run, 'expectations'>) => listExpectedFindings(run).includes('lost');
 
 /** "at most 12.1 s (broker.session.timeout.ms=9000 + election)": the details have all parts. */
 function describePrediction({ produce, faults }: Run, predicted: NonNullable<Run['predicted']>): string {

@@ -2,8 +2,16 @@
 
 import type { ComparedFolders } from '../../analysis/compare/compare.ts';
 import { getGateOutcome } from '../../analysis/gate/gate.ts';
-import { findFaultDurationMs } from '../../results/fault-duration.ts';
+import {
+  appLimitAdvice,
+  describeAppOutages,
+  earlyAppOutage,
+  hasEarlyAppOutage,
+  hasUnjudgedAppOutage,
+  noAppLimit,
+} from '../../features/app/summary.ts';
 import { formatOutageOfPartitions, groupOutages } from '../../history/measures/outages.ts';
+import { findFaultDurationMs } from '../../results/fault-duration.ts';
 import {
   formatOutcomeCounts,
   getFinalResults,
@@ -21,21 +29,15 @@ import {
   listServices,
   type Service,
 } from '../../results/services.ts';
+import { nameRecords } from '../../results/test-records.ts';
 import { escapeMarkdown } from '../../text/markup.ts';
 import { markdownTable } from '../../text/table.ts';
 import { formatUtc, pluralize, shortenList } from '../../text/words.ts';
 import { alertTables } from '../alerts.ts';
 import { clientTables } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';
-import {
-  appLimitAdvice,
-  describeAppOutages,
-  earlyAppOutage,
-  hasEarlyAppOutage,
-  hasUnjudgedAppOutage,
-  noAppLimit,
-} from '../../features/app/summary.ts';
-import { nameCluster, nameRecords, outageLabels } from '../run/names.ts';
+import { listLeadingColumns as listPipelineColumns } from '../figures.ts';
+import { nameCluster, outageLabels } from '../run/names.ts';
 import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from '../run/probe-timeout.ts';
 import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';
 import {
@@ -43,7 +45,6 @@ import {
   formatOutcomes,
   formatStep,
   formatTotal,
-  listPipelineColumns,
   selectMeasured,
   sortAppFirst,
 } from '../tables.ts';

@@ -11,7 +11,7 @@ import {
 import { dominates, type Tradeoff } from '../../analysis/tradeoff/recommend.ts';
 import { formatValue } from '../../analysis/tradeoff/setting-values.ts';
 import { formatTime } from '../../history/measures/outages.ts';
-import { isDuration } from '../../text/quantity.ts';
+import { isDuration } from '../../results/measures.ts';
 import type { Table } from '../../text/table.ts';
 import { formatDuration, formatKnown } from '../../text/words.ts';
 import { describeUnusedRuns } from '../run/describe.ts';

@@ -5,7 +5,7 @@
 import { scaleLinear, scaleUtc } from 'd3-scale';
 import type { Series, TrendPoint } from '../../analysis/trend/series.ts';
 import type { Measure } from '../../results/measures.ts';
-import { isDuration } from '../../text/quantity.ts';
+import { isDuration } from '../../results/measures.ts';
 import { formatCount } from '../../text/words.ts';
 import { gridLine, type Shape, shape, svgFile } from '../charts/svg.ts';
 import { formatNight, formatOpen, seriesName } from './text.ts';

@@ -2,8 +2,8 @@
 import { styleText } from 'node:util';
 import type { LastNights } from '../../analysis/trend/last-nights.ts';
 import { type Night, previousNights, type Series } from '../../analysis/trend/series.ts';
+import { formatMeasure } from '../../results/format-measure.ts';
 import type { Measure } from '../../results/measures.ts';
-import { formatMeasure } from '../../text/quantity.ts';
 import { layOutRows, terminalTable } from '../../text/table.ts';
 import {
   formatDuration,

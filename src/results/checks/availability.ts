@@ -1,12 +1,13 @@
 /** How long writes, reads and consumer groups had to wait. */
 
+import type { Statement } from '../../features/statement.ts';
+import { isOngoing } from '../../history/measures/outages.ts';
 import type { Window } from '../../history/measures/windows.ts';
 import { formatDuration, pluralize } from '../../text/words.ts';
 import { isMeasuredTopicFragile } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
-import { isOngoing } from '../../history/measures/outages.ts';
+import { explainMachineLimit } from '../strain.ts';
 import { statements } from './findings.ts';
-import type { Statement } from '../../features/statement.ts';
 import { findLongestOutage, formatWindow, getReads } from './unavailability.ts';
 
 /** What the user accepts, in ms. */
@@ -111,8 +112,8 @@ function blame(run: MeasuredRun, reasons: readonly string[]): Pick<Statement, 'f
   return isDisturbed(run) ? { doubts: reasons } : { failures: reasons };
 }
 
-export const isDisturbed = ({ harness, load }: MeasuredRun) =>
-  harness.noiseBeforeFault.length > 0 || load?.machineLimit != null;
+export const isDisturbed = (run: MeasuredRun): boolean =>
+  run.harness.noiseBeforeFault.length > 0 || explainMachineLimit(run).length > 0;
 
 /** Much of their waiting depends on their library, so they decide only if the user has set a limit. */
 export function checkGroups({ run, locate, limits: { maxGroupWaitMs } }: Judged): Statement {

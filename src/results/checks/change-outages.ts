@@ -1,6 +1,7 @@
 /** Whether the outages during a watched change were within the user's limit. */
 
 import { nameBroker } from '../../cluster/watched.ts';
+import type { Statement } from '../../features/statement.ts';
 import type { MeasuredChange } from '../../history/measures/change.ts';
 import type { Window } from '../../history/measures/windows.ts';
 import { matchPatterns } from '../../text/patterns.ts';
@@ -9,7 +10,6 @@ import { getOutageMs, isMeasuredTopicFragile, type Topic } from '../fragile-topi
 import type { MeasuredRun } from '../measures.ts';
 import type { Run } from '../run-json.ts';
 import { checkOutages, checkReads, checkWrites, type Judged, outageAdvice } from './availability.ts';
-import type { Statement } from '../../features/statement.ts';
 import { describeFragileTopics } from './topics.ts';
 import { findLongestOutage } from './unavailability.ts';
 

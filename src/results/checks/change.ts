@@ -1,5 +1,6 @@
 /** Judges a change that somebody else made. */
 
+import type { Statement } from '../../features/statement.ts';
 import type { StatementName } from '../../history/entry.ts';
 import type { MeasuredChange } from '../../history/measures/change.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
@@ -15,9 +16,8 @@ import {
 } from './change-outages.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
 import { claiming, type Decision, decide } from './decision.ts';
+import { checkFeatureResults } from './features.ts';
 import { checkStatement } from './findings.ts';
-import { listPipelineChecks } from '../../features/pipeline/statements.ts';
-import type { Statement } from '../../features/statement.ts';
 import { checkThrottling } from './throttling.ts';
 
 export function judgeChange(run: MeasuredRun, change: MeasuredChange): Decision {
@@ -48,6 +48,7 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
 /** In the order in which their reasons are given. */
 function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
   const check = (name: StatementName) => checkStatement(name, change.findings);
+  const { safety, performance } = checkFeatureResults(run, change.maxOutageMs ?? Infinity);
   const topicRecords = check('topic-records');
   const testRecords = checkRecords(withoutLibraries(run));
   const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
@@ -60,7 +61,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
     topicRecords,
     topicRecords.claims?.length ? testRecords : claiming('no test records lost', testRecords),
     check('unread-records'),
-    ...listPipelineChecks(run),
+    ...safety,
     ...(change.command === null ? [] : [checkCommand(change)]),
     check('new-clients'),
     checkContent(run, change),
@@ -69,7 +70,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
     check('safe-restarts'),
     ...checkAllOutages(run, change, ifWaited),
     check('groups-resume'),
-    check('latency'),
+    ...(performance.length === 0 ? [check('latency')] : performance),
     check('leader-spread'),
     check('brokers-measured'),
   ];

@@ -1,9 +1,9 @@
 /** Whether the cluster was healthy, and kept its data. */
 
+import type { Statement } from '../../features/statement.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { guarantees } from '../guarantees.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Statement } from '../../features/statement.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
 
 export function checkHealthBefore({ phases, harness }: MeasuredRun): Statement {

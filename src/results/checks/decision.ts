@@ -1,6 +1,7 @@
 /** The verdict that follows from a list of statements. It claims only what was proved. */
-import type { Run } from '../run-json.ts';
+
 import type { Gap, Statement } from '../../features/statement.ts';
+import type { Run } from '../run-json.ts';
 
 export type Decision = NonNullable<Run['decision']>;
 

@@ -1,14 +1,16 @@
 /** The statements about the run of an experiment: nothing disturbed it, and it met each expectation. */
 import { explainReads, explainWrites } from '../../compatibility/names.ts';
+import type { Statement } from '../../features/statement.ts';
 import { merge, toSpan } from '../../history/measures/time.ts';
 import type { Window } from '../../history/measures/windows.ts';
-import { formatBound, formatMeasure, isDuration } from '../../text/quantity.ts';
 import { pluralize } from '../../text/words.ts';
+import { askFeatures, splitMeasure } from '../features.ts';
+import { formatBound, formatMeasure } from '../format-measure.ts';
 import type { UndecidedRun } from '../measures.ts';
-import { explainMachineLimit, isCatchUpLimited, isOverloaded } from '../outcomes.ts';
-import { describePipelineFailure } from '../../features/pipeline/failure.ts';
+import { isDuration } from '../measures.ts';
+import { isOverloaded } from '../outcomes.ts';
 import type { Run } from '../run-json.ts';
-import type { Statement } from '../../features/statement.ts';
+import { explainMachineLimit, isCatchUpLimited } from '../strain.ts';
 
 export function listExperimentStatements(run: UndecidedRun): Statement[] {
   return [checkUndisturbed(run), ...run.expectations.map((each) => stateExpectation(each, run))];
@@ -28,7 +30,7 @@ function checkUndisturbed(run: UndecidedRun): Statement {
 function stateExpectation(expectation: Run['expectations'][number], run: UndecidedRun): Statement {
   const { name: title, outcome, measured } = expectation;
   if (outcome === 'passed') return { title, passed: true, finding: 'yes' };
-  const finding = describeExpectation(expectation, run.errors, run.pipeline);
+  const finding = explainUnmet(expectation, run);
   if (outcome === 'failed') return { title, passed: false, finding, failures: [finding] };
 
   const { troubles, noiseBeforeFault } = run.harness;
@@ -38,6 +40,15 @@ function stateExpectation(expectation: Run['expectations'][number], run: Undecid
   const isInexact = measured !== null && troubles.length + noiseBeforeFault.length === 0;
   const doubt = isInexact ? `${finding}, but ${explainInexactness(run)}` : finding;
   return { title, passed: null, finding, doubts: isBrokenOff ? [] : [doubt] };
+}
+
+/** In the words of the feature that measured it, or else with its number. */
+export function explainUnmet(expectation: Run['expectations'][number], run: UndecidedRun): string {
+  const { part, field } = splitMeasure(expectation.measure);
+  const [explanation] = askFeatures(run, (feature, result, name) =>
+    name === part ? feature.explainUnmet?.(result, { name: expectation.name, field }) : undefined,
+  );
+  return explanation ?? describeExpectation(expectation, run.errors);
 }
 
 function explainInexactness(run: UndecidedRun): string {
@@ -57,21 +68,15 @@ function describeNoise(windows: readonly Window[]): string {
 /**
  * "writes continue: measured 1.6 s, expected ≤ 1.0 s".
  * @param errors of the run, which can explain why an expected error is missing
- * @param pipeline of the run, which says how its guarantee was broken
  */
 export function describeExpectation(
   { name, measure, bound, measured }: Run['expectations'][number],
   { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
-  pipeline: Run['pipeline'] = null,
 ): string {
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
-  if (measure === 'pipeline.violations') {
-    if (measured === null) return `could not check whether ${name}`;
-    return (pipeline && describePipelineFailure(pipeline)) ?? `expectation not met: ${name}`;
-  }
   if (measured === null) return `${name}: not measured, ${expected}`;
-  const error = /^errors\.(\w+)$/.exec(measure ?? '')?.[1];
-  if (error === undefined) {
+  const { part, field: error } = splitMeasure(measure);
+  if (part !== 'errors') {
     // A duration needs no further name.
     const of = measure === undefined || isDuration(measure) ? '' : ` (${measure})`;
     return `${name}: measured ${formatMeasure(measure, measured)}${of}, ${expected}`;

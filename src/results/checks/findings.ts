@@ -1,6 +1,7 @@
 /** The statements about the user's own topics, groups and clients. Observers report findings for them; without one, nothing is proved. */
-import type { Finding, StatementName } from '../../history/entry.ts';
+
 import type { Statement } from '../../features/statement.ts';
+import type { Finding, StatementName } from '../../history/entry.ts';
 
 interface Wording {
   title: string;

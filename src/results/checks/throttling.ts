@@ -1,7 +1,8 @@
 /** Whether a quota throttled the probe. That is no outage, but the probe does not measure while it waits. */
+
+import type { Statement } from '../../features/statement.ts';
 import { formatDuration } from '../../text/words.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Statement } from '../../features/statement.ts';
 
 /** Kafka does not say which quota a client has exceeded. */
 const probes = [

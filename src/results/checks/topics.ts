@@ -1,9 +1,9 @@
 /** Checks that every topic can be written while a single broker restarts. */
 
+import type { Statement } from '../../features/statement.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
 import { getOutageMs, isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Statement } from '../../features/statement.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
 export function checkTopics(run: MeasuredRun): Statement {

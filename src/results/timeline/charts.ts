@@ -6,17 +6,6 @@ import { nsPerMs } from '../../history/measures/time.ts';
 import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
 import type { ErrorsOverTime, LagOverTime, Scatter } from './timeline-json.ts';
 
-/** Keeps the `limit` items with the highest weight in their order; without weights the first ones. */
-export function keepHeaviest<T>(
-  items: readonly T[],
-  limit: number,
-  getWeight: (item: T) => number = () => 0,
-): T[] {
-  if (items.length <= limit) return [...items];
-  const kept = new Set(items.toSorted((a, b) => getWeight(b) - getWeight(a)).slice(0, limit));
-  return items.filter((item) => kept.has(item));
-}
-
 const binWidths = [50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000];
 
 /** Chooses the smallest bin width from `leastMs` on that gives few enough points. */

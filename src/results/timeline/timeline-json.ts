@@ -2,6 +2,7 @@
 import type { OperationOutcome, PhaseName } from '../../history/entry.ts';
 import type { EventItem } from '../../history/measures/run-events.ts';
 import type { Stall } from '../../history/measures/stalls.ts';
+import type { FeatureTimelines } from '../features.ts';
 
 export const timelineVersion = 'kafka-chaos/timeline/1';
 
@@ -53,46 +54,7 @@ export interface MetricOverTime {
   values: { atMs: number; value: number | null }[];
 }
 
-/** Inputs with the same finding that were sent close together, from the first to the last. */
-export interface InputCluster {
-  fromMs: number;
-  toMs: number;
-  count: number;
-}
-
-/** What became of the inputs of a pipeline, by the time at which they were sent. */
-export interface PipelineOverTime {
-  /** From the first input to the last input or output. */
-  fromMs: number;
-  toMs: number;
-  /** Periods in which at least one input partition produced no output. */
-  pauses: { fromMs: number; toMs: number }[];
-  /** Inputs that did not come out: lost if the pipeline caught up, otherwise they may still come. */
-  missing: InputCluster[];
-  malformed: InputCluster[];
-  duplicated: InputCluster[];
-}
-
-/** The background load in a period of a second or more. */
-export interface LoadPoint {
-  fromMs: number;
-  toMs: number;
-  /** Acknowledged. */
-  bytesPerSecond: number;
-  /** Of the writes that were acknowledged in the period; null if there were none. */
-  p99Ms: number | null;
-  /** What producers, consumers and the replicas of online brokers have to catch up on. */
-  backlogBytes: number;
-  lagBytes: number;
-  missingBytes: number;
-}
-
-export interface LoadOverTime {
-  requestedBytesPerSecond: number;
-  points: LoadPoint[];
-}
-
-export interface Timeline {
+export interface Timeline extends FeatureTimelines {
   schema: typeof timelineVersion;
   durationMs: number;
   phases: { name: PhaseName; fromMs: number; toMs: number }[];
@@ -109,10 +71,6 @@ export interface Timeline {
   stalls: Stall[];
   /** Missing in older timelines. */
   metrics?: MetricOverTime[];
-  /** Missing without a pipeline, and in older timelines. */
-  pipeline?: PipelineOverTime;
-  /** Missing without a load. */
-  load?: LoadOverTime;
   /** The number of items that were cut from each list; missing for complete lists. */
   leftOut: Partial<Record<'lanes' | 'leadership' | 'controller' | 'signs' | 'group' | 'stalls', number>>;
 }

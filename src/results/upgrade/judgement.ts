@@ -1,5 +1,6 @@
 /** Judges a rehearsal: all checks, and the verdict that follows from them. */
 
+import type { Statement } from '../../features/statement.ts';
 import type { Window } from '../../history/measures/windows.ts';
 import { formatDuration } from '../../text/words.ts';
 import {
@@ -19,9 +20,7 @@ import {
 } from '../checks/cluster.ts';
 import { claiming, type Decision, decide } from '../checks/decision.ts';
 import { listExperimentStatements } from '../checks/experiment.ts';
-import { listLoadChecks } from '../../features/load/statements.ts';
-import { listPipelineChecks } from '../../features/pipeline/statements.ts';
-import type { Statement } from '../../features/statement.ts';
+import { checkFeatureResults } from '../checks/features.ts';
 import { checkTopics } from '../checks/topics.ts';
 import { findLongestOutage, formatWindow } from '../checks/unavailability.ts';
 import type { MeasuredRun, UndecidedRun } from '../measures.ts';
@@ -60,12 +59,13 @@ function listStatements(execution: Execution): Statement[] {
       return step === undefined ? 'outside any upgrade step' : `during ${step.name}`;
     },
   };
+  const { safety, performance } = checkFeatureResults(run, request.maxOutageMs);
   const isMigration = request.mode === 'zk-to-kraft';
   const hasUpgrade = request.from !== request.to;
   return [
     checkHealthBefore(run),
     claiming('no acknowledged record lost', checkRecords(run)),
-    ...listPipelineChecks(run).map((each) => claiming(`pipeline: ${each.finding}`, each)),
+    ...safety,
     checkCrashes(run),
     checkNewClients(run),
     checkSteps(execution),
@@ -79,8 +79,7 @@ function listStatements(execution: Execution): Statement[] {
     checkReads(judged),
     { ...checkGroups(judged), claims: describeSlowestGroup(run) },
     checkRollback(execution, listRollbacks(execution)),
-    // Under load, the load's own writes are the better measure.
-    ...(run.load === null ? [checkLatency(run)] : listLoadChecks(run, request.maxOutageMs)),
+    ...(performance.length === 0 ? [checkLatency(run)] : performance),
     ...(request.beforeAfter === undefined ? [] : [checkFaultExperiments(request.beforeAfter)]),
   ];
 }

@@ -1,8 +1,8 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
 
 import type { PlannedStep } from '../../cluster/upgrade-plan.ts';
-import { pluralize } from '../../text/words.ts';
 import type { Statement } from '../../features/statement.ts';
+import { pluralize } from '../../text/words.ts';
 import type { Execution } from './execution.ts';
 import {
   type FailedStep,

@@ -13,10 +13,10 @@ import {
 } from '../../cluster/mode.ts';
 import { createTopology, listZones, type Topology } from '../../cluster/topology.ts';
 import { zonesSchema } from '../../cluster/zones.ts';
+import { expectOfLoad } from '../../features/load/run/options.ts';
 import { checkExpectation } from '../../results/expectations.ts';
 import { parseData } from '../../text/parse-data.ts';
 import { listFaultNeeds, listVersions, stepSchema, validateMethod } from '../method.ts';
-import { expectOfLoad } from '../../features/load/run/options.ts';
 import { kebabCase, milliseconds } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';
 import { expectGuarantee } from './pipeline.ts';

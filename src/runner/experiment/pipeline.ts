@@ -1,10 +1,10 @@
 /** The pipeline of an experiment: a known one, or the application of the user. */
 import { z } from 'zod';
 import type { Say } from '../../base/say.ts';
-import { guarantees } from '../../history/entry.ts';
-import { findPipeline, pipelineNames } from '../../pipelines/index.ts';
+import { guarantees } from '../../features/pipeline/events.ts';
 import type { PipelineOptions } from '../../features/pipeline/run/pipeline.ts';
 import { usualTemplate } from '../../features/pipeline/run/template.ts';
+import { findPipeline, pipelineNames } from '../../pipelines/index.ts';
 import { milliseconds } from './data-file.ts';
 import type { WrittenExpectation } from './expectation.ts';
 import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-record.ts';

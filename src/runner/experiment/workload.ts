@@ -6,8 +6,8 @@ import { kafkajs } from '../../clients/kafkajs.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from '../../clients/library.ts';
 import type { Settings } from '../../cluster/settings.ts';
 import { findNodes, type Topology } from '../../cluster/topology.ts';
-import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
 import { loadSchema } from '../../features/load/run/options.ts';
+import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
 import { milliseconds } from './data-file.ts';
 import { pipelineSchema } from './pipeline.ts';
 

@@ -1,9 +1,10 @@
 /** The list of everything that can take part in a run besides the probe. A new participant needs a file in this folder and an entry here. */
-import { monitoring } from './monitoring.ts';
+
 import { adminProbe } from './admin-probe.ts';
 import { app } from './app.ts';
 import { clientLibraries } from './client-libraries.ts';
 import { load } from './load.ts';
+import { monitoring } from './monitoring.ts';
 import { newClients } from './new-clients.ts';
 import type { ParticipantKind } from './participant.ts';
 import { pipeline } from './pipeline.ts';

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Admin, TopicState } from '../../../src/kafka/admin.ts';
 import { createExporter } from '../../../src/features/alerts/run/exporter-metrics.ts';
+import type { Admin, TopicState } from '../../../src/kafka/admin.ts';
 import { clusterOf } from '../../kafka/fake-cluster.ts';
 
 const [listOffsets, describeGroups] = [2, 15];

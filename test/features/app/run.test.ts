@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import { StartError } from '../../../src/base/errors.ts';
+import { startApp } from '../../../src/features/app/run/app.ts';
 import { startClock } from '../../../src/history/clock.ts';
 import type { Entry } from '../../../src/history/entry.ts';
-import { startApp } from '../../../src/features/app/run/app.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-app-'));
 afterAll(() => rmSync(folder, { recursive: true }));

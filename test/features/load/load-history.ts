@@ -1,7 +1,8 @@
 /** Writes the history of a load, second by second. */
-import type { Event, EventBody, PhaseName } from '../../../src/history/entry.ts';
+
 import type { BrokerReplicas, LoadSample, LoadShape } from '../../../src/features/load/events.ts';
 import { measureLoad } from '../../../src/features/load/measure/index.ts';
+import type { Event, EventBody, PhaseName } from '../../../src/history/entry.ts';
 
 export const shape: LoadShape = {
   bytesPerSecond: 5e6,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getSpareCapacity } from '../../../src/features/load/measure/catch-up.ts';
 import { measureLoad } from '../../../src/features/load/measure/index.ts';
-import { checkSpeed, listLoadChecks } from '../../../src/features/load/statements.ts';
+import { checkSpeed, listLoadStatements } from '../../../src/features/load/statements.ts';
 import { judgeExpectations } from '../../../src/results/expectations.ts';
 import { literalRun } from '../../results/literal-results.ts';
 import { shape, writeHistory } from './load-history.ts';
@@ -46,7 +46,7 @@ test('the period after a fault begins when everything has caught up', () => {
 test('an upgrade is judged by an outage of the load that the probe did not have', () => {
   const check = (seconds: number, probeMs: number) => {
     const load = untilFault().pass(seconds, outage).enter('recovery').pass(21).measure();
-    return listLoadChecks({ ...literalRun({}, probeMs), load }, 5_000)[1]!;
+    return listLoadStatements(load, literalRun({}, probeMs), 5_000)[1]!;
   };
   expect(check(19, 1_000).failures).toEqual([
     'a partition of the load accepted no writes for at least 19.0 s (limit 5.0 s)',

@@ -1,9 +1,6 @@
 import { ResponseError } from '@platformatic/kafka';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { sendRequest } from '../../../src/kafka/apis.ts';
-import { createBatchEncoder } from '../../../src/kafka/raw-produce.ts';
-import { findNextOffset, readBatches } from '../../../src/kafka/record-batches.ts';
 import { explainLackOfSpace } from '../../../src/features/load/run/disk-space.ts';
 import type { SendToLeader } from '../../../src/features/load/run/leader-client.ts';
 import { createPace, listWaits } from '../../../src/features/load/run/pace.ts';
@@ -11,6 +8,9 @@ import { LoadProducer } from '../../../src/features/load/run/producer.ts';
 import { describeBrokers } from '../../../src/features/load/run/replicas.ts';
 import { spreadReplicas } from '../../../src/features/load/run/topic.ts';
 import { judgeWarmUp } from '../../../src/features/load/run/warm-up.ts';
+import { sendRequest } from '../../../src/kafka/apis.ts';
+import { createBatchEncoder } from '../../../src/kafka/raw-produce.ts';
+import { findNextOffset, readBatches } from '../../../src/kafka/record-batches.ts';
 import { calm, shape } from './load-history.ts';
 
 vi.mock('../../../src/kafka/apis.ts', () => ({ sendRequest: vi.fn() }));

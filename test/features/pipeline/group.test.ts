@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
-import type { EventBody, Guarantee } from '../../../src/history/entry.ts';
+import type { Guarantee } from '../../../src/features/pipeline/events.ts';
 import { explainCause } from '../../../src/features/pipeline/explain-cause.ts';
+import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
+import type { EventBody } from '../../../src/history/entry.ts';
 
 type Timed = [second: number, body: EventBody];
 

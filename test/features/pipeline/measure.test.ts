@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
+import { describePipeline, listPipelineStatements } from '../../../src/features/pipeline/statements.ts';
 import type { EventBody } from '../../../src/history/entry.ts';
-import { describeExpectation } from '../../../src/results/checks/experiment.ts';
-import { describePipeline, listPipelineChecks } from '../../../src/features/pipeline/statements.ts';
+import { explainUnmet } from '../../../src/results/checks/experiment.ts';
+import { literalRun } from '../../results/literal-results.ts';
 
 type Part<Kind> = Partial<Extract<EventBody, { kind: Kind }>>;
 
@@ -42,7 +43,7 @@ function judge(
   return {
     ...pipeline,
     answer: describePipeline(pipeline, 1_500),
-    passed: listPipelineChecks({ pipeline })[0]!.passed,
+    passed: listPipelineStatements(pipeline, literalRun())[0]!.passed,
   };
 }
 
@@ -50,12 +51,15 @@ test('a broken guarantee is explained by what happened to the inputs', () => {
   const pipeline = judge(3, [0, 1, 1, 2]);
   const name = 'the pipeline processes each input exactly once';
   const expectation = { name, measure: 'pipeline.violations', bound: '= 0', outcome: 'failed' } as const;
-  expect(describeExpectation({ ...expectation, measured: 1 }, {}, pipeline)).toBe(
+  expect(explainUnmet({ ...expectation, measured: 1 }, literalRun({ pipeline }))).toBe(
     'the pipeline duplicated 1 of 3 inputs, but must process each input exactly once',
   );
-  expect(describeExpectation({ ...expectation, measured: null }, {}, pipeline)).toBe(
-    `could not check whether ${name}`,
-  );
+  expect(
+    explainUnmet(
+      { ...expectation, measured: null },
+      literalRun({ pipeline: { ...pipeline, violations: null } }),
+    ),
+  ).toBe(`could not check whether ${name}`);
 });
 
 const unknown = { outcome: 'unknown' } as const;

@@ -1,13 +1,13 @@
 /** The whole check of a pipeline, with topics in memory and a simulated clock. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
-import { followTopic } from '../../../src/kafka/follow-topic.ts';
-import { openKeyedProducer } from '../../../src/kafka/keyed-producer.ts';
-import type { RawRecord } from '../../../src/kafka/record-batches.ts';
-import { describePipeline } from '../../../src/features/pipeline/statements.ts';
 import { type PipelineOptions, startPipeline } from '../../../src/features/pipeline/run/pipeline.ts';
 import type { PipelineRecord } from '../../../src/features/pipeline/run/records.ts';
 import { openTopic } from '../../../src/features/pipeline/run/topics.ts';
+import { describePipeline } from '../../../src/features/pipeline/statements.ts';
+import { followTopic } from '../../../src/kafka/follow-topic.ts';
+import { openKeyedProducer } from '../../../src/kafka/keyed-producer.ts';
+import type { RawRecord } from '../../../src/kafka/record-batches.ts';
 
 vi.mock('../../../src/kafka/follow-topic.ts');
 vi.mock('../../../src/kafka/keyed-producer.ts');

@@ -1,9 +1,9 @@
 import { ResponseError } from '@platformatic/kafka';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
+import { openTopic, requireTopic } from '../../../src/features/pipeline/run/topics.ts';
 import type { Admin } from '../../../src/kafka/admin.ts';
 import { endOffsets, readAll } from '../../../src/kafka/final-reader.ts';
-import { openTopic, requireTopic } from '../../../src/features/pipeline/run/topics.ts';
 
 vi.mock('../../../src/kafka/final-reader.ts');
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Operation } from '../../../src/history/entry.ts';
 import { measureGroup } from '../../../src/features/clients/measure-group.ts';
+import type { Operation } from '../../../src/history/entry.ts';
 import { createWriteLedger } from '../../../src/history/write-ledger.ts';
 
 const operation = (kind: Operation['kind'], process: string, seconds: number, offset: number): Operation => ({

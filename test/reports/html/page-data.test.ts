@@ -37,7 +37,7 @@ describe('pageData', () => {
     const failed = literalResult({ outcome: 'failed', run: literalRun({ outcome: 'failed', expectations }) });
     const data = pageData(literalResults([failed]));
     expect(data.results[0]!.reasons).toEqual([`${name}: measured 14.2 s, expected ≤ 11.0 s`]);
-    expect(data.results[0]!.summary![0]![0]).toBe('Fault');
+    expect(data.results[0]!.run!.view.summary.others[0]![0]).toBe('Fault');
   });
 
   it('has the reason why a run was not run', () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { formatOutage } from '../../../src/history/measures/outages.ts';
 import { formatRows } from '../../../src/reports/rows.ts';
 import { detailRun } from '../../../src/reports/run/details.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
-import { formatOutage } from '../../../src/history/measures/outages.ts';
 import type { Run } from '../../../src/results/run-json.ts';
 import { literalRun } from '../../results/literal-results.ts';
 

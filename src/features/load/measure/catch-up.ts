@@ -1,9 +1,9 @@
 /** How long brokers needed to copy what they had missed of the load. */
 import { z } from 'zod';
 import type { EventOf } from '../../../history/entry.ts';
-import type { BrokerReplicas, LoadShape } from '../events.ts';
 import { countOrNull, ms, msOrNull } from '../../../history/measures/schema.ts';
 import { nsPerMs } from '../../../history/measures/time.ts';
+import type { BrokerReplicas, LoadShape } from '../events.ts';
 import { getShareOfBroker, isMachineSaturated } from './samples.ts';
 
 export const catchUp = z.object({

@@ -9,8 +9,9 @@ import { z } from 'zod';
 import type { EventOf } from '../../../history/entry.ts';
 import { trackInjection } from '../../../history/measures/faults.ts';
 import { combineFolds, type Fold, listEvents, mapResult } from '../../../history/measures/fold.ts';
-import { count, countOrNull, ms, msOrNull } from '../../../history/measures/schema.ts';
+import { bytes, count, ms, msOrNever, rate, rateOrNull } from '../../../history/measures/schema.ts';
 import { nsPerMs } from '../../../history/measures/time.ts';
+import { withTraits } from '../../../history/measures/traits.ts';
 import { canCatchUp, catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
@@ -24,7 +25,7 @@ import {
 } from './samples.ts';
 
 const caughtUp = (who: string) =>
-  msOrNull(
+  msOrNever(
     `Time from the first fault until ${who} had caught up; 0 if they never fell behind, and null if they never caught up`,
   );
 
@@ -32,17 +33,17 @@ export const load = z
   .object({
     requested: z
       .object({
-        bytesPerSecond: count('Requested rate of the load, in bytes per second'),
-        recordBytes: count('Size of the value of each record, in bytes'),
+        bytesPerSecond: rate('Requested rate of the load, in bytes per second'),
+        recordBytes: bytes('Size of the value of each record, in bytes'),
         partitions: count("Partitions of the load's topic"),
         replicationFactor: count("Replication factor of the load's topic"),
         brokers: count('Number of brokers'),
         consumers: count('Consumers that each read the whole load'),
-        dataBytes: count('Data that was written before the run, in bytes'),
-        capacity: countOrNull(
+        dataBytes: bytes('Data that was written before the run, in bytes'),
+        capacity: rateOrNull(
           "Limit of each broker's network in each direction, in bytes per second; null if none",
         ),
-        replicationThrottle: countOrNull(
+        replicationThrottle: rateOrNull(
           'Replication throttle of each broker, in bytes per second; null if none',
         ),
       })
@@ -51,7 +52,7 @@ export const load = z
     during: loadPhase.describe('From the first fault until everything had caught up'),
     after: loadPhase.describe('After that; null if the cluster never caught up'),
     producers: z.object({
-      backlogBytes: count('Largest amount of data that was due and not acknowledged, in bytes'),
+      backlogBytes: bytes('Largest amount of data that was due and not acknowledged, in bytes'),
       behindMs: ms('Longest time for which a record was due and not acknowledged'),
       outageMs: ms(
         'Longest time in which a partition acknowledged no write of the load; up to 1 s too short',
@@ -59,32 +60,36 @@ export const load = z
       caughtUpMs: caughtUp("the load's producers"),
     }),
     consumers: z.object({
-      lagBytes: count("Largest lag of the load's consumers, in bytes"),
+      lagBytes: bytes("Largest lag of the load's consumers, in bytes"),
       caughtUpMs: caughtUp("the load's consumers"),
     }),
     replicas: z.object({ caughtUpMs: caughtUp("the load's replicas") }),
-    spareBytesPerSecond: z
-      .number()
+    spareBytesPerSecond: withTraits(z.number(), { unit: 'bytes/s' })
       .nullable()
       .describe(
         'By how many bytes per second a returning broker can gain on the others, calculated from the capacity; null without one',
       ),
     catchUps: z.array(catchUp).describe('Every time that a broker had to catch up, in order'),
-    catchUpMs: msOrNull(
+    catchUpMs: msOrNever(
       'Longest time that a broker needed to catch up; null if a replica was still out of sync at the end',
     ),
     stillBehind: count(
       'How many of the three (producers, consumers and replicas) had not caught up when the run ended',
     ),
     overload,
-    machineLimit: countOrNull(
+    machineLimit: rateOrNull(
       'The rate that the test machine reached, in bytes per second, if it kept the load from being written; otherwise null',
     ),
     acknowledged: count('Acknowledged records of the load, without those of the data'),
-    lost: count('Acknowledged records of the load whose offsets Kafka assigned again'),
-    errors: z.record(
-      z.string(),
-      count('Failed requests of the load, by the name of the error; FETCH_ marks those of consumers'),
+    lost: withTraits(count('Acknowledged records of the load whose offsets Kafka assigned again'), {
+      countsRecords: true,
+    }),
+    errors: withTraits(
+      z.record(
+        z.string(),
+        count('Failed requests of the load, by the name of the error; FETCH_ marks those of consumers'),
+      ),
+      { countsErrors: true },
     ),
   })
   .nullable()

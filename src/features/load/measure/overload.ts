@@ -1,13 +1,13 @@
 /** Finds the time in which every partition accepted writes, but not as fast as they came. That is a lack of capacity, and no outage. */
 import { z } from 'zod';
+import { ms, rate } from '../../../history/measures/schema.ts';
 import type { LoadSample } from '../events.ts';
-import { count, ms } from '../../../history/measures/schema.ts';
 import { areProducersBehind, getDurationMs, getRate, isMachineSaturated } from './samples.ts';
 
 export const overload = z
   .object({
     forMs: ms('Total time in which all partitions accepted writes, but less than the requested rate'),
-    bytesPerSecond: count('The rate that was achieved in this time, in bytes per second'),
+    bytesPerSecond: rate('The rate that was achieved in this time, in bytes per second'),
     wasMachineSaturated: z.boolean().describe("Whether the test machine's CPUs were the limit"),
   })
   .nullable()

@@ -1,7 +1,7 @@
 /** The rate, latency and cost of the load in one period of a run. */
 import { z } from 'zod';
 import type { EventOf } from '../../../history/entry.ts';
-import { count, ms, msOrNull } from '../../../history/measures/schema.ts';
+import { ms, msOrNull, rate } from '../../../history/measures/schema.ts';
 import { nsPerMs } from '../../../history/measures/time.ts';
 import { getDurationMs, getPercentile, getRate, sum } from './samples.ts';
 
@@ -14,7 +14,7 @@ const latency = (what: string) =>
 export const loadPhase = z
   .object({
     forMs: ms('Length of the period'),
-    bytesPerSecond: count('Achieved rate of the load: acknowledged bytes per second'),
+    bytesPerSecond: rate('Achieved rate of the load: acknowledged bytes per second'),
     p50Ms: latency('Median latency'),
     p99Ms: latency('99th percentile of the latency'),
     maxMs: latency('Maximum latency'),

@@ -1,9 +1,8 @@
-/** The background load, as an experiment describes it. (load.ts loads experiments.) */
+/** The background load, as an experiment describes it. */
 import { z } from 'zod';
-import type { LoadShape } from '../events.ts';
 import { formatBytes, formatRate, parseBytes, parseRate } from '../../../text/bytes.ts';
 import { pluralize } from '../../../text/words.ts';
-import type { WrittenExpectation } from '../../../runner/experiment/expectation.ts';
+import type { LoadShape } from '../events.ts';
 
 /** A number of bytes, or a text with a unit. */
 function quantity(
@@ -84,11 +83,13 @@ export function describeLoad({
 }
 
 /** What a run with a load has to fulfil besides its own expectations, unless these say otherwise. */
-export function expectOfLoad(written: readonly WrittenExpectation[]): WrittenExpectation[] {
+export function expectOfLoad<Written extends { measure: string; equals?: number | undefined }>(
+  written: readonly Written[],
+) {
   const mentions = (name: string) => written.some(({ measure }) => measure === name);
   const noLoss = written.find(({ measure, equals }) => measure === 'safety.lost' && equals === 0);
-  const added: WrittenExpectation[] = [
-    { name: 'everything catches up with the load', measure: 'load.stillBehind', equals: 0 },
+  const added = [
+    { name: 'everything catches up with the load', measure: 'load.stillBehind' as const, equals: 0 },
     ...(noLoss ? [{ ...noLoss, name: 'no record of the load is lost', measure: 'load.lost' as const }] : []),
   ];
   return added.filter(({ measure }) => !mentions(measure));

@@ -1,7 +1,8 @@
 /** What the brokers report about the topic of the load: how much of it each one has, and how much space is left. */
-import type { BrokerReplicas } from '../events.ts';
+
 import type { Admin, PartitionState } from '../../../kafka/admin.ts';
 import { fetchLogDirectories, type LogDirectories } from '../../../kafka/log-dirs.ts';
+import type { BrokerReplicas } from '../events.ts';
 import type { Disk } from './disk-space.ts';
 
 export interface ReplicaSample {

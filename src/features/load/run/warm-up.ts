@@ -1,4 +1,7 @@
 /** Decides whether the cluster holds the rate of the load before any fault. */
+
+import { formatRate } from '../../../text/bytes.ts';
+import { formatDuration } from '../../../text/words.ts';
 import type { LoadSample, LoadShape } from '../events.ts';
 import {
   areConsumersBehind,
@@ -7,8 +10,6 @@ import {
   getRate,
   isMachineSaturated,
 } from '../measure/samples.ts';
-import { formatRate } from '../../../text/bytes.ts';
-import { formatDuration } from '../../../text/words.ts';
 
 /** In seconds. New brokers are slow at first. */
 const steadyFor = 4;

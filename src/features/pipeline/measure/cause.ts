@@ -1,7 +1,7 @@
 /** A cause of what went wrong with a pipeline, and the evidence in which causes are looked for. */
 import { z } from 'zod';
-import type { Gap, JudgedInput } from './ledger.ts';
 import type { GroupHistory } from './group-history.ts';
+import type { Gap, JudgedInput } from './ledger.ts';
 
 export const causeKinds = [
   'early-commit',

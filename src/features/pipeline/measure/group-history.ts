@@ -1,9 +1,9 @@
 /** What happened to the consumer group of a pipeline, and to its instances. */
 import { isDeepStrictEqual } from 'node:util';
 import type { EventOf } from '../../../history/entry.ts';
-import type { InstanceSignal } from '../events.ts';
 import type { Fold } from '../../../history/measures/fold.ts';
 import { nsPerMs, type Span } from '../../../history/measures/time.ts';
+import type { InstanceSignal } from '../events.ts';
 
 export type GroupState = EventOf<'pipeline-group'>;
 

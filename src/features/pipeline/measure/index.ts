@@ -1,11 +1,15 @@
 /** Judges a pipeline by its records alone: did each input come out once, more often, or never? */
 import { z } from 'zod';
-import { type EventOf, guarantees, outputDefects, pipelineStates } from '../../../history/entry.ts';
+import type { EventOf } from '../../../history/entry.ts';
 import { trackInjection } from '../../../history/measures/faults.ts';
 import type { Fold } from '../../../history/measures/fold.ts';
+import { count, countOrNull, findings, ms, msOrNull } from '../../../history/measures/schema.ts';
+import { ceilMs } from '../../../history/measures/time.ts';
+import { guarantees, outputDefects, pipelineStates } from '../events.ts';
 import { cause } from './cause.ts';
 import { findCauses, trackOtherFaults } from './find-causes.ts';
 import { trackGroupHistory } from './group-history.ts';
+import { createPipelineLedger, type JudgedInput, listGaps } from './ledger.ts';
 import {
   getLongestMs,
   isStall,
@@ -14,9 +18,6 @@ import {
   partitionStalls,
   pipelineGroup,
 } from './stalls.ts';
-import { count, countOrNull, ms, msOrNull } from '../../../history/measures/schema.ts';
-import { ceilMs } from '../../../history/measures/time.ts';
-import { createPipelineLedger, type JudgedInput, listGaps } from './ledger.ts';
 
 const latency = (when: string) =>
   z.object({
@@ -40,7 +41,7 @@ export const pipeline = z
         'State at the end: the pipeline had processed all inputs, had stopped producing output, or was still behind when kafka-chaos stopped waiting',
       ),
     inputs: count('Input records that are in the log and were expected in the output'),
-    violations: countOrNull('Violations of the expected delivery guarantee; null if unknown'),
+    violations: findings('Violations of the expected delivery guarantee'),
     lost: countOrNull(
       'Number of input records that never appeared in the output; null if the pipeline had not caught up with its input by the end of the run',
     ),

@@ -1,7 +1,8 @@
 /** Causes that the committed offsets show: they were ahead of the output, or behind it when a partition changed hands. */
-import type { JudgedInput } from './ledger.ts';
+
 import type { Cause, CauseEvidence } from './cause.ts';
 import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from './group-history.ts';
+import type { JudgedInput } from './ledger.ts';
 
 const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedInput[]][] => [
   ...Map.groupBy(

@@ -1,9 +1,9 @@
 /** How long each input partition of a pipeline had no output, and whether it changed its consumer meanwhile. */
 import { z } from 'zod';
-import type { Gap } from './ledger.ts';
 import { count, ms } from '../../../history/measures/schema.ts';
 import { ceilMs, nsPerMs, type Span } from '../../../history/measures/time.ts';
 import { findOwner, type GroupHistory, hasMoved, observationLagNs } from './group-history.ts';
+import type { Gap } from './ledger.ts';
 
 /** A healthy pipeline has shorter gaps, between its batches. */
 const minStallNs = 1_000 * nsPerMs;

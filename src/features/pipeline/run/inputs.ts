@@ -2,10 +2,11 @@
 import { crc32 } from 'node:zlib';
 import type { Access } from '../../../cluster/access.ts';
 import type { RunClock } from '../../../history/clock.ts';
-import type { BodyOf, InputRole } from '../../../history/entry.ts';
+import type { BodyOf } from '../../../history/entry.ts';
 import { writeAborted } from '../../../kafka/aborted-records.ts';
 import { openKeyedProducer } from '../../../kafka/keyed-producer.ts';
 import { type Schedule, startSchedule } from '../../../workloads/schedule.ts';
+import type { InputRole } from '../events.ts';
 import type { RecordFormat } from './records.ts';
 
 export type Input = BodyOf<'input'>;

@@ -11,8 +11,8 @@ import {
   sumFindings,
 } from '../../../results/repeats.ts';
 import { formatDuration, pluralize } from '../../../text/words.ts';
+import { isLossExpected, listExpectedFindings } from '../../run/expected-findings.ts';
 import { nameCluster, recoverySteps } from '../../run/names.ts';
-import { isLossExpected, listExpectedFindings } from '../../run/summary.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { answerList, listAnswers } from './answers.ts';
 import { type Child, h, list, section, table } from './dom.ts';

@@ -16,7 +16,7 @@ import {
   sumFindings,
 } from '../../../results/repeats.ts';
 import { getServiceAvailability, listServices } from '../../../results/services.ts';
-import { listExpectedFindings } from '../../run/summary.ts';
+import { listExpectedFindings } from '../../run/expected-findings.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
 import { listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';

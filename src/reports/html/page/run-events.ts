@@ -1,12 +1,12 @@
 /** Lists of what happened in a run: outages, events, stalls of the test machine, node logs and configurations. */
 
+import { brokerName } from '../../../cluster/broker-name.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
 import { getServiceAvailability, isPerPartition, listServices } from '../../../results/services.ts';
 import type { Timeline } from '../../../results/timeline.ts';
 import { formatDuration, pluralize } from '../../../text/words.ts';
 import { describeBudget } from '../../run/budget.ts';
-import { describeStalls } from '../../run/details.ts';
-import { brokerName } from '../../run/names.ts';
+import { describeStalls } from '../../run/describe.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { aside, type Child, collapsedTable, collapsible, h, list, table, verbatim } from './dom.ts';
 import { faultText, nameOrigin, outageText, timeText } from './run-text.ts';

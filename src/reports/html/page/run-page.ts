@@ -4,9 +4,8 @@ import { nameVariant } from '../../../results/outcomes.ts';
 import { formatLongDuration, formatUtc } from '../../../text/words.ts';
 import type { Row } from '../../rows.ts';
 import { listClients } from '../../run/clients.ts';
-import { describeChanges } from '../../run/details.ts';
+import { describeChanges } from '../../run/describe.ts';
 import { nameCluster } from '../../run/names.ts';
-import { summarizePipeline } from '../../../features/pipeline/summary.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { answerList, listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
@@ -70,30 +69,12 @@ function heading(data: PageData, result: PageResult): HTMLElement {
   );
 }
 
-/** Divides the summary into the rows about the user's application or pipeline, and the others. */
-function divideSummary(run: PageRun, summary: readonly Row[]): { own?: Row[]; others?: Row[] } {
-  const ofPipeline = summarizePipeline(run).flatMap(([label]) => label || []);
-  // These rows have a section of their own. The staircase of the recovery can show only one fault.
-  const omitted = run.faults.length > 1 ? ['Expected'] : ['Recovery', 'Expected'];
-  let label = '';
-  return Object.groupBy(summary, (row) => {
-    // A row without a label continues the previous row.
-    label = row[0] || label;
-    if (omitted.includes(label)) return 'omitted';
-    return label.startsWith('App') || ofPipeline.includes(label) ? 'own' : 'others';
-  });
-}
-
 const summaryList = (rows: readonly Row[]): Child =>
   rows.length > 0 &&
   h('dl', { class: 'summary' }, ...rows.map(([label, text]) => h('div', h('dt', label), h('dd', text))));
 
-function summaryAndTimeline(
-  run: PageRun,
-  { timeline, summary = [] }: PageResult,
-  signal: AbortSignal,
-): Child[] {
-  const { own = [], others = [] } = divideSummary(run, summary);
+function summaryAndTimeline(run: PageRun, { timeline }: PageResult, signal: AbortSignal): Child[] {
+  const { own, others } = run.view.summary;
   const ofApp = run.delays.filter(({ does }) => does === 'serves').map(delayBreakdown);
   const charts =
     timeline === undefined ? aside('This run has no timeline.') : timelineCharts({ run, timeline }, signal);

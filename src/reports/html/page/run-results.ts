@@ -3,12 +3,10 @@
 import { guarantees } from '../../../results/guarantees.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
-import { formatBound, formatMeasure } from '../../../text/quantity.ts';
 import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../text/words.ts';
 import { type ClientRow, listClients, tabulateClients } from '../../run/clients.ts';
-import { describeFirstLoss, describeServerLoad, describeTrial } from '../../run/describe.ts';
-import { describeAction } from '../../run/details.ts';
-import { isLossExpected, listExpectedFindings } from '../../run/summary.ts';
+import { describeAction, describeFirstLoss, describeServerLoad, describeTrial } from '../../run/describe.ts';
+import { isLossExpected, listExpectedFindings } from '../../run/expected-findings.ts';
 import type { PageRun } from '../page-data.ts';
 import { aside, type Child, collapsible, h, list, table } from './dom.ts';
 import {
@@ -60,20 +58,21 @@ const worstFirst = (a: { outcome: AnyOutcome }, b: { outcome: AnyOutcome }) =>
 
 const number = (text: string, title = '') => h('span', { class: 'number', title }, text);
 
-export function expectationTable({ expectations, predicted, app, pipeline }: PageRun): Child[] {
+export function expectationTable({ expectations, predicted, view }: PageRun): Child[] {
   const rows = expectations
+    .map((each, i) => ({ ...each, texts: view.expectations[i]! }))
     .toSorted(worstFirst)
-    .map(({ name, measure, bound, measured, outcome }) => [
-      name,
-      number(formatBound(measure, bound), bound),
-      measured === null ? number('not measured') : number(formatMeasure(measure, measured), String(measured)),
+    .map(({ texts, bound, measured, outcome }) => [
+      texts.name,
+      number(texts.bound, bound),
+      number(texts.measured, String(measured ?? '')),
       outcomeMark(outcome),
     ]);
   return [
     rows.length === 0
       ? aside('The experiment has no expectations.')
       : table({ title: 'expectations', heads: ['expectation', 'expected', 'measured', ''], rows }),
-    (app ?? pipeline) !== null &&
+    view.answers.length > 0 &&
       aside(
         'An expectation applies to the application or the pipeline only if it mentions one of them. All other expectations apply to Kafka and the test records.',
       ),

@@ -1,9 +1,9 @@
 /** Texts about runs that several pages show: outcomes, outages, findings, addresses and commands. */
 
 import { defaultSizes } from '../../../cluster/mode.ts';
+import { formatTime, isOngoing } from '../../../history/measures/outages.ts';
 import type { Window } from '../../../history/measures/windows.ts';
 import { findLongestOutage } from '../../../results/checks/unavailability.ts';
-import { formatTime, isOngoing } from '../../../history/measures/outages.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
 import type { Service } from '../../../results/services.ts';
 import { formatCount, formatDuration } from '../../../text/words.ts';
@@ -102,7 +102,7 @@ export const originMs = ({ faults, change }: PageRun): number =>
  * asks one broker, and the ISR can shrink again. The later time counts, so that the page gives one answer.
  */
 export function findHealthyMs(run: PageRun): number | null {
-  if (run.load?.stillBehind) return null;
+  if (!run.view.hasCaughtUp) return null;
   return run.healed && Math.max(run.healed.atMs, originMs(run) + (run.recovery.fullIsrMs ?? 0));
 }
 

@@ -1,11 +1,12 @@
 /** The timeline of a run: events in rows, the metrics below them, and the faults as bands behind everything. */
 
+import { brokerName } from '../../../cluster/broker-name.ts';
 import type { Span } from '../../../results/checks/unavailability.ts';
 import { findInjectionMs } from '../../../results/injection.ts';
 import type { Timeline } from '../../../results/timeline.ts';
 import { listAbsences } from '../../run/change.ts';
-import { brokerName } from '../../run/names.ts';
 import type { PageRun } from '../page-data.ts';
+import type { DrawnTimeline } from '../run-view.ts';
 import { colour, type Pen } from './canvas.ts';
 import { type Backdrop, type Chart, chartGroup } from './chart.ts';
 import { aside, h } from './dom.ts';
@@ -23,7 +24,7 @@ import {
   stateNames,
   steadyMs,
 } from './event-rows.ts';
-import { loadCharts } from './line-chart.ts';
+import { lineChart } from './line-chart.ts';
 import {
   errorChart,
   isrChart,
@@ -33,13 +34,13 @@ import {
   type Scales,
   scalesOf,
 } from './metric-charts.ts';
-import { ownRows } from './own-rows.ts';
+import { findingRow, laneRow } from './own-rows.ts';
 import { faultText, findHealthyMs, nameOrigin, originMs } from './run-text.ts';
 
 /** A run with a timeline. */
 interface DrawnRun {
   run: PageRun;
-  timeline: Timeline;
+  timeline: DrawnTimeline;
 }
 
 /** The common time span and scales of runs that are compared. Time 0 is when the first fault took effect. */
@@ -48,10 +49,11 @@ interface Frame {
   scales: Scales;
 }
 
+const listOwn = ({ drawings = [] }: DrawnTimeline) => drawings.flatMap(({ own }) => own ?? []);
+
 /** The start of the steady phase, or earlier: a fault can also affect inputs that were sent during the warm-up. */
-function findStartMs(run: PageRun, timeline: Timeline): number {
-  const { missing = [], malformed = [], duplicated = [] } = timeline.pipeline ?? {};
-  const marks = [...missing, ...malformed, ...duplicated, run.pipeline?.lostSent ?? []].flat();
+function findStartMs(timeline: DrawnTimeline): number {
+  const marks = listOwn(timeline).flatMap((own) => own.marks.flatMap((lane) => lane.marks));
   return Math.min(steadyMs(timeline), ...marks.map(({ fromMs }) => fromMs));
 }
 
@@ -59,7 +61,7 @@ function findStartMs(run: PageRun, timeline: Timeline): number {
 export function frameOf(drawn: readonly DrawnRun[]): Frame {
   return {
     span: {
-      fromMs: Math.min(...drawn.map(({ run, timeline }) => findStartMs(run, timeline) - originMs(run))),
+      fromMs: Math.min(...drawn.map(({ run, timeline }) => findStartMs(timeline) - originMs(run))),
       toMs: Math.max(...drawn.map(({ run, timeline }) => timeline.durationMs - originMs(run))),
     },
     scales: scalesOf(drawn.map(({ timeline }) => timeline)),
@@ -88,7 +90,7 @@ export function timelineCharts(
     errorChart(timeline),
     isrChart(timeline),
     lagChart(timeline, scales),
-    ...loadCharts(timeline),
+    ...(timeline.drawings ?? []).flatMap(({ charts = [] }) => charts.map(lineChart)),
     ...(timeline.metrics ?? []).map((metric) => prometheusChart(metric, scales)),
   ];
   const charts = parts
@@ -165,22 +167,18 @@ function backdropOf({ faults, healing }: Bands): Backdrop {
 
 const rowHeight = 30;
 
-/** null if the run had neither an application nor a pipeline. */
-function ownChart(run: PageRun, timeline: Timeline, bands: Bands): Chart | null {
-  const rows = ownRows(run, timeline);
+/** null if the run had none of the user's own software. */
+function ownChart(run: PageRun, timeline: DrawnTimeline, bands: Bands): Chart | null {
+  const own = listOwn(timeline);
+  const rows = own.flatMap(({ lanes, marks }) => [
+    ...lanes.map((lane) => laneRow(lane, timeline)),
+    ...marks.map(findingRow),
+  ]);
   if (rows.length === 0) return null;
-  const { app, pipeline } = run;
-  const key =
-    pipeline === null
-      ? { available: 'available', unknown: 'unavailable' }
-      : { available: 'working', unknown: 'paused' };
   return {
     name: 'own',
-    title: pipeline === null ? 'Your application' : `Pipeline${app === null ? '' : ' and application'}`,
-    note: [
-      stateKey(key),
-      pipeline !== null && '(Lost and duplicated inputs are marked at the time they were sent.)',
-    ],
+    title: own.map(({ title }, i) => (i === 0 ? title : title.toLowerCase())).join(' and '),
+    note: [stateKey(own[0]!.key), ...own.map(({ note }) => note)],
     ...stackRows([faultRow(run, bands), ...rows]),
   };
 }

@@ -1,12 +1,12 @@
 /** What the upgrade does to producers, consumers and data. */
 
 import { newestKafkaVersion } from '../../../cluster/mode.ts';
+import { describePipeline } from '../../../features/pipeline/statements.ts';
+import { formatOutage as formatLongestOutage } from '../../../history/measures/outages.ts';
 import type { Window } from '../../../history/measures/windows.ts';
 import { getJudgedReads } from '../../../results/checks/availability.ts';
-import { describePipeline } from '../../../features/pipeline/statements.ts';
 import { findLongestOutage, formatWindow } from '../../../results/checks/unavailability.ts';
 import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
-import { formatOutage as formatLongestOutage } from '../../../history/measures/outages.ts';
 import type { listApplications } from '../../../results/services.ts';
 import { listGroupWaits } from '../../../results/upgrade/judgement.ts';
 import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';

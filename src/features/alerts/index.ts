@@ -1,0 +1,13 @@
+/** Alert rules that Prometheus evaluates during a run. */
+import type { Feature } from '../feature.ts';
+import { row } from '../view.ts';
+import { events } from './events.ts';
+import { type Alerts, measureAlerts, alerts as schema } from './measure.ts';
+import { describeAlerts } from './summary.ts';
+
+export const alerts: Feature<Alerts | null> = {
+  events,
+  schema: schema.default(null),
+  measure: measureAlerts,
+  summary: (alerts, run) => ({ last: [row('alerts', 'Alerts', describeAlerts(alerts, run))] }),
+};

@@ -1,0 +1,43 @@
+/** The user's own application (`--app-health`), measured by its health check. */
+import { formatTime } from '../../history/measures/outages.ts';
+import { measureService } from '../../history/measures/service.ts';
+import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
+import { type Availability, availability } from '../../history/measures/windows.ts';
+import type { Feature } from '../feature.ts';
+import type { Drawing } from '../view.ts';
+import { answerApp } from './answer.ts';
+import { summarizeApplication } from './summary.ts';
+
+export const app: Feature<Availability | null> = {
+  schema: availability
+    .nullable()
+    .default(null)
+    .describe("Availability of the user's own application; null if there was none"),
+  measure: ({ appEveryMs }) => ignoreWarmUp(measureService('call', appEveryMs)),
+  metrics: () => [{ field: 'longestMs', label: 'application unavailable', role: 'outage' }],
+  // Its command and its address can change with every build, and builds must stay comparable.
+  identity: (_, { app }) => ({ app: app && 'yours' }),
+  hasOwnRecords: true,
+  summary: (app, run) => ({ own: summarizeApplication(app, run) }),
+  answer: (app, run) => ({ subject: 'Your application', ...answerApp(app, run) }),
+  draw: drawApp,
+};
+
+function drawApp({ longestMs, partitions }: Availability): Drawing {
+  if (longestMs === null) return {};
+  const gaps = partitions
+    .flatMap(({ windows }) => windows)
+    .map(({ fromMs, atMostMs, ongoing }) => ({
+      fromMs,
+      toMs: fromMs + atMostMs,
+      text: `unavailable for ${formatTime({ ms: atMostMs, ongoing })}`,
+    }));
+  return {
+    own: {
+      title: 'Your application',
+      key: { available: 'available', unknown: 'unavailable' },
+      lanes: [{ label: 'your app', gaps, states: ['available', 'unavailable'] }],
+      marks: [],
+    },
+  };
+}

@@ -1,0 +1,97 @@
+/** Client libraries (`--client`): their producers, and their consumer groups. */
+import { z } from 'zod';
+import { client, measureClient } from '../../history/measures/client.ts';
+import { combineNamed } from '../../history/measures/fold.ts';
+import { formatOutage } from '../../history/measures/outages.ts';
+import { pluralize } from '../../text/words.ts';
+import type { Workload } from '../context.ts';
+import type { Feature } from '../feature.ts';
+import { row } from '../view.ts';
+import { group, measureGroup } from './measure-group.ts';
+
+type Groups = Record<string, z.output<typeof group>>;
+
+/** Java producers are idempotent by default. */
+export const isIdempotent = ({ client, idempotent }: Workload['applications'][number]): boolean =>
+  idempotent ?? client.startsWith('java');
+
+const guarantee = <Finding extends string>(owner: string, finding: Finding, label: string) =>
+  ({ field: `${owner}.safety.${finding}`, label, role: 'guarantee', owner }) as const;
+
+export const clients: Feature<Record<string, z.output<typeof client>>> = {
+  schema: z
+    .record(z.string(), client)
+    .describe('Results of the test applications, by client library; unlike the probe, they retry'),
+  measure: ({ applications = [], partitions, nodes, ledger }) =>
+    combineNamed(
+      applications
+        .filter(({ writes = true }) => writes)
+        .map(({ client: name, intervalMs }) => [
+          name,
+          measureClient({ name, intervalMs, partitions, nodes }, ledger),
+        ]),
+    ),
+  metrics: (clients, { workload }) =>
+    Object.keys(clients).flatMap((name) => [
+      {
+        field: `${name}.produce.longestMs`,
+        label: `${name} could not write`,
+        role: 'outage',
+        // In some runs, this library waits for its request timeout before it looks for the new leader.
+        ...(name === 'platformatic' && { chanceMs: 30_000 }),
+      },
+      guarantee(name, 'lost', `acknowledged records of ${name} lost`),
+      ...(workload.applications.some((each) => each.client === name && isIdempotent(each))
+        ? [
+            guarantee(name, 'duplicates', `records of ${name} duplicated`),
+            guarantee(name, 'reordered', `records of ${name} out of order`),
+          ]
+        : []),
+    ]),
+  identity: (_, { applications }) => ({ applications: applications.map((each) => each.client).join(', ') }),
+};
+
+/** The kafkajs group that every run has is stored here, too, but is measured with the test topic. */
+export const groups: Feature<Groups> = {
+  schema: z
+    .record(z.string(), group)
+    .default({})
+    .describe(
+      'For each client library, the periods in which its consumer group waited for records that were already in the log',
+    ),
+  measure: ({ applications = [], readableEveryMs: intervalMs, partitions, ledger }) =>
+    combineNamed(
+      applications
+        .filter(({ reads }) => reads)
+        .map(({ client: name, isOrdered = true }) => [
+          name,
+          measureGroup({ name, isOrdered, intervalMs, partitions, ledger }),
+        ]),
+    ),
+  metrics: (groups) =>
+    Object.keys(groups).flatMap((name) => [
+      // If a fault happens to hit its coordinator, a group can wait for a whole session or rebalance timeout.
+      { field: `${name}.longestMs`, label: `${name} group waited`, role: 'outage', chanceMs: 60_000 },
+      // The guarantees of the test topic cover the kafkajs group.
+      ...(name === 'kafkajs'
+        ? []
+        : [
+            guarantee(name, 'undelivered', `records never delivered to ${name}`),
+            guarantee(name, 'skipped', `records skipped by ${name}`),
+          ]),
+    ]),
+  summary: (groups) => ({ clients: [row('groups', 'Groups waited', describeGroups(groups))] }),
+};
+
+/** "java-share 14.7 s, 3 records redelivered": the groups of applications. */
+function describeGroups(groups: Groups): string[] {
+  const { kafkajs: _, ...ofApplications } = groups;
+  return Object.entries(ofApplications).map(([client, group]) => {
+    const { undelivered, redelivered } = group.safety ?? {};
+    const records = [
+      ...(undelivered ? [`${pluralize(undelivered, 'record')} not delivered`] : []),
+      ...(redelivered ? [`${pluralize(redelivered, 'record')} redelivered`] : []),
+    ];
+    return [`${client} ${formatOutage(group)}`, ...records].join(', ');
+  });
+}

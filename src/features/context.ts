@@ -1,0 +1,35 @@
+/** What features know about the rest of a run. They cannot import `Run`, which consists of their results. */
+import type { NamedNode } from '../history/measures/recovery.ts';
+import type { Availability, Window } from '../history/measures/windows.ts';
+import type { WriteLedger } from '../history/write-ledger.ts';
+import type { MeasureOptions } from './measure-options.ts';
+
+export interface MeasureContext extends MeasureOptions {
+  partitions: readonly number[];
+  nodes: readonly NamedNode[];
+  readableEveryMs: number;
+  /** All writes to the test topic so far. */
+  ledger: WriteLedger;
+}
+
+export interface Workload {
+  applications: readonly { client: string; idempotent?: boolean | undefined }[];
+  app?: object | undefined;
+  pipeline?: { known?: string | undefined; command?: string | undefined } | undefined;
+}
+
+export interface RunContext {
+  workload: Workload;
+  cluster: { nodes: readonly NamedNode[] };
+  faults: readonly { injectedAtMs: number }[];
+  actions: readonly object[];
+  /** null unless `watch` measured the run. */
+  change: { maxOutageMs: number | null } | null;
+  /** The writes of the probe. */
+  produce: Availability;
+  harness: { troubles: readonly { task?: string | undefined }[]; noiseBeforeFault: readonly Window[] };
+}
+
+export interface JudgedContext extends RunContext {
+  expectations: readonly { measure?: string | undefined; bound: string }[];
+}

@@ -1,0 +1,42 @@
+import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import type { Answer } from '../view.ts';
+import type { MeasuredPipeline } from './measure/index.ts';
+
+export function answerPipeline(pipeline: MeasuredPipeline): Omit<Answer, 'subject'> {
+  const { inputs, state, lost, late, malformed, duplicated, reordered, aborted, problems } = pipeline;
+  if (inputs === 0) return { text: 'not checked, because no input record was written', isHarmed: false };
+  const counts: [count: number | null, finding: string][] = [
+    [lost, 'lost'],
+    [late, 'still missing'],
+    [malformed, 'malformed in the output'],
+    [duplicated, 'duplicated'],
+    [pipeline.anyOrder ? 0 : reordered, 'out of order'],
+  ];
+  const findings = [
+    ...(state === 'caught-up' ? [] : [state === 'stuck' ? 'stuck' : 'not caught up']),
+    ...counts
+      .filter(([count]) => count)
+      .map(
+        ([count, finding], i) =>
+          `${formatCount(count!)}${i === 0 ? ` of ${pluralize(inputs, 'input')}` : ''} ${finding}`,
+      ),
+    ...(pipeline.lostByKafka ? [`${pluralize(pipeline.lostByKafka, 'input')} lost by Kafka`] : []),
+    ...(aborted ? [`${pluralize(aborted, 'aborted input')} processed`] : []),
+    ...(state === 'caught-up' && problems?.length
+      ? [`your check found ${pluralize(problems.length, 'problem')}`]
+      : []),
+  ];
+  const intact =
+    problems === null
+      ? `${pluralize(inputs, 'input')} processed exactly once`
+      : `your check accepted the output of ${pluralize(inputs, 'input')}`;
+  const allowed =
+    duplicated > 0 && pipeline.expect === 'at-least-once'
+      ? 'At-least-once processing allows duplicates. '
+      : '';
+  return {
+    text: findings.join(', ') || intact,
+    note: `${allowed}The longest pause in the output was ${formatDuration(pipeline.silenceMs)}.`,
+    isHarmed: findings.length > 0,
+  };
+}

@@ -1,0 +1,47 @@
+import { formatCount, formatDuration } from '../../text/words.ts';
+import type { Drawing, MarkLane, Period, ServiceLane } from '../view.ts';
+import type { MeasuredPipeline } from './measure/index.ts';
+import type { InputCluster, PipelineOverTime } from './timeline.ts';
+
+export function drawPipeline(
+  { lost, lostSent, silenceMs }: MeasuredPipeline,
+  overTime: PipelineOverTime | undefined,
+): Drawing {
+  // Older results only say when the first and the last lost input were sent.
+  const missing = overTime?.missing ?? (lost && lostSent ? [{ ...lostSent, count: lost }] : []);
+  return {
+    own: {
+      title: 'Pipeline',
+      key: { available: 'working', unknown: 'paused' },
+      note: '(Lost and duplicated inputs are marked at the time they were sent.)',
+      lanes: overTime === undefined ? [] : [drawPauses(overTime, silenceMs)],
+      marks: [
+        { ...markInputs(lost === null ? 'missing' : 'lost', missing), isLoss: true },
+        { ...markInputs('malformed', overTime?.malformed), isLoss: true },
+        { ...markInputs('duplicated', overTime?.duplicated), isLoss: false },
+      ].filter(({ marks }) => marks.length > 0),
+    },
+  };
+}
+
+const getLengthMs = ({ fromMs, toMs }: Period): number => toMs - fromMs;
+
+function drawPauses({ fromMs, toMs, pauses }: PipelineOverTime, silenceMs: number): ServiceLane {
+  const [longest] = pauses.toSorted((a, b) => getLengthMs(b) - getLengthMs(a));
+  return {
+    label: 'pipeline',
+    measured: { fromMs, toMs },
+    gaps: pauses.map((pause) => ({
+      ...pause,
+      text: pause === longest ? `no output for up to ${formatDuration(silenceMs)}` : '',
+    })),
+    states: ['producing output', 'no output for the records of at least one input partition'],
+  };
+}
+
+function markInputs(label: string, clusters: readonly InputCluster[] = []): Omit<MarkLane, 'isLoss'> {
+  const marks = clusters
+    .toSorted((a, b) => b.count - a.count)
+    .map(({ count, ...period }) => ({ ...period, text: `${formatCount(count)} ${label}` }));
+  return { label, marks };
+}

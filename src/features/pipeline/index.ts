@@ -1,0 +1,57 @@
+/** A pipeline (`--pipeline`, `--input`): an application that reads one topic and writes another. */
+import type { Feature } from '../feature.ts';
+import { answerPipeline } from './answer.ts';
+import { drawPipeline } from './draw.ts';
+import { events } from './events.ts';
+import { describePipelineFailure } from './failure.ts';
+import { checkPipeline, type MeasuredPipeline, pipeline as schema } from './measure/index.ts';
+import { listPipelineStatements } from './statements.ts';
+import { summarizePipeline } from './summary.ts';
+import { type PipelineOverTime, trackPipeline } from './timeline.ts';
+
+const guarantee = <Field extends string>(field: Field, label: string) =>
+  ({ field, label, role: 'guarantee', owner: 'pipeline' }) as const;
+
+export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
+  events,
+  schema: schema.default(null),
+  measure: checkPipeline,
+  metrics: ({ state, expect, problems, anyOrder }) => [
+    { field: 'silenceMs', label: 'pipeline without output', role: 'outage' },
+    guarantee('lost', 'inputs lost by the pipeline'),
+    guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
+    guarantee('malformed', 'inputs with malformed output'),
+    guarantee('aborted', 'aborted inputs in the output'),
+    ...(state === 'behind' ? [] : [guarantee('late', 'inputs stuck in the pipeline')]),
+    ...(expect === 'exactly-once' ? [guarantee('duplicated', 'inputs duplicated by the pipeline')] : []),
+    ...(problems === null ? [] : [guarantee('violations', 'problems found by your check')]),
+    ...(anyOrder ? [] : [guarantee('reordered', 'inputs reordered by the pipeline')]),
+  ],
+  identity: (_, { pipeline }) => ({ pipeline: pipeline?.known ?? pipeline?.command }),
+  statements: (pipeline, run) => ({ safety: listPipelineStatements(pipeline, run) }),
+  explainUnmet(pipeline, { name, field }) {
+    if (field !== 'violations') return undefined;
+    if (pipeline.violations === null) return `could not check whether ${name}`;
+    return describePipelineFailure(pipeline) ?? `expectation not met: ${name}`;
+  },
+  hasOwnRecords: true,
+  summary: (pipeline, run) => ({ own: summarizePipeline(pipeline, run) }),
+  answer: (pipeline) => ({ subject: 'Pipeline', ...answerPipeline(pipeline) }),
+  table: {
+    figures: [
+      {
+        label: 'Pipeline inputs lost',
+        read: ({ lost, lostByKafka }) => (lostByKafka > 0 ? (lost ?? 0) + lostByKafka : lost),
+      },
+      { label: 'Pipeline inputs duplicated', read: ({ duplicated }) => duplicated },
+      {
+        label: 'Longest pipeline stall',
+        unit: 'ms',
+        read: ({ silenceMs }) => silenceMs,
+        isOngoing: ({ state }) => state === 'stuck',
+      },
+    ],
+  },
+  track: trackPipeline,
+  draw: drawPipeline,
+};

@@ -1,0 +1,15 @@
+/** The availability of a service without partitions. */
+import type { Operation } from '../entry.ts';
+import { measureAvailability } from './availability.ts';
+import type { Fold } from './fold.ts';
+import type { Availability } from './windows.ts';
+import { ignoreTopicQueries } from './workload.ts';
+
+/** The result is null if the run has no such client. */
+export function measureService(
+  kind: Operation['kind'],
+  intervalMs: number | undefined,
+): Fold<Availability | null> {
+  if (intervalMs === undefined) return { add() {}, result: () => null };
+  return ignoreTopicQueries(measureAvailability({ kind, intervalMs, partitions: [0] }));
+}

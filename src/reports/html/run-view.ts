@@ -1,0 +1,50 @@
+/** What the page shows of features and units. It is prepared here, so that the page needs no schemas. */
+import type { Answer, Drawing } from '../../features/view.ts';
+import { allFeatures, askFeatures, type FeatureResults } from '../../results/features.ts';
+import { formatBound, formatMeasure } from '../../results/format-measure.ts';
+import type { Run } from '../../results/run-json.ts';
+import { hasCaughtUp } from '../../results/strain.ts';
+import type { Timeline } from '../../results/timeline.ts';
+import type { Row } from '../rows.ts';
+import { layOutSummary, listFeatureRows, listSummaryRows } from '../run/summary.ts';
+
+export interface RunView {
+  answers: Answer[];
+  /** The rows about the user's own software, and the others. */
+  summary: { own: Row[]; others: Row[] };
+  /** The texts for the run's expectations, in the same order. */
+  expectations: { name: string; bound: string; measured: string }[];
+  hasCaughtUp: boolean;
+}
+
+export function viewRun(run: Run): RunView {
+  const own = listFeatureRows(run, 'own');
+  // These rows have a section of their own. The staircase of the recovery can show only one fault.
+  const elsewhere = [
+    'reason',
+    'prediction',
+    ...(run.faults.length > 1 ? [] : ['recovery']),
+    ...own.map(({ id }) => id),
+  ];
+  const others = listSummaryRows(run).filter(({ id }) => !elsewhere.includes(id));
+  return {
+    answers: askFeatures(run, ({ answer }, result) => answer?.(result, run)),
+    summary: { own: layOutSummary(own), others: layOutSummary(others) },
+    expectations: run.expectations.map(({ name, measure, bound, measured }) => ({
+      name,
+      bound: formatBound(measure, bound),
+      measured: measured === null ? 'not measured' : formatMeasure(measure, measured),
+    })),
+    hasCaughtUp: hasCaughtUp(run),
+  };
+}
+
+export type DrawnTimeline = Timeline & { drawings?: Drawing[] };
+
+/** Replaces the data of the features by their drawings. */
+export function drawFeatures(run: FeatureResults, timeline: Timeline): DrawnTimeline {
+  const drawings = askFeatures(run, ({ draw }, result, name) => draw?.(result, timeline[name]));
+  const drawn: DrawnTimeline = { ...timeline, ...(drawings.length > 0 && { drawings }) };
+  for (const [name] of allFeatures) delete drawn[name];
+  return drawn;
+}
