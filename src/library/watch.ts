@@ -77,6 +77,7 @@ export function startWatch(
   const entries: Entry[] = [];
   const acknowledged: string[] = [];
   let lastOkNs: number | null = null;
+  let lastOkSentNs: number | null = null;
   observeTestMachine(clock, (event) => entries.push(event), end.signal);
   const calls = startCalls(clock, {
     name,
@@ -86,7 +87,9 @@ export function startWatch(
     onResult: (result) => typeof result === 'string' && result !== '' && acknowledged.push(result),
     record(operation) {
       entries.push(operation);
-      if (operation.outcome === 'ok') lastOkNs = operation.completedNs;
+      if (operation.outcome !== 'ok') return;
+      lastOkNs = operation.completedNs;
+      lastOkSentNs = Math.max(lastOkSentNs ?? 0, operation.invokedNs);
     },
   });
 
@@ -109,7 +112,7 @@ export function startWatch(
     },
     faultBegins: () => entries.push({ type: 'event', timeNs: clock.now(), kind: 'phase', name: 'fault' }),
     async untilAvailable({ timeoutMs: atMostMs = recoveryTimeoutMs } = {}) {
-      const pulse = { intervalMs: () => intervalMs, status: () => [{ lastOkNs }] };
+      const pulse = { intervalMs: () => intervalMs, status: () => [{ lastOkNs, lastOkSentNs }] };
       if (await waitUntilWritable(pulse, clock, atMostMs, end.signal)) return;
       const lastError = listErrors(entries).at(-1);
       const why = lastError === undefined ? 'no call has completed' : `last error: ${lastError}`;

@@ -19,11 +19,12 @@ const writableForMs = 3_000;
 /** A probe, or anything else that is called again and again. */
 interface Pulse {
   intervalMs(): number;
-  status(): readonly Pick<PartitionStatus, 'lastOkNs'>[];
+  status(): readonly Pick<PartitionStatus, 'lastOkNs' | 'lastOkSentNs'>[];
 }
 
 /**
- * Waits until every partition has acknowledged writes for three seconds without an outage.
+ * Waits until every partition has acknowledged writes for three seconds without an outage. Only writes that
+ * are sent from now on count: a slow probe needs more than three seconds to notice an outage.
  * @returns false after `atMostMs`
  */
 export function waitUntilWritable(
@@ -32,7 +33,16 @@ export function waitUntilWritable(
   atMostMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  return waitUntil(async () => isWritable(probe, clock), { atMostMs, forMs: writableForMs, signal });
+  const beganNs = clock.now();
+  let writableSinceNs: number | undefined;
+  const hasAcknowledged = (sentFromNs: number) =>
+    probe.status().every(({ lastOkSentNs }) => lastOkSentNs !== null && lastOkSentNs >= sentFromNs);
+  const hasStayedWritable = async () => {
+    const isWorking = hasAcknowledged(beganNs) && isWritable(probe, clock);
+    writableSinceNs = isWorking ? (writableSinceNs ?? clock.now()) : undefined;
+    return writableSinceNs !== undefined && hasAcknowledged(writableSinceNs + writableForMs * 1e6);
+  };
+  return waitUntil(hasStayedWritable, { atMostMs, signal });
 }
 
 export const isWritable = (probe: Pulse, clock: RunClock): boolean =>

@@ -37,6 +37,8 @@ export interface PartitionStatus {
   inFlight: number;
   /** When the last attempt was acknowledged, or only waited for a quota, in ns since the run began; null if none was. */
   lastOkNs: number | null;
+  /** When the newest of those attempts was sent. */
+  lastOkSentNs: number | null;
   lastError: string | null;
   /** How many attempts were not acknowledged about as fast as the fastest one. */
   slow: number;
@@ -109,6 +111,7 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     counts: { ok: 0, fail: 0, unknown: 0 },
     inFlight: 0,
     lastOkNs: null,
+    lastOkSentNs: null,
     lastError: null,
     slow: 0,
     totalOkNs: 0,
@@ -150,16 +153,17 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
     }
     if (attempt.outcome !== 'ok' || tookNs > 2 * fastestNs + usualJitterNs) status.slow++;
     if (isSent(attempt)) status.counts[attempt.outcome]++;
-    if (attempt.outcome === 'ok' || isThrottled(attempt)) acknowledged();
+    if (attempt.outcome === 'ok' || isThrottled(attempt)) acknowledged(sent.invokedNs);
     else if (isSent(attempt)) status.lastError = attempt.error?.name ?? null;
     write(value, sent, attempt);
   };
 
-  const acknowledged = () => {
+  const acknowledged = (sentNs: number) => {
     const nowNs = clock.now();
     if (nowNs - (status.lastOkNs ?? nowNs) > noticeableNs) status.steadySinceNs = null;
     status.steadySinceNs ??= nowNs;
     status.lastOkNs = nowNs;
+    status.lastOkSentNs = Math.max(status.lastOkSentNs ?? 0, sentNs);
   };
 
   const send = (scheduledNs: number) => {

@@ -24,17 +24,19 @@ function lastEvent(pauses: readonly Span[], beganMs: number): number | null {
 
 interface Course {
   writes?: Span[];
+  intervalMs?: number;
+  latencyMs?: number;
 }
 
 /** @returns the result, and the waiting time in seconds for a cluster whose writes have these pauses */
 async function measureWait(
-  { writes = [] }: Course,
+  { writes = [], intervalMs = 20, latencyMs = 0 }: Course,
   wait: (probe: Probe) => Promise<boolean>,
 ): Promise<[boolean, number]> {
   const beganMs = performance.now();
   const probe = {
-    intervalMs: () => 20,
-    status: () => [{ lastOkNs: clock.now() }, { lastOkNs: lastEvent(writes, beganMs) }],
+    intervalMs: () => intervalMs,
+    status: () => [clock.now(), lastEvent(writes, beganMs)].map((lastOkNs) => ({ lastOkNs, lastOkSentNs: lastOkNs && lastOkNs - latencyMs * 1e6 })),
   } as unknown as Probe;
   const done = await wait(probe);
   return [done, Math.round((performance.now() - beganMs) / 100) / 10];
@@ -56,4 +58,13 @@ test('waits for three seconds without an outage, but ignores shorter gaps', asyn
       [4, 4.5],
     ]),
   ).toEqual([true, 7.5]);
+});
+
+test.each<[string, Course, number]>([
+  ['an outage that a slow probe has not noticed yet', { intervalMs: 1_000, writes: [[-0.1, 11]] }, 14],
+  ['an outage that begins a moment after the fault', { intervalMs: 1_000, writes: [[1, 11]] }, 14],
+  ['late acknowledgements of writes from before the fault', { latencyMs: 4_000, writes: [[3.5, 11]] }, 18],
+])('is not misled by %s', async (_, course, seconds) => {
+  const waited = await measureWait(course, (probe) => waitUntilWritable(probe, clock, 20_000, going));
+  expect(waited).toEqual([true, seconds]);
 });

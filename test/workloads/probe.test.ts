@@ -123,6 +123,15 @@ describe('the open-loop probe', () => {
     await stopped;
   });
 
+  test('says when the newest acknowledged attempt was sent', async () => {
+    const { probe } = await probing(
+      () => new Promise((resolve) => setTimeout(() => resolve({ outcome: 'ok', offset: 1 }), 100)),
+    );
+    await vi.advanceTimersByTimeAsync(1_000);
+    const { lastOkNs, lastOkSentNs } = probe.status()[0]!;
+    expect((lastOkNs! - lastOkSentNs!) / 1e6).toBeCloseTo(100);
+  });
+
   test('changes its interval', async () => {
     const { probe, of } = await probing(async () => ({ outcome: 'ok', offset: 1 }));
     await vi.advanceTimersByTimeAsync(1_000);
