@@ -49,7 +49,10 @@ export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, 
     ? { points: listReleases(completeVersion(good), completeVersion(bad), cluster.settings), untested: [] }
     : listConfigurations([good, bad], cluster, experiment.topic, known);
   // An experiment that does not fit is refused before a folder is created.
-  const plans = points.map(({ settings }) => plan([experiment], { ...cluster, settings }));
+  const plans = points.map(({ kafkaVersion, settings }, i) =>
+    // The first point has the oldest Kafka, which supports the fewest clients.
+    plan([experiment], { ...cluster, kafkaVersion, settings }, { say: i === 0 ? say : undefined }),
+  );
 
   const { out } = flags;
   const isResumed = readEarlierResults(out && join(out, points[0]!.folder)) !== undefined;

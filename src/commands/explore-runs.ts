@@ -1,4 +1,5 @@
 /** The runs of a search: one of each schedule, and the repetitions of a finding with its files. */
+
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { EnvironmentError } from '../base/errors.ts';
@@ -16,6 +17,7 @@ import { readRunFile } from '../results/read-results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { runExperiment } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
+import { leaveOutUnfitClients } from '../runner/suite/unfit-clients.ts';
 import type { Session } from '../session/session.ts';
 
 /** Enough to see whether a finding happens always, often or rarely. */
@@ -42,7 +44,8 @@ export function createSeeker(options: SeekerOptions): Seeker {
       mkdirSync(folder, { recursive: true });
       const experiment = giveClientsTime(changeWorkload(made));
       const runPlan = { experiment, mode: modes[0]!, sizes: mergeSizes(sizes), settings, seed, folder };
-      const run = await runExperiment(driver, runPlan, quiet, signal);
+      const [fitted] = leaveOutUnfitClients([runPlan], cluster.kafkaVersion, () => {});
+      const run = await runExperiment(driver, fitted!, quiet, signal);
       // Such a run says nothing about its schedule, and the next one would fail as well.
       const failure = run.harness.troubles.find(({ task }) => task === 'environment');
       if (failure !== undefined) throw new EnvironmentError(failure.what);

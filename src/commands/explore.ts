@@ -52,11 +52,12 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals })
     ? readSearch(out, request)
     : createSearch({ seed: chooseSeed(seed), kafkaVersion, request });
   const wanted = { what: 'explore', out, seed: search.seed, isResumed };
+  const first = createExperiment('explored-1', 'The first schedule.', makeUpFirst(search, choices), {
+    optional: true,
+  });
+  const planned = plan([changeWorkload(first)], cluster, { say });
   if (dryRun) {
-    const first = createExperiment('explored-1', 'The first schedule.', makeUpFirst(search, choices), {
-      optional: true,
-    });
-    process.stdout.write(describeSession(wanted, plan([changeWorkload(first)], cluster), cluster));
+    process.stdout.write(describeSession(wanted, planned, cluster));
     return exitStatus.passed;
   }
   if (running !== undefined) await requireConsent(choices.map(testOf), running, { yes, say });

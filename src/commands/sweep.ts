@@ -7,7 +7,6 @@ import { analyzeTradeoff, comparableSweep } from '../analysis/tradeoff/recommend
 import { readMeasure } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import { rejectUnsupportedCluster } from '../cluster/cluster-settings.ts';
 import type { Mode } from '../cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../cluster/settings.ts';
 import { explainIncomparable } from '../reports/tradeoff/sentences.ts';
@@ -18,7 +17,6 @@ import { chooseSeed } from '../request/values.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
-import { changeFaultDuration } from '../runner/experiment/fault-duration.ts';
 import { removeDuplicates } from '../runner/experiment/load.ts';
 import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../runner/sweep/grid.ts';
 import { findSkipReason, planSweep } from '../runner/sweep/plan-sweep.ts';
@@ -45,15 +43,13 @@ export const sweep: Command<'sweep'> = async (flags, { say, handleSignals }) => 
   const cluster = readClusterFlags({ ...flags, mode: [mode], set: [], kafka }, [mode]);
   const seed = chooseSeed(flags.seed ?? before?.seed);
   const points = selectPoints(axes, flags.points ?? maxPoints, seed);
-  for (const point of points) rejectUnsupportedCluster(mode, cluster.kafkaVersion, parseSettings(point));
   const planned = planSweep(removeDuplicates([...speed, ...steadiness]), cluster, {
     axes,
     points,
     repeat,
     seed,
+    say,
   });
-  // Refuses an experiment whose fault duration is fixed now, not in the middle of the sweep.
-  for (const { experiment, settings } of planned) changeFaultDuration(experiment, settings);
   const completed =
     before && findCompletedRuns(planned, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
   const wanted = { what, out, seed, isResumed: before !== undefined };

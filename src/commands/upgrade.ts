@@ -44,7 +44,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   if (security !== undefined) cluster.settings = mergeSettings({ cluster: { security } }, cluster.settings);
   const addClients = await readWorkloadFlags(flags);
   const changeWorkload = (original: Experiment) => prepareComparison(addClients(original));
-  const planned = plan([changeWorkload(experiment)], cluster);
+  const planned = plan([changeWorkload(experiment)], cluster, { say });
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
   for (const difference of listDifferences(brokerConfig, request, cluster)) say(difference);
   if (flags.dryRun) {

@@ -77,7 +77,8 @@ export async function runExperiments(
     const ownModes = chosen.flatMap(({ modes }) => (modes.includes(options.mode) ? [] : modes));
     cluster.kafkaVersion = chooseKafkaVersion(ownModes, cluster.image);
   }
-  const planned = plan(chosen, cluster, { repeat, useOwnModes, set: formatSettings(cluster.settings) });
+  const set = formatSettings(cluster.settings);
+  const planned = plan(chosen, cluster, { repeat, useOwnModes, set, say: onProgress });
   const what = chosen.map(({ name }) => name).join(', ');
   await using session = await openSession({ what, out, seed }, onProgress, signal);
   using _ = cleanAfterThisProcess();

@@ -15,8 +15,13 @@ import { oneOf } from './values.ts';
 
 /** @throws UsageError for what is no client library, is not installed, or is no record */
 export async function readWorkloadFlags(
-  flags: WorkloadFlags & { cluster?: string | undefined },
+  flags: WorkloadFlags & { cluster?: string | undefined; parallel?: number | undefined },
 ): Promise<(experiment: Experiment) => Experiment> {
+  if (flags.app !== undefined && (flags.parallel ?? 1) > 1) {
+    throw new UsageError(
+      'runs with --app cannot be parallel, because all copies of your application would use the same address; remove --parallel',
+    );
+  }
   const applications = readApplications(flags.client);
   const { acks, intervalMs: probeIntervalMs, partitions } = flags;
   const app = readApp(flags);

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { runProgram } from '../../src/commands/program.ts';
 
 /** As on most machines. */
@@ -330,4 +330,42 @@ test('nightly skips its pipeline experiment for an application that is no pipeli
   const { status, stderr } = await execute(['run', '--suite', 'nightly', ...app, '--dry-run']);
   expect(status).toBe(0);
   expect(stderr).toMatch(/skipped, because pipeline experiments need.*kafkajs-app-dies-before-commit/);
+});
+
+describe.each([
+  'run kill-leader --mode kraft --kafka 3.9.2',
+  'sweep kill-leader --kafka 3.9.2 --set controller:broker.session.timeout.ms=4000,9000',
+  'bisect kill-leader --good 3.9.2 --bad 4.4.0',
+  'explore --kafka 3.9.2 --seed 1',
+  'upgrade --from 3.9.2 --to 4.4.0',
+])('the dry run of %s', (command) => {
+  test.each([
+    ['--load 10MB/s --capacity 5MB/s', "needs 10 MB/s of each broker's network"],
+    ['--client java --set consumer:group.protocol=consumer', 'group.protocol=consumer needs Kafka 4.0'],
+    ['--client java-share', 'java-share needs Kafka 4.2'],
+  ])('refuses %s', async (options, reason) => {
+    const { status, stderr } = await execute(`${command} ${options} --dry-run`.split(' '));
+    expect(stderr).toContain(reason);
+    expect(status).toBe(64);
+  });
+});
+
+const parallelApps = '--parallel 2 --app ./shop --app-health http://127.0.0.1:3000/health';
+const newGroups = 'kill-leader --client java --set consumer:group.protocol=consumer';
+const preview = '--set broker:group.coordinator.rebalance.protocols=classic,consumer';
+
+test.each([
+  [`run kill-leader ${parallelApps}`, 64, 'cannot be parallel'],
+  [`sweep kill-leader --set broker:num.io.threads=4,8 ${parallelApps}`, 64, 'cannot be parallel'],
+  [`clients ${newGroups} --mode zk`, 64, 'not 3.9.2 in zk mode'],
+  [`run ${newGroups} --mode kraft`, 0, 'Nothing was started'],
+  [`run ${newGroups} --mode kraft --kafka 3.9.2 ${preview}`, 0, 'Nothing was started'],
+  ['run kill-leader --load 4MB/s --capacity 5MB/s --load-consumers 4', 64, 'needs 8 MB/s'],
+  ['run kill-leader --load 8MB/s --capacity 5MB/s --brokers 6', 0, 'Nothing was started'],
+  ['run end-txn-late-v2 --kafka 3.9.2', 64, 'transaction protocol version 2 needs Kafka 4.0'],
+  ['run --suite requests --kafka 3.9.2', 0, 'skipping end-txn-late-v2'],
+])('the dry run of %s exits with %i', async (command, expected, text) => {
+  const { status, stdout, stderr } = await execute(`${command} --dry-run`.split(' '));
+  expect(stderr + stdout).toContain(text);
+  expect(status).toBe(expected);
 });

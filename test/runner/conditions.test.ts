@@ -36,7 +36,11 @@ async function measureWait(
   const beganMs = performance.now();
   const probe = {
     intervalMs: () => intervalMs,
-    status: () => [clock.now(), lastEvent(writes, beganMs)].map((lastOkNs) => ({ lastOkNs, lastOkSentNs: lastOkNs && lastOkNs - latencyMs * 1e6 })),
+    status: () =>
+      [clock.now(), lastEvent(writes, beganMs)].map((lastOkNs) => ({
+        lastOkNs,
+        lastOkSentNs: lastOkNs && lastOkNs - latencyMs * 1e6,
+      })),
   } as unknown as Probe;
   const done = await wait(probe);
   return [done, Math.round((performance.now() - beganMs) / 100) / 10];

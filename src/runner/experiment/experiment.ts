@@ -13,7 +13,7 @@ import {
 } from '../../cluster/mode.ts';
 import { createTopology, listZones, type Topology } from '../../cluster/topology.ts';
 import { zonesSchema } from '../../cluster/zones.ts';
-import { expectOfLoad } from '../../features/load/run/options.ts';
+import { expectOfLoad, explainOverCapacity } from '../../features/load/run/options.ts';
 import { checkExpectation } from '../../results/expectations.ts';
 import { parseData } from '../../text/parse-data.ts';
 import { listFaultNeeds, listVersions, stepSchema, validateMethod } from '../method.ts';
@@ -140,7 +140,11 @@ export function validateMode(
   }
   if (workload.load !== undefined && listFaultNeeds(method).includes('disks'))
     return 'it fills a small disk, which has no room for a load; remove --load';
-  return validatePipelineUse(method, workload.pipeline) ?? validateMethod(method, topology, topic.partitions);
+  return (
+    (workload.load && explainOverCapacity(workload.load, sizes.brokers, replicationFactor)) ??
+    validatePipelineUse(method, workload.pipeline) ??
+    validateMethod(method, topology, topic.partitions)
+  );
 }
 
 /** The versions of Kafka besides that of the cluster that the experiment needs, for upgrades and for Java clients. */

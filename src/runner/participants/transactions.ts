@@ -2,9 +2,9 @@
 import { UsageError } from '../../base/errors.ts';
 import { kafkajsTransactions } from '../../clients/kafkajs-producers.ts';
 import { transactionsV2 } from '../../clients/transactions-v2.ts';
-import { compareVersions } from '../../cluster/mode.ts';
 import { startTransactions } from '../../workloads/transactions.ts';
 import { transactionalId } from '../experiment/workload.ts';
+import { explainMissingTransactions } from '../suite/client-protocols.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { describeTarget } from './targets.ts';
 
@@ -13,9 +13,9 @@ export const transactions: ParticipantKind = {
     const wanted = scene.experiment.workload.transactions;
     if (wanted === undefined) return;
     const { oneSend, version } = wanted;
-    const { kafkaVersion } = scene.cluster;
-    if (version === 2 && compareVersions(kafkaVersion, '4.0') < 0)
-      throw new UsageError(`transaction protocol version 2 needs Kafka 4.0 or newer, not ${kafkaVersion}`);
+    // The plan does not know the version of the user's own image.
+    const obstacle = explainMissingTransactions(scene.experiment.workload, scene.cluster.kafkaVersion);
+    if (obstacle !== undefined) throw new UsageError(obstacle);
     const { access, topic, ...perPartition } = describeTarget(scene);
     const connect = () =>
       (version === 2 ? transactionsV2 : kafkajsTransactions)({ access, topic, transactionalId, oneSend });

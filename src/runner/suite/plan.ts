@@ -2,14 +2,18 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { rejectUnsupportedCluster } from '../../cluster/cluster-settings.ts';
 import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
 import { explainUnbootable, type WantedCluster } from '../../cluster/wanted-cluster.ts';
 import type { UpgradeRequest } from '../../results/upgrade/request.ts';
 import { maskData, rememberSecrets } from '../../secrets/mask-data.ts';
 import { type Experiment, validateMode } from '../experiment/experiment.ts';
+import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import { listFaultNeeds, listSeededTopics } from '../method.ts';
+import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
+import { leaveOutUnfitClients } from './unfit-clients.ts';
 
 export interface Planned {
   /** Position in the whole plan, from 0, also in a shard: so the results of all shards can be combined. */
@@ -39,17 +43,19 @@ interface PlanOptions {
   set?: readonly string[];
   /** Skip an experiment that has none of the modes, or needs another security, instead of throwing an error. */
   skipUnfit?: boolean;
-  say?: Say;
+  /** Is told which experiments and clients are skipped. */
+  say?: Say | undefined;
 }
 
 /**
  * Plans every experiment in every mode that it supports. The modes of one repetition follow each other.
+ * All commands plan here, also for a dry run, so this is the place to refuse a run that cannot work.
  * @throws UsageError if an experiment cannot run as requested
  */
 export function plan(
   experiments: readonly Experiment[],
   cluster: WantedCluster,
-  { repeat = 1, set = [], ...options }: PlanOptions = {},
+  { repeat = 1, set = [], say = () => {}, ...options }: PlanOptions = {},
 ): Planned[] {
   const requested = mergeSettings(cluster.settings, parseSettings(set));
   rememberSecrets({ experiments, settings: requested });
@@ -59,24 +65,28 @@ export function plan(
     if (!hasOtherTopics(experiment)) rejectUnusedDefaults(experiment.topic, requested);
     const sizes = mergeSizes(experiment.sizes, cluster.sizes);
     const settings = mergeSettings(experiment.settings, requested);
-    const obstacle = cluster.running
-      ? undefined
-      : explainUnbootable(settings, listFaultNeeds(experiment.method));
+    const obstacle =
+      explainMissingTransactions(experiment.workload, cluster.kafkaVersion) ??
+      (cluster.running ? undefined : explainUnbootable(settings, listFaultNeeds(experiment.method)));
     if (obstacle !== undefined && modes.length > 0) {
       if (!options.skipUnfit)
         throw new UsageError(`${experiment.name} cannot run on this cluster: ${obstacle}`);
-      options.say?.(`skipping ${experiment.name}, because ${obstacle}`);
+      say(`skipping ${experiment.name}, because ${obstacle}`);
       return [];
     }
     for (const mode of modes) {
       const reason = validateMode(mode, { ...experiment, settings }, sizes, cluster.running?.topology);
       if (reason !== undefined) throw new UsageError(`${experiment.name} in ${mode}: ${reason}`);
+      if (!cluster.running) rejectUnsupportedCluster(mode, cluster.kafkaVersion, requested);
+      refuseMissingGroupProtocol(experiment.workload, settings, mode, cluster);
+      // Throws if the duration of the fault is fixed.
+      changeFaultDuration(experiment, settings);
     }
     return Array.from({ length: repeat }, (_, i) =>
       modes.map((mode) => ({ experiment, mode, n: i + 1, ...name, sizes, settings })),
     ).flat();
   });
-  return planned.map((each, index) => ({ index, ...each }));
+  return leaveOutUnfitClients(planned, cluster.kafkaVersion, say).map((each, index) => ({ index, ...each }));
 }
 
 function chooseModes(

@@ -4,11 +4,15 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { findLibrary } from '../../clients/index.ts';
 import { compareVersions, type Mode, modeNames, newestKafkaVersion } from '../../cluster/mode.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import type { Application } from '../experiment/workload.ts';
-import type { Planned } from './plan.ts';
 
 /** @throws UsageError if a client fits no run */
-export function leaveOutUnfitClients(planned: readonly Planned[], kafkaVersion: string, say: Say): Planned[] {
+export function leaveOutUnfitClients<T extends { experiment: Experiment; mode: Mode }>(
+  planned: readonly T[],
+  kafkaVersion: string,
+  say: Say,
+): T[] {
   const used = new Set<string>();
   const unfit: { client: string; mode: Mode; reason: string }[] = [];
   const fit = planned.map((each) => {

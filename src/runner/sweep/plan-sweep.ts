@@ -3,6 +3,7 @@
  * affect all points equally.
  */
 
+import type { Say } from '../../base/say.ts';
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import type { Result } from '../../results/results.ts';
 import { maskData } from '../../secrets/mask-data.ts';
@@ -17,17 +18,22 @@ interface SweepOptions {
   points: readonly Combination[];
   repeat: number;
   seed: number;
+  say?: Say;
 }
 
 /** @throws UsageError if an experiment cannot run as requested */
 export function planSweep(
   experiments: readonly Experiment[],
   cluster: WantedCluster,
-  { axes = [], points, repeat, seed }: SweepOptions,
+  { axes = [], points, repeat, seed, say }: SweepOptions,
 ): Planned[] {
   const { set: names } = maskData({ axes, set: points });
   const all = points.flatMap((set, i) =>
-    plan(experiments, cluster, { repeat, set }).map((run) => ({ ...run, set: names[i]! })),
+    // All points skip the same clients.
+    plan(experiments, cluster, { repeat, set, say: i === 0 ? say : undefined }).map((run) => ({
+      ...run,
+      set: names[i]!,
+    })),
   );
   return createRandom(seed)
     .shuffle(all)

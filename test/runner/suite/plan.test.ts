@@ -122,8 +122,11 @@ describe('a plan', () => {
 
   test('leaves out none of the experiments of the project for their own security', async () => {
     const all = (await loadAllExperiments()).filter(({ suites }) => !suites.includes('kubernetes'));
-    const planned = plan(all, asked, { useOwnModes: true });
-    expect(new Set(planned.map(({ experiment }) => experiment)).size).toBe(all.length);
+    // Some need ZooKeeper, and others need Kafka 4.
+    const planned = ['3.9.2', '4.4.0'].flatMap((kafkaVersion) =>
+      plan(all, { ...asked, kafkaVersion }, { useOwnModes: true, skipUnfit: true }),
+    );
+    expect(new Set(planned.map(({ experiment }) => experiment.name)).size).toBe(all.length);
   });
 
   test('refuses an experiment on pods before it boots a cluster', async () => {

@@ -59,6 +59,19 @@ export function toShape(load: Load, brokers: number, replicationFactor: number):
   };
 }
 
+/** @returns why even a healthy cluster could not carry the load; undefined if it may */
+export function explainOverCapacity(
+  { rate, consumers, capacity = Infinity }: Load,
+  brokers: number,
+  replicationFactor: number,
+): string | undefined {
+  // Every replica receives a record, and its leader sends it to the followers and to the consumers.
+  const copies = Math.max(replicationFactor, replicationFactor - 1 + consumers);
+  const needed = (rate * copies) / brokers;
+  if (needed <= capacity) return undefined;
+  return `a load of ${formatRate(rate)} needs ${formatRate(needed)} of each broker's network, which is limited to ${formatRate(capacity)}; use a lower --load, or a higher --capacity`;
+}
+
 /** Lines for a dry run, and for the question before a run on the user's cluster. */
 export function describeLoad({
   rate,

@@ -1,0 +1,36 @@
+/** Protocols that clients can use only with newer clusters. */
+import { UsageError } from '../../base/errors.ts';
+import { compareVersions, type Mode, newestKafkaVersion } from '../../cluster/mode.ts';
+import type { Settings } from '../../cluster/settings.ts';
+import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
+import { mergeClientSettings, type Workload } from '../experiment/workload.ts';
+
+/** @throws UsageError if consumers ask for the group protocol of KIP-848, and the cluster lacks it */
+export function refuseMissingGroupProtocol(
+  workload: Workload,
+  settings: Settings,
+  mode: Mode,
+  { kafkaVersion, running }: WantedCluster,
+): void {
+  const { consumer } = mergeClientSettings(workload, settings);
+  if (consumer['group.protocol']?.toLowerCase() !== 'consumer') return;
+  // From 3.7 on, brokers can enable it as a preview. The settings of an existing cluster are not known yet.
+  const mayHavePreview =
+    running !== undefined ||
+    /consumer/i.test(settings.broker?.['group.coordinator.rebalance.protocols'] ?? '');
+  const isTooOld = compareVersions(kafkaVersion, mayHavePreview ? '3.7' : '4.0') < 0;
+  if (!isTooOld && mode !== 'zk' && mode !== 'zk-to-kraft') return;
+  throw new UsageError(
+    `group.protocol=consumer needs Kafka 4.0 or newer in KRaft mode, not ${kafkaVersion} in ${mode} mode; remove the setting, or use Kafka ${newestKafkaVersion} with --mode kraft`,
+  );
+}
+
+/** @returns why the transactions of a workload cannot run on this version; undefined if they can */
+export function explainMissingTransactions(
+  { transactions }: Workload,
+  kafkaVersion: string,
+): string | undefined {
+  return transactions?.version === 2 && compareVersions(kafkaVersion, '4.0') < 0
+    ? `transaction protocol version 2 needs Kafka 4.0 or newer, not ${kafkaVersion}`
+    : undefined;
+}
