@@ -7,6 +7,7 @@ import { exitStatus } from '../../src/base/errors.ts';
 import { programName } from '../../src/base/program-name.ts';
 import { commandGroups } from '../../src/commands/definitions/index.ts';
 import { runProgram } from '../../src/commands/program.ts';
+import { decideRun } from '../../src/results/decide-run.ts';
 import { getSuiteOutcome } from '../../src/results/outcomes.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import type { Suite } from '../../src/runner/suite/run-suite.ts';
@@ -22,6 +23,8 @@ vi.mock('../../src/session/run-and-report.ts', async (original) => ({
           experiment.name === result.experiment && mode === result.mode && n === result.n,
       ),
     );
+    const { upgrade } = planned[0]!;
+    if (upgrade !== undefined) results[0]!.run = decideRun({ ...results[0]!.run!, upgrade });
     return {
       suite: { ...about, results },
       folder,
