@@ -20,18 +20,13 @@ import type { Result } from '../results/results.ts';
 import { missedApplication, missesApplication } from '../runner/experiment/application-reach.ts';
 import { appOutage } from '../runner/experiment/expectation.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
-import {
-  changeFaultDuration,
-  describeUnchecked,
-  explainFixedDuration,
-} from '../runner/experiment/fault-duration.ts';
+import { describeUnchecked, explainFixedDuration } from '../runner/experiment/fault-duration.ts';
 import { loadAllExperiments, removeDuplicates } from '../runner/experiment/load.ts';
 import { maxPartitions } from '../runner/experiment/pipeline.ts';
 import { type Suite, suites } from '../runner/experiment/suites.ts';
 import { listVersions } from '../runner/method.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { planSharing, type Sharing } from '../runner/suite/share-clusters.ts';
-import { leaveOutUnfitClients } from '../runner/suite/unfit-clients.ts';
 import { readGate } from '../session/gate-options.ts';
 import {
   type ChosenCluster,
@@ -187,23 +182,20 @@ async function planRuns(
   say: Say,
   { only, change = (experiment) => experiment }: Variation,
 ) {
-  const { suite, repeat, parallel = 1 } = request;
+  const { suite, repeat } = request;
   const { running, modes } = cluster;
   const changeWorkload = await readWorkloadFlags(request);
   const suitable =
     suite === undefined ? selected.experiments : skipUnsuitable(selected.experiments, request, say);
   const changed = suitable.map((each) => limitAppOutage(change(changeWorkload(each)), request.maxOutage));
   const experiments = running === undefined ? changed : selectFit(changed, running, { suite, say });
-  const fitting = plan(experiments, cluster, {
+  const whole = plan(experiments, cluster, {
     useOwnModes: request.mode === undefined,
     repeat,
     set: formatSettings(cluster.settings),
     skipUnfit: suite !== undefined || only !== undefined,
     say,
   }).filter(only ?? (() => true));
-  // Refuses a named experiment whose fault duration is fixed, before anything starts.
-  for (const { experiment, settings } of fitting) changeFaultDuration(experiment, settings);
-  const whole = leaveOutUnfitClients(fitting, cluster.kafkaVersion, say);
   const shard = request.shard === undefined ? undefined : readShard(request.shard);
   const runs = shard === undefined ? whole : selectShard(whole, shard);
   if (whole.length === 0)
@@ -215,11 +207,6 @@ async function planRuns(
   if (request.keep && runs.length > 1) {
     say(
       `there are ${runs.length} runs, and --keep keeps only the cluster of the last run; use --mode to select a single run`,
-    );
-  }
-  if (request.app !== undefined && parallel > 1) {
-    throw new UsageError(
-      'runs with --app cannot be parallel, because all copies of your application would use the same address; remove --parallel',
     );
   }
   return { runs, whole, shard };

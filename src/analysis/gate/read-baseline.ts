@@ -26,8 +26,9 @@ type StoredSuite = Results & { folder: string };
  * @throws UsageError if the folder has no results, or if they are damaged
  */
 export function readBaseline(folder: string, except?: string, damaged?: 'not run'): Results {
-  const all = findSuites(resolve(folder)).map((each) => ({ ...readResultList(each), folder: each }));
-  const judged = all.length > 1 ? all.find((each) => except && each.folder === resolve(except)) : undefined;
+  const all = findSuites(folder).map((each) => ({ ...readResultList(each), folder: each }));
+  const judged =
+    all.length > 1 ? all.find((each) => except && resolve(each.folder) === resolve(except)) : undefined;
   const nights = groupIntoNights(all.filter(({ startedAt }) => !judged || startedAt < judged.startedAt));
   const isPlain = judged === undefined && nights.length <= 1 && !all.some(({ isGated }) => isGated);
   return isPlain ? readResults(folder, damaged) : replayNights(nights);
