@@ -5,6 +5,7 @@ import { formatDuration, pluralize } from '../../text/words.ts';
 import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
 import type { Load } from './measure/index.ts';
+import { whyUnchecked } from './measure/loss.ts';
 import type { LoadPhase } from './measure/phase.ts';
 import { findLongerLoadOutage } from './outage.ts';
 import { getStrain } from './strain.ts';
@@ -29,17 +30,21 @@ export function listLoadStatements(load: Load, run: RunContext, maxOutageMs: num
   // A load that has been stopped, for example because the disk is nearly full, cannot catch up.
   const wasStopped = run.harness.troubles.some(({ task }) => task === 'environment');
   const failures = [
-    ...(load.lost > 0 ? [`${pluralize(load.lost, 'acknowledged record')} of the load lost`] : []),
+    ...(load.lost ? [`${pluralize(load.lost, 'acknowledged record')} of the load lost`] : []),
     ...(load.stillBehind > 0 && load.machineLimit === null && !wasStopped
       ? [`the cluster did not catch up with a load of ${rate}`]
       : []),
   ];
+  const unknown = load.lost === null ? [`records of the load may be lost: ${whyUnchecked}`] : [];
+  const isBroken = Boolean(load.lost) || load.stillBehind > 0;
   const carried: Statement = {
     title: `The cluster caught up with a load of ${rate}, and lost none of it`,
-    passed: load.lost + load.stillBehind === 0,
-    finding: failures.join('; ') || `producers were up to ${formatDuration(load.producers.behindMs)} behind`,
+    passed: isBroken ? false : load.isLossChecked || null,
+    finding:
+      [...failures, ...unknown].join('; ') ||
+      `producers were up to ${formatDuration(load.producers.behindMs)} behind`,
     failures,
-    doubts: [getStrain(load).machineLimit ?? []].flat(),
+    doubts: [getStrain(load).machineLimit ?? [], unknown].flat(),
   };
   return [carried, checkLoadWrites(load, run, maxOutageMs), checkSpeed(load.before, load.after, rate)];
 }

@@ -8,6 +8,7 @@ import type { JudgedContext } from '../context.ts';
 import { inTable, row, type SummaryParts } from '../view.ts';
 import type { CatchUp } from './measure/catch-up.ts';
 import type { Load } from './measure/index.ts';
+import { whyUnchecked } from './measure/loss.ts';
 import type { LoadPhase } from './measure/phase.ts';
 import { findLongerLoadOutage } from './outage.ts';
 import { getStrain } from './strain.ts';
@@ -41,13 +42,16 @@ export function summarizeLoad(load: Load, run: JudgedContext): SummaryParts {
       row('load-catch-up', 'Catch-up', catchUps, {
         besideTable: getStrain(load).isCatchUpLimited ? [limitedByMachine] : [],
       }),
-      row('load-records', 'Load records', describeRecords(load), inTable),
+      row('load-records', 'Load records', describeRecords(load), load.isLossChecked ? inTable : {}),
     ],
   };
 }
 
-function describeRecords({ acknowledged, lost }: Load): string {
-  return `${formatCount(acknowledged)} acknowledged, ${formatCount(lost)} lost`;
+function describeRecords({ acknowledged, lost, isLossChecked }: Load): string {
+  const written = `${formatCount(acknowledged)} acknowledged`;
+  if (isLossChecked) return `${written}, ${formatCount(lost!)} lost`;
+  const found = lost === null ? 'lost: unknown' : `at least ${formatCount(lost)} lost`;
+  return `${written}, ${found} (${whyUnchecked})`;
 }
 
 const formatLatency = (ms: number | null) => (ms === null ? 'unknown' : formatDuration(ms));
@@ -104,17 +108,26 @@ function describeCatchUp(catchUp: CatchUp, { spareBytesPerSecond }: Load): strin
   return `${behind}${result} ${formatDuration(forMs)}${remarks.length === 0 ? '' : ` (${remarks.join('; ')})`}`;
 }
 
-function describeClients({ producers, consumers, requested }: Load): string[] {
-  const describe = (who: string, bytes: number, caughtUpMs: number | null) => {
-    if (caughtUpMs === 0) return `${who} kept up`;
-    const end =
-      caughtUpMs === null
-        ? 'had not caught up at the end'
-        : `caught up ${formatDuration(caughtUpMs)} after the first fault`;
-    return `${who} were up to ${formatBytes(bytes)} behind, and ${end}`;
-  };
+function describeClients(load: Load): string[] {
+  const { backlogBytes, caughtUpMs } = load.producers;
   return [
-    describe('producers', producers.backlogBytes, producers.caughtUpMs),
-    ...(requested.consumers === 0 ? [] : [describe('consumers', consumers.lagBytes, consumers.caughtUpMs)]),
+    `producers ${describeBacklog(backlogBytes, caughtUpMs)}`,
+    ...(load.requested.consumers === 0 ? [] : [describeConsumers(load)]),
   ];
+}
+
+/** Records that are gone cause no lag, so a low lag says nothing about them. */
+function describeConsumers({ consumers: { lagBytes, caughtUpMs }, lost, isLossChecked }: Load): string {
+  if (!isLossChecked) return 'consumers got no new records from at least one partition at the end';
+  if (lost !== 0 && caughtUpMs === 0) return 'consumers had no lag, but may have missed the lost records';
+  return `consumers ${describeBacklog(lagBytes, caughtUpMs)}`;
+}
+
+function describeBacklog(bytes: number, caughtUpMs: number | null): string {
+  if (caughtUpMs === 0) return 'kept up';
+  const end =
+    caughtUpMs === null
+      ? 'had not caught up at the end'
+      : `caught up ${formatDuration(caughtUpMs)} after the first fault`;
+  return `were up to ${formatBytes(bytes)} behind, and ${end}`;
 }

@@ -30,7 +30,7 @@ export const calm: LoadSample = {
   machineBusy: 0.5,
 };
 
-type Second = Partial<LoadSample> & { broker?: Partial<BrokerReplicas>; brokerCpus?: number };
+type Second = Partial<LoadSample> & { broker?: Partial<BrokerReplicas> | null; brokerCpus?: number };
 
 export function writeHistory(changes: Partial<LoadShape> = {}) {
   const events: Event[] = [];
@@ -43,17 +43,22 @@ export function writeHistory(changes: Partial<LoadShape> = {}) {
       add({ kind: 'phase', name });
       return history;
     },
-    /** @param describe what differs from a calm second, and the state of broker 1 */
+    inject(fault: string) {
+      add({ kind: 'fault-injected', fault, nodes: [], links: [], evidence: {} });
+      return history;
+    },
+    /** @param describe what differs from a calm second, and the state of broker 1: null without the topic */
     pass(seconds: number, describe: (index: number) => Second = () => ({})) {
       for (let index = 0; index < seconds; index++) {
         const { broker, brokerCpus = 0.5, ...sample } = describe(index);
         second++;
         usedMs += brokerCpus * 1_000;
         add({ kind: 'load', ...calm, ...sample });
-        add({
-          kind: 'load-replicas',
-          brokers: [{ id: 1, isOnline: true, outOfSync: 0, bytes: 0, missingBytes: 0, ...broker }],
-        });
+        if (broker !== null)
+          add({
+            kind: 'load-replicas',
+            brokers: [{ id: 1, isOnline: true, outOfSync: 0, bytes: 0, missingBytes: 0, ...broker }],
+          });
         if (second % 3 === 0) add({ kind: 'load-cpus', usedMs: [usedMs] });
       }
       return history;

@@ -9,10 +9,11 @@ import { z } from 'zod';
 import type { EventOf } from '../../../history/entry.ts';
 import { trackInjection } from '../../../history/measures/faults.ts';
 import { combineFolds, type Fold, listEvents, mapResult } from '../../../history/measures/fold.ts';
-import { bytes, count, ms, msOrNever, rate, rateOrNull } from '../../../history/measures/schema.ts';
+import { bytes, count, findings, ms, msOrNever, rate, rateOrNull } from '../../../history/measures/schema.ts';
 import { nsPerMs } from '../../../history/measures/time.ts';
 import { withTraits } from '../../../history/measures/traits.ts';
 import { canCatchUp, catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
+import { isLossChecked } from './loss.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
 import {
@@ -81,9 +82,13 @@ export const load = z
       'The rate that the test machine reached, in bytes per second, if it kept the load from being written; otherwise null',
     ),
     acknowledged: count('Acknowledged records of the load, without those of the data'),
-    lost: withTraits(count('Acknowledged records of the load whose offsets Kafka assigned again'), {
-      countsRecords: true,
-    }),
+    lost: findings('Acknowledged records of the load whose offsets Kafka assigned again'),
+    isLossChecked: z
+      .boolean()
+      .default(true)
+      .describe(
+        'false if a partition acknowledged no write at the end, so that it may have lost more records',
+      ),
     errors: withTraits(
       z.record(
         z.string(),
@@ -109,6 +114,7 @@ export function measureLoad(): Fold<Load | null> {
     phases: listEvents('phase'),
     injection: trackInjection(),
     actions: listEvents('action'),
+    faults: listEvents('fault-injected'),
     healings: listEvents('fault-healed'),
   });
   return mapResult(events, ({ began: [began], samples: all, cpus, phases, injection, ...found }) => {
@@ -125,11 +131,21 @@ export function measureLoad(): Fold<Load | null> {
     const samples = all.filter(({ timeNs }) => timeNs > steadyNs);
     const replicas = found.replicas.filter(({ timeNs }) => timeNs > steadyNs);
 
+    const disturbances = [...found.faults, ...found.healings, ...found.actions];
+    const disturbedUntilNs = Math.max(...disturbances.map(({ timeNs }) => timeNs));
+    const isChecked = isLossChecked(all, disturbedUntilNs);
+    const lost = sum(all.map(({ lostRecords }) => lostRecords));
+
     const behindUntilNs = {
       producers: findEndNs(samples, areProducersBehind),
       consumers: findEndNs(samples, (each) => areConsumersBehind(each, requested)),
       replicas: findEndNs(replicas, ({ brokers }) => brokers.some(({ outOfSync }) => outOfSync > 0)),
     };
+    if (!isChecked && behindUntilNs.producers === Infinity) {
+      // A topic that is gone has neither consumer lag nor replicas that are out of sync.
+      if (requested.consumers > 0) behindUntilNs.consumers = Infinity;
+      if (replicas.every(({ timeNs }) => timeNs < disturbedUntilNs)) behindUntilNs.replicas = Infinity;
+    }
     const afterNs = Math.max(recoveryNs, ...Object.values(behindUntilNs));
     const sinceFault = (ns: number) =>
       ns === Infinity ? null : Math.max(0, Math.round((ns - (injection.tookEffectNs ?? beganNs)) / nsPerMs));
@@ -178,7 +194,8 @@ export function measureLoad(): Fold<Load | null> {
           ? getRate(last)
           : null,
       acknowledged: sum(all.map(({ writtenBytes }) => writtenBytes)) / requested.recordBytes,
-      lost: sum(all.map(({ lostRecords }) => lostRecords)),
+      lost: isChecked || lost > 0 ? lost : null,
+      isLossChecked: isChecked,
       errors: addErrors(samples),
     };
   });
