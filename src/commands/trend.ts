@@ -5,7 +5,13 @@ import { join, resolve } from 'node:path';
 import { prepareSchema, removeEmptyDatabase, withDatabase } from '../analysis/trend/database.ts';
 import { ingestSuites } from '../analysis/trend/ingest.ts';
 import { compareLastNights } from '../analysis/trend/last-nights.ts';
-import { groupIntoSeries, readMeasure, readPoints, type TrendPoint } from '../analysis/trend/series.ts';
+import {
+  groupIntoSeries,
+  readLabel,
+  readMeasure,
+  readPoints,
+  type TrendPoint,
+} from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { resultsFolder } from '../base/installation.ts';
 import { modes } from '../cluster/mode.ts';
@@ -35,10 +41,10 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   if (suites.length === 0 && !existsSync(file)) throw nothing;
   if (removeEmptyDatabase(file)) say(`${file} was empty: rebuilding it from the results folders`);
 
-  const points = await withDatabase(file, async (database) => {
+  const { points, label } = await withDatabase(file, async (database) => {
     await prepareSchema(database, file);
     await ingestSuites(database, suites, say, signal);
-    return readPoints(database, measure);
+    return { points: await readPoints(database, measure), label: await readLabel(database, measure) };
   });
   if (points.length === 0) throw nothing;
 
@@ -55,7 +61,9 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   const lastNights = compareLastNights(suites, isWanted);
   const worse = lastNights === undefined ? '' : formatLastNights(lastNights);
   const series = groupIntoSeries(wanted);
-  process.stdout.write(worse + (experiment === undefined ? formatTrends : formatTrend)(series, measure));
+  process.stdout.write(
+    worse + (experiment === undefined ? formatTrends : formatTrend)(series, measure, label),
+  );
   if (svg !== undefined) writeTextFile(svg, trendSvg(series, measure));
   return exitStatus.passed;
 };

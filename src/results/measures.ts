@@ -120,9 +120,14 @@ export function listValues(run: MeasuredRun): { measure: Measure; value: number 
   });
 }
 
-/** Lists every measure whose event never came. */
-export const listNeverReached = (run: MeasuredRun): Measure[] =>
-  listNames(run).filter((measure) => getValue(run, measure) === null && isNeverWhenNull(run, measure));
+/** Lists every measure whose event should have come, but never did. */
+export function listNeverReached(run: MeasuredRun): Measure[] {
+  return listNames(run).filter((measure) => {
+    const { isOptional, needsFault } = getTraits(measure);
+    if (isOptional || (needsFault && run.faults.length === 0)) return false;
+    return getValue(run, measure) === null && isNeverWhenNull(run, measure);
+  });
+}
 
 /** Replaces `NAME` by each name that the run has there. */
 function insertNames(run: MeasuredRun, path: string): string[] {

@@ -5,7 +5,9 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import type { Request } from '../../src/commands/definitions/index.ts';
 import { trend } from '../../src/commands/trend.ts';
-import { resultsOf, writeNight } from '../analysis/trend/nights.ts';
+import { ask, resultsOf, writeNight } from '../analysis/trend/nights.ts';
+import { writeHistory } from '../features/load/load-history.ts';
+import { literalRun } from '../results/literal-results.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 let root: string;
@@ -169,4 +171,45 @@ test('does not create a database without results', async () => {
   await expect(refusal).rejects.toThrow(`there are no results in ${results} yet`);
   await expect(refusal).rejects.toThrow(UsageError);
   expect(existsSync(join(results, 'trend.duckdb'))).toBe(false);
+});
+
+function writeCatchUps(): void {
+  const fallBehind = () =>
+    writeHistory()
+      .pass(5)
+      .enter('fault')
+      .pass(7, () => ({ broker: { outOfSync: 6 } }));
+  writeNight(join(results, '23'), 23, resultsOf(23, [{ run: { load: fallBehind().pass(5).measure() } }]));
+  writeNight(join(results, '24'), 24, resultsOf(24, [{ run: { load: fallBehind().measure() } }]));
+}
+
+test('says "never" for a broker that never caught up, also in the overview and the chart', async () => {
+  writeCatchUps();
+  const [measure, svg] = ['load.catchUpMs', join(root, 'trend.svg')];
+  await call('kill-leader', { measure, svg });
+  await call(undefined, { measure });
+  expect(printed()[0]).toContain('catch-up of a broker (load.catchUpMs)');
+  expect(printed()[0]).toContain('last night never; 8.0 s the night before');
+  expect(printed()[1]).toMatch(/never +8\.0 s/);
+  expect(readFileSync(svg, 'utf8')).toContain('>never<');
+  expect(readFileSync(svg, 'utf8')).not.toMatch(/NaN|Infinity/);
+});
+
+test('adds "never" to the runs that an earlier version has stored', async () => {
+  writeCatchUps();
+  const db = join(root, 'earlier.duckdb');
+  await call('kill-leader', { db });
+  await ask(db, 'DELETE FROM measures WHERE isinf(value); DROP TABLE identities; DROP TABLE labels');
+  await ask(db, 'UPDATE kafka_chaos SET schema = 3');
+  await call('kill-leader', { db, measure: 'load.catchUpMs' });
+  expect(printed()[1]).toMatch(/1 run +8\.0 s.*\n.*1 run +never/);
+});
+
+test('runs with another pipeline are another series', async () => {
+  const { workload } = literalRun();
+  const pipeline = { known: 'streams', instances: 1, rate: 10 };
+  writeNight(join(results, '23'), 23, resultsOf(23, [{}, { run: { workload: { ...workload, pipeline } } }]));
+  await call('kill-leader');
+  expect(printed()[0]).toContain('kraft 3.9.2, pipeline: none\n');
+  expect(printed()[0]).toContain('kraft 3.9.2, pipeline: streams\n');
 });

@@ -151,6 +151,14 @@ const migrations: readonly (string | ((db: DuckDBConnection) => Promise<void>))[
   DROP TABLE suites;
   CREATE TABLE suites (digest VARCHAR PRIMARY KEY);
   `,
+  // Folders that are still there are read again, for identities, labels and events that never came.
+  `
+  CREATE TABLE identities (run_id BIGINT PRIMARY KEY, identity VARCHAR NOT NULL);
+  CREATE TABLE labels (measure VARCHAR PRIMARY KEY, label VARCHAR NOT NULL);
+  INSERT INTO labels VALUES ('produce.longestMs', 'writes unavailable');
+  DROP TABLE suites;
+  CREATE TABLE suites (digest VARCHAR PRIMARY KEY);
+  `,
 ];
 
 /** Views contain no data, so they are created again after a migration. */

@@ -3,8 +3,16 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
-import { askFeatures } from '../../results/features.ts';
-import { getEarliestMs, isOutageOngoing, listValues } from '../../results/measures.ts';
+import { askFeatures, splitMeasure } from '../../results/features.ts';
+import { getIdentity } from '../../results/identity.ts';
+import {
+  getEarliestMs,
+  isOutageOngoing,
+  listNeverReached,
+  listValues,
+  type Measure,
+} from '../../results/measures.ts';
+import { listMetrics } from '../../results/metrics.ts';
 import { findSuiteFile, readResultList, readRun } from '../../results/read-results.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../results/repeats.ts';
 import type { Result, Results } from '../../results/results.ts';
@@ -100,6 +108,7 @@ export function assignNights<T extends Suite>(suites: readonly T[]): Map<T, stri
 
 /** The unique key of a run. */
 const key = ['started_at', 'experiment', 'mode', 'kafka_version', 'settings', 'seed', 'repeat'] as const;
+const hasKey = key.map((column) => `${column} = $${column}`).join(' AND ');
 const columns = [...key, 'night', 'suite', 'attempt', 'outcome', 'version', 'probe_timeout_ms'];
 const insert = `
   INSERT INTO runs (${columns.join(', ')}) VALUES (${columns.map((column) => `$${column}`).join(', ')})
@@ -111,16 +120,21 @@ const insert = `
  */
 const correctNight = `
   UPDATE runs SET night = $night, suite = $suite
-  WHERE ${key.map((column) => `${column} = $${column}`).join(' AND ')} AND night < $night`;
+  WHERE ${hasKey} AND night < $night`;
 
 /** Databases of earlier versions do not have it. */
 const correctPatience = `
   UPDATE runs SET probe_timeout_ms = $probe_timeout_ms
-  WHERE ${key.map((column) => `${column} = $${column}`).join(' AND ')} AND probe_timeout_ms <> $probe_timeout_ms`;
+  WHERE ${hasKey} AND probe_timeout_ms <> $probe_timeout_ms`;
+
+/** An earlier version stored the run, with fewer measures and without its identity. */
+const selectOutdated = `
+  SELECT id FROM runs ANTI JOIN identities ON run_id = id
+  WHERE ${hasKey}`;
 
 async function insertRuns(db: DuckDBConnection, { what, results }: Results, night: string): Promise<void> {
   const suite = { night, suite: what };
-  const inserted: [id: bigint, run: Run][] = [];
+  const inserted = new Map<bigint, Run>();
   for (const result of results) {
     const { run, attempt } = result;
     if (run === undefined) continue;
@@ -131,12 +145,36 @@ async function insertRuns(db: DuckDBConnection, { what, results }: Results, nigh
     if (row === undefined) {
       await db.run(correctNight, { ...runKey, ...suite });
       await db.run(correctPatience, { ...runKey, ...patience });
-    } else inserted.push([row[0] as bigint, run]);
+      const [outdated] = (await db.runAndReadAll(selectOutdated, runKey)).getRowsJS();
+      if (outdated === undefined) continue;
+      await db.run('DELETE FROM measures WHERE run_id = $id', { id: outdated[0] as bigint });
+      inserted.set(outdated[0] as bigint, run);
+    } else inserted.set(row[0] as bigint, run);
   }
+  await insertMeasures(db, inserted);
+  await insertDeclarations(db, inserted);
+}
+
+/** The database outlives the folders, so it keeps what only a whole run can tell. */
+async function insertDeclarations(db: DuckDBConnection, runs: ReadonlyMap<bigint, Run>): Promise<void> {
+  const labels = new Map<string, string>();
+  for (const [id, run] of runs) {
+    await db.run('INSERT INTO identities VALUES ($id, $identity)', {
+      id,
+      identity: JSON.stringify(getIdentity(run)),
+    });
+    for (const { measure, label } of listMetrics(run)) labels.set(measure, label);
+  }
+  if (labels.size === 0) return;
+  const rows = Array.from(labels, () => '(?, ?)').join();
+  await db.run(`INSERT OR IGNORE INTO labels VALUES ${rows}`, [...labels].flat());
+}
+
+async function insertMeasures(db: DuckDBConnection, runs: ReadonlyMap<bigint, Run>): Promise<void> {
   const appender = await db.createAppender('measures');
-  for (const [id, run] of inserted) {
+  for (const [id, run] of runs) {
     const known = listValues(run).map((each) => ({ ...each, ongoing: isOutageOngoing(run, each.measure) }));
-    for (const { measure, value, ongoing } of [...known, ...listMissedSteps(run)]) {
+    for (const { measure, value, ongoing } of [...known, ...listMissedEvents(run)]) {
       appender.appendBigInt(id);
       appender.appendVarchar(measure);
       appender.appendDouble(value);
@@ -147,17 +185,16 @@ async function insertRuns(db: DuckDBConnection, { what, results }: Results, nigh
   appender.closeSync();
 }
 
-/** The steps of the recovery that a run waited for until its end. Without them, a cluster that never recovers would look fast. */
-function listMissedSteps(run: Run) {
-  const [fault] = run.faults;
-  if (fault === undefined) return [];
-  return (Object.keys(run.recovery) as RecoveryStep[])
-    .filter((step) => getRecoveryTime(run, step)?.ms === Infinity)
-    .map((step) => ({
-      measure: `recovery.${step}`,
-      value: Math.min(run.durationMs - fault.injectedAtMs, getEarliestMs(run, `recovery.${step}`)),
-      ongoing: true,
-    }));
+/** The events that a run waited for until its end. Without them, a cluster that never recovers would look fast. */
+function listMissedEvents(run: Run): { measure: Measure; value: number; ongoing: boolean }[] {
+  return listNeverReached(run).flatMap((measure) => {
+    const { part, field } = splitMeasure(measure);
+    const isStep = part === 'recovery';
+    if (isStep && getRecoveryTime(run, field as RecoveryStep) === null) return [];
+    // A step of the recovery counts with the time for which the run waited. Infinity means never.
+    const waitedMs = isStep ? run.durationMs - run.faults[0]!.injectedAtMs : Infinity;
+    return { measure, value: Math.min(waitedMs, getEarliestMs(run, measure)), ongoing: true };
+  });
 }
 
 function keyOf({ n, set = [] }: Result, run: Run): Record<(typeof key)[number], string | number> {

@@ -6,6 +6,7 @@ import type { Mode } from '../../cluster/mode.ts';
 import { renameMeasure } from '../../compatibility/names.ts';
 import type { Outcome } from '../../history/checkers/checker.ts';
 import { allFeatures } from '../../results/features.ts';
+import { unused } from '../../results/identity.ts';
 import { explainUnknownMeasure, type Measure } from '../../results/measures.ts';
 import { computeOpenMedian } from '../../results/median.ts';
 import { maskData } from '../../secrets/mask-data.ts';
@@ -21,12 +22,14 @@ export interface TrendPoint {
   kafkaVersion: string;
   /** Each `role:key=value`, separated by spaces. */
   settings: string;
+  /** Missing if an earlier version stored the run, and its folder is gone. */
+  identity?: Record<string, string>;
   /** After this time the probe gave up an attempt, in ms. */
   probeTimeoutMs: number;
   repeat: number;
   attempt: number;
   outcome: Outcome;
-  /** null if the run did not measure it. */
+  /** null if the run did not measure it; Infinity if the event never came. */
   value: number | null;
   /** The run ended before the outage did: the true value may be greater. */
   ongoing: boolean;
@@ -45,6 +48,8 @@ export interface Series
   extends Pick<TrendPoint, 'experiment' | 'mode' | 'kafkaVersion' | 'settings' | 'probeTimeoutMs'> {
   /** Whether other runs differ only in `probeTimeoutMs`. They are another series, because patient clients see longer outages. */
   isApart: boolean;
+  /** What distinguishes it from other series with the same settings, such as "applications: java". */
+  variant: string[];
   /** The oldest first. */
   nights: Night[];
 }
@@ -61,12 +66,24 @@ export function readMeasure(text: string): Measure {
 export async function readPoints(db: DuckDBConnection, measure: Measure): Promise<TrendPoint[]> {
   const rows = await db.runAndReadAll(
     `SELECT night, started_at AS "startedAt", experiment, mode, kafka_version AS "kafkaVersion", settings,
-       probe_timeout_ms AS "probeTimeoutMs", repeat, attempt, outcome, value, coalesce(ongoing, false) AS ongoing
+       probe_timeout_ms AS "probeTimeoutMs", repeat, attempt, outcome, value, coalesce(ongoing, false) AS ongoing,
+       (SELECT identity FROM identities WHERE identities.run_id = id) AS identity
      FROM runs LEFT JOIN (SELECT * FROM run_measures WHERE name = $measure) ON run_id = id
      ORDER BY night, started_at, id`,
     { measure },
   );
-  return maskPoints(rows.getRowObjectsJS() as unknown as TrendPoint[]);
+  const points = rows
+    .getRowObjectsJS()
+    .map(({ identity, ...point }) =>
+      identity === null ? point : { ...point, identity: JSON.parse(identity as string) },
+    );
+  return maskPoints(points as unknown as TrendPoint[]);
+}
+
+/** Only the metrics of runs have a label. */
+export async function readLabel(db: DuckDBConnection, measure: Measure): Promise<string | undefined> {
+  const rows = await db.runAndReadAll('SELECT label FROM labels WHERE measure = $measure', { measure });
+  return rows.getRowsJS()[0]?.[0] as string | undefined;
 }
 
 const featureSettings = allFeatures.flatMap(([name, { setting }]) => (setting ? name : []));
@@ -93,15 +110,28 @@ export function groupIntoSeries(points: readonly TrendPoint[]): Series[] {
     [experiment, mode, kafkaVersion, settings].join(' ');
   return [...Map.groupBy(points, keyOf)]
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
-    .flatMap(([, similar]) => {
+    .flatMap(([, sameSettings]) => groupByIdentity(sameSettings))
+    .flatMap(({ variant, similar }) => {
       const byPatience = Map.groupBy(similar, ({ probeTimeoutMs }) => probeTimeoutMs);
       return Array.from(byPatience, ([probeTimeoutMs, own]) => {
         const { experiment, mode, kafkaVersion, settings } = own[0]!;
         const nights = [...Map.groupBy(own, ({ night }) => night.getTime()).values()].map(summarizeNight);
         const isApart = byPatience.size > 1;
-        return { experiment, mode, kafkaVersion, settings, probeTimeoutMs, isApart, nights };
+        return { experiment, mode, kafkaVersion, settings, probeTimeoutMs, isApart, variant, nights };
       });
     });
+}
+
+/** Runs whose identity is unknown stay in the series that continues them. */
+function groupByIdentity(points: readonly TrendPoint[]): { variant: string[]; similar: TrendPoint[] }[] {
+  const known = points.map(({ identity }) => identity).filter((identity) => identity !== undefined);
+  const differing = [...new Set(known.flatMap(Object.keys))].filter(
+    (name) => new Set(known.map((identity) => identity[name] ?? unused)).size > 1,
+  );
+  const getVariant = ({ identity = known[0] }: TrendPoint) =>
+    differing.map((name) => `${name}: ${identity?.[name] ?? unused}`);
+  const groups = Map.groupBy(points, (point) => getVariant(point).join('\n'));
+  return Array.from(groups.values(), (similar) => ({ variant: getVariant(similar[0]!), similar }));
 }
 
 function summarizeNight(all: readonly TrendPoint[]): Night {

@@ -16,7 +16,7 @@ import type { PartitionAvailability } from './windows.ts';
 export const controllers = z
   .object({
     changes: sinceMethodBegan('Number of times that the controller epoch increased'),
-    electedMs: recoveryStep('a controller with a higher epoch was elected'),
+    electedMs: recoveryStep('a controller with a higher epoch was elected', { isOptional: true }),
     servesMs: recoveryStep('admin requests succeeded again', { observedBy: 'admin' }),
     loadingMs: msOrNull(
       'Time from the election of the new controller (electedMs) until admin requests succeeded again (servesMs); null if one of these times is null, or if the requests succeeded before the election',

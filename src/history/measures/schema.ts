@@ -28,6 +28,9 @@ export const evidence = z.record(z.string(), z.union([z.string(), z.number(), z.
 
 /** @param description what happened, such as "All replicas were in sync again" */
 export const recoveryStep = (description: string, traits: Traits = {}) =>
-  withTraits(msOrNever(`Time from the first fault until ${description}; null if never`), traits);
+  withTraits(msOrNever(`Time from the first fault until ${description}; null if never`), {
+    needsFault: true,
+    ...traits,
+  });
 export const sinceMethodBegan = (description: string) =>
   countOrNull(`${description}, counted from the first step of the experiment; null if unknown`);

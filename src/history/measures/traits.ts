@@ -8,6 +8,10 @@ export interface Traits {
   unit?: Unit;
   /** It is the time until an event, and null means that the event never came. Otherwise null is unknown. */
   isAwaited?: boolean;
+  /** The awaited event is a reaction to a fault. */
+  needsFault?: boolean;
+  /** The awaited event does not come in many healthy runs either. */
+  isOptional?: boolean;
   /** The part of run.json without which nobody observes the awaited event. */
   observedBy?: string;
   /** The awaited event is the start of three calm seconds, which are looked for until this phase begins. */

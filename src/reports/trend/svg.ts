@@ -12,6 +12,7 @@ import { formatNight, formatOpen, seriesName } from './text.ts';
 
 const width = 960;
 const legendLine = 20;
+const neverOffset = 30;
 const plotHeight = 300;
 /** Distance of the first and last night from the sides of the plot. */
 const inset = 16;
@@ -36,20 +37,26 @@ const dashes = ['', '7 4', '2 4', '10 3 2 3'] as const;
 
 export function trendSvg(all: readonly Series[], measure: Measure): string {
   const points = all.flatMap(({ nights }) => nights.flatMap((night) => night.points));
-  const top = margin.top + all.length * legendLine;
+  const hasNever = points.some(({ value }) => value === Infinity);
+  const top = margin.top + all.length * legendLine + (hasNever ? neverOffset : 0);
   const bottom = top + plotHeight;
   const [from, to] = [margin.left, width - margin.right];
   const time = timeAxis(
     points.map(({ night }) => night),
     [from + inset, to - inset],
   );
-  const values = points.flatMap(({ value }) => value ?? []);
+  const values = points.flatMap(({ value }) => value ?? []).filter(Number.isFinite);
   const amount = valueAxis(values, measure, [bottom, top]);
-  const at = (night: Date, value: number) => ({ x: round(time.at(night)), y: round(amount.at(value)) });
+  // An event that never came is drawn above the scale.
+  const at = (night: Date, value: number) => ({
+    x: round(time.at(night)),
+    y: value === Infinity ? top - neverOffset : round(amount.at(value)),
+  });
 
   const text = (x: number, y: number, content: string, attributes = {}) =>
     shape('text', { x, y, ...attributes }, content);
-  const grid = amount.ticks.flatMap((tick) => gridLine(from, to, round(tick.where), tick.text));
+  const ticks = [...amount.ticks, ...(hasNever ? [{ where: top - neverOffset, text: 'never' }] : [])];
+  const grid = ticks.flatMap((tick) => gridLine(from, to, round(tick.where), tick.text));
   const dates = time.ticks.flatMap(({ where, text: date }) => {
     const x = round(where);
     return [
@@ -151,7 +158,7 @@ export function valueAxis(
   measure: Measure,
   range: [number, number],
 ): Axis<number> {
-  const max = Math.max(...values) || 1;
+  const max = Math.max(0, ...values) || 1;
   const inMs = isDuration(measure);
   const [unit, size] = !inMs ? ['', 1] : max < 1000 ? [' ms', 1] : [' s', 1000];
   const scale = scaleLinear([0, max / size], range).nice(maxValues);

@@ -23,8 +23,11 @@ export function formatLastNights({ last, before, compared }: LastNights): string
   return `${formatWorsened(compared)}  Compared the night of ${formatTimestamp(last)} with the night of ${formatTimestamp(before)}.\n\n`;
 }
 
-export function formatTrend(all: readonly Series[], measure: Measure): string {
-  const max = Math.max(...all.flatMap(({ nights }) => nights.map(({ numbers }) => numbers?.median ?? 0)));
+export function formatTrend(all: readonly Series[], measure: Measure, label?: string): string {
+  const max = Math.max(
+    0,
+    ...all.flatMap(({ nights }) => nights.map(({ numbers }) => numbers?.median ?? 0)).filter(Number.isFinite),
+  );
   const parts = all.map((series) => {
     const rows = series.nights.map((night) => [
       formatNight(night),
@@ -36,7 +39,7 @@ export function formatTrend(all: readonly Series[], measure: Measure): string {
     ]);
     return [seriesName(series), ...layOutRows(rows), compareLastNight(series, measure)].join('\n');
   });
-  const title = `${all[0]!.experiment}: ${nameMeasure(measure)}`;
+  const title = `${all[0]!.experiment}: ${nameMeasure(measure, label)}`;
   return `${[title, ...explainApart(all), ...parts].join('\n\n')}\n`;
 }
 
@@ -49,7 +52,7 @@ function explainApart(all: readonly Series[]): string[] {
 }
 
 /** One line for each series: its last night, the median of the nights before, and a sparkline. */
-export function formatTrends(all: readonly Series[], measure: Measure): string {
+export function formatTrends(all: readonly Series[], measure: Measure, label?: string): string {
   const newest = Math.max(...all.map(({ nights }) => nights.at(-1)!.startedAt.getTime()));
   const rows = all.map((series) => {
     const { experiment, nights } = series;
@@ -68,22 +71,29 @@ export function formatTrends(all: readonly Series[], measure: Measure): string {
     ];
   });
   const heads = ['experiment', '', 'last', 'before', '', ''];
-  const title = `${nameMeasure(measure)}\nlast: the most recent night; before: the median of the earlier nights`;
+  const title = `${nameMeasure(measure, label)}\nlast: the most recent night; before: the median of the earlier nights`;
   const parts = [title, ...explainApart(all), terminalTable({ heads, rows })];
   return `${parts.join('\n\n')}\n`;
 }
 
 /** "writes unavailable (produce.longestMs)". */
-function nameMeasure(measure: Measure): string {
-  const label = measure === 'produce.longestMs' ? 'writes unavailable' : undefined;
+function nameMeasure(measure: Measure, label: string | undefined): string {
   return label === undefined ? measure : `${label} (${measure})`;
 }
 
 /** "zk 3.9.2, broker:zookeeper.session.timeout.ms=6000". */
-export function seriesName({ mode, kafkaVersion, settings, probeTimeoutMs, isApart }: Series): string {
+export function seriesName({
+  mode,
+  kafkaVersion,
+  settings,
+  probeTimeoutMs,
+  isApart,
+  variant,
+}: Series): string {
   return [
     `${mode} ${kafkaVersion}`,
     ...(settings === '' ? [] : settings.split(' ')),
+    ...variant,
     ...(isApart ? [`probe timeout ${formatDuration(probeTimeoutMs)}`] : []),
   ].join(', ');
 }
@@ -100,8 +110,8 @@ function compareLastNight(series: Series, measure: Measure): string {
   if (previous === null) return `${now}; no earlier night to compare with`;
   const { nights, interval } = previous;
   const { median, from, to, ongoing } = interval;
-  const atLeast = ongoing ? '≥ ' : '';
-  const format = (value: number) => formatMeasure(measure, value);
+  const atLeast = ongoing && median < Infinity ? '≥ ' : '';
+  const format = (value: number) => formatOpen(value, false, measure);
   if (nights === 1) return `${now}; ${atLeast}${format(median)} the night before`;
   return `${now}; median of the previous ${nights} nights ${atLeast}${formatInterval(median, from, to, format)}`;
 }
@@ -112,6 +122,7 @@ function formatMedian({ numbers }: Night, measure: Measure): string {
 
 /** "≥ 30.0 s" if outages were ongoing at the end of their runs. */
 export function formatOpen(value: number, ongoing: boolean, measure: Measure): string {
+  if (value === Infinity) return 'never';
   return `${ongoing ? '≥ ' : ''}${formatMeasure(measure, value)}`;
 }
 
@@ -136,14 +147,16 @@ const heights = ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'] as cons
 /** A bar that is `width` characters long at `max`, and visible for every value above 0. */
 export function drawBar(value: number, max: number, width: number): string {
   if (value <= 0) return '';
-  const length = Math.max(1, Math.round((value / max) * width * eighths.length));
+  const length = Math.max(1, Math.round(Math.min(1, value / max) * width * eighths.length));
   return '█'.repeat(Math.floor(length / eighths.length)) + eighths[length % eighths.length]!;
 }
 
 /** One column for each value, from 0 to the greatest; a space for null. */
 export function drawSparkline(values: readonly (number | null)[]): string {
-  const max = Math.max(...values.map((value) => value ?? 0)) || 1;
+  const max = Math.max(0, ...values.map((value) => value ?? 0).filter(Number.isFinite)) || 1;
   return values
-    .map((value) => (value === null ? ' ' : heights[Math.round((value / max) * (heights.length - 1))]!))
+    .map((value) =>
+      value === null ? ' ' : heights[Math.round(Math.min(1, value / max) * (heights.length - 1))]!,
+    )
     .join('');
 }

@@ -46,7 +46,7 @@ test.each(queries.keys().toArray())('query %s returns rows', async (i) => {
 test('docs/reference/comparisons.md lists the columns of every table and view', async () => {
   const columns = await ask(
     file,
-    "SELECT table_name, list(column_name ORDER BY column_index) FROM duckdb_columns() WHERE NOT internal AND table_name NOT IN ('suites', 'kafka_chaos') GROUP BY 1",
+    "SELECT table_name, list(column_name ORDER BY column_index) FROM duckdb_columns() WHERE NOT internal AND table_name NOT IN ('suites', 'identities', 'labels', 'kafka_chaos') GROUP BY 1",
   );
   expect(columns).toHaveLength(4);
   for (const [name, own] of columns as [string, string[]][]) {

@@ -271,7 +271,7 @@ test('a database of an earlier version learns when the probe gave up, if the fol
   // Its schema did not have the column.
   await withDatabase(file, async (db) => {
     await db.run('DROP VIEW nights; DROP VIEW run_measures; ALTER TABLE runs DROP COLUMN probe_timeout_ms');
-    await db.run('UPDATE kafka_chaos SET schema = 2');
+    await db.run('DROP TABLE identities; DROP TABLE labels; UPDATE kafka_chaos SET schema = 2');
   });
   expect(await ingestAll(results, file)).toEqual([]);
   expect(await runs()).toEqual(theThree);

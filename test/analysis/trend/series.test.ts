@@ -49,7 +49,7 @@ describe('runs of many nights', () => {
       mode: 'kraft',
       outcome: 'passed',
     };
-    expect(await points('produce.longestMs')).toEqual([
+    expect(await points('produce.longestMs')).toMatchObject([
       { ...common, ...first, value: 8_000 },
       { ...common, ...second, value: 9_200 },
     ]);
