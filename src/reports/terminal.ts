@@ -16,6 +16,7 @@ import { detailRun } from './run/details.ts';
 import { listMeasures } from './run/measures.ts';
 import { nameCluster, nameTargets } from './run/names.ts';
 import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from './run/probe-timeout.ts';
+import { describeRequestFault } from './run/request-fault.ts';
 import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
 import { layOutSummary, listSummaryRows, summarizeRun } from './run/summary.ts';
 import { describeTime } from './suite/time-spent.ts';
@@ -159,9 +160,10 @@ function formatHeader({
 export function describeEvent(event: Event): string {
   switch (event.kind) {
     case 'fault-injected':
-      return [event.fault, event.evidence.request ?? nameTargets(event)]
-        .filter((part) => part !== '')
-        .join(': ');
+      return (
+        describeRequestFault(event.evidence) ??
+        [event.fault, nameTargets(event)].filter((part) => part !== '').join(': ')
+      );
     case 'fault-healed':
       return `${event.fault} healed`;
     case 'healed':

@@ -33,10 +33,21 @@ function drawPauses({ fromMs, toMs, pauses }: PipelineOverTime, silenceMs: numbe
     measured: { fromMs, toMs },
     gaps: pauses.map((pause) => ({
       ...pause,
-      text: pause === longest ? `no output for up to ${formatDuration(silenceMs)}` : '',
+      text: pause === longest ? labelPause(getLengthMs(pause), silenceMs) : '',
     })),
     states: ['producing output', 'no output for the records of at least one input partition'],
   };
+}
+
+/** Partitions that stall together still begin and end a little apart. */
+const togetherMs = 500;
+
+/** The stalls of several partitions are drawn as one bar, which can be much longer than any of them. */
+function labelPause(lengthMs: number, silenceMs: number): string {
+  const longest = `up to ${formatDuration(silenceMs)}`;
+  return lengthMs - silenceMs <= togetherMs
+    ? `no output for ${longest}`
+    : `${formatDuration(lengthMs)} of overlapping stalls, each ${longest}`;
 }
 
 function markInputs(label: string, clusters: readonly InputCluster[] = []): Omit<MarkLane, 'isLoss'> {

@@ -4,6 +4,7 @@ import { allFeatures, askFeatures, type FeatureResults } from '../../results/fea
 import { formatBound, formatMeasure } from '../../results/format-measure.ts';
 import type { Run } from '../../results/run-json.ts';
 import { hasCaughtUp } from '../../results/strain.ts';
+import { nameExpectation } from '../../results/test-records.ts';
 import type { Timeline } from '../../results/timeline.ts';
 import type { Row } from '../rows.ts';
 import { layOutSummary, listFeatureRows, listSummaryRows } from '../run/summary.ts';
@@ -31,7 +32,7 @@ export function viewRun(run: Run): RunView {
     answers: askFeatures(run, ({ answer }, result) => answer?.(result, run)),
     summary: { own: layOutSummary(own), others: layOutSummary(others) },
     expectations: run.expectations.map(({ name, measure, bound, measured }) => ({
-      name,
+      name: nameExpectation({ name, measure }, run),
       bound: formatBound(measure, bound),
       measured: measured === null ? 'not measured' : formatMeasure(measure, measured),
     })),

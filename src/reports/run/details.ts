@@ -3,6 +3,7 @@
 import { findLongestOutage } from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
 import { getServiceAvailability, listServices, type Service } from '../../results/services.ts';
+import { nameExpectation, nameRecords } from '../../results/test-records.ts';
 import { formatCount, formatCounts, formatDuration } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { describeBudget } from './budget.ts';
@@ -37,12 +38,12 @@ export function detailRun(run: Run): Row[] {
         `errors: ${formatCounts(errors)}`,
       ],
     ],
-    ['Records', [describeRecords(run, true), ...describeFirstLoss(run)]],
+    [nameRecords([run]), [describeRecords(run, true), ...describeFirstLoss(run)]],
     [
       'Expected',
       predicted === null ? [] : [`at most ${formatDuration(predicted.atMostMs)}: ${predicted.because}`],
     ],
-    ['Passed', expectations.flatMap(({ name, outcome }) => (outcome === 'passed' ? name : []))],
+    ['Passed', expectations.flatMap((each) => (each.outcome === 'passed' ? nameExpectation(each, run) : []))],
     ['Budget used', run.change === null ? describeBudget(run) : []],
     ['Test machine', describeStalls(run)],
     ['Note', run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? [] : what))],

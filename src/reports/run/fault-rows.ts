@@ -3,6 +3,7 @@ import type { Run } from '../../results/run-json.ts';
 import { pluralize } from '../../text/words.ts';
 import type { Row } from '../rows.ts';
 import { nameFaults, nameTargets } from './names.ts';
+import { describeRequestFault } from './request-fault.ts';
 
 /** What was done to the nodes or links, as a verb. A fault without an entry is shown by its name. */
 const faultVerbs: Record<string, string> = {
@@ -20,11 +21,14 @@ const faultVerbs: Record<string, string> = {
   drain: 'drained the Kubernetes node of',
   'elect-preferred': 'elected the preferred leader',
   evict: 'evicted the pod of',
+  'expire-certificate': 'expired the certificate of',
+  flap: 'repeatedly disrupted',
   kill: 'killed',
   'kill-app': 'killed',
   'pause-app': 'froze',
   'stop-app': 'shut down',
   latency: 'delayed',
+  'limit-data': 'limited the bytes per connection of',
   'lose-metadata': 'deleted the metadata log of',
   'out-of-memory': 'caused an out-of-memory error in',
   'packet-loss': 'dropped packets of',
@@ -38,10 +42,13 @@ const faultVerbs: Record<string, string> = {
   'revoke-access': 'revoked the permissions of the clients',
   'revoke-login': 'changed the password of the clients',
   'roll-pods': 'replaced, one at a time, the pods of',
+  slice: 'fragmented the traffic of',
+  'slow-close': 'delayed the closing of connections on',
   'slow-disk': 'slowed the disk of',
   stop: 'shut down',
   unregister: 'unregistered',
   wipe: 'wiped',
+  'wrong-certificate': 'installed an untrusted certificate on',
 };
 
 /** Further rows are replaced by one that counts their faults. */
@@ -65,7 +72,7 @@ export function listFaultRows({ faults }: Pick<Run, 'faults'>): Row[] {
 
 function describeFault(fault: Run['faults'][number]): string {
   const { kind, evidence } = fault;
-  if ('request' in evidence) return String(evidence.request);
+  if ('request' in evidence) return describeRequestFault(evidence)!;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
   const led = Number(evidence['partitions led'] ?? 0);
   return [

@@ -4,6 +4,7 @@ import type { Statement } from '../../features/statement.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { guarantees } from '../guarantees.ts';
 import type { MeasuredRun } from '../measures.ts';
+import { addTestTopic } from '../test-records.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
 
 export function checkHealthBefore({ phases, harness }: MeasuredRun): Statement {
@@ -22,9 +23,10 @@ export function checkHealthBefore({ phases, harness }: MeasuredRun): Statement {
 }
 
 /** A lost record, and every other broken guarantee: no busy machine explains them. */
-export function checkRecords({ safety, verdicts }: MeasuredRun): Statement {
+export function checkRecords(run: MeasuredRun): Statement {
+  const { safety, verdicts } = run;
   const { acknowledged, lost } = safety;
-  const title = 'No acknowledged record lost, duplicated or out of order';
+  const title = addTestTopic('No acknowledged record lost, duplicated or out of order', run);
   const failures = verdicts.filter(({ outcome }) => outcome === 'failed').map(describeFinding);
   const advice =
     'Do not use this procedure in production. The report lists the affected records and when they were written.';

@@ -11,6 +11,7 @@ import { isDuration } from '../measures.ts';
 import { isOverloaded } from '../outcomes.ts';
 import type { Run } from '../run-json.ts';
 import { explainMachineLimit, isCatchUpLimited } from '../strain.ts';
+import { nameExpectation } from '../test-records.ts';
 
 export function listExperimentStatements(run: UndecidedRun): Statement[] {
   return [checkUndisturbed(run), ...run.expectations.map((each) => stateExpectation(each, run))];
@@ -48,7 +49,10 @@ export function explainUnmet(expectation: Run['expectations'][number], run: Unde
   const [explanation] = askFeatures(run, (feature, result, name) =>
     name === part ? feature.explainUnmet?.(result, { name: expectation.name, field }) : undefined,
   );
-  return explanation ?? describeExpectation(expectation, run.errors);
+  return (
+    explanation ??
+    describeExpectation({ ...expectation, name: nameExpectation(expectation, run) }, run.errors)
+  );
 }
 
 function explainInexactness(run: UndecidedRun): string {

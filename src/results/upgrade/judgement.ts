@@ -24,6 +24,7 @@ import { checkFeatureResults } from '../checks/features.ts';
 import { checkTopics } from '../checks/topics.ts';
 import { findLongestOutage, formatWindow } from '../checks/unavailability.ts';
 import type { MeasuredRun, UndecidedRun } from '../measures.ts';
+import { addTestTopic } from '../test-records.ts';
 import type { Timeline } from '../timeline/timeline-json.ts';
 import { type Execution, traceExecution } from './execution.ts';
 import type { FailureComparison, UpgradeRequest } from './request.ts';
@@ -64,7 +65,7 @@ function listStatements(execution: Execution): Statement[] {
   const hasUpgrade = request.from !== request.to;
   return [
     checkHealthBefore(run),
-    claiming('no acknowledged record lost', checkRecords(run)),
+    claiming(addTestTopic('no acknowledged record lost', run), checkRecords(run)),
     ...safety,
     checkCrashes(run),
     checkNewClients(run),

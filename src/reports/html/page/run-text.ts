@@ -8,6 +8,7 @@ import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
 import type { Service } from '../../../results/services.ts';
 import { formatCount, formatDuration } from '../../../text/words.ts';
 import { findingNames, nameTargets, outageLabels } from '../../run/names.ts';
+import { describeRequestFault } from '../../run/request-fault.ts';
 import { type Judged, nameResult } from '../../run/verdict-word.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { type Child, collapsible, h, list } from './dom.ts';
@@ -116,9 +117,7 @@ export const timeText = (run: PageRun, ms: number): string => `${((ms - originMs
 
 /** "kill broker-3". Which request a fault hit says more than its links. */
 export function faultText(fault: PageRun['faults'][number]): string {
-  return 'request' in fault.evidence
-    ? String(fault.evidence.request)
-    : `${fault.kind} ${nameTargets(fault)}`.trim();
+  return describeRequestFault(fault.evidence) ?? `${fault.kind} ${nameTargets(fault)}`.trim();
 }
 
 const maxItems = 7;

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { drawPipeline } from '../../../src/features/pipeline/draw.ts';
+import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
+import { viewRun } from '../../../src/reports/html/run-view.ts';
+import { detailRun } from '../../../src/reports/run/details.ts';
+import { listFaultRows } from '../../../src/reports/run/fault-rows.ts';
+import { checkRecords } from '../../../src/results/checks/cluster.ts';
+import { judgeExpectations } from '../../../src/results/expectations.ts';
+import type { Run } from '../../../src/results/run-json.ts';
+import { pipelineEntries } from '../../reports/html/own-scenes.ts';
+import { literalRun } from '../../results/literal-results.ts';
+
+const fold = checkPipeline();
+for (const entry of pipelineEntries) fold.add(entry);
+const pipeline = fold.result()!;
+
+test('beside a pipeline that lost records, "no record is lost" names the test topic', () => {
+  const expectations = judgeExpectations(
+    [
+      { name: 'no record is lost', measure: 'safety.lost', equals: 0 },
+      { name: 'exactly once', measure: 'pipeline.violations', equals: 0 },
+    ],
+    literalRun({ pipeline }),
+  );
+  const run = literalRun({ pipeline, expectations });
+  const listNames = (each: Run) => viewRun(each).expectations.map(({ name }) => name);
+  expect(listNames(run)).toEqual(['no record is lost (test topic)', 'exactly once']);
+  expect(detailRun(run)).toContainEqual(['Passed', 'no record is lost (test topic)']);
+  expect(checkRecords(run).title).toContain('(test topic)');
+  expect(listNames({ ...run, pipeline: null })[0]).toBe('no record is lost');
+});
+
+test.each([
+  [15_500, 'no output for up to 15.4 s'],
+  [32_000, '32.0 s of overlapping stalls, each up to 15.4 s'],
+])('the label of a bar of %d ms agrees with its length', (toMs, text) => {
+  const bar = { fromMs: 0, toMs };
+  const overTime = { ...bar, pauses: [bar], missing: [], malformed: [], duplicated: [] };
+  const { own } = drawPipeline({ ...pipeline, silenceMs: 15_400 }, overTime);
+  expect(own!.lanes[0]!.gaps).toEqual([{ ...bar, text }]);
+});
+
+test.each([
+  [{ request: 'lose-request for Produce', of: 'pipeline' }, "dropped the pipeline's Produce requests"],
+  [{ request: 'lose-answer for EndTxn' }, 'dropped the responses to EndTxn requests'],
+  [{ request: 'NOT_COORDINATOR for Heartbeat' }, 'rejected Heartbeat requests with NOT_COORDINATOR'],
+])('describes %o in plain words', (evidence, text) => {
+  const fault = { ...literalRun().faults[0]!, kind: 'request', evidence };
+  expect(listFaultRows({ faults: [fault] })).toEqual([['Fault', text]]);
+});
