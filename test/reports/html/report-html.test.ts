@@ -1,5 +1,6 @@
 import { inflateRawSync } from 'node:zlib';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { bundlePage } from '../../../src/reports/html/bundle-page.ts';
 import type { NodeLogExcerpt } from '../../../src/reports/html/log-excerpts.ts';
 import type { PageData, PageResult } from '../../../src/reports/html/page-data.ts';
 import { reportHtml } from '../../../src/reports/html/report-html.ts';
@@ -112,4 +113,8 @@ describe('the size of report.html', () => {
     expect(data.leftOut[0]).toBe('node logs of passed runs');
     expect(data.results).toHaveLength(220);
   }, 120_000);
+});
+
+it('the script of the page contains no schemas, which would multiply its size', () => {
+  expect(bundlePage().script.includes('ZodError')).toBe(false);
 });
