@@ -31,7 +31,8 @@ describe('report.html', () => {
       expect(pageResult.timeline).toEqual(timeline);
       if (run === undefined) continue;
       const { effectiveConfig, ...cluster } = run.cluster;
-      expect(pageResult.run).toEqual(JSON.parse(JSON.stringify({ ...run, cluster })));
+      const { view: _, ...pageRun } = pageResult.run!;
+      expect(pageRun).toEqual(JSON.parse(JSON.stringify({ ...run, cluster })));
       const { base, nodes } = pageResult.config!;
       for (const [node, settings] of Object.entries(effectiveConfig)) {
         expect(withoutNulls({ ...data.configs[base], ...nodes[node] })).toEqual(withoutNulls(settings));
