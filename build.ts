@@ -3,7 +3,7 @@
  * relative paths. Node does not run TypeScript below node_modules.
  */
 import { execFileSync } from 'node:child_process';
-import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { buildSync } from 'esbuild';
 import { rollup } from 'rollup';
@@ -19,6 +19,7 @@ const hiddenPackages =
 rmSync(dist, { recursive: true, force: true });
 const tsc = join(root, 'node_modules/typescript/bin/tsc');
 execFileSync(process.execPath, [tsc, '--project', 'tsconfig.build.json'], { cwd: root, stdio: 'inherit' });
+inlineFeatureEvents();
 await bundleTypes();
 for (const file of ['compose', ...globSync('src/**/*.css', { cwd: root })]) {
   cpSync(join(root, file), join(dist, file), {
@@ -65,6 +66,21 @@ ${load}
   // `require` cannot load a module that awaits.
   writeFileSync(join(dist, 'index.cjs'), checkFirst(fail, "module.exports = require('./src/index.js');"));
   writeFileSync(join(dist, 'index.d.cts'), "export * from './index.js';\n");
+}
+
+/** Features add their events to the module of the history, but bundled declarations have no modules. */
+function inlineFeatureEvents(): void {
+  const addition = /^declare module .*\{\s*interface FeatureEvents \{\s*(\w+): (\w+);\s*\}\s*\}/m;
+  for (const file of globSync('features/*/events.d.ts', { cwd: join(dist, 'src') })) {
+    const path = join(dist, 'src', file);
+    const code = readFileSync(path, 'utf8');
+    const [whole, feature, type] = addition.exec(code)!;
+    writeFileSync(path, code.replace(whole, ''));
+    appendFileSync(
+      join(dist, 'src/history/entry.d.ts'),
+      `import type { ${type} } from '../${file}';\nexport interface FeatureEvents { ${feature}: ${type} }\n`,
+    );
+  }
 }
 
 /** Puts the declarations of each entry into one file, without those that no user needs. */
