@@ -2,7 +2,7 @@
  * Files that this version and earlier ones have stored, packed by the version of their run.json. The first two have the same runs of one
  * night, a history and a trend database; the first one has a sweep, too, and the second one an upgrade. The third one has a single run,
  * a history, a trend database, an upgrade, a search and a cluster.yaml. run-3-features has the histories of runs with a load, with a
- * pipeline, and on Kubernetes.
+ * pipeline, on Kubernetes, and of a watch.
  */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -73,7 +73,7 @@ test('the first sweeps measured the outage of writes', () => {
 
 test.each([
   ...allVersions.map((version) => `${version}/history`),
-  ...['load', 'pipeline', 'pod'].map((name) => `run-3-features/${name}`),
+  ...['load', 'pipeline', 'pod', 'watch'].map((name) => `run-3-features/${name}`),
 ])('%s has a history that gives the numbers of its run.json', async (folder) => {
   const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   expect(await check({ dir: join(root, folder) }, terminalOf())).toBe(0);
