@@ -1,5 +1,7 @@
 /** The guarantees that hold whatever breaks, as long as every fault heals completely. */
+
 import { explainUnmet } from '../results/checks/experiment.ts';
+import { isDuration } from '../results/measures.ts';
 import type { Run } from '../results/run-json.ts';
 import { intact } from '../runner/experiment/expectation.ts';
 import { checkExperiment, type Experiment } from '../runner/experiment/experiment.ts';
@@ -54,9 +56,7 @@ export interface Judged {
 export function judge(run: Run): Judged {
   const { harness, healed } = run;
   // The length of an outage does not tell whether a client came back.
-  const expectations = run.expectations.filter(
-    ({ measure = '' }) => !/^(clients|groups|app)\./.test(measure),
-  );
+  const expectations = run.expectations.filter(({ measure }) => !isDuration(measure));
   const failed = expectations.find(({ outcome }) => outcome === 'failed');
   if (failed !== undefined)
     return { judgement: 'broken', guarantee: failed.name, what: explainUnmet(failed, run) };

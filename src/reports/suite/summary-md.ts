@@ -36,7 +36,7 @@ import { formatUtc, pluralize, shortenList } from '../../text/words.ts';
 import { alertTables } from '../alerts.ts';
 import { clientTables } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';
-import { listLeadingColumns as listPipelineColumns } from '../figures.ts';
+import { listLeadingColumns } from '../figures.ts';
 import { nameCluster, outageLabels } from '../run/names.ts';
 import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from '../run/probe-timeout.ts';
 import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';
@@ -141,11 +141,11 @@ function runsTable(repeats: readonly Result[][]): string {
   const always = ['writes', 'reads'] as const;
   const runs = listRuns(repeats.flat());
   const services = sortAppFirst([...always, ...listServices(runs, always)]);
-  const ofPipelines = listPipelineColumns(runs);
+  const leading = listLeadingColumns(runs);
   const records = nameRecords(runs);
   const heads = [
     ...['', 'Experiment', 'Cluster'],
-    ...ofPipelines.map(([head]) => head),
+    ...leading.map(([head]) => head),
     ...services.map((service) => outageLabels[service]),
     ...['Full ISR after', `${records} acknowledged`, `${records} lost`],
   ];
@@ -154,7 +154,7 @@ function runsTable(repeats: readonly Result[][]): string {
     const runs = listRuns(results);
     const footnote = selectMeasured(runs).some(hasSilentLeader) ? ` ${footnoteSign}` : '';
     const numbers = [
-      ...ofPipelines.map(([, format]) => format(runs)),
+      ...leading.map(([, format]) => format(runs)),
       ...services.map(
         (service) =>
           `${tellApart(runs, service) ?? formatOutages(runs, service)}${service === 'writes' ? footnote : ''}`,

@@ -4,6 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Mode } from '../../cluster/mode.ts';
 import type { Settings } from '../../cluster/settings.ts';
 import { findFault } from '../../faults/index.ts';
+import { getTraits } from '../../results/measures.ts';
 import { listFaults, type Step } from '../method.ts';
 import { appOutage, isExpected, isGeneral, type WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
@@ -64,7 +65,7 @@ function findPeriod(method: readonly Step[]): Period | string {
   };
 }
 
-const isAboutRecords = ({ measure }: WrittenExpectation) => /(^|\.)safety\./.test(measure);
+const isAboutRecords = ({ measure }: WrittenExpectation) => getTraits(measure).countsRecords ?? false;
 const getMinimum = ({ atLeast = 0, equals = 0 }: WrittenExpectation) => Math.max(atLeast, equals);
 
 /**
