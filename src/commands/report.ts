@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { compareFolders } from '../analysis/compare/compare.ts';
+import { compareFolders, isWorse } from '../analysis/compare/compare.ts';
 import { readStoredBaseline, storeBaseline } from '../analysis/gate/baseline-file.ts';
 import { getNightOutcome } from '../analysis/gate/gate.ts';
 import { readBaseline } from '../analysis/gate/read-baseline.ts';
@@ -125,8 +125,9 @@ export function printTotals(
   stream: NodeJS.WritableStream = process.stdout,
 ): void {
   const path = shortenPath(folder);
+  const worse = compared?.cells.length && isWorse(compared) ? '; worse than before' : '';
   const lines = [
-    ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}`] : []),
+    ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}${worse}`] : []),
     hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
     ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),
   ];

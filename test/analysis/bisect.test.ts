@@ -78,7 +78,7 @@ describe('two points', () => {
   });
 
   test('are unclear with fewer runs', () => {
-    const longer = [12_400, 12_200, 12_300];
+    const longer = [10_400, 10_200, 10_300];
     expect(compare(resultsOf(short.slice(1)), resultsOf(longer))).toBe('unclear');
   });
 

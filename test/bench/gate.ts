@@ -3,7 +3,7 @@
  * repetition if the gate asks for one: three different runs of the same setup.
  */
 
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { compareFolders, defaultThreshold, listWorse } from '../../src/analysis/compare/compare.ts';
 import { listOutages } from '../../src/analysis/compare/measures.ts';
 import { findLongerOutage } from '../../src/analysis/compare/usual-range.ts';
@@ -20,16 +20,15 @@ import type { Result, Results } from '../../src/results/results.ts';
 import { withValue } from '../analysis/gate/worsen.ts';
 
 const reference = join(import.meta.dirname, '../../results/reference');
-/** The limits of the gate were chosen with these runs. */
-const isForTuning = (folder: string) =>
-  /^(nightly\/2026-11|other-runs|clients|unavailable)/.test(relative(reference, folder));
+/** The rules were chosen with the runs before this time. Move it whenever you change them after looking at runs. */
+const rulesFixedAt = '2026-12-28T01:00';
 const runsPerNight = 130;
 /** Otherwise, the setup with 40 runs would take nearly all the time. */
 const mostRunsPerSetup = 8;
 
 export async function benchGate(_repeats: number, which = 'held-out'): Promise<boolean> {
-  const folders = findSuites(reference).filter((folder) => isForTuning(folder) === (which === 'tuning'));
-  const runs = removeCopies(folders.flatMap((folder) => filterConclusive(readResults(folder).results)));
+  const all = findSuites(reference).flatMap((folder) => filterConclusive(readResults(folder).results));
+  const runs = removeCopies(all).filter(({ run }) => run!.startedAt < rulesFixedAt === (which === 'tuning'));
   const reliable = runs.filter(({ run }) => !isTooSlowForBaseline(run!));
   const setups = [...Map.groupBy(reliable, describeSetup).values()]
     .filter(({ length }) => length > 1)

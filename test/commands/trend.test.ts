@@ -48,7 +48,7 @@ const threeNights = () => {
 };
 
 const notWorse = `Nothing got worse in 1 experiment.
-  Compared the night of 2026-11-25 02:00 with the night of 2026-11-24 02:00.
+  Compared the night of 2026-11-25 02:00 with those up to 2026-11-24 02:00.
 
 `;
 

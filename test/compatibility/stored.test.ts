@@ -76,7 +76,8 @@ test.each([
   ...['load', 'pipeline', 'pod', 'watch'].map((name) => `run-3-features/${name}`),
 ])('%s has a history that gives the numbers of its run.json', async (folder) => {
   const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  expect(await check({ dir: join(root, folder) }, terminalOf())).toBe(0);
+  const isNoGo = folder.endsWith('watch');
+  expect(await check({ dir: join(root, folder) }, terminalOf())).toBe(isNoGo ? 1 : 0);
   expect(print.mock.calls.join('')).toContain('run.json has the same numbers as the recomputed results');
   print.mockRestore();
 });

@@ -20,7 +20,7 @@ const maxSparklineWidth = 7;
 
 /** What got worse, in the words of `report --since`. */
 export function formatLastNights({ last, before, compared }: LastNights): string {
-  return `${formatWorsened(compared)}  Compared the night of ${formatTimestamp(last)} with the night of ${formatTimestamp(before)}.\n\n`;
+  return `${formatWorsened(compared)}  Compared the night of ${formatTimestamp(last)} with those up to ${formatTimestamp(before)}.\n\n`;
 }
 
 export function formatTrend(all: readonly Series[], measure: Measure, label?: string): string {

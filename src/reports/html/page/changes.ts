@@ -33,6 +33,8 @@ function compareOutcomes(before: Outcomes, now: Outcomes): string | undefined {
 
 /** The names of experiments that only the earlier suite has. */
 export function removedSince(data: PageData): string[] {
+  // A baseline also has the runs of other shards, and the runs from before a setting changed.
+  if (data.isGated) return [];
   const now = new Set(data.results.map(getRepeatKey));
   return groupRepeats(data.previous?.results ?? [])
     .map(([first]) => first!)
