@@ -23,7 +23,9 @@ const muchMore = { ratio: 10, records: 100 };
 
 /** They need no statistics: one lost record is proof. The opposite proves nothing, so HEAD is never better. */
 export function findBrokenGuarantees({ base, head }: Pick<Cell, 'base' | 'head'>): BrokenGuarantee[] {
-  const violated = new Map(head.flatMap(listViolated).map(({ measure, label }) => [measure, label]));
+  // Without a baseline, nothing says what is usual, so the run's own verdict stands.
+  const judged = base.length > 0 ? head : head.filter(({ outcome }) => outcome === 'failed');
+  const violated = new Map(judged.flatMap(listViolated).map(({ measure, label }) => [measure, label]));
   return [...violated].flatMap(([measure, violation]) => {
     const readCounts = (runs: readonly Run[]) => runs.flatMap((run) => getValue(run, measure) ?? []);
     const [before, now] = [readCounts(base), readCounts(head)];

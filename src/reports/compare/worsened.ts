@@ -43,7 +43,7 @@ export function listWorsened(compared: ComparedFolders): string[] {
     ...describeDifferences(worse.length > 0 ? worse : compared.cells),
     ...describeCells('Accepted: ', accepted, listAccepted),
     ...describeCells('Undecided: ', judged, listUndecided),
-    ...describeCells('Failed as before: ', judged, listKnownFailures),
+    ...describeCells('Known problem: ', judged, listKnownFailures),
     ...listUnchecked(compared),
   ];
 }

@@ -101,7 +101,7 @@ test('one lost record makes HEAD worse, and the report shows it first', () => {
 
 test('a loss counts in an experiment that BASE does not have', () => {
   const lost = { safety: { ...literalRun().safety, lost: 3 } };
-  const head = folder(repeats([9_200]), repeats([9_200], { mode: 'zk' }, lost));
+  const head = folder(repeats([9_200]), repeats([9_200], { mode: 'zk', outcome: 'failed' }, lost));
   expect(isWorse(compareFolders(folder(repeats([9_200])), head))).toBe(true);
 });
 

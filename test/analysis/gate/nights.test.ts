@@ -84,7 +84,7 @@ const overloaded = (seconds: number) =>
   outage(seconds, { harness: { ...literalRun().harness, processors: { busy: 0.99, stolen: 0 } } });
 const failing = (name: string) =>
   outage(9, { outcome: 'failed', expectations: [{ name, bound: '≤ 1', measured: 2, outcome: 'failed' }] });
-const losing = withValue(outage(9), 'safety.lost', 42);
+const losing = withValue(failing('nothing is lost'), 'safety.lost', 42);
 const green = (text = '') => ({ status: 0, text: expect.stringContaining(text) });
 const red = (text = '') => ({ status: 1, text: expect.stringContaining(text) });
 
@@ -127,12 +127,20 @@ test('a loss is red without a repetition, from the first night on, and again aft
   expect(await night([losing])).toMatchObject(red('42 instead of 0'));
 });
 
+test('damage that a run tolerates on the first night is listed, and counts only if it is new', async () => {
+  const stopped = withValue(outage(9), 'safety.undelivered', 500);
+  expect(await night([stopped])).toMatchObject(green('never delivered: 500'));
+  expect(await night([stopped])).toMatchObject(green('Known problem'));
+  await night([9]);
+  expect(await night([stopped])).toMatchObject(red());
+});
+
 test('a failure is red if it happens again, and an accepted one hides no other', async () => {
   await night([9]);
   expect(await night([failing('a'), 9])).toMatchObject(green('Undecided'));
   expect(await night([failing('a'), failing('a')])).toMatchObject(red('"a" failed in 2 of 2 runs'));
   await night([failing('a')], { acceptWorse: ['all'] });
-  expect(await night([failing('a')])).toMatchObject(green('Failed as before'));
+  expect(await night([failing('a')])).toMatchObject(green('Known problem'));
   expect(await night([failing('b'), failing('b')])).toMatchObject(red('"b" failed'));
 });
 
