@@ -43,7 +43,7 @@ interface PlanOptions {
   set?: readonly string[];
   /** Skip an experiment that has none of the modes, or needs another security, instead of throwing an error. */
   skipUnfit?: boolean;
-  /** Is told which experiments and clients are skipped. */
+  /** Reports the experiments and clients that are skipped. */
   say?: Say | undefined;
 }
 
