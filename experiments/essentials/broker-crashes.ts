@@ -3,6 +3,7 @@ import { defineEssential, untilClientsResume } from '../../src/runner/experiment
 export default defineEssential({
   name: 'broker-crashes',
   shows: 'Kills a broker, and keeps it down until all clients have recovered.',
+  suites: ['essentials', 'timeout-advice'],
   method: [{ do: 'inject', fault: 'kill', target: { leaderOf: 0 } }, untilClientsResume, { do: 'heal' }],
   prediction: 'broker-death',
 });

@@ -4,6 +4,7 @@ export default defineEssential({
   name: 'broker-is-cut-off',
   shows:
     'Drops all packets to and from a broker that is also the group coordinator, like a failed switch, until all clients have recovered.',
+  suites: ['essentials', 'timeout-advice'],
   method: [
     {
       do: 'inject',

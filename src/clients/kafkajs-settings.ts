@@ -1,5 +1,5 @@
 /** The options of kafkajs, by the names of Kafka's Java client. */
-import type { ConsumerConfig, KafkaConfig, RequestTimeoutEvent, RetryOptions } from 'kafkajs';
+import type { ConsumerConfig, KafkaConfig, ProducerConfig, RequestTimeoutEvent, RetryOptions } from 'kafkajs';
 import type { ClientSettings, LibrarySettings } from './library.ts';
 import { pickNumbers } from './library-settings.ts';
 
@@ -27,8 +27,13 @@ const ofGroup = {
   'fetch.max.wait.ms': ['maxWaitTimeInMs', defaultMaxWaitMs],
 } satisfies Record<string, [keyof ConsumerConfig, number]>;
 
-export const kafkajsProducerSettings: LibrarySettings = { ...ofClient, ...ofRetries, ...ofMetadata };
-export const kafkajsConsumerSettings: LibrarySettings = { ...kafkajsProducerSettings, ...ofGroup };
+const ofTransactions = {
+  'transaction.timeout.ms': ['transactionTimeout', 60_000],
+} satisfies Record<string, [keyof ProducerConfig, number]>;
+
+const ofBothRoles = { ...ofClient, ...ofRetries, ...ofMetadata };
+export const kafkajsProducerSettings: LibrarySettings = { ...ofBothRoles, ...ofTransactions };
+export const kafkajsConsumerSettings: LibrarySettings = { ...ofBothRoles, ...ofGroup };
 
 /** kafkajs reports timeouts as events, which become lines like this. */
 export const requestTimeout = /^request timeout/;
@@ -44,7 +49,7 @@ export function kafkajsSettings(settings: ClientSettings): {
   return {
     client: pickNumbers(settings, ofClient),
     own: {
-      ...pickNumbers(settings, { ...ofMetadata, ...ofGroup }),
+      ...pickNumbers(settings, { ...ofMetadata, ...ofGroup, ...ofTransactions }),
       ...(settings['client.rack'] !== undefined && { rackId: settings['client.rack'] }),
       ...(Object.keys(retry).length > 0 && { retry }),
     },

@@ -6,6 +6,7 @@ import type { Project } from '../project/project.ts';
 import { readWorkloadFlags } from '../request/workload.ts';
 import type { Results } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
+import { changePauses } from '../runner/experiment/fault-duration.ts';
 import { explainUnfit } from '../runner/experiment/fits.ts';
 import { suites } from '../runner/experiment/suites.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
@@ -33,13 +34,14 @@ export async function planRuns(
   { say, project }: Terminal,
   { only, change = (experiment) => experiment, ignoresObjectives }: PlanVariation,
 ): Promise<{ runs: Planned[]; whole: Planned[]; shard: Results['shard']; skipped: Skipped }> {
-  const { suite, repeat } = request;
+  const { suite, repeat, longestPause } = request;
   const { running, modes } = cluster;
   const changeWorkload = await readWorkloadFlags(request, say);
   const skipped =
     suite === undefined ? [] : listSkipped(selected, (each) => explainUnsuitable(each, request));
   const changed = selected
     .filter(({ name }) => skipped.every(({ experiment }) => experiment !== name))
+    .map((each) => (longestPause ? { ...each, method: changePauses(each.method, longestPause) } : each))
     .map((each) => change(changeWorkload(each)));
   const isAttached = running !== undefined && changed.length > 0;
   const hasFixedModes =

@@ -29,12 +29,12 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
   let status: number = exitStatus.passed;
   const program = createProgram(async (name, { config, ...request }, typed) => {
     rememberSecrets(request);
-    const { repairs, isQuick, project }: CommandDefinition = commands[name];
+    const { repairs, isQuick, project, ignoresProject }: CommandDefinition = commands[name];
     if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
     if (!isQuick && listWatches().some(({ isRunning }) => !isRunning)) {
       await (await import('../watch/finish-interrupted.ts')).finishInterruptedWatches(terminal.say);
     }
-    const path = project && findProjectFile(config);
+    const path = ignoresProject?.(request) ? undefined : project && findProjectFile(config);
     const act = (values: object, own: Terminal): Promise<number> => execute(name, values as never, own);
     if (path === undefined) status = await act(request, { ...terminal, typed });
     else {

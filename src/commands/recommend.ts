@@ -1,4 +1,4 @@
-/** `recommend`: which settings of a sweep to use, with their outage and their false failovers. */
+/** `recommend`: a set of timeouts, or the best of the values that a sweep has measured. */
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,12 +16,20 @@ import { tradeoffSvg } from '../reports/tradeoff/chart.ts';
 import { explainIncomparable } from '../reports/tradeoff/sentences.ts';
 import { formatTradeoff, tradeoffMarkdown } from '../reports/tradeoff/text.ts';
 import { writeTextFile } from '../request/arguments.ts';
+import { isSettingName } from '../request/setting-name.ts';
 import { mergeResults, readResults } from '../results/read-results.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import { formatDuration, indent, pluralize, wrapParagraph } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
-import { describeOrigin, describeStoredStudies, findStoredStudy, referenceFolder } from './stored-studies.ts';
+import { recommendTimeouts } from './recommend-timeouts.ts';
+import {
+  describeOrigin,
+  describeStoredStudies,
+  findStoredStudy,
+  listStoredStudies,
+  referenceFolder,
+} from './stored-studies.ts';
 
 const statuses: Record<Recommendation['kind'], number> = {
   recommended: exitStatus.passed,
@@ -32,13 +40,33 @@ const statuses: Record<Recommendation['kind'], number> = {
 };
 
 /** @returns the exit status: 1 if no setting meets the limits, 2 if there are not enough measurements */
-export const recommend: Command<'recommend'> = async (flags) => {
-  const { dir: folders } = flags;
-  if (folders.length === 0) {
+export const recommend: Command<'recommend'> = async (flags, terminal) => {
+  const { dir, maxOutage } = flags;
+  if (dir.length === 0 && maxOutage === undefined) {
     throw new UsageError(
-      `specify a folder with the results of a sweep, or the name of a study\n${describeStoredStudies()}`,
+      `specify the longest outage that you accept, such as --max-outage 15s, or a folder with the results of a sweep, or the name of a study\n${describeStoredStudies()}`,
     );
   }
+  const folders = maxOutage === undefined ? dir.map(preferStudy) : dir;
+  if (folders.every(isSettingName))
+    return recommendTimeouts({ ...flags, longestPause: findLongestPauseMs(flags) }, terminal);
+  const [unused] = terminal.typed?.options.find(([flag]) => ofSetup.includes(flag)) ?? [];
+  if (unused !== undefined)
+    throw new UsageError(
+      `${unused} does not apply to the results of a sweep; remove it, or specify --max-outage without a folder or a study`,
+    );
+  return recommendFromSweep(folders, flags);
+};
+
+const ofSetup = ['--client', '--mode', '--broker-config', '--client-config', '--set'];
+
+/** `broker.session.timeout.ms` has the study broker-session-timeout. */
+function preferStudy(argument: string): string {
+  const study = argument.replace(/\.ms$/, '').replaceAll('.', '-');
+  return isSettingName(argument) && listStoredStudies().includes(study) ? study : argument;
+}
+
+function recommendFromSweep(folders: readonly string[], flags: Request<'recommend'>): number {
   // The shell has expanded a pattern.
   if (
     flags.gcLog !== undefined &&
@@ -75,7 +103,7 @@ export const recommend: Command<'recommend'> = async (flags) => {
     );
   }
   return statuses[tradeoff.recommendation.kind];
-};
+}
 
 /** Says what the logs have, because the reader has to know which number decides. */
 function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): number | undefined {

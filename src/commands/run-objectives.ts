@@ -17,7 +17,9 @@ export function readObjectives(
 ): (experiment: Experiment) => Pick<Planned, 'experiment' | 'objectives'> {
   const { maxOutage: maxOutageMs, suite, brokerConfig, topics, clientConfig } = request;
   const isOfTeam =
-    suite === 'essentials' || (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
+    suite === 'essentials' ||
+    suite === 'timeout-advice' ||
+    (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
   if (!isOfTeam && maxOutageMs === undefined) return (experiment) => ({ experiment });
   const clients = readApplications(request).map(({ client }) => client);
   const accept = new Map(Object.entries(project?.accept ?? {}));

@@ -67,6 +67,15 @@ const computed = {
       'Outages of writes, reads, admin requests and your own topics that lasted until the fault was healed',
     compute: (run: MeasuredRun) => listUnavailableUntilHealed(run).length,
   },
+  'libraries.failedWrites': {
+    description: 'Sends of all client libraries that failed after the last retry; null without a library',
+    compute({ clients }: MeasuredRun) {
+      const all = Object.values(clients);
+      return all.length === 0
+        ? null
+        : all.flatMap(({ errors }) => Object.values(errors)).reduce((a, b) => a + b, 0);
+    },
+  },
   'safety.kept': {
     description: 'Acknowledged writes that were not lost',
     countsRecords: true,

@@ -42,6 +42,8 @@ export interface CommandDefinition {
   examples: readonly string[];
   /** What it takes from kafka-chaos.yaml. A command that only shows the suites works with a broken file. */
   project?: 'options' | 'suites';
+  /** Whether the request has nothing to do with the project, so that the file is not read. */
+  ignoresProject?(request: object): boolean;
   /** Whether it heals attached clusters itself, which killed processes have left broken. */
   repairs?: boolean;
   /** Whether it must not lose time by cleaning up after killed processes. */

@@ -80,6 +80,11 @@ export const experimentCommands = {
           'fail if Kafka, a library of --client, your application or your pipeline is unavailable for longer than this, such as 15s. With --app-health and without your setup, it limits only the application (default: no limit)',
           duration,
         ),
+        longestPause: option(
+          '<duration>',
+          'the longest pause of a broker that your timeouts must tolerate, for the experiment broker-pauses (default: 2s)',
+          atMostOneDay,
+        ),
       },
       [pipelineHeading]: pipeline,
       'Your alerts:': {

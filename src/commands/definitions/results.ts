@@ -1,6 +1,7 @@
 /** Commands that read results. None of them needs Docker. */
-import { list, option, text, yes } from '../../request/option.ts';
-import { readFormat } from '../../request/shared-options.ts';
+import { commaSeparated, list, option, text, yes } from '../../request/option.ts';
+import { isSettingName } from '../../request/setting-name.ts';
+import { oneMode, readFormat } from '../../request/shared-options.ts';
 import { decimal, duration, listOfModes, versions } from '../../request/values.ts';
 import type { CommandDefinition } from './definition.ts';
 
@@ -79,10 +80,14 @@ export const resultCommands = {
     ],
   },
   recommend: {
-    summary: 'Recommend a value for a setting, based on the results of a sweep.',
+    summary: 'Recommend timeouts that keep outages within your objective.',
+    details:
+      'It prints the settings to change for controllers, brokers, producers and consumers, and the command that tests them. With a study or the folder of a sweep, it chooses among the values that were measured there.',
+    project: 'options',
+    ignoresProject: ({ dir }: { dir: string[] }) => !dir.every(isSettingName),
     arguments: {
       '[dir...]':
-        'folders with the results of a sweep, or the name of a study whose results come with kafka-chaos, such as broker-session-timeout',
+        'the name of a setting, folders with the results of a sweep, or the name of a study whose results come with kafka-chaos, such as broker-session-timeout',
     },
     options: {
       longestPause: option(
@@ -99,6 +104,19 @@ export const resultCommands = {
         'the longest acceptable outage after a failure, such as 10s, 500ms or 2m',
         duration,
       ),
+      client: commaSeparated(
+        text('<library>', 'your client library: java (default), spring, librdkafka or kafkajs'),
+      ),
+      mode: oneMode.mode,
+      brokerConfig: text(
+        '<file>',
+        "your brokers' server.properties, or Strimzi's Kafka resource, to start from",
+      ),
+      clientConfig: text('<file>', 'client.properties or Spring application.yml, to start from'),
+      set: list(
+        '<role:key=value>',
+        'a current value that is not in these files, such as controller:broker.session.timeout.ms=18000; can be repeated',
+      ),
       maxFalseFailovers: option(
         '<n>',
         'how many false failovers (elections although no node died) you accept. The limit applies to the total from one run of each experiment that was passed to "sweep --against"',
@@ -108,8 +126,9 @@ export const resultCommands = {
       svg: text('<file>', 'also write a chart of outage versus false failovers to this SVG file'),
     },
     examples: [
+      'recommend --max-outage 15s --longest-pause 3s --client librdkafka',
+      'recommend request.timeout.ms --max-outage 20s',
       'recommend broker-session-timeout',
-      'recommend timeouts',
       'recommend timeouts --gc-log kafkaServer-gc.log',
       'recommend timeouts --longest-pause 5s --max-outage 20s',
       'recommend timeouts --svg timeouts.svg',

@@ -12,6 +12,7 @@ import { collectFaults, faults } from './faults.ts';
 import { combineFolds, type Fold } from './fold.ts';
 import { ensemble, heap, measureEnsemble, measureHeap, measureProcesses, processes } from './nodes.ts';
 import { measureOtherTopics, otherTopics } from './other-topics.ts';
+import { countRebalances, rebalances } from './rebalances.ts';
 import {
   actions,
   collectActions,
@@ -29,6 +30,7 @@ export const parts = {
   actions: part(actions, collectActions),
   change: part(change, measureChange),
   replication: part(replication, measureReplication),
+  rebalances: part(rebalances, countRebalances),
   processes: part(processes, measureProcesses),
   heap: part(heap, measureHeap),
   ensemble: part(ensemble, measureEnsemble),

@@ -1,6 +1,6 @@
 /**
- * What the experiments of the suite `essentials` have in common. They change no setting, and predict no
- * outage.
+ * What the experiments for a team's own setup have in common, such as those of the suite `essentials`. They
+ * change no setting.
  */
 
 import type { StepInput } from '../method.ts';
@@ -11,16 +11,22 @@ import { lightRates } from './workload.ts';
 /** Longer than the default request timeout of every client library. */
 export const untilClientsResume: StepInput = { do: 'await-clients', atMostMs: 90_000 };
 
-type Essential = Omit<ExperimentInput, 'expectations' | 'suites' | 'settings' | 'topic'>;
+type Essential = Omit<ExperimentInput, 'expectations' | 'settings' | 'topic'> &
+  Partial<Pick<ExperimentInput, 'expectations'>>;
 
-export const defineEssential = ({ workload, ...experiment }: Essential): ExperimentInput => ({
-  ...experiment,
+export const defineEssential = ({
+  workload,
+  expectations = [],
+  ...experiment
+}: Essential): ExperimentInput => ({
   suites: ['essentials'],
+  ...experiment,
   // Objectives are in seconds, so a slow probe is enough. It leaves the CPUs to the team's own software.
   workload: { intervalMs: lightRates.intervalMs, consumer: false, isLight: true, ...workload },
   warmUpAtMostMs: 45_000,
   expectations: [
     { name: 'Kafka recovers while the fault lasts', measure: 'outages.untilHealed', equals: 0 },
+    ...expectations,
     ...intact,
   ],
 });

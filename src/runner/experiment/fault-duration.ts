@@ -134,6 +134,14 @@ export function changeFaultDuration(experiment: Experiment, settings: Settings):
   };
 }
 
+/** Applies `--longest-pause`. */
+export function changePauses(method: readonly Step[], durationMs: number): Step[] {
+  return method.map((step) => {
+    if (step.do === 'repeat') return { ...step, steps: changePauses(step.steps, durationMs) };
+    return step.do === 'wait' && step.isLongestPause ? { ...step, durationMs } : step;
+  });
+}
+
 const formatSeconds = (ms: number) => `${ms / 1000} s`;
 
 /** A description may state the original duration, and its consequences. */

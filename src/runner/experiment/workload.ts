@@ -169,7 +169,7 @@ export function hasOwnGroup({ reads, ...choice }: Application): boolean {
 
 /** The settings of the clients: those of `--set`, and below them those of the workload. */
 export function mergeClientSettings(
-  { clientSettings }: Workload,
+  { clientSettings }: Pick<Workload, 'clientSettings'>,
   { producer, consumer }: Settings,
 ): Record<ClientRole, ClientSettings> {
   const read = (role: ClientRole) => {

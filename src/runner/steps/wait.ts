@@ -3,10 +3,17 @@ import { z } from 'zod';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 
+/** The default of `--longest-pause`. */
+export const defaultPauseMs = 2_000;
+
 export const wait = defineStep({
   kind: 'wait',
   summary: 'waits for a fixed time',
-  schema: z.strictObject({ do: z.literal('wait'), durationMs: milliseconds }),
+  schema: z.strictObject({
+    do: z.literal('wait'),
+    durationMs: milliseconds,
+    isLongestPause: z.boolean().optional().describe('whether --longest-pause replaces the duration'),
+  }),
   describe: ({ durationMs }) => `wait ${durationMs / 1000} s`,
   execute: ({ durationMs }, { signal }) => sleep(durationMs, undefined, { signal }),
 });

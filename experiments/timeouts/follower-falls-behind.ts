@@ -1,0 +1,18 @@
+import { defineEssential, untilClientsResume } from '../../src/runner/experiment/essential.ts';
+
+export default defineEssential({
+  name: 'follower-falls-behind',
+  shows:
+    'Holds back the fetches of a follower that still sends heartbeats. Writes with acks=all wait until it leaves the ISR.',
+  suites: ['timeout-advice'],
+  method: [
+    {
+      do: 'inject',
+      fault: 'partition',
+      target: { from: { followerOf: 0 }, to: 'others', service: 'replication' },
+    },
+    untilClientsResume,
+    { do: 'heal' },
+  ],
+  expectations: [{ name: 'the follower leaves the ISR', measure: 'replication.isrShrinks', atLeast: 1 }],
+});

@@ -1,0 +1,103 @@
+/** Finds the timeouts that meet an objective, and that are as close to the team's values as possible. */
+import { listConstraints } from './constraints.ts';
+import { type Failure, failures, type Values } from './estimates.ts';
+import type { Setting, Situation } from './situation.ts';
+import { type Effect, type Timeout, timeouts } from './timeouts.ts';
+
+export interface Change extends Setting, Effect {
+  value: number;
+}
+
+export interface Advice {
+  /** If false, the changes give the shortest outages that are possible. */
+  isMet: boolean;
+  outages: { failure: Failure; currentMs: number; advisedMs: number }[];
+  changes: Change[];
+}
+
+const stepMs = 500;
+const roundUp = (ms: number): number => Math.ceil(ms / stepMs) * stepMs;
+
+export function advise(situation: Situation, maxOutageMs: number): Advice {
+  const current = readValues(situation);
+  const applicable = timeouts.filter(({ find }) => find(situation) !== undefined);
+  const meetsObjective = (values: Values): boolean =>
+    failures.every(({ estimate }) => roundUp(estimate(values, situation)) <= maxOutageMs);
+
+  const advised = { ...current };
+  for (const [index, timeout] of applicable.entries()) {
+    const later = applicable.slice(index + 1);
+    const canMeet = (value: number): boolean =>
+      meetsObjective(useBest(later, { ...advised, [timeout.id]: value }, situation));
+    const candidates = listCandidates(timeout, advised, situation, maxOutageMs);
+    advised[timeout.id] = candidates.find(canMeet) ?? findBest(timeout, advised, situation);
+  }
+
+  const outages = failures.map((failure) => ({
+    failure,
+    currentMs: roundUp(failure.estimate(current, situation)),
+    advisedMs: roundUp(failure.estimate(advised, situation)),
+  }));
+  const longestMs = Math.max(...outages.map(({ advisedMs }) => advisedMs));
+  const changes = [
+    ...applicable.map((timeout) => describeChange(timeout, advised, situation)),
+    ...followConstraints(advised, longestMs, situation),
+  ].filter(({ value, current }) => value !== current);
+  return { isMet: meetsObjective(advised), outages, changes };
+}
+
+export const readValues = (situation: Situation): Values =>
+  Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
+
+const findLeast = ({ least }: Timeout, values: Values, situation: Situation): number =>
+  roundUp(least?.(values, situation) ?? 0);
+
+function findBest(timeout: Timeout, values: Values, situation: Situation): number {
+  const best = Math.max(
+    findLeast(timeout, values, situation),
+    roundUp(timeout.best?.(values, situation) ?? 0),
+  );
+  return timeout.raised === undefined ? Math.min(best, values[timeout.id]) : best;
+}
+
+function useBest(some: readonly Timeout[], values: Values, situation: Situation): Values {
+  const best = { ...values };
+  for (const timeout of some) best[timeout.id] = findBest(timeout, best, situation);
+  return best;
+}
+
+/** The team's value, and then the whole seconds between it and the best value. */
+function listCandidates(
+  timeout: Timeout,
+  values: Values,
+  situation: Situation,
+  maxOutageMs: number,
+): number[] {
+  const first = Math.max(values[timeout.id], findLeast(timeout, values, situation));
+  const best = findBest(timeout, values, situation);
+  const candidates = [first];
+  for (let seconds = Math.floor(Math.min(first, maxOutageMs) / 1_000); seconds * 1_000 > best; seconds--)
+    candidates.push(seconds * 1_000);
+  return candidates;
+}
+
+function describeChange(
+  { id, find, lowered, raised }: Timeout,
+  values: Values,
+  situation: Situation,
+): Change {
+  const found = find(situation)!;
+  return { ...found, value: values[id], ...(values[id] > found.current && raised ? raised : lowered) };
+}
+
+const followConstraints = (values: Values, outageMs: number, situation: Situation): Change[] =>
+  listConstraints(values, outageMs, situation).map(({ find, atLeast = 0, atMost = Infinity, ...effect }) => {
+    const found = find(situation);
+    return { ...found, value: Math.min(atMost, Math.max(atLeast, found.current)), ...effect };
+  });
+
+/** Every setting that advice can change. */
+export const listAdvisedSettings = (situation: Situation): Setting[] => [
+  ...timeouts.flatMap(({ find }) => find(situation) ?? []),
+  ...listConstraints(readValues(situation), 0, situation).map(({ find }) => find(situation)),
+];

@@ -1,0 +1,96 @@
+/** Settings that have to follow the timeouts, or else a broker or a client refuses them, or writes fail. */
+import type { Values } from './estimates.ts';
+import {
+  type FindSetting,
+  getTickMs,
+  hasNewGroupProtocol,
+  type Setting,
+  type Situation,
+  setting,
+} from './situation.ts';
+import type { Effect } from './timeouts.ts';
+
+export interface Constraint extends Effect {
+  find: FindSetting;
+  atLeast?: number;
+  atMost?: number;
+}
+
+/** @param outageMs the longest outage that writes have to survive */
+export const listConstraints = (values: Values, outageMs: number, situation: Situation): Constraint[] => [
+  ...constrainCluster(values, situation),
+  ...constrainProducers(values, outageMs, situation),
+  ...(situation.library === 'librdkafka' ? constrainLibrdkafka(values, situation) : []),
+];
+
+/** @param key has `*` for "min" and "max" */
+function allow(role: Setting['role'], key: string, value: number, min: number, max: number): Constraint[] {
+  const effect = { gain: 'Allows the new timeouts.', cost: 'the limit changes for all clients.' };
+  return [
+    { find: setting(role, key.replace('*', 'min'), min), atMost: value, ...effect },
+    { find: setting(role, key.replace('*', 'max'), max), atLeast: value, ...effect },
+  ];
+}
+
+function constrainCluster(values: Values, situation: Situation): Constraint[] {
+  const { brokerSession, groupSession, groupHeartbeat, transaction } = values;
+  const tickMs = getTickMs(situation);
+  return [
+    ...(situation.mode === 'zk'
+      ? allow('zookeeper', '*SessionTimeout', brokerSession, 2 * tickMs, 20 * tickMs)
+      : []),
+    ...(hasNewGroupProtocol(situation)
+      ? [
+          ...allow('broker', 'group.consumer.*.session.timeout.ms', groupSession, 45_000, 60_000),
+          ...allow('broker', 'group.consumer.*.heartbeat.interval.ms', groupHeartbeat, 5_000, 15_000),
+        ]
+      : allow('broker', 'group.*.session.timeout.ms', groupSession, 6_000, 1_800_000)),
+    ...allow('broker', 'transaction.*.timeout.ms', transaction, 0, 900_000),
+  ];
+}
+
+const deliveryTimeout = setting('producer', 'delivery.timeout.ms', 120_000);
+
+/** In librdkafka, 0 means that there is no limit. */
+const isDeliveryLimited = (situation: Situation): boolean =>
+  situation.library !== 'kafkajs' && deliveryTimeout(situation).current > 0;
+
+function constrainProducers(
+  { producerBackoff }: Values,
+  outageMs: number,
+  situation: Situation,
+): Constraint[] {
+  const gain = 'Writes survive an outage instead of failing.';
+  const firstBackoffMs = setting('producer', 'retry.backoff.ms', 100)(situation).current;
+  const retries: Constraint = {
+    find: setting('producer', 'retries', 2 ** 31 - 1),
+    atLeast: Math.ceil(outageMs / Math.max(1, Math.min(firstBackoffMs, producerBackoff))),
+    gain,
+    cost: 'retries can duplicate records unless the producer is idempotent.',
+  };
+  const delivery: Constraint = {
+    find: deliveryTimeout,
+    atLeast: outageMs + Math.ceil(Number(situation.settings.producer?.['linger.ms']) || 0),
+    gain,
+    cost: 'your application learns of a failed write later.',
+  };
+  return isDeliveryLimited(situation) ? [retries, delivery] : [retries];
+}
+
+function constrainLibrdkafka({ groupSession, transaction }: Values, situation: Situation): Constraint[] {
+  const poll: Constraint = {
+    find: setting('consumer', 'max.poll.interval.ms', 300_000),
+    atLeast: hasNewGroupProtocol(situation) ? 0 : groupSession,
+    gain: 'librdkafka refuses a value below the session timeout.',
+    cost: 'a stuck consumer keeps its partitions for longer.',
+  };
+  const delivery: Constraint = {
+    find: () => ({ ...deliveryTimeout(situation), isForTransactions: true }),
+    atLeast: transaction,
+    atMost: transaction,
+    gain: 'librdkafka refuses a value above the transaction timeout.',
+    cost: 'none, because the transaction has expired by then.',
+  };
+  // librdkafka lowers its default by itself.
+  return situation.settings.producer?.['message.timeout.ms'] === undefined ? [poll] : [poll, delivery];
+}

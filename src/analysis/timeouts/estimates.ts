@@ -1,0 +1,135 @@
+/**
+ * Estimates the longest outage of each failure from the timeouts that clients wait for. A test compares the
+ * estimates with the runs in results/reference/timeout-advice.
+ */
+import { type ClientRole, getTickMs, type Situation, setting } from './situation.ts';
+
+export type TimeoutId =
+  | 'quorumFetch'
+  | 'brokerHeartbeat'
+  | 'brokerSession'
+  | 'replicaLag'
+  | `${ClientRole}${'Request' | 'Connection' | 'Backoff'}`
+  | 'fetchWait'
+  | 'coordinatorQuery'
+  | 'groupHeartbeat'
+  | 'groupSession'
+  | 'transaction'
+  | 'transactionCleanup';
+
+/** In ms; 0 for a timeout that the mode or the library does not have. */
+export type Values = Readonly<Record<TimeoutId, number>>;
+export type Estimate = (values: Values, situation: Situation) => number;
+
+const leaderElectionMs = 500;
+const controllerElectionMs = 2_000;
+/** For new metadata, a new connection and the first requests. */
+const reconnectMs = 1_000;
+const rebalanceMs = 2_000;
+
+/** How long Kafka needs to replace a broker. A combined node can also be the active controller. */
+export const estimateFailoverMs: Estimate = ({ brokerSession, quorumFetch }, situation) => {
+  const checkIntervalMs = situation.mode === 'zk' ? getTickMs(situation) : brokerSession / 8;
+  const controllerMs = situation.mode === 'kraft-combined' ? quorumFetch + controllerElectionMs : 0;
+  return controllerMs + brokerSession + checkIntervalMs + leaderElectionMs;
+};
+
+/** A client that times out before the failover is sent back to the same broker, and waits again. */
+function estimateSilenceMs(role: ClientRole, values: Values, situation: Situation): number {
+  const timeoutMs = Math.max(1, values[`${role}Request`]);
+  return Math.ceil(estimateFailoverMs(values, situation) / timeoutMs) * timeoutMs;
+}
+
+/** A follower that asks the new leader too early backs off, as clients do. */
+function estimateRetryMs({ producerBackoff, consumerBackoff }: Values, situation: Situation): number {
+  const followerMs = setting('broker', 'replica.fetch.backoff.ms', 1_000)(situation).current;
+  return Math.max(producerBackoff, consumerBackoff, followerMs) + reconnectMs;
+}
+
+/** How long a write can take if its broker stops responding. */
+export const estimateSlowestWriteMs: Estimate = (values, situation) =>
+  estimateSilenceMs('producer', values, situation) + values.producerBackoff + reconnectMs;
+
+/** How long a consumer can be without a heartbeat if its group coordinator stops responding. */
+export const estimateHeartbeatGapMs: Estimate = (values, situation) =>
+  values.groupHeartbeat +
+  (situation.library === 'librdkafka'
+    ? estimateFailoverMs(values, situation) + values.coordinatorQuery
+    : estimateSilenceMs('consumer', values, situation) + reconnectMs);
+
+/** A consumer whose session expires meanwhile joins as a new member, and waits for its old one to expire. */
+const estimateRejoinMs = (gapMs: number, values: Values, situation: Situation): number =>
+  values.groupSession >= gapMs
+    ? 0
+    : estimateFailoverMs(values, situation) + values.groupSession + rebalanceMs;
+
+const estimateCrashMs: Estimate = (values, situation) => {
+  const failoverMs = estimateFailoverMs(values, situation);
+  return Math.max(
+    failoverMs + values.fetchWait + estimateRetryMs(values, situation),
+    estimateRejoinMs(failoverMs + values.groupHeartbeat + reconnectMs, values, situation),
+  );
+};
+
+/** After its request has timed out, a client may try to connect to the same broker once more. */
+const estimateHangMs: Estimate = (values, situation) => {
+  const waitMs = Math.max(
+    estimateSilenceMs('producer', values, situation) + values.producerConnection,
+    estimateSilenceMs('consumer', values, situation) + values.consumerConnection + values.fetchWait,
+  );
+  return Math.max(
+    waitMs + estimateRetryMs(values, situation),
+    estimateRejoinMs(estimateHeartbeatGapMs(values, situation), values, situation),
+  );
+};
+
+const estimateTakeoverMs: Estimate = ({ groupSession, groupHeartbeat }) =>
+  groupSession + groupHeartbeat + rebalanceMs;
+
+export interface Failure {
+  /** Completes the sentence "The outage is longest if …". */
+  title: string;
+  experiments: readonly string[];
+  estimate: Estimate;
+  /** Why the outage cannot be shorter than with the best timeouts. */
+  limit: string;
+}
+
+export const failures: readonly Failure[] = [
+  {
+    title: 'a broker crashes',
+    experiments: ['broker-crashes', 'coordinator-crashes'],
+    estimate: estimateCrashMs,
+    limit: 'Kafka must wait longer than a pause before it replaces the broker',
+  },
+  {
+    title: 'a broker hangs or is cut off',
+    experiments: ['broker-hangs', 'broker-is-cut-off'],
+    estimate: estimateHangMs,
+    limit:
+      'Kafka must wait longer than a pause before it replaces the broker, and clients must then time out and reconnect',
+  },
+  {
+    title: 'a follower is slow',
+    experiments: ['follower-falls-behind'],
+    // The leader checks its followers at intervals of half the setting.
+    estimate: (values, situation) => 1.5 * values.replicaLag + estimateRetryMs(values, situation),
+    limit: 'the leader must wait longer than a pause before it removes the follower from the ISR',
+  },
+  {
+    title: 'a consumer crashes',
+    experiments: ['consumer-crashes'],
+    estimate: estimateTakeoverMs,
+    limit: "the consumer's session must outlast a pause, and the failover of its group coordinator",
+  },
+  {
+    title: 'a consumer crashes in a transaction',
+    experiments: ['consumer-crashes-in-transaction'],
+    estimate: (values, situation) =>
+      Math.max(
+        estimateTakeoverMs(values, situation),
+        values.transaction + values.transactionCleanup + rebalanceMs,
+      ),
+    limit: 'a transaction must outlast a pause, and the failover of a broker',
+  },
+];

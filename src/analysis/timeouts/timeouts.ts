@@ -1,0 +1,218 @@
+/** The timeouts that decide how long outages last: where each is set, its limits, its gain and its cost. */
+import {
+  type Estimate,
+  estimateFailoverMs,
+  estimateHeartbeatGapMs,
+  estimateSlowestWriteMs,
+  type TimeoutId,
+} from './estimates.ts';
+import {
+  type ClientRole,
+  type FindSetting,
+  getTickMs,
+  hasNewGroupProtocol,
+  type Setting,
+  type Situation,
+  setting,
+} from './situation.ts';
+
+export interface Effect {
+  gain: string;
+  cost: string;
+}
+
+export interface Timeout {
+  id: TimeoutId;
+  /** @returns undefined if the mode or the library has no such timeout */
+  find(situation: Situation): Setting | undefined;
+  /** A lower value would expire during a pause, or be refused. */
+  least?: Estimate;
+  /** A lower value would not shorten outages, or not enough to be worth its cost. */
+  best?: Estimate;
+  lowered: Effect;
+  raised?: Effect;
+}
+
+/** A process needs a moment after a pause until it works again. */
+const outlastPause = ({ pauseMs }: Situation): number => pauseMs + 1_000;
+
+const onlyIf =
+  (applies: (situation: Situation) => boolean, find: FindSetting): Timeout['find'] =>
+  (situation) =>
+    applies(situation) ? find(situation) : undefined;
+
+const ofGroup =
+  (key: string, classicDefault: number, newDefault: number): FindSetting =>
+  (situation) =>
+    hasNewGroupProtocol(situation)
+      ? setting('broker', `group.consumer.${key}`, newDefault)(situation)
+      : setting('consumer', key, classicDefault)(situation);
+
+const brokerSessions: Record<Situation['mode'], FindSetting> = {
+  zk: setting('broker', 'zookeeper.session.timeout.ms', 18_000),
+  kraft: setting('controller', 'broker.session.timeout.ms', 9_000),
+  'kraft-combined': setting('broker', 'broker.session.timeout.ms', 9_000),
+};
+
+const backoff = (role: ClientRole): Timeout => ({
+  id: `${role}Backoff`,
+  find: setting(role, 'retry.backoff.max.ms', 1_000),
+  best: () => 1_000,
+  lowered: { gain: 'Retries sooner when Kafka is back.', cost: 'more retries during an outage.' },
+});
+
+const connection = (role: ClientRole): Timeout => ({
+  id: `${role}Connection`,
+  find: setting(role, 'socket.connection.setup.timeout.ms', 10_000),
+  best: () => 3_000,
+  lowered: {
+    gain: 'Tries another broker sooner if one does not accept a connection.',
+    cost: 'a connection that takes longer to set up fails.',
+  },
+});
+
+const longerRequests: Effect = {
+  gain: 'Requests outlast a pause or a failover, so they are not retried in vain.',
+  cost: 'a dead connection is noticed later.',
+};
+
+/**
+ * Earlier timeouts stay closer to the team's values than later ones, so the cluster changes least. `least`
+ * and `best` may depend only on earlier timeouts.
+ */
+export const timeouts: readonly Timeout[] = [
+  {
+    id: 'quorumFetch',
+    find: onlyIf(
+      ({ mode }) => mode === 'kraft-combined',
+      setting('broker', 'controller.quorum.fetch.timeout.ms', 2_000),
+    ),
+    least: (_, situation) => outlastPause(situation),
+    lowered: { gain: 'Replaces a dead controller sooner.', cost: 'a longer pause causes an election.' },
+    raised: { gain: 'A pause causes no controller election.', cost: 'a dead controller is replaced later.' },
+  },
+  {
+    id: 'brokerHeartbeat',
+    find: onlyIf(({ mode }) => mode !== 'zk', setting('broker', 'broker.heartbeat.interval.ms', 2_000)),
+    best: () => 500,
+    lowered: {
+      gain: 'Lets a short session survive a pause.',
+      cost: 'more requests to the active controller.',
+    },
+  },
+  {
+    id: 'brokerSession',
+    find: (situation) => brokerSessions[situation.mode](situation),
+    // A pause can begin just before a heartbeat. ZooKeeper gets one after each third of the session.
+    least: ({ brokerHeartbeat }, situation) =>
+      situation.mode === 'zk'
+        ? Math.max(1.5 * outlastPause(situation), 2 * getTickMs(situation))
+        : Math.max(outlastPause(situation) + brokerHeartbeat, 2 * brokerHeartbeat),
+    lowered: {
+      gain: 'Replaces a dead broker sooner.',
+      cost: 'a longer pause than yours can cause needless leader elections.',
+    },
+    raised: { gain: 'A pause causes no leader election.', cost: 'a dead broker is replaced later.' },
+  },
+  {
+    id: 'replicaLag',
+    find: setting('broker', 'replica.lag.time.max.ms', 30_000),
+    least: (_, situation) =>
+      outlastPause(situation) + setting('broker', 'replica.fetch.wait.max.ms', 500)(situation).current,
+    lowered: {
+      gain: 'Writes with acks=all wait less for a slow follower.',
+      cost: 'the ISR shrinks more often in bursts, and writes fail if it falls below min.insync.replicas.',
+    },
+    raised: { gain: 'A pause does not shrink the ISR.', cost: 'writes wait longer for a slow follower.' },
+  },
+  {
+    id: 'groupHeartbeat',
+    find: ofGroup('heartbeat.interval.ms', 3_000, 5_000),
+    best: () => 500,
+    lowered: { gain: 'Consumers learn of a rebalance sooner.', cost: 'more requests to the coordinator.' },
+  },
+  {
+    id: 'fetchWait',
+    find: setting('consumer', 'fetch.max.wait.ms', 500),
+    best: () => 500,
+    lowered: { gain: 'Turns to a new leader sooner.', cost: 'more empty fetches from quiet topics.' },
+  },
+  backoff('producer'),
+  backoff('consumer'),
+  {
+    id: 'producerRequest',
+    find: setting('producer', 'request.timeout.ms', 30_000),
+    least: (_, situation) => outlastPause(situation),
+    best: estimateFailoverMs,
+    lowered: {
+      gain: 'Gives up on a silent broker sooner.',
+      cost: 'writes to a slow broker are retried, which duplicates them unless the producer is idempotent.',
+    },
+    raised: longerRequests,
+  },
+  {
+    id: 'consumerRequest',
+    find: setting('consumer', 'request.timeout.ms', 30_000),
+    least: ({ fetchWait }, situation) => outlastPause(situation) + fetchWait,
+    best: estimateFailoverMs,
+    lowered: {
+      gain: 'Gives up on a silent broker sooner.',
+      cost: 'a fetch that always takes longer, such as a large one on a slow link, never succeeds.',
+    },
+    raised: longerRequests,
+  },
+  connection('producer'),
+  connection('consumer'),
+  {
+    id: 'coordinatorQuery',
+    find: onlyIf(
+      ({ library }) => library === 'librdkafka',
+      setting('consumer', 'coordinator.query.interval.ms', 600_000),
+    ),
+    best: () => 1_000,
+    lowered: {
+      gain: 'Finds the new group coordinator before the session expires.',
+      cost: 'one small request from each consumer in this interval.',
+    },
+  },
+  {
+    id: 'groupSession',
+    find: ofGroup('session.timeout.ms', 45_000, 45_000),
+    least: ({ groupHeartbeat }, situation) =>
+      Math.max(outlastPause(situation) + groupHeartbeat, 3 * groupHeartbeat),
+    best: estimateHeartbeatGapMs,
+    lowered: {
+      gain: 'Reassigns the partitions of a crashed consumer sooner.',
+      cost: 'a longer silence, also the restart of a static member, causes a rebalance.',
+    },
+    raised: {
+      gain: 'The session outlasts a pause, and the failover of the group coordinator.',
+      cost: 'the partitions of a crashed consumer wait longer.',
+    },
+  },
+  {
+    id: 'transaction',
+    find: (situation) => ({
+      ...setting('producer', 'transaction.timeout.ms', 60_000)(situation),
+      isForTransactions: true,
+    }),
+    least: estimateSlowestWriteMs,
+    lowered: {
+      gain: 'The open transaction of a crashed producer blocks read_committed consumers for less time.',
+      cost: 'every transaction that takes longer is aborted.',
+    },
+    raised: {
+      gain: 'A transaction outlasts the failover of a broker.',
+      cost: 'the open transaction of a crashed producer blocks read_committed consumers for longer.',
+    },
+  },
+  {
+    id: 'transactionCleanup',
+    find: setting('broker', 'transaction.abort.timed.out.transaction.cleanup.interval.ms', 10_000),
+    best: () => 1_000,
+    lowered: {
+      gain: 'Aborts an expired transaction sooner. You need this only if you use transactions.',
+      cost: 'brokers scan their transactions more often.',
+    },
+  },
+];

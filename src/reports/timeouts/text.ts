@@ -1,0 +1,59 @@
+/** The paragraphs of `recommend` for a set of timeouts. */
+import type { Advice } from '../../analysis/timeouts/advise.ts';
+import type { Setting, Situation } from '../../analysis/timeouts/situation.ts';
+import { modeNames } from '../../cluster/mode.ts';
+import { terminalTable } from '../../text/table.ts';
+import { formatDuration, indent, pluralize, wrapParagraph } from '../../text/words.ts';
+import { formatChanges, type Syntax } from './lines.ts';
+
+export function formatAdvice(
+  advice: Advice,
+  situation: Situation,
+  maxOutageMs: number,
+  syntax: Syntax,
+): string[] {
+  const { changes } = advice;
+  const objective = `no outage over ${formatDuration(maxOutageMs)}`;
+  const action =
+    changes.length === 0 ? 'Keep your timeouts' : `Change ${pluralize(changes.length, 'setting')}`;
+  return [
+    wrapParagraph(`${action} for ${objective} ${describeSituation(situation)}.`),
+    formatOutages(advice, changes.length === 0 ? undefined : 'with the changes'),
+    ...formatChanges(changes, syntax),
+  ];
+}
+
+/** @param maxOutageMs is missing if the user has not chosen an objective yet */
+export function formatLimit(best: Advice, situation: Situation, maxOutageMs: number | undefined): string[] {
+  const { failure, advisedMs } = best.outages.toSorted((a, b) => b.advisedMs - a.advisedMs)[0]!;
+  const headline =
+    maxOutageMs === undefined
+      ? 'Timeouts depend on each other, and on the longest outage that you accept'
+      : `No set of timeouts is sure to keep every outage within ${formatDuration(maxOutageMs)}`;
+  return [
+    wrapParagraph(`${headline} ${describeSituation(situation)}.`),
+    formatOutages(best, 'at best'),
+    wrapParagraph(
+      `The outage is longest if ${failure.title}: ${failure.limit}. To get the settings, specify --max-outage ${advisedMs / 1_000}s or more.`,
+    ),
+  ];
+}
+
+/** The answer for one setting that the user has asked about. */
+export function describeSetting({ role, name, current }: Setting, advice: Advice): string {
+  const subject = `${name} of ${role === 'zookeeper' ? 'ZooKeeper' : `${role}s`}`;
+  if (!advice.isMet) return `${subject} is ${current} now.`;
+  const change = advice.changes.find((each) => each.role === role && each.name === name);
+  return change === undefined ? `Keep ${subject} at ${current}.` : `Set ${subject} to ${change.value}.`;
+}
+
+const describeSituation = ({ library, mode, pauseMs }: Situation): string =>
+  `(${library}, ${modeNames[mode]}, pauses of up to ${formatDuration(pauseMs)})`;
+
+function formatOutages({ outages }: Advice, advisedHead: string | undefined): string {
+  const heads = ['Estimated longest outage if', 'now', ...(advisedHead === undefined ? [] : [advisedHead])];
+  const rows = outages.map(({ failure, currentMs, advisedMs }) =>
+    [failure.title, formatDuration(currentMs), formatDuration(advisedMs)].slice(0, heads.length),
+  );
+  return indent(terminalTable({ heads, rows }, 78));
+}

@@ -1,0 +1,105 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { execute } from './execute.ts';
+import { readProofCommand } from './proof-command.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-timeouts-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function save(name: string, text: string) {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+async function recommend(options: string) {
+  const result = await execute(['recommend', ...options.split(' ')]);
+  return { ...result, prose: result.stdout.replaceAll(/\s+/g, ' ') };
+}
+
+test('an objective of 1 s is refused with the failure that prevents it, and with what is possible', async () => {
+  const { status, prose } = await recommend('--max-outage 1s');
+  expect(status).toBe(1);
+  expect(prose).toMatch(/The outage is longest if a .*: .* specify --max-outage [\d.]+s or more/);
+  expect(prose).not.toContain('--set');
+});
+
+test('nothing changes if the defaults meet the objective', async () => {
+  const { status, prose } = await recommend('--max-outage 2m');
+  expect(status).toBe(0);
+  expect(prose).toMatch(/^Keep your timeouts/);
+});
+
+test.each([
+  ['java', /^ {2}request\.timeout\.ms=\d+$/m],
+  ['spring', /^ {2}spring\.kafka\.consumer\.properties\.session\.timeout\.ms=\d+$/m],
+  ['librdkafka', /^ {2}socket\.timeout\.ms=\d+$/m],
+  ['kafkajs', /^ {2}requestTimeout: \d+,$/m],
+])('the lines for %s have its spelling', async (client, line) => {
+  expect((await recommend(`--max-outage 20s --client ${client}`)).stdout).toMatch(line);
+});
+
+test.each([
+  ['request.timeout.ms', 'request.timeout.ms of producers is 30000 now.'],
+  ['request.timeout.ms --max-outage 20s --client librdkafka', 'Set socket.timeout.ms of producers to'],
+  ['delivery.timeout.ms --max-outage 20s', 'Keep delivery.timeout.ms of producers at 120000.'],
+  ['broker.session.timeout.ms', 'Writes unavailable, by broker.session.timeout.ms'],
+  ['broker.session.timeout.ms --max-outage 12s', 'Set broker.session.timeout.ms of controllers to'],
+])('the name of a setting is an argument: %s', async (options, answer) => {
+  expect(await recommend(options)).toMatchObject({ status: 0, prose: expect.stringContaining(answer) });
+});
+
+test.each([
+  ['reqest.timeout.ms', 'request.timeout.ms'],
+  ['--max-outage 20s --client platformatic', 'specify one of java'],
+  ['--max-outage 20s --mode zk,kraft', 'timeouts differ by mode'],
+  ['--max-outage 20s --set broker:replica.lag.time.max.ms=10s', 'must be a whole number'],
+  ['broker-session-timeout --client java', '--client does not apply'],
+])('%s is refused', async (options, reason) => {
+  expect(await recommend(options)).toMatchObject({ status: 64, stderr: expect.stringContaining(reason) });
+});
+
+test('with a project file, it starts from the values of the team and shows only changes', async () => {
+  save('server.properties', 'zookeeper.connect=zk:2181\nreplica.lag.time.max.ms=8000\n');
+  save('application.yml', 'spring:\n  kafka:\n    producer:\n      retries: 3\n');
+  const file = save(
+    'kafka-chaos.yaml',
+    'broker-config: server.properties\nclient-config: application.yml\nmax-outage: 20s\nlongest-pause: 3s\n',
+  );
+  const { prose } = await recommend(`--config ${file}`);
+  expect(prose).toContain('pauses of up to 3.0 s');
+  expect(prose).toContain('zookeeper.session.timeout.ms=');
+  expect(prose).toMatch(/Was 3\. .* spring\.kafka\.producer\.properties\.retries=\d{3}/);
+  expect(prose).not.toContain('replica.lag.time.max.ms');
+});
+
+test('a study does not read the project file', async () => {
+  const file = save('strict.yaml', 'max-outage: 1s\n');
+  expect(await recommend(`broker-session-timeout --config ${file}`)).toMatchObject({ status: 0, stderr: '' });
+});
+
+test("librdkafka's own request.timeout.ms does not count as its socket timeout", async () => {
+  const file = save('client.properties', 'request.timeout.ms=12000\n');
+  const { prose } = await recommend(`socket.timeout.ms --client librdkafka --client-config ${file}`);
+  expect(prose).toContain('socket.timeout.ms of producers is 60000 now.');
+});
+
+test('with the new group protocol, the brokers get the session timeout and its lower limit', async () => {
+  const { stdout } = await recommend('--max-outage 20s --set consumer:group.protocol=consumer');
+  expect(stdout).toMatch(
+    /group\.consumer\.session\.timeout\.ms=(\d+)\n.*group\.consumer\.min\.session\.timeout\.ms=\1\n/s,
+  );
+  expect(stdout).not.toMatch(/[ :]session\.timeout\.ms/);
+});
+
+test.each(['--mode kraft', '--mode zk', '--mode kraft-combined', '--client kafkajs'])(
+  'run accepts the printed command, and pauses for the stated time: %s',
+  async (options) => {
+    const advice = await recommend(`--max-outage 20s --longest-pause 3.3s ${options}`);
+    const { status, stdout, stderr } = await execute([...readProofCommand(advice.stdout), '--dry-run']);
+    expect(status, stderr).toBe(0);
+    expect(stderr).not.toContain('skipped');
+    expect(stdout).toContain('wait 3.3 s');
+  },
+);
