@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Access } from '../cluster/access.ts';
+import { trackBlockedReads } from './blocked-reads.ts';
 import { connectToLeaders } from './leaders.ts';
 import { fetchPage, shortWaitMs } from './log-requests.ts';
 import { type RawRecord, readBatches, visibleBatches } from './record-batches.ts';
@@ -29,11 +30,15 @@ const getWaitMs = (partitions: number): number =>
     ? longWaitMs
     : Math.ceil(shortWaitMs * Math.max(0.2, maxConnections / partitions));
 
-/** @param firstOffsets by partition, where reading begins */
+/**
+ * @param firstOffsets by partition, where reading begins
+ * @param onAborted is called when a transaction that had blocked the reader was aborted
+ */
 export async function followTopic(
   { access, topic, clientId }: { access: Access; topic: string; clientId: string },
   firstOffsets: ReadonlyMap<number, number>,
   onRecord: (record: RawRecord, partition: number) => void,
+  onAborted: (waitedMs: number, partition: number) => void,
 ): Promise<TopicFollower> {
   const leaders = await retryRequest(`the leaders of topic ${topic} cannot be found`, () =>
     connectToLeaders({ access, topic, clientId, giveUpAfterMs, isGentle: true, maxConnections }),
@@ -41,6 +46,7 @@ export async function followTopic(
   const next = new Map(firstOffsets);
   let isStopped = false;
   const follow = async (partition: number) => {
+    const trackPage = trackBlockedReads((waitedMs) => onAborted(waitedMs, partition));
     while (!isStopped) {
       const from = next.get(partition)!;
       let page: Awaited<ReturnType<typeof fetchPage>> | undefined;
@@ -49,6 +55,7 @@ export async function followTopic(
         return { outcome: 'ok' };
       });
       if (isStopped) return;
+      if (outcome === 'ok') trackPage(from, page!, performance.now());
       const { batches, unreadable } =
         outcome === 'ok' ? readBatches(page!.bytes, Infinity) : { batches: [], unreadable: 'no answer' };
       for (const { records } of visibleBatches(batches, page?.abortedTransactions ?? [])) {

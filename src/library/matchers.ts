@@ -113,10 +113,11 @@ export function describeGuarantee({
   lostByKafka,
   answer,
   causes,
+  expect,
 }: PipelineResult): MatcherResult {
   if (violations === null) throw new Error(`inconclusive: ${answer}`);
   const explanations = causes
-    .map(explainCause)
+    .map((cause) => explainCause(cause, expect))
     .flatMap(({ evidence, advice }) => [`Cause: ${evidence}`, `What to do: ${advice}`]);
   return { pass: violations + lostByKafka === 0, message: () => [answer, ...explanations].join('\n') };
 }

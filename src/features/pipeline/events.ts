@@ -47,6 +47,8 @@ export type PipelineEventBody =
       key: number;
       defect?: OutputDefect;
     }
+  /** An open transaction hid the output of a partition for `waitedMs`, and has now been aborted. */
+  | { kind: 'output-blocked'; partition: number; waitedMs: number }
   | { kind: 'pipeline-began'; input: string[]; output: string; expect: Guarantee; anyOrder: boolean }
   /** An instance of the application ended by itself. */
   | { kind: 'pipeline-restarted'; instance: number; reason: string }
@@ -86,6 +88,7 @@ export const events: EventFields<PipelineEventBody> = {
     outcome: outcomes,
   },
   output: { numbers: 'array', partition: 'number', offset: 'number', key: 'number' },
+  'output-blocked': { partition: 'number', waitedMs: 'number' },
   'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
   'pipeline-restarted': { instance: 'number', reason: 'string' },
   'pipeline-ended': { state: pipelineStates, absent: 'array' },

@@ -1,6 +1,7 @@
 /** What the evidence about a pipeline shows, and what usually fixes it. */
 
 import { formatCount, formatDuration } from '../../text/words.ts';
+import type { Guarantee } from './events.ts';
 import type { Cause } from './measure/cause.ts';
 
 export interface Explanation {
@@ -10,7 +11,27 @@ export interface Explanation {
   advice: string;
 }
 
-export function explainCause(cause: Cause): Explanation {
+const useTransactions =
+  'Exactly-once needs transactions: commit the output and the offsets in one transaction. Set enable.auto.commit=false and isolation.level=read_committed in the consumer. Give each instance (in kafkajs, each input partition) its own transactional.id, which stays the same after a restart. If duplicates are acceptable, use --expect at-least-once';
+
+/** Correct commits fix these causes, but the next crash still duplicates records. */
+const ofCommits: readonly Cause['kind'][] = [
+  'early-commit',
+  'no-commit-on-shutdown',
+  'no-commit-on-rebalance',
+];
+
+export function explainCause(cause: Cause, expect: Guarantee = 'at-least-once'): Explanation {
+  const explanation = explainKind(cause);
+  if (expect === 'at-least-once' || !ofCommits.includes(cause.kind)) return explanation;
+  return {
+    ...explanation,
+    summary: `${explanation.summary}; exactly-once also needs transactions`,
+    advice: `${useTransactions}, and do the following instead. ${explanation.advice}`,
+  };
+}
+
+function explainKind(cause: Cause): Explanation {
   const { kind, source, instance, waitedMs = 0, committedOffset = 0, outputOffset = 0 } = cause;
   const offsets = `the group had committed offset ${formatCount(committedOffset)} of ${source}, and the output had reached offset ${formatCount(outputOffset)}`;
   const waited = `stayed in the group for ${formatDuration(waitedMs)}, and its partitions waited for that long`;
@@ -20,7 +41,7 @@ export function explainCause(cause: Cause): Explanation {
         summary: 'offsets are committed before the output is written, as with enable.auto.commit=true',
         evidence: `offsets are committed before the output is written: when an instance ended, ${offsets}`,
         advice:
-          'Commit only after Kafka has acknowledged the output, and check every send for errors. This loss is typical of enable.auto.commit=true with an asynchronous producer.',
+          'Commit only after Kafka has acknowledged the output, and check every send for errors. With an asynchronous producer, set enable.auto.commit=false in the consumer.',
       };
     case 'no-commit-on-shutdown':
       return {
@@ -39,8 +60,7 @@ export function explainCause(cause: Cause): Explanation {
       return {
         summary: 'exactly-once needs transactions; if duplicates are acceptable, use --expect at-least-once',
         evidence: `an instance crashed between its output and its commit: ${offsets}`,
-        advice:
-          'Commit the output and the offsets in one transaction. If duplicates are acceptable, use --expect at-least-once.',
+        advice: `${useTransactions}.`,
       };
     case 'slow-handler':
       return {
@@ -58,12 +78,20 @@ export function explainCause(cause: Cause): Explanation {
         advice:
           "Find the error that stopped the consumer in the application's log, and retry after it, or exit. Spring Kafka stops a listener after an authentication or authorization error, unless authExceptionRetryInterval is set. If the log has no such error, the handler may be blocked.",
       };
+    case 'open-transaction':
+      return {
+        summary:
+          'waiting for the open transaction of the failed instance to be aborted (transaction.timeout.ms)',
+        evidence: `the transaction timeout is long: after instance ${instance} had stopped, a transaction stayed open for ${formatDuration(waitedMs)}, and read_committed consumers could not read the output behind it, even that of other instances`,
+        advice:
+          'Set transaction.timeout.ms=10000 in the producer, if your transactions are much shorter than that. By default, the brokers need up to 10 s more to abort an expired transaction. If you have set message.timeout.ms or socket.timeout.ms (librdkafka), or commit.interval.ms (Kafka Streams), keep them below the transaction timeout.',
+      };
     case 'long-session':
       return {
         summary: 'waiting for the session of the failed consumer to expire (session.timeout.ms)',
         evidence: `the session timeout is long: after instance ${instance} had failed, its consumer ${waited}`,
         advice:
-          'Lower session.timeout.ms, for example to 10 s. With group.protocol=consumer, lower group.consumer.session.timeout.ms on the brokers.',
+          'Set session.timeout.ms=10000 and heartbeat.interval.ms=3000 in the consumer. With group.protocol=consumer, set group.consumer.session.timeout.ms=10000 and group.consumer.min.session.timeout.ms=10000 on the brokers instead, and restart them.',
       };
     case 'no-leave':
       return {

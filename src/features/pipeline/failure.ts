@@ -19,13 +19,13 @@ export function describePipelineFailure(pipeline: MeasuredPipeline): string | un
 }
 
 const isAboutWaiting = ({ kind }: Cause): boolean =>
-  ['long-session', 'no-leave', 'slow-handler', 'consumer-stopped'].includes(kind);
+  ['open-transaction', 'long-session', 'no-leave', 'slow-handler', 'consumer-stopped'].includes(kind);
 
-export const explainDamage = ({ causes }: MeasuredPipeline): string[] =>
-  causes.filter((each) => !isAboutWaiting(each)).map((each) => explainCause(each).summary);
+export const explainDamage = ({ causes, expect }: MeasuredPipeline): string[] =>
+  causes.filter((each) => !isAboutWaiting(each)).map((each) => explainCause(each, expect).summary);
 
-export function explainSilence({ causes, group, silenceMs }: MeasuredPipeline): string[] {
-  const found = causes.filter(isAboutWaiting).map((each) => explainCause(each).summary);
+export function explainSilence({ causes, expect, group, silenceMs }: MeasuredPipeline): string[] {
+  const found = causes.filter(isAboutWaiting).map((each) => explainCause(each, expect).summary);
   if (found.length > 0 || group?.movedMs !== silenceMs) return found;
   return [
     'its partitions waited until a consumer had joined the group again (session.timeout.ms, or a slow start)',

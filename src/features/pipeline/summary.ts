@@ -30,7 +30,7 @@ export function summarizePipeline(
       { isEssential: true },
     ),
     ...pipeline.causes
-      .map(explainCause)
+      .map((cause) => explainCause(cause, pipeline.expect))
       .flatMap(({ evidence, advice }) => [
         row('pipeline-cause', 'Cause', evidence),
         row('pipeline-advice', 'What to do', advice),

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Guarantee } from '../../../src/features/pipeline/events.ts';
 import { explainCause } from '../../../src/features/pipeline/explain-cause.ts';
+import { explainDamage, explainSilence } from '../../../src/features/pipeline/failure.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import type { EventBody } from '../../../src/history/entry.ts';
+import { describeGuarantee } from '../../../src/library/matchers.ts';
 
 type Timed = [second: number, body: EventBody];
 
@@ -121,6 +123,15 @@ describe('lost inputs', () => {
     ]);
   });
 
+  test.each([
+    ['exactly-once', 'Exactly-once needs transactions', true],
+    ['at-least-once', 'Commit only after', false],
+  ] as const)('get the advice that achieves %s in one round', (guarantee, advice, needsTransactions) => {
+    const pipeline = measure([swallowed], events, { expect: guarantee });
+    expect(describeGuarantee({ ...pipeline, answer: '' }).message()).toContain(`What to do: ${advice}`);
+    expect(explainDamage(pipeline).join().includes('transactions')).toBe(needsTransactions);
+  });
+
   test('are not blamed on the application if a broker failed', () => {
     expect(measure([swallowed], [...events, fault()]).kinds).toEqual([]);
   });
@@ -184,6 +195,12 @@ describe('a stall', () => {
     },
   );
 
+  test('for a long session gets broker settings that Kafka accepts together', () => {
+    expect(explainCause({ kind: 'long-session' }).advice).toMatch(
+      /group\.consumer\.session\.timeout\.ms=(\d+) and group\.consumer\.min\.session\.timeout\.ms=\1 /,
+    );
+  });
+
   test('of a member that drops out and returns points to a slow handler, unless its instance was frozen', () => {
     const events = [start, takeOver(17), group(22, { c: [0], b: [1] })];
     expect(measure([stalled(10, 17)], events).kinds).toEqual(['slow-handler']);
@@ -200,5 +217,41 @@ describe('a stall', () => {
     const stopped: Outputs = (second) => (second < 10 ? [second] : []);
     const events = [start, fault(), group(10, {}, false)];
     expect(measure([stopped, stopped], events, { state: 'stuck' }).kinds).toEqual(['consumer-stopped']);
+  });
+});
+
+describe('an open transaction', () => {
+  const blocked = (from: number, to: number): Timed => [
+    to,
+    { kind: 'output-blocked', partition: 0, waitedMs: (to - from) * 1_000 },
+  ];
+  const crash = (leftAt: number, ...events: Timed[]) =>
+    measure(
+      [stalled(10, 75), stalled(10, 75)],
+      [start, signal(10, 'SIGKILL'), group(leftAt, { b: [0, 1] }), ...events],
+    );
+
+  test('of a killed instance is named before its long session', () => {
+    const pipeline = crash(55, blocked(10.5, 75));
+    expect(pipeline.causes[0]).toEqual({ kind: 'open-transaction', instance: 1, waitedMs: 65_000 });
+    expect(explainSilence(pipeline)).toEqual([
+      expect.stringContaining('transaction.timeout.ms'),
+      expect.stringContaining('session.timeout.ms'),
+    ]);
+    expect(explainDamage(pipeline)).toEqual([]);
+  });
+
+  test('is the only cause if the session is short, also after a lost commit', () => {
+    const lostCommit = fault({ of: 'pipeline', api: 'EndTxn' });
+    expect(crash(20, lostCommit, blocked(4, 75)).kinds).toEqual(['open-transaction']);
+  });
+
+  test.each([
+    ['the history shows none', []],
+    ['it expired after a timeout of 10 s', [blocked(10, 30)]],
+    ['it began long after the crash', [blocked(25, 75)]],
+    ['a broker failed', [fault(), blocked(10, 75)]],
+  ])('is not named if %s', (_, events) => {
+    expect(crash(20, ...events).kinds).toEqual([]);
   });
 });

@@ -10,6 +10,7 @@ export const causeKinds = [
   'crash-before-commit',
   'slow-handler',
   'consumer-stopped',
+  'open-transaction',
   'long-session',
   'no-leave',
 ] as const;
@@ -22,7 +23,10 @@ export const cause = z.object({
   committedOffset: z.int().optional().describe('The committed offset of that partition at that time'),
   outputOffset: z.int().optional().describe('The offset after the last input that had been output by then'),
   instance: z.int().optional().describe('The instance that was shut down, killed or frozen'),
-  waitedMs: z.number().optional().describe('How long its member stayed in the group afterwards, in ms'),
+  waitedMs: z
+    .number()
+    .optional()
+    .describe('How long its member stayed in the group afterwards, or its transaction stayed open, in ms'),
 });
 export type Cause = z.output<typeof cause>;
 

@@ -1,12 +1,13 @@
 /**
  * Why a pipeline lost records, duplicated them, or stalled. A cause is named only if the history of its
- * consumer group shows it.
+ * consumer group or of its output shows it.
  */
 import type { Entry } from '../../../history/entry.ts';
 import type { Fold } from '../../../history/measures/fold.ts';
 import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
 import { findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
 import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';
+import { findOpenTransactions } from './transaction-causes.ts';
 
 /** The faults of a run, by what they can explain besides a mistake of the application. */
 export interface OtherFaults {
@@ -39,6 +40,7 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
     ...findMissingCommits(evidence),
     ...findRemovedMembers(evidence),
     ...findStoppedConsumer(evidence),
+    ...findOpenTransactions(evidence),
     ...findLateLeaves(evidence),
   ];
   const isSlow = found.some(({ kind }) => kind === 'slow-handler');
@@ -49,7 +51,7 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
     if (isSlow && (kind === 'crash-before-commit' || kind === 'no-commit-on-rebalance')) return false;
     // With at-least-once delivery, duplicates after a crash are no mistake.
     if (kind === 'crash-before-commit') return isExactlyOnce;
-    return kind === 'long-session' || !faults.ofGroupRequests;
+    return kind === 'long-session' || kind === 'open-transaction' || !faults.ofGroupRequests;
   };
   return causeKinds.filter(isProved).flatMap((kind) => found.find((each) => each.kind === kind) ?? []);
 }

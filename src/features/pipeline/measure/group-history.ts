@@ -1,4 +1,4 @@
-/** What happened to the consumer group of a pipeline, and to its instances. */
+/** What happened to the consumer group of a pipeline, to its instances and to their transactions. */
 import { isDeepStrictEqual } from 'node:util';
 import type { EventOf } from '../../../history/entry.ts';
 import type { Fold } from '../../../history/measures/fold.ts';
@@ -29,6 +29,8 @@ export interface GroupHistory {
   changes: GroupChange[];
   commits: EventOf<'pipeline-committed'>[];
   interruptions: Interruption[];
+  /** When an output partition was hidden behind a transaction that was then aborted. */
+  blockedOutputs: Span[];
 }
 
 /** The coordinator is polled, so a change can be recorded this much later than its effect on the output. */
@@ -38,6 +40,7 @@ export function trackGroupHistory(): Fold<GroupHistory> {
   const states: GroupState[] = [];
   const commits: GroupHistory['commits'] = [];
   const interruptions: Interruption[] = [];
+  const blockedOutputs: Span[] = [];
   return {
     add(entry) {
       if (entry.type !== 'event') return;
@@ -48,8 +51,10 @@ export function trackGroupHistory(): Fold<GroupHistory> {
         interruptions.push({ instance: entry.instance, by: entry.signal, fromNs: entry.signalledNs, toNs });
       if (entry.kind === 'pipeline-restarted')
         interruptions.push({ instance: entry.instance, by: 'exit', fromNs: toNs, toNs });
+      if (entry.kind === 'output-blocked')
+        blockedOutputs.push({ fromNs: toNs - entry.waitedMs * nsPerMs, toNs });
     },
-    result: () => ({ states, changes: listChanges(states), commits, interruptions }),
+    result: () => ({ states, changes: listChanges(states), commits, interruptions, blockedOutputs }),
   };
 }
 

@@ -17,11 +17,13 @@ interface OutputOptions {
   onOutput(output: BodyOf<'output'>): void;
   /** For a record without the id of an input. */
   onForeign(): void;
+  onBlocked(blocked: BodyOf<'output-blocked'>): void;
 }
 
 export type Outputs = Awaited<ReturnType<typeof followOutputs>>;
 
-export async function followOutputs({ access, topic, format, shape, onOutput, onForeign }: OutputOptions) {
+export async function followOutputs(options: OutputOptions) {
+  const { access, topic, format, shape, onOutput, onForeign, onBlocked } = options;
   /** Only for a function that checks them. */
   const kept: PipelineRecord[] = [];
   const lastOffsets = new Map<number, number>();
@@ -44,7 +46,7 @@ export async function followOutputs({ access, topic, format, shape, onOutput, on
     onOutput({ ...output, numbers, ...(defect && { defect }) });
   };
   const source = { access, topic: topic.name, clientId: 'kafka-chaos-output-observer' };
-  const follower = await followTopic(source, topic.firstOffsets, (raw, partition) => {
+  const onRecord = (raw: RawRecord, partition: number) => {
     lastOffsets.set(partition, raw.offset);
     try {
       report(raw, partition);
@@ -54,7 +56,10 @@ export async function followOutputs({ access, topic, format, shape, onOutput, on
       if (format.findPlace(toPipelineRecord(raw)) === undefined) onForeign();
       else unreadable.ownCount++;
     }
-  });
+  };
+  const follower = await followTopic(source, topic.firstOffsets, onRecord, (waitedMs, partition) =>
+    onBlocked({ kind: 'output-blocked', partition, waitedMs: Math.ceil(waitedMs) }),
+  );
   return {
     topic: topic.name,
     kept,

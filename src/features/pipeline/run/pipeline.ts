@@ -93,6 +93,7 @@ export async function startPipeline(
   const shape = trackShape();
   const outputs = await followOutputs({
     ...{ access, format, shape },
+    onBlocked: emit,
     onForeign: progress.receiveForeign,
     topic: await openTopic(admin, output),
     onOutput(event) {
