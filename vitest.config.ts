@@ -49,6 +49,8 @@ export default defineConfig({
       live('live', ['test/live/*.test.ts'], ['test/live/kill-leader.test.ts']),
       // What each fault does to Kafka: longer than all other live tests together.
       live('faults', ['test/live/faults/*.test.ts']),
+      // Printed advice, followed to the letter.
+      live('advice', ['test/live/advice/*.test.ts']),
       // Runs with a background load, which need the whole machine.
       live('load', ['test/live/load/*.test.ts']),
       // A migration to KRaft and back takes five minutes.

@@ -44,6 +44,7 @@ const groups: Record<string, Step[]> = {
   ],
   live: [setUp, ['live tests', vitest('live')]],
   faults: [setUp, ['live tests of faults', vitest('faults')]],
+  advice: [setUp, ['live tests of advice', vitest('advice')]],
   load: [setUp, ['live tests under load', vitest('load')]],
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],

@@ -1,0 +1,86 @@
+/** Pipelines with a problem for which kafka-chaos names a setting. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Guarantee } from '../../../src/features/pipeline/events.ts';
+import type { ChaosCluster } from '../../../src/library/cluster.ts';
+import type { PipelineTest } from '../../../src/library/pipeline.ts';
+import type { Role, Values } from './read-advice.ts';
+
+type Fault = (pipeline: PipelineTest, cluster: ChaosCluster) => Promise<unknown>;
+
+export interface Attempt extends Partial<Record<Role, Values>> {
+  /** The built-in Loop.java or the fixture Service.java, with its first argument. */
+  program: [name: 'Loop' | 'Service', style: string];
+  guarantee: Guarantee;
+  /** Each is healed before the next one. */
+  faults: Fault[];
+}
+
+interface Case {
+  name: string;
+  flawed: Attempt;
+  says: RegExp;
+  /** Who gets the settings that the advice has for them. */
+  roles: Role[];
+  /** What the advice leaves to the reader, such as a change of the code. */
+  rewrite?: Partial<Attempt>;
+  isStall?: boolean;
+}
+
+const hang = { do: 'lose-request', connection: 'hangs', client: 'pipeline' } as const;
+
+const crash: Fault = (pipeline) => pipeline.inject('kill-app');
+
+const crashBeforeCommit: Fault = async (pipeline, cluster) => {
+  await cluster.inject('request', 'cluster', { ...hang, api: ['OffsetCommit', 'EndTxn'] });
+  await pipeline.inject('kill-app');
+};
+
+const crashBeforeOutput: Fault = async (pipeline, cluster) => {
+  await cluster.inject('request', 'cluster', { ...hang, api: 'Produce' });
+  // Longer than the interval of automatic commits.
+  await sleep(6_000);
+  await pipeline.inject('kill-app');
+};
+
+/** The case that changes the brokers is the last one, which saves a boot. */
+export const cases: Case[] = [
+  {
+    name: 'H2: a stall behind an open transaction',
+    flawed: {
+      program: ['Loop', 'transactions'],
+      guarantee: 'exactly-once',
+      // The defaults of 45 and 60 s would only make the test longer.
+      consumer: { 'session.timeout.ms': '30000' },
+      producer: { 'transaction.timeout.ms': '35000' },
+      faults: [crashBeforeCommit],
+    },
+    says: /the transaction timeout is long.*the session timeout is long/s,
+    roles: ['producer', 'consumer'],
+    isStall: true,
+  },
+  {
+    name: 'H4: automatic commits become exactly-once in one round',
+    flawed: {
+      program: ['Service', 'never'],
+      guarantee: 'exactly-once',
+      consumer: { 'enable.auto.commit': 'true' },
+      faults: [crashBeforeOutput],
+    },
+    says: /committed before the output.*\nWhat to do: Exactly-once needs transactions/,
+    roles: ['consumer'],
+    // A service that has only corrected its commits fails at the second crash.
+    rewrite: { program: ['Service', 'transaction'], faults: [crashBeforeOutput, crashBeforeCommit] },
+  },
+  {
+    name: 'H3: a long session with the new group protocol',
+    flawed: {
+      program: ['Loop', 'plain'],
+      guarantee: 'at-least-once',
+      consumer: { 'group.protocol': 'consumer' },
+      faults: [crash],
+    },
+    says: /the session timeout is long/,
+    roles: ['broker'],
+    isStall: true,
+  },
+];
