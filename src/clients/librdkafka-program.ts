@@ -5,6 +5,7 @@
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { protocolErrorsCodesById } from '@platformatic/kafka';
+import { readLibrdkafkaAccess } from './librdkafka-access.ts';
 import { findLibrdkafka, type Librdkafka } from './librdkafka-package.ts';
 
 const { Producer, KafkaConsumer, CODES }: Librdkafka = createRequire(import.meta.url)(findLibrdkafka()!);
@@ -17,21 +18,10 @@ const print = (name: string, facts: object = {}) => {
 
 const common = {
   ...JSON.parse(env.KAFKA_SETTINGS!),
-  'bootstrap.servers': env.KAFKA_BOOTSTRAP_SERVERS,
+  ...readLibrdkafkaAccess(env),
   'client.id': env.KAFKA_CLIENT_ID,
   // Otherwise nothing is logged.
   log_level: 6,
-  ...drop({
-    'security.protocol': env.KAFKA_SECURITY_PROTOCOL,
-    'sasl.mechanism': env.KAFKA_SASL_MECHANISM,
-    'sasl.username': env.KAFKA_SASL_USERNAME,
-    'sasl.password': env.KAFKA_SASL_PASSWORD,
-    'ssl.ca.location': env.KAFKA_SSL_CA_LOCATION,
-    'ssl.endpoint.identification.algorithm': env.KAFKA_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM,
-    'enable.ssl.certificate.verification': env.KAFKA_ENABLE_SSL_CERTIFICATE_VERIFICATION,
-    'ssl.certificate.location': env.KAFKA_SSL_CERTIFICATE_LOCATION,
-    'ssl.key.location': env.KAFKA_SSL_KEY_LOCATION,
-  }),
 };
 
 function drop(settings: Record<string, string | undefined>): Record<string, string> {

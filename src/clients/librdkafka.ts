@@ -41,7 +41,7 @@ const settings: ClientLibrary['settings'] = {
 const homonyms = ['request.timeout.ms', 'metadata.max.age.ms'];
 
 /** librdkafka refuses unknown settings and Java's classes, and files for Java clients have both. */
-function withKnownSettings<T extends { settings: ClientSettings }>(options: T, role: ClientRole): T {
+export function withKnownSettings<T extends { settings: ClientSettings }>(options: T, role: ClientRole): T {
   const known = listLibrdkafkaSettings(role);
   const own = Object.entries(options.settings).filter(
     ([name, value]) => known.has(name) && !value.startsWith('org.apache.kafka.'),

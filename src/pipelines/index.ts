@@ -4,6 +4,7 @@ import { javaProgram } from './java-program.ts';
 import { definePipeline, type KnownPipeline } from './known-pipeline.ts';
 
 const kafkajsProgram = join(import.meta.dirname, `kafkajs-program${extname(import.meta.filename)}`);
+const librdkafkaProgram = join(import.meta.dirname, `librdkafka-program${extname(import.meta.filename)}`);
 
 /** A mirrored topic begins with the name of its source cluster. */
 const nameMirrored = (input: string) => `kafka-chaos-mirror.${input}`;
@@ -68,6 +69,13 @@ export const pipelines = [
     promises: 'exactly-once',
     client: 'kafkajs',
     findProgram: async () => [process.execPath, kafkajsProgram, 'transactions'],
+  }),
+  definePipeline({
+    name: 'librdkafka-transactions',
+    summary: 'a loop with librdkafka that commits output records and offsets in one transaction',
+    promises: 'exactly-once',
+    client: 'librdkafka',
+    findProgram: async () => [process.execPath, librdkafkaProgram],
   }),
 ] as const;
 

@@ -12,7 +12,7 @@ export interface KnownPipeline<Name extends string = string> {
   summary: string;
   promises: Guarantee;
   /** The client library that it uses, which decides the settings that it accepts. */
-  client: 'java' | 'kafkajs';
+  client: 'java' | 'kafkajs' | 'librdkafka';
   /** Builds it, if that is needed. Its topics have new names. */
   prepare(say: Say): Promise<{ command: string; input: string[]; output: string }>;
 }

@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readWorkloadFlags } from '../../src/request/workload.ts';
 import { loadExperiment } from '../../src/runner/experiment/load.ts';
+import { mergeClientSettings } from '../../src/runner/experiment/workload.ts';
 
 test('the clients get the settings of a file, and a setting that none of them has is named', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-clients-'));
@@ -18,4 +19,16 @@ test('the clients get the settings of a file, and a setting that none of them ha
   expect(changed.workload.applications).toMatchObject([{ acks: 'all', idempotent: true }]);
   expect(changed.workload.clientSettings).toMatchObject({ 'request.timeout.ms': '5000' });
   expect(said).toEqual([`${clientConfig}: none of the selected client libraries supports socket.a`]);
+});
+
+test('a built-in pipeline gets the timeouts of a file, unless --set overrides them', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-clients-'));
+  const clientConfig = join(folder.path, 'client.properties');
+  writeFileSync(clientConfig, 'transaction.timeout.ms=60000\nsession.timeout.ms=45000');
+  const change = await readWorkloadFlags({ pipeline: 'java-transactions', clientConfig });
+  const { workload } = change(await loadExperiment('app-crashes'));
+  expect(mergeClientSettings(workload, { consumer: { 'session.timeout.ms': '7000' } })).toMatchObject({
+    producer: { 'transaction.timeout.ms': '60000' },
+    consumer: { 'session.timeout.ms': '7000' },
+  });
 });
