@@ -19,7 +19,7 @@ const explanations: Readonly<Record<string, Explain>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: (_, error) => {
     const { cert } = findRoot(error) as { cert?: PeerCertificate };
     const names = cert?.subjectaltname?.replaceAll(/DNS:|IP Address:/g, '');
-    return `has a certificate that is valid for ${names ?? 'no host name'}, not for this address; connect to a name in the certificate, or set ssl.endpoint.identification.algorithm to an empty value`;
+    return `has a certificate that is valid for ${names ?? 'no host name'}, not for this address; connect to a name in the certificate, or set ssl.endpoint.identification.algorithm to an empty value ("none" for librdkafka)`;
   },
   SELF_SIGNED_CERT_IN_CHAIN: untrusted,
   DEPTH_ZERO_SELF_SIGNED_CERT: untrusted,

@@ -68,7 +68,7 @@ function explainKind(cause: Cause): Explanation {
         evidence:
           'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms, or of a process that gets too little CPU time',
         advice:
-          'Lower max.poll.records, or raise max.poll.interval.ms. If your library sends no heartbeats while the handler runs (kafkajs), call heartbeat() in the handler. But if the log shows that the application closed its consumer after an error, fix that error instead.',
+          'Handle fewer records between two polls (in Java, lower max.poll.records), or raise max.poll.interval.ms. If your library sends no heartbeats while the handler runs (kafkajs), call heartbeat() in the handler. But if the log shows that the application closed its consumer after an error, fix that error instead.',
       };
     case 'consumer-stopped':
       return {
@@ -98,7 +98,7 @@ function explainKind(cause: Cause): Explanation {
         summary: 'the consumer does not leave its group on shutdown (session.timeout.ms)',
         evidence: `the consumer does not leave its group on shutdown: after instance ${instance} had exited, its consumer ${waited}`,
         advice:
-          'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so restart them quickly, or lower session.timeout.ms.',
+          'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so give each instance its own group.instance.id, and restart it with the same id before its session expires.',
       };
   }
 }

@@ -52,7 +52,7 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
       : []),
     ...(aborted
       ? [
-          `${pluralize(aborted, 'input')} of an aborted transaction appeared in the output (set isolation.level=read_committed, and check that your library supports it)`,
+          `${pluralize(aborted, 'input')} of an aborted transaction appeared in the output (set isolation.level=read_committed in the consumer, and check that your library supports it)`,
         ]
       : []),
   ];

@@ -135,7 +135,7 @@ test.each([
     'an aborted input comes out',
     judge([{ role: 'aborted' }, {}], [0, 1]),
     false,
-    '1 input of an aborted transaction appeared in the output (set isolation.level=read_committed, and check that your library supports it)',
+    '1 input of an aborted transaction appeared in the output (set isolation.level=read_committed in the consumer, and check that your library supports it)',
   ],
   [
     'two inputs are swapped',

@@ -42,6 +42,12 @@ const crashBeforeOutput: Fault = async (pipeline, cluster) => {
   await pipeline.inject('kill-app');
 };
 
+const slowWrites: Fault = async (_, cluster) => {
+  const delay = { do: 'delay-answer', delayMs: 1_000, client: 'pipeline' } as const;
+  await cluster.inject('request', 'cluster', { ...delay, api: 'Produce' });
+  await sleep(15_000);
+};
+
 /** The case that changes the brokers is the last one, which saves a boot. */
 export const cases: Case[] = [
   {
@@ -70,6 +76,44 @@ export const cases: Case[] = [
     roles: ['consumer'],
     // A service that has only corrected its commits fails at the second crash.
     rewrite: { program: ['Service', 'transaction'], faults: [crashBeforeOutput, crashBeforeCommit] },
+  },
+  {
+    name: 'duplicates after a crash',
+    flawed: { program: ['Service', 'batch'], guarantee: 'exactly-once', faults: [crashBeforeCommit] },
+    says: /between its output and its commit.*\nWhat to do: Exactly-once needs transactions/,
+    roles: ['consumer'],
+    rewrite: { program: ['Service', 'transaction'] },
+  },
+  {
+    name: 'aborted inputs in the output',
+    flawed: { program: ['Service', 'batch'], guarantee: 'exactly-once', faults: [] },
+    says: /of an aborted transaction appeared/,
+    roles: ['consumer'],
+  },
+  {
+    name: 'a slow handler with a longer poll interval',
+    flawed: {
+      program: ['Service', 'each'],
+      guarantee: 'at-least-once',
+      consumer: { 'max.poll.interval.ms': '7000' },
+      faults: [slowWrites],
+    },
+    says: /raise max\.poll\.interval\.ms/,
+    roles: [],
+    rewrite: { consumer: { 'max.poll.interval.ms': '60000' } },
+  },
+  {
+    name: 'a consumer that stays in its group on shutdown',
+    flawed: {
+      program: ['Service', 'transaction'],
+      guarantee: 'at-least-once',
+      consumer: { 'session.timeout.ms': '25000' },
+      faults: [(pipeline) => pipeline.inject('stop-app')],
+    },
+    says: /its own group\.instance\.id, and restart it/,
+    roles: [],
+    rewrite: { consumer: { 'session.timeout.ms': '25000', 'group.instance.id': 'first' } },
+    isStall: true,
   },
   {
     name: 'H3: a long session with the new group protocol',

@@ -56,14 +56,19 @@ function describeNewTopics(replicationFactor: number): string {
   const advice =
     replicationFactor > 2
       ? `Set min.insync.replicas=${replicationFactor - 1}.`
-      : 'Set default.replication.factor=3, and give existing topics three replicas, too.';
+      : 'Set default.replication.factor=3 and min.insync.replicas=2 on the brokers and controllers, and give existing topics three replicas, too.';
   return `With your brokers' default settings, a topic rejects writes while one of its brokers restarts. ${advice} If your topics override these defaults, rehearse with --topics.`;
+}
+
+export function adviseOnTopic(replicationFactor: number, minIsr: number): string {
+  if (replicationFactor > 2) return `Set its min.insync.replicas to ${replicationFactor - 1}.`;
+  return `Increase the replication factor to 3${minIsr > 2 ? ', and set min.insync.replicas to 2' : ''}.`;
 }
 
 function describeTopic({ topic, replicationFactor, minIsr, offlineMs, refusedMs }: Topic): string {
   return replicationFactor === 1
-    ? `Partitions of ${topic} were offline for up to ${formatDuration(offlineMs)}, because they have only one replica. Increase the replication factor to 3. If this downtime is acceptable, remove the topic from the --topics file.`
-    : `Topic ${topic} rejected writes for up to ${formatDuration(refusedMs)}, because it needs ${minIsr} of its ${replicationFactor} replicas in sync. ${replicationFactor > 2 ? `Set its min.insync.replicas to ${replicationFactor - 1}` : 'Increase its replication factor to 3'}.`;
+    ? `Partitions of ${topic} were offline for up to ${formatDuration(offlineMs)}, because they have only one replica. ${adviseOnTopic(replicationFactor, minIsr)} If this downtime is acceptable, remove the topic from the --topics file.`
+    : `Topic ${topic} rejected writes for up to ${formatDuration(refusedMs)}, because it needs ${minIsr} of its ${replicationFactor} replicas in sync. ${adviseOnTopic(replicationFactor, minIsr)}`;
 }
 
 export function writeApplications(

@@ -1,0 +1,52 @@
+/** Topics that cannot be written during a restart, beside topics that follow the advice of upgrade.md. */
+import { Kafka, logLevel, Partitioners } from 'kafkajs';
+import { expect, test, vi } from 'vitest';
+import '../../../src/clients/kafkajs-fixes.ts';
+import { startCluster } from '../../../src/index.ts';
+import { adviseOnTopic } from '../../../src/reports/upgrade/sections/impact.ts';
+
+type Shape = [replicas: number, minIsr: number];
+
+const fragile: Shape[] = [
+  [1, 1],
+  [2, 2],
+  [2, 3],
+  [3, 3],
+];
+
+function followAdvice([replicas, minIsr]: Shape): Shape {
+  const advice = adviseOnTopic(replicas, minIsr);
+  return [
+    Number(/replication factor to (\d+)/.exec(advice)?.[1] ?? replicas),
+    Number(/min\.insync\.replicas to (\d+)/.exec(advice)?.[1] ?? minIsr),
+  ];
+}
+
+const nameTopic = (shape: Shape): string => `advice-${shape.join('-')}`;
+
+/** Each of the three brokers has a replica of at least one partition. */
+async function writeToAllPartitions(brokers: string[], shape: Shape): Promise<void> {
+  const kafka = new Kafka({ brokers, logLevel: logLevel.NOTHING, retry: { retries: 2 } });
+  const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+  try {
+    await producer.connect();
+    const messages = [0, 1, 2].map((partition) => ({ partition, value: 'order' }));
+    await producer.send({ topic: nameTopic(shape), messages });
+  } finally {
+    await producer.disconnect();
+  }
+}
+
+test('topics with the advised replicas and min.insync.replicas are writable without a broker', async () => {
+  await using cluster = await startCluster({ mode: 'kraft-combined' });
+  const write = (shape: Shape) => writeToAllPartitions([...cluster.bootstrapServers], shape);
+  const corrected = fragile.map(followAdvice);
+  for (const shape of [...fragile, ...corrected]) {
+    const config = { 'min.insync.replicas': String(shape[1]) };
+    await cluster.createTopic(nameTopic(shape), { replicationFactor: shape[0], config });
+  }
+  await cluster.inject('stop', { leaderOf: { topic: nameTopic(fragile[0]!), partition: 0 } });
+
+  for (const shape of corrected) await vi.waitFor(() => write(shape), 60_000);
+  for (const shape of fragile) await expect(write(shape), nameTopic(shape)).rejects.toThrow();
+});
