@@ -5,7 +5,7 @@ export default defineEssential({
   shows:
     'Kills one of two instances of your pipeline while it is writing. If it has an open transaction, all output waits until Kafka aborts that transaction.',
   suites: ['timeout-advice'],
-  workload: { pipeline: { known: 'java-transactions', instances: 2 } },
+  workload: { pipeline: { known: 'java-transactions', matchesClient: true, instances: 2 } },
   method: [
     // With slow responses, the instance is almost always inside a transaction.
     {

@@ -1,5 +1,5 @@
 /** `recommend` without a study: one set of timeouts for an objective, and the command that tests it. */
-import { type Advice, advise, listAdvisedSettings } from '../analysis/timeouts/advise.ts';
+import { type Advice, advise, type Change, listAdvisedSettings } from '../analysis/timeouts/advise.ts';
 import type { Setting, Situation } from '../analysis/timeouts/situation.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
@@ -19,7 +19,7 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
   const { dir: names, maxOutage, longestPause, out } = flags;
   if ((flags.svg ?? flags.maxFalseFailovers) !== undefined)
     throw new UsageError('--svg and --max-false-failovers need a study or the folder of a sweep');
-  const { situation, syntax } = readSituation(flags, longestPause ?? defaultPauseMs, terminal.say);
+  const { situation, syntax, client } = readSituation(flags, longestPause ?? defaultPauseMs, terminal.say);
   const advice = advise(situation, maxOutage ?? 0);
   const answers = names
     .flatMap((name) => findSettings(name, situation))
@@ -29,7 +29,7 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
     ...(maxOutage !== undefined && advice.isMet
       ? [
           ...formatAdvice(advice, situation, maxOutage, syntax),
-          ...formatProof(advice, situation, maxOutage, terminal),
+          ...formatProof(advice, situation, maxOutage, client, terminal),
         ]
       : formatLimit(advice, situation, maxOutage)),
     wrapParagraph(listAssumptions(flags).join(' ')),
@@ -37,7 +37,9 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
   const text = `${paragraphs.filter(Boolean).join('\n\n')}\n`;
   process.stdout.write(text);
   if (out !== undefined) writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${text}\`\`\`\n`);
-  return advice.isMet || maxOutage === undefined ? exitStatus.passed : exitStatus.failed;
+  return (advice.isMet && advice.unlimited.length === 0) || maxOutage === undefined
+    ? exitStatus.passed
+    : exitStatus.failed;
 }
 
 /** @throws UsageError if the advice never changes such a setting */
@@ -60,27 +62,30 @@ function listAssumptions({ longestPause, brokerConfig, clientConfig }: Request<'
   ].filter((each) => each !== false);
 }
 
+function listTestedSettings(changes: readonly Change[], situation: Situation): string[] {
+  // The built-in pipelines have shorter defaults than their libraries.
+  const kept = listAdvisedSettings(situation)
+    .filter(({ key }) => key === 'session.timeout.ms' || key === 'transaction.timeout.ms')
+    .map((each) => ({ ...each, value: each.current }));
+  const values = new Map([...kept, ...changes].map(({ role, name, value }) => [`${role}:${name}`, value]));
+  return Array.from(values, (pair) => pair.join('=')).sort();
+}
+
 const setupOptions = ['--config', '--no-config', '--broker-config', '--client-config', '--set'];
 
 function formatProof(
   { changes }: Advice,
-  { mode, library, pauseMs }: Situation,
+  situation: Situation,
   maxOutageMs: number,
+  client: string,
   { typed }: Terminal,
 ): string[] {
-  // The producer of --client has no transactions.
-  const tested = changes.filter(
-    ({ key, isForTransactions }) => !isForTransactions || key !== 'delivery.timeout.ms',
-  );
+  const { mode, pauseMs } = situation;
   const words = [
-    ...['run', '--suite', 'timeout-advice', '--mode', mode, '--client', library],
+    ...['run', '--suite', 'timeout-advice', '--mode', mode, '--client', client],
     ...['--max-outage', `${maxOutageMs / 1_000}s`, '--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`],
     ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),
-    // The built-in pipelines need Kafka's names, but one of those means something else to librdkafka.
-    ...tested.flatMap(({ role, key, name, value }) => [
-      '--set',
-      `${role}:${library === 'librdkafka' ? name : key}=${value}`,
-    ]),
+    ...listTestedSettings(changes, situation).flatMap((setting) => ['--set', setting]),
   ].filter((word) => word !== undefined);
   return [
     wrapParagraph(

@@ -20,7 +20,7 @@ export function readSituation(
   flags: Request<'recommend'>,
   pauseMs: number,
   say: Say,
-): { situation: Situation; syntax: Syntax } {
+): { situation: Situation; syntax: Syntax; client: string } {
   const { brokerConfig } = readSetup({ brokerConfig: flags.brokerConfig }, say);
   const [mode, ...otherModes] = flags.mode ?? [(brokerConfig && findMode(brokerConfig)) ?? 'kraft'];
   if (mode === undefined || mode === 'zk-to-kraft' || otherModes.length > 0)
@@ -41,13 +41,16 @@ export function readSituation(
     producer: translate(producer),
     consumer: translate(consumer),
   };
-  return { situation: { mode, library, pauseMs, settings, spellings: known.settings }, syntax };
+  const client = flags.client?.split(',').find((name) => nameLibrary(name) === library) ?? library;
+  return { client, situation: { mode, library, pauseMs, settings, spellings: known.settings }, syntax };
 }
+
+const nameLibrary = (client: string): string => client.replace(/@\w+$/, '').replace(/^java4$/, 'java');
 
 const syntaxes: readonly Syntax[] = [...advisedLibraries, 'spring'];
 
 function chooseSyntax({ client = 'java', clientConfig = '' }: Request<'recommend'>, say: Say): Syntax {
-  const names = client.split(',').map((name) => name.replace(/@\w+$/, '').replace(/^java4$/, 'java'));
+  const names = client.split(',').map(nameLibrary);
   const [syntax] = names.flatMap((name) => syntaxes.filter((each) => each === name));
   if (syntax === undefined)
     throw new UsageError(`there is no advice for --client ${client}; specify one of ${syntaxes.join(', ')}`);

@@ -54,12 +54,12 @@ const producers = new Map<number, Producer>();
 async function getProducer(partition: number): Promise<Producer> {
   const transactional = {
     transactionalId: `${groupId}-${partition}`,
-    transactionTimeout: 10_000,
     maxInFlightRequests: 1,
   };
   let producer = producers.get(partition);
   if (producer === undefined) {
     producer = writing.kafka.producer({
+      transactionTimeout: 10_000,
       ...writing.own,
       createPartitioner: Partitioners.DefaultPartitioner,
       ...(hasTransactions && transactional),

@@ -1,5 +1,6 @@
 /** Options that describe a pipeline. */
 import { UsageError } from '../base/errors.ts';
+import { pipelines } from '../pipelines/index.ts';
 import { maxPartitions, type Pipeline, pipelineSchema } from '../runner/experiment/pipeline.ts';
 import { describeIssue } from '../text/parse-data.ts';
 import { nameOnCommandLine } from './option.ts';
@@ -11,6 +12,15 @@ const optionOf: Readonly<Record<string, string>> = {
   rate: 'inputRate',
   patienceMs: 'patience',
 };
+
+function matchClient(pipeline: Pipeline, client = ''): Pipeline {
+  const ofClient = pipelines.filter(
+    (each) => pipeline.matchesClient && each.client === client.split(/[,@]/)[0],
+  );
+  const style = pipeline.known?.split('-').at(-1);
+  const match = ofClient.find(({ name }) => name.endsWith(`-${style}`)) ?? ofClient[0];
+  return match === undefined ? pipeline : { ...pipeline, known: match.name };
+}
 
 /**
  * @returns what replaces the pipeline of an experiment. It keeps the number of instances, which the faults
@@ -68,7 +78,7 @@ export function readPipelineFlags(
       rate: defaultRate,
     };
     const { data, error } = pipelineSchema.safeParse(
-      { ...(isChosen ? chosen : ofExperiment), ...details },
+      { ...(isChosen ? chosen : matchClient(ofExperiment!, flags.client)), ...details },
       { error: describeIssue },
     );
     if (data !== undefined) return { pipeline: data };

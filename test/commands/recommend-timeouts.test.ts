@@ -28,7 +28,8 @@ test('an objective of 1 s is refused with the failure that prevents it, and with
 test('nothing changes if the defaults meet the objective', async () => {
   const { status, prose } = await recommend('--max-outage 2m');
   expect(status).toBe(0);
-  expect(prose).toMatch(/^Keep your timeouts/);
+  expect(prose).toMatch(/^No change is needed/);
+  expect(prose).toContain('--set consumer:session.timeout.ms=45000');
 });
 
 test.each([
@@ -72,6 +73,15 @@ test('with a project file, it starts from the values of the team and shows only 
   expect(prose).toContain('zookeeper.session.timeout.ms=');
   expect(prose).toMatch(/Was 3\. .* spring\.kafka\.producer\.properties\.retries=\d{3}/);
   expect(prose).not.toContain('replica.lag.time.max.ms');
+});
+
+test('kafkajs gets no promise for a broker that hangs, and is tested with its own pipelines', async () => {
+  const { status, stdout } = await recommend('--max-outage 20s --client kafkajs');
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/^No timeout limits the outage if a broker hangs/);
+  const planned = await execute([...readProofCommand(stdout), '--dry-run']);
+  expect(planned.stdout).toContain('kafkajs-transactions');
+  expect(planned.stdout).not.toContain('java-');
 });
 
 test('a study does not read the project file', async () => {

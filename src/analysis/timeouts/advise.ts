@@ -12,6 +12,8 @@ export interface Advice {
   /** If false, the changes give the shortest outages that are possible. */
   isMet: boolean;
   outages: { failure: Failure; currentMs: number; advisedMs: number }[];
+  /** Failures whose outage no timeout of this library limits. `isMet` and `outages` do not cover them. */
+  unlimited: Failure[];
   changes: Change[];
 }
 
@@ -21,8 +23,11 @@ const roundUp = (ms: number): number => Math.ceil(ms / stepMs) * stepMs;
 export function advise(situation: Situation, maxOutageMs: number): Advice {
   const current = readValues(situation);
   const applicable = timeouts.filter(({ find }) => find(situation) !== undefined);
+  const { limited = [], unlimited = [] } = Object.groupBy(failures, (each) =>
+    each.unlimited?.[situation.library] ? 'unlimited' : 'limited',
+  );
   const meetsObjective = (values: Values): boolean =>
-    failures.every(({ estimate }) => roundUp(estimate(values, situation)) <= maxOutageMs);
+    limited.every(({ estimate }) => roundUp(estimate(values, situation)) <= maxOutageMs);
 
   const advised = { ...current };
   for (const [index, timeout] of applicable.entries()) {
@@ -33,7 +38,7 @@ export function advise(situation: Situation, maxOutageMs: number): Advice {
     advised[timeout.id] = candidates.find(canMeet) ?? findBest(timeout, advised, situation);
   }
 
-  const outages = failures.map((failure) => ({
+  const outages = limited.map((failure) => ({
     failure,
     currentMs: roundUp(failure.estimate(current, situation)),
     advisedMs: roundUp(failure.estimate(advised, situation)),
@@ -43,10 +48,10 @@ export function advise(situation: Situation, maxOutageMs: number): Advice {
     ...applicable.map((timeout) => describeChange(timeout, advised, situation)),
     ...followConstraints(advised, longestMs, situation),
   ].filter(({ value, current }) => value !== current);
-  return { isMet: meetsObjective(advised), outages, changes };
+  return { isMet: meetsObjective(advised), outages, unlimited, changes };
 }
 
-export const readValues = (situation: Situation): Values =>
+const readValues = (situation: Situation): Values =>
   Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
 
 const findLeast = ({ least }: Timeout, values: Values, situation: Situation): number =>
@@ -82,12 +87,14 @@ function listCandidates(
 }
 
 function describeChange(
-  { id, find, lowered, raised }: Timeout,
+  { id, find, lowered, raised, costInKafkajs }: Timeout,
   values: Values,
   situation: Situation,
 ): Change {
   const found = find(situation)!;
-  return { ...found, value: values[id], ...(values[id] > found.current && raised ? raised : lowered) };
+  const cost = (situation.library === 'kafkajs' && costInKafkajs) || lowered.cost;
+  const effect = values[id] > found.current && raised ? raised : { ...lowered, cost };
+  return { ...found, value: values[id], ...effect };
 }
 
 const followConstraints = (values: Values, outageMs: number, situation: Situation): Change[] =>

@@ -25,7 +25,7 @@ export const listConstraints = (values: Values, outageMs: number, situation: Sit
 
 /** @param key has `*` for "min" and "max" */
 function allow(role: Setting['role'], key: string, value: number, min: number, max: number): Constraint[] {
-  const effect = { gain: 'Allows the new timeouts.', cost: 'the limit changes for all clients.' };
+  const effect = { gain: 'Allows the new timeouts.', cost: 'the change affects all clients of the cluster.' };
   return [
     { find: setting(role, key.replace('*', 'min'), min), atMost: value, ...effect },
     { find: setting(role, key.replace('*', 'max'), max), atLeast: value, ...effect },
@@ -35,7 +35,14 @@ function allow(role: Setting['role'], key: string, value: number, min: number, m
 function constrainCluster(values: Values, situation: Situation): Constraint[] {
   const { brokerSession, groupSession, groupHeartbeat, transaction } = values;
   const tickMs = getTickMs(situation);
+  const ofBrokers: Constraint = {
+    find: setting('broker', 'broker.session.timeout.ms', 9_000),
+    atMost: brokerSession,
+    gain: 'Older brokers derive the timeout of their heartbeats from it, so it must match the controllers.',
+    cost: 'heartbeats to a slow controller are retried sooner.',
+  };
   return [
+    ...(situation.mode === 'kraft' ? [ofBrokers] : []),
     ...(situation.mode === 'zk'
       ? allow('zookeeper', '*SessionTimeout', brokerSession, 2 * tickMs, 20 * tickMs)
       : []),
@@ -66,7 +73,7 @@ function constrainProducers(
     find: setting('producer', 'retries', 2 ** 31 - 1),
     atLeast: Math.ceil(outageMs / Math.max(1, Math.min(firstBackoffMs, producerBackoff))),
     gain,
-    cost: 'retries can duplicate records unless the producer is idempotent.',
+    cost: 'a retry can duplicate a record.',
   };
   const delivery: Constraint = {
     find: deliveryTimeout,

@@ -34,11 +34,20 @@ export const estimateFailoverMs: Estimate = ({ brokerSession, quorumFetch }, sit
   return controllerMs + brokerSession + checkIntervalMs + leaderElectionMs;
 };
 
+/** A fetch may have waited before the broker froze. librdkafka adds that time to its timeout. */
+export const getFetchAgeMs: Estimate = ({ fetchWait }, { library }) =>
+  library === 'librdkafka' ? 0 : fetchWait;
+
 /** A client that times out before the failover is sent back to the same broker, and waits again. */
 function estimateSilenceMs(role: ClientRole, values: Values, situation: Situation): number {
+  const ageMs = role === 'consumer' ? getFetchAgeMs(values, situation) : 0;
+  const addedMs = role === 'consumer' ? values.fetchWait - ageMs : 0;
   const timeoutMs = Math.max(1, values[`${role}Request`]);
-  return Math.ceil(estimateFailoverMs(values, situation) / timeoutMs) * timeoutMs;
+  return Math.ceil((estimateFailoverMs(values, situation) + ageMs) / timeoutMs) * timeoutMs + addedMs;
 }
+
+/** The leader checks its followers at intervals of half the setting. */
+const estimateIsrShrinkMs = ({ replicaLag }: Values): number => 1.5 * replicaLag;
 
 /** A follower that asks the new leader too early backs off, as clients do. */
 function estimateRetryMs({ producerBackoff, consumerBackoff }: Values, situation: Situation): number {
@@ -46,16 +55,20 @@ function estimateRetryMs({ producerBackoff, consumerBackoff }: Values, situation
   return Math.max(producerBackoff, consumerBackoff, followerMs) + reconnectMs;
 }
 
-/** How long a write can take if its broker stops responding. */
+/** How long a write can take if its broker stops responding, or waits for a follower. */
 export const estimateSlowestWriteMs: Estimate = (values, situation) =>
-  estimateSilenceMs('producer', values, situation) + values.producerBackoff + reconnectMs;
+  reconnectMs +
+  Math.max(
+    estimateSilenceMs('producer', values, situation) + values.producerBackoff,
+    estimateIsrShrinkMs(values),
+  );
 
 /** How long a consumer can be without a heartbeat if its group coordinator stops responding. */
 export const estimateHeartbeatGapMs: Estimate = (values, situation) =>
   values.groupHeartbeat +
-  (situation.library === 'librdkafka'
-    ? estimateFailoverMs(values, situation) + values.coordinatorQuery
-    : estimateSilenceMs('consumer', values, situation) + reconnectMs);
+  estimateSilenceMs('consumer', values, situation) +
+  values.coordinatorQuery +
+  reconnectMs;
 
 /** A consumer whose session expires meanwhile joins as a new member, and waits for its old one to expire. */
 const estimateRejoinMs = (gapMs: number, values: Values, situation: Situation): number =>
@@ -75,7 +88,7 @@ const estimateCrashMs: Estimate = (values, situation) => {
 const estimateHangMs: Estimate = (values, situation) => {
   const waitMs = Math.max(
     estimateSilenceMs('producer', values, situation) + values.producerConnection,
-    estimateSilenceMs('consumer', values, situation) + values.consumerConnection + values.fetchWait,
+    estimateSilenceMs('consumer', values, situation) + values.consumerConnection,
   );
   return Math.max(
     waitMs + estimateRetryMs(values, situation),
@@ -83,8 +96,9 @@ const estimateHangMs: Estimate = (values, situation) => {
   );
 };
 
-const estimateTakeoverMs: Estimate = ({ groupSession, groupHeartbeat }) =>
-  groupSession + groupHeartbeat + rebalanceMs;
+const estimateTakeoverMs: Estimate = ({ groupSession, groupHeartbeat, fetchWait }, { library }) =>
+  // kafkajs sends heartbeats only between fetches.
+  groupSession + groupHeartbeat + (library === 'kafkajs' ? fetchWait : 0) + rebalanceMs;
 
 export interface Failure {
   /** Completes the sentence "The outage is longest if …". */
@@ -93,6 +107,8 @@ export interface Failure {
   estimate: Estimate;
   /** Why the outage cannot be shorter than with the best timeouts. */
   limit: string;
+  /** Why no timeout limits the outage, for the libraries to which that applies. */
+  unlimited?: Partial<Record<Situation['library'], string>>;
 }
 
 export const failures: readonly Failure[] = [
@@ -108,12 +124,12 @@ export const failures: readonly Failure[] = [
     estimate: estimateHangMs,
     limit:
       'Kafka must wait longer than a pause before it replaces the broker, and clients must then time out and reconnect',
+    unlimited: { kafkajs: 'after a request has timed out, kafkajs sends it to the same broker again' },
   },
   {
     title: 'a follower is slow',
     experiments: ['follower-falls-behind'],
-    // The leader checks its followers at intervals of half the setting.
-    estimate: (values, situation) => 1.5 * values.replicaLag + estimateRetryMs(values, situation),
+    estimate: (values, situation) => estimateIsrShrinkMs(values) + estimateRetryMs(values, situation),
     limit: 'the leader must wait longer than a pause before it removes the follower from the ISR',
   },
   {

@@ -4,6 +4,7 @@ import {
   estimateFailoverMs,
   estimateHeartbeatGapMs,
   estimateSlowestWriteMs,
+  getFetchAgeMs,
   type TimeoutId,
 } from './estimates.ts';
 import {
@@ -31,6 +32,8 @@ export interface Timeout {
   best?: Estimate;
   lowered: Effect;
   raised?: Effect;
+  /** Replaces the cost of a lower value. */
+  costInKafkajs?: string;
 }
 
 /** A process needs a moment after a pause until it works again. */
@@ -148,13 +151,14 @@ export const timeouts: readonly Timeout[] = [
       gain: 'Gives up on a silent broker sooner.',
       cost: 'writes to a slow broker are retried, which duplicates them unless the producer is idempotent.',
     },
+    costInKafkajs: 'writes to a slow broker are retried, which can duplicate them.',
     raised: longerRequests,
   },
   {
     id: 'consumerRequest',
     find: setting('consumer', 'request.timeout.ms', 30_000),
     least: ({ fetchWait }, situation) => outlastPause(situation) + fetchWait,
-    best: estimateFailoverMs,
+    best: (values, situation) => estimateFailoverMs(values, situation) + getFetchAgeMs(values, situation),
     lowered: {
       gain: 'Gives up on a silent broker sooner.',
       cost: 'a fetch that always takes longer, such as a large one on a slow link, never succeeds.',
@@ -178,13 +182,14 @@ export const timeouts: readonly Timeout[] = [
   {
     id: 'groupSession',
     find: ofGroup('session.timeout.ms', 45_000, 45_000),
-    least: ({ groupHeartbeat }, situation) =>
-      Math.max(outlastPause(situation) + groupHeartbeat, 3 * groupHeartbeat),
+    least: ({ groupHeartbeat, fetchWait }, situation) =>
+      Math.max(outlastPause(situation) + groupHeartbeat + fetchWait, 3 * groupHeartbeat),
     best: estimateHeartbeatGapMs,
     lowered: {
       gain: 'Reassigns the partitions of a crashed consumer sooner.',
       cost: 'a longer silence, also the restart of a static member, causes a rebalance.',
     },
+    costInKafkajs: 'a handler that takes longer must call heartbeat(), or it causes a rebalance.',
     raised: {
       gain: 'The session outlasts a pause, and the failover of the group coordinator.',
       cost: 'the partitions of a crashed consumer wait longer.',
@@ -199,7 +204,7 @@ export const timeouts: readonly Timeout[] = [
     least: estimateSlowestWriteMs,
     lowered: {
       gain: 'The open transaction of a crashed producer blocks read_committed consumers for less time.',
-      cost: 'every transaction that takes longer is aborted.',
+      cost: 'every transaction that takes longer is aborted, including the time that it waits for a failed broker.',
     },
     raised: {
       gain: 'A transaction outlasts the failover of a broker.',

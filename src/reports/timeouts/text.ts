@@ -12,12 +12,13 @@ export function formatAdvice(
   maxOutageMs: number,
   syntax: Syntax,
 ): string[] {
-  const { changes } = advice;
-  const objective = `no outage over ${formatDuration(maxOutageMs)}`;
+  const { changes, unlimited } = advice;
+  const objective = `to keep ${unlimited.length === 0 ? 'outages' : 'the other outages'} within ${formatDuration(maxOutageMs)}`;
   const action =
-    changes.length === 0 ? 'Keep your timeouts' : `Change ${pluralize(changes.length, 'setting')}`;
+    changes.length === 0 ? 'No change is needed' : `Change ${pluralize(changes.length, 'setting')}`;
   return [
-    wrapParagraph(`${action} for ${objective} ${describeSituation(situation)}.`),
+    ...explainUnlimited(advice, situation),
+    `${action} ${objective}.\n${describeSituation(situation)}`,
     formatOutages(advice, changes.length === 0 ? undefined : 'with the changes'),
     ...formatChanges(changes, syntax),
   ];
@@ -31,7 +32,8 @@ export function formatLimit(best: Advice, situation: Situation, maxOutageMs: num
       ? 'Timeouts depend on each other, and on the longest outage that you accept'
       : `No set of timeouts is sure to keep every outage within ${formatDuration(maxOutageMs)}`;
   return [
-    wrapParagraph(`${headline} ${describeSituation(situation)}.`),
+    `${headline}.\n${describeSituation(situation)}`,
+    ...explainUnlimited(best, situation),
     formatOutages(best, 'at best'),
     wrapParagraph(
       `The outage is longest if ${failure.title}: ${failure.limit}. To get the settings, specify --max-outage ${advisedMs / 1_000}s or more.`,
@@ -48,7 +50,14 @@ export function describeSetting({ role, name, current }: Setting, advice: Advice
 }
 
 const describeSituation = ({ library, mode, pauseMs }: Situation): string =>
-  `(${library}, ${modeNames[mode]}, pauses of up to ${formatDuration(pauseMs)})`;
+  `This applies to ${library}, ${modeNames[mode]} mode, and pauses of up to ${formatDuration(pauseMs)}.`;
+
+const explainUnlimited = ({ unlimited }: Advice, { library }: Situation): string[] =>
+  unlimited.map((failure) =>
+    wrapParagraph(
+      `No timeout limits the outage if ${failure.title}, because ${failure.unlimited![library]}. Expect ${failure.experiments.join(' and ')} to fail.`,
+    ),
+  );
 
 function formatOutages({ outages }: Advice, advisedHead: string | undefined): string {
   const heads = ['Estimated longest outage if', 'now', ...(advisedHead === undefined ? [] : [advisedHead])];

@@ -42,6 +42,8 @@ export const pipelineSchema = z
     output: pipelineFields.output.optional(),
     /** A built-in pipeline, which has its own command and topics. */
     known: z.enum(pipelineNames).optional(),
+    /** Whether a similar built-in pipeline over the first library of `--client` replaces `known`. */
+    matchesClient: z.boolean().optional(),
     /** A shell command. Omit it if the application is already running. */
     command: z.string().min(1).optional(),
     /**

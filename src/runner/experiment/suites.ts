@@ -3,7 +3,7 @@ export const suitePurposes = {
   essentials:
     'The failures that a well-run cluster must survive, with your own settings, clients and objectives. "run" uses this suite if there is a project file.',
   'timeout-advice':
-    'Tests a set of timeouts with the failures that they limit, and with pauses that they must tolerate. "recommend" prints the command. The default pipelines need a JDK and Maven.',
+    'Tests a set of timeouts with the failures that they limit, and with pauses that they must tolerate. "recommend" prints the command. With the Java client, it needs a JDK and Maven.',
   smoke: 'A quick check before a merge: a killed broker, a controlled shutdown and a killed controller.',
   nightly:
     'Regular runs that cover failures of brokers, controllers, ZooKeeper, networks, disks, zones, security, requests and pipelines, and the replacement of nodes.',
