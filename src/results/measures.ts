@@ -71,9 +71,9 @@ const computed = {
     description: 'Sends of all client libraries that failed after the last retry; null without a library',
     compute({ clients }: MeasuredRun) {
       const all = Object.values(clients);
-      return all.length === 0
-        ? null
-        : all.flatMap(({ errors }) => Object.values(errors)).reduce((a, b) => a + b, 0);
+      // A send that was still open at the end of the run has not failed.
+      const counts = all.flatMap(({ errors: { UNANSWERED: _, ...failed } }) => Object.values(failed));
+      return all.length === 0 ? null : counts.reduce((sum, count) => sum + count, 0);
     },
   },
   'safety.kept': {

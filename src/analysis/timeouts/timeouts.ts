@@ -113,7 +113,7 @@ export const timeouts: readonly Timeout[] = [
         : Math.max(outlastPause(situation) + brokerHeartbeat, 2 * brokerHeartbeat),
     lowered: {
       gain: 'Replaces a dead broker sooner.',
-      cost: 'a longer pause than yours can cause needless leader elections.',
+      cost: 'a longer pause than yours, or a slow controller, can cause needless leader elections.',
     },
     raised: { gain: 'A pause causes no leader election.', cost: 'a dead broker is replaced later.' },
   },

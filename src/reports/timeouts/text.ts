@@ -1,7 +1,6 @@
 /** The paragraphs of `recommend` for a set of timeouts. */
 import type { Advice } from '../../analysis/timeouts/advise.ts';
 import type { Setting, Situation } from '../../analysis/timeouts/situation.ts';
-import { modeNames } from '../../cluster/mode.ts';
 import { terminalTable } from '../../text/table.ts';
 import { formatDuration, indent, pluralize, wrapParagraph } from '../../text/words.ts';
 import { formatChanges, type Syntax } from './lines.ts';
@@ -50,7 +49,7 @@ export function describeSetting({ role, name, current }: Setting, advice: Advice
 }
 
 const describeSituation = ({ library, mode, pauseMs }: Situation): string =>
-  `This applies to ${library}, ${modeNames[mode]} mode, and pauses of up to ${formatDuration(pauseMs)}.`;
+  `This applies to --client ${library}, --mode ${mode}, and pauses of up to ${formatDuration(pauseMs)}.`;
 
 const explainUnlimited = ({ unlimited }: Advice, { library }: Situation): string[] =>
   unlimited.map((failure) =>

@@ -1,0 +1,19 @@
+/** Runs the command that `recommend` prints. */
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { execute } from '../../commands/execute.ts';
+import { readProofCommand } from '../../commands/proof-command.ts';
+
+/** The suite has eight runs. */
+const timeout = 1_200_000;
+
+test('the timeouts for an objective meet it', { timeout }, async () => {
+  const advice = await execute(['recommend', '--max-outage', '20s', '--longest-pause', '3s']);
+  const out = process.env.KAFKA_CHAOS_TEST_ANSWERS ?? mkdtempSync(join(tmpdir(), 'kafka-chaos-advice-'));
+  const { status, stdout } = await execute([...readProofCommand(advice.stdout), '--out', out]);
+  console.log(stdout);
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/8 passed/);
+});
