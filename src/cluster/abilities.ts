@@ -295,6 +295,8 @@ export interface DiskDelay {
 /** Disks that can be slow. The delay of a process outlives its restart. */
 export interface SlowDisks {
   delay(node: Node, delay: DiskDelay): Switches;
+  /** Ends all writes and flushes in a folder with an I/O error. */
+  fail(node: Node, folder: string): Switches;
   /** Writes a file and flushes it, like the process of the node. */
   measure(node: Node, folder: string): Promise<{ writeMs: number; flushMs: number }>;
 }

@@ -6,7 +6,7 @@
 import { posix } from 'node:path';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../base/errors.ts';
-import type { DiskDelay, SlowDisks } from '../cluster/abilities.ts';
+import { type DiskDelay, diskOperations, type SlowDisks, type Switches } from '../cluster/abilities.ts';
 import type { Node } from '../cluster/topology.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
 import type { FindContainer } from './container-control.ts';
@@ -16,6 +16,8 @@ import { type ContainerFile, readArchive, tarOf } from './tar.ts';
 
 const program = '/slow-disk';
 const rulesFile = `${configurationDirectory}/slow-disk`;
+
+type Rule = Omit<DiskDelay, 'delayMs'> & { delayMs: DiskDelay['delayMs'] | 'fail' };
 
 /** Puts the program between a container and its command. Only the program is root, and only it may mount. */
 export async function withSlowDisk(
@@ -47,23 +49,25 @@ export async function withSlowDisk(
 }
 
 export function controlSlowDisks(containerOf: FindContainer): SlowDisks {
-  const active = new Map<string, Set<DiskDelay>>();
+  const active = new Map<string, Set<Rule>>();
   // Through Docker, because the container may be stopped.
   const writeRules = async (node: Node) => {
     const archive = tarOf([{ name: rulesFile, content: formatRules([...(active.get(node.name) ?? [])]) }]);
     await containerOf(node).putArchive(archive, { path: '/' });
   };
+  const switchRule = (node: Node, rule: Rule): Switches => ({
+    async on() {
+      active.set(node.name, (active.get(node.name) ?? new Set()).add(rule));
+      await writeRules(node);
+    },
+    async off() {
+      active.get(node.name)?.delete(rule);
+      await writeRules(node);
+    },
+  });
   return {
-    delay: (node, delay) => ({
-      async on() {
-        active.set(node.name, (active.get(node.name) ?? new Set()).add(delay));
-        await writeRules(node);
-      },
-      async off() {
-        active.get(node.name)?.delete(delay);
-        await writeRules(node);
-      },
-    }),
+    delay: switchRule,
+    fail: (node, folder) => switchRule(node, { delayMs: 'fail', operations: diskOperations, folder }),
     async measure(node, folder) {
       const command = [program, 'write', posix.join(dataDirectory, folder)];
       const { exitCode, stdout, stderr } = await executeIn(containerOf(node), command);
@@ -74,7 +78,7 @@ export function controlSlowDisks(containerOf: FindContainer): SlowDisks {
 }
 
 /** compose/fault-tools/slow-disk/rules.go explains the format. */
-export function formatRules(delays: readonly DiskDelay[]): string {
+export function formatRules(delays: readonly Rule[]): string {
   const rules = delays.flatMap(({ delayMs, operations, folder }) =>
     operations.map((operation) => `${delayMs} ${operation} ${folder}`),
   );

@@ -16,6 +16,7 @@ import { drain } from './drain.ts';
 import { electPreferred } from './elect-preferred.ts';
 import { evict } from './evict.ts';
 import { expireCertificate } from './expire-certificate.ts';
+import { failLogDirectory } from './fail-log-directory.ts';
 import type { Fault } from './fault.ts';
 import { flap } from './flap.ts';
 import { kill } from './kill.ts';
@@ -60,6 +61,7 @@ const catalogue = [
   outOfMemory,
   diskFull,
   slowDisk,
+  failLogDirectory,
   corrupt,
   wipe,
   loseMetadata,

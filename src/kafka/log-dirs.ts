@@ -1,9 +1,12 @@
 /**
- * The sizes of a topic's replicas on a broker, and the free space of its disks. The request needs the
+ * The log directories of a broker: their state, their replicas, and their free space. The request needs the
  * permission to describe the cluster.
  */
+import { posix } from 'node:path';
 import type { Connection } from '@platformatic/kafka';
-import { sendRequest } from './apis.ts';
+import type { Admin } from './admin.ts';
+import { type ResponseOf, sendRequest } from './apis.ts';
+import { getResponse, sendWithRetries } from './request.ts';
 
 export interface LogDirectories {
   /** In bytes, by partition. */
@@ -26,4 +29,34 @@ export async function fetchLogDirectories(
       .filter(({ totalBytes }) => totalBytes > 0)
       .map((each) => ({ sizeBytes: Number(each.totalBytes), freeBytes: Number(each.usableBytes) })),
   };
+}
+
+export interface LogDirectory {
+  /** The last part of its path. */
+  name: string;
+  isOnline: boolean;
+  /** The partitions of the topic that have a replica in it. An offline directory reports none. */
+  partitions: number[];
+}
+
+/** @throws EnvironmentError if the broker does not respond */
+export async function describeLogDirectories(
+  admin: Admin,
+  brokerId: number,
+  topic: string,
+): Promise<LogDirectory[]> {
+  const failure = `broker ${brokerId} did not describe its log directories`;
+  const { results } = await sendWithRetries(admin.connections, brokerId, failure, async (connection) => {
+    const partitions = (await admin.topicState(topic)).partitions.map(({ partition }) => partition);
+    return await sendRequest(connection, 'DescribeLogDirs', [{ name: topic, partitions }]).catch(
+      getResponse<ResponseOf<'DescribeLogDirs'>>,
+    );
+  });
+  return results.map(({ logDir, errorCode, topics }) => ({
+    name: posix.basename(logDir),
+    isOnline: errorCode === 0,
+    partitions: topics
+      .flatMap((each) => each.partitions.map(({ partitionIndex }) => partitionIndex))
+      .sort((a, b) => a - b),
+  }));
 }

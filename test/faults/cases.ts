@@ -19,6 +19,8 @@ export interface Case {
   hasEffect: (simulation: SimulatedCluster, before: SimulatedCluster) => boolean;
   /** The state that the healing does not restore. */
   notRestored?: keyof NodeCondition;
+  /** For a fault that is undone by a controlled shutdown. */
+  undoneWithinMs?: number;
   /** The only mode with such a target. */
   only?: 'zk' | 'kraft';
 }
@@ -89,6 +91,9 @@ export const cases: readonly Case[] = [
   node('disk-full', ({ diskFilled }) => diskFilled),
   node('slow-disk', ({ diskDelays }) => diskDelays[0] === 'stall'),
   node('slow-disk', ({ diskDelays }) => diskDelays[0] === 200, { with: { delayMs: 200 } }),
+  node('fail-log-directory', ({ logDirectory, running }) => logDirectory === 'failed' && running, {
+    undoneWithinMs: 1_000,
+  }),
   damagesFile({ file: 'partition' }),
   damagesFile({ file: 'partition', how: 'truncate', after: 'clean-stop' }),
   damagesFile({ file: 'checkpoint', how: 'flip', bytes: 2 }),
@@ -233,6 +238,7 @@ function condition(simulation: SimulatedCluster) {
       cpuQuota: Math.max(0, cpuQuota),
       certificate,
       diskDelays,
+      logDirectory: nodes[name]!.logDirectory,
       registered: roles.includes('broker') && registered.includes(id),
     };
   };

@@ -58,7 +58,7 @@ describe.each(inModes)('%s in %s', (_, mode, each) => {
 
     const startMs = performance.now();
     await undo();
-    expect(performance.now() - startMs).toBeLessThan(100);
+    expect(performance.now() - startMs).toBeLessThan(each.undoneWithinMs ?? 100);
     const healed = await awaitHealed();
     expectHealthy();
     expect(Object.keys(healed).length).toBeGreaterThan(0);
@@ -160,6 +160,8 @@ describe('rejects a target in the wrong state, and does not change it:', () => {
     ['lose-metadata', dead, 'broker-1 cannot be killed: it is not running'],
     ['reformat', dead, 'broker-1 cannot be formatted: it is not running'],
     ['unregister', dead, 'broker-1 cannot be unregistered: it is not registered'],
+    ['fail-log-directory', undefined, 'it contains the metadata log', { folder: 'log-1' }],
+    ['fail-log-directory', undefined, 'use --set cluster:logDirectories=3', { folder: 'log-3' }],
     ['latency', refusing, 'broker-1->broker-2 already refuses connections', { latencyMs: 9 }],
     ['cut', refusing, 'broker-1->broker-2 already refuses connections'],
     ['flap', refusing, 'broker-1->broker-2 already refuses connections'],

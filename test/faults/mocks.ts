@@ -5,6 +5,7 @@ import type { Access } from '../../src/cluster/access.ts';
 import type * as acls from '../../src/kafka/acls.ts';
 import type * as administration from '../../src/kafka/administration.ts';
 import type * as configuration from '../../src/kafka/configuration.ts';
+import type * as logDirs from '../../src/kafka/log-dirs.ts';
 import { getSimulation } from './simulated-driver.ts';
 
 /** Kafka's defaults. */
@@ -95,6 +96,19 @@ vi.mock('../../src/kafka/acls.ts', async (importActual) => {
     },
   };
   return { ...actual, ...mock };
+});
+
+vi.mock('../../src/kafka/log-dirs.ts', async (importActual) => {
+  const mock: Partial<typeof logDirs> = {
+    async describeLogDirectories(admin, id) {
+      const isOnline = getSimulation(admin).observed.nodes[`broker-${id}`]!.logDirectory === 'online';
+      return [
+        { name: 'log-1', isOnline: true, partitions: [0, 2] },
+        { name: 'log-2', isOnline, partitions: isOnline ? [1] : [] },
+      ];
+    },
+  };
+  return { ...(await importActual<typeof logDirs>()), ...mock };
 });
 
 vi.mock('../../src/kafka/scram.ts', () => ({

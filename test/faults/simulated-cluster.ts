@@ -41,6 +41,8 @@ export interface NodeState {
   memoryBytes: number;
   diskFilled: boolean;
   diskDelays: (number | 'stall')[];
+  /** The state of log-2. A broker uses a repaired directory only after a restart. */
+  logDirectory: 'online' | 'failed' | 'repaired';
   /** By path in the data directory. The content is hexadecimal. */
   files: Record<string, string>;
   /** Whether an administrator unregistered the broker. A restart registers it again. */
@@ -208,6 +210,7 @@ export class SimulatedCluster {
   /** Starts a process. It may exit at once. */
   start(name: string): void {
     const node = this.node(name);
+    if (node.logDirectory === 'repaired') node.logDirectory = 'online';
     const taken = performance.now() < node.sessionUntil;
     const started = {
       running: true,
@@ -342,6 +345,7 @@ export class SimulatedCluster {
       memoryBytes: machineBytes,
       diskFilled: false,
       diskDelays: [],
+      logDirectory: 'online',
       files: filesOf(node, this.topology.mode, topic),
       unregistered: false,
       sessionUntil: 0,

@@ -239,6 +239,16 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
             ),
         };
       },
+      fail: (node) => ({
+        on: () =>
+          simulation.act('add I/O errors', node.name, () => {
+            nodeOf(node).logDirectory = 'failed';
+          }),
+        off: () =>
+          simulation.act('remove I/O errors', node.name, () => {
+            if (nodeOf(node).logDirectory === 'failed') nodeOf(node).logDirectory = 'repaired';
+          }),
+      }),
       async measure(node) {
         const startMs = performance.now();
         while (seen(node).diskDelays.includes('stall')) await sleep(10);

@@ -20,6 +20,7 @@ const toLeader = { from: 'clients', to: leader } as const;
 const groups: Group[] = [
   {
     name: 'links-and-administration',
+    settings: { ...soonGivenUp('kraft'), cluster: { logDirectories: '2' } },
     injections: [
       { fault: 'latency', target: toLeader, with: { latencyMs: 200 } },
       { fault: 'bandwidth', target: toLeader, with: { kilobytesPerSecond: 20 } },
@@ -35,6 +36,7 @@ const groups: Group[] = [
       { fault: 'request', with: { api: 'Produce', do: 'lose-request' } },
       { fault: 'reassign', target: { partition: 0 } },
       { fault: 'reconfigure', with: { topic: { 'min.insync.replicas': '3' } } },
+      { fault: 'fail-log-directory', target: { node: 'broker-2' } },
     ],
   },
   {

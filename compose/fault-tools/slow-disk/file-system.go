@@ -9,7 +9,7 @@ import (
 	"github.com/hanwen/go-fuse/v2/fuse"
 )
 
-// mount covers the directory with a file system that shows the same files, and applies the delays of the rules.
+// mount covers the directory with a file system that shows the same files, and applies the rules.
 func mount(directory, rulesFile string) error {
 	// The working directory stays the covered one, so "." leads to the real files.
 	if err := os.Chdir(directory); err != nil {
@@ -76,14 +76,16 @@ func (n *node) Create(ctx context.Context, name string, flags, mode uint32, out 
 func (n *node) Write(ctx context.Context, file fs.FileHandle, data []byte, offset int64) (uint32, syscall.Errno) {
 	// The kernel itself writes changed pages of mapped files. Kafka's indexes are mapped: a delay would block the whole JVM as soon as it
 	// touches the page again, and most real disks do not do that.
-	if caller, ok := fuse.FromContext(ctx); ok && caller.Pid != 0 {
-		n.rules.wait("writes", n.path())
+	if caller, ok := fuse.FromContext(ctx); ok && caller.Pid != 0 && n.rules.wait("writes", n.path()) {
+		return 0, syscall.EIO
 	}
 	return file.(fs.FileWriter).Write(ctx, data, offset)
 }
 
 func (n *node) Fsync(ctx context.Context, file fs.FileHandle, flags uint32) syscall.Errno {
-	n.rules.wait("flushes", n.path())
+	if n.rules.wait("flushes", n.path()) {
+		return syscall.EIO
+	}
 	if syncer, ok := file.(fs.FileFsyncer); ok {
 		return syncer.Fsync(ctx, flags)
 	}

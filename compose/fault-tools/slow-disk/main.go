@@ -1,4 +1,4 @@
-// The slow-disk program starts a node with a file system between it and its data directory, which can delay writes and flushes.
+// The slow-disk program starts a node with a file system between it and its data directory, which can delay or fail writes and flushes.
 // It is the first process of the node's container, because the file system must be there before the node opens a file.
 //
 //	slow-disk run DIRECTORY RULES USER COMMAND …   mounts the file system, and runs the command as this user

@@ -11,10 +11,12 @@ import (
 
 // A rule is a line of the rules file: DELAY_MS OPERATIONS DIRECTORY, such as "200 flushes ." or "stall writes d1". Directories are relative
 // to the data directory. The last line is "end", so that a file that is being written is recognized.
+// With "fail" in place of the delay, the operations end with an I/O error.
 type rule struct {
 	delay      time.Duration
 	operations string
 	directory  string
+	isFailing  bool
 }
 
 const (
@@ -29,12 +31,14 @@ type rules struct {
 	last  []rule
 }
 
-// wait blocks an operation for as long as the rules require, even if they change in the meantime.
-func (r *rules) wait(operations, path string) {
+// wait blocks an operation for as long as the rules require, even if they change in the meantime. It returns whether the
+// operation must fail.
+func (r *rules) wait(operations, path string) bool {
 	for start := time.Now(); ; {
-		left := r.delayOf(operations, path) - time.Since(start)
+		delay, isFailing := r.find(operations, path)
+		left := delay - time.Since(start)
 		if left <= 0 {
-			return
+			return isFailing
 		}
 		if left > recheck {
 			left = recheck
@@ -43,9 +47,13 @@ func (r *rules) wait(operations, path string) {
 	}
 }
 
-func (r *rules) delayOf(operations, path string) (delay time.Duration) {
+func (r *rules) find(operations, path string) (delay time.Duration, isFailing bool) {
 	for _, each := range r.read() {
-		if each.operations == operations && isInside(path, each.directory) && each.delay > delay {
+		if each.operations != operations || !isInside(path, each.directory) {
+			continue
+		}
+		isFailing = isFailing || each.isFailing
+		if each.delay > delay {
 			delay = each.delay
 		}
 	}
@@ -73,9 +81,11 @@ func (r *rules) read() []rule {
 			continue
 		}
 		if fields[0] == "stall" {
-			r.last = append(r.last, rule{stalled, fields[1], fields[2]})
+			r.last = append(r.last, rule{stalled, fields[1], fields[2], false})
+		} else if fields[0] == "fail" {
+			r.last = append(r.last, rule{0, fields[1], fields[2], true})
 		} else if milliseconds, err := strconv.Atoi(fields[0]); err == nil {
-			r.last = append(r.last, rule{time.Duration(milliseconds) * time.Millisecond, fields[1], fields[2]})
+			r.last = append(r.last, rule{time.Duration(milliseconds) * time.Millisecond, fields[1], fields[2], false})
 		}
 	}
 	return r.last

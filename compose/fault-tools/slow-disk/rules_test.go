@@ -23,7 +23,7 @@ func rewrite(t *testing.T, r *rules, content string) {
 
 func expectDelay(t *testing.T, r *rules, operations, path string, want time.Duration) {
 	t.Helper()
-	if got := r.delayOf(operations, path); got != want {
+	if got, _ := r.find(operations, path); got != want {
 		t.Errorf("%s of %s: got %v, want %v", operations, path, got, want)
 	}
 }
@@ -51,6 +51,19 @@ func TestKeepsTheLastRulesUntilTheFileIsComplete(t *testing.T) {
 	expectDelay(t, r, "writes", "a", 0)
 }
 
+func TestFailsOnlyInsideTheDirectoryUntilTheRuleIsRemoved(t *testing.T) {
+	r := newRules(t, "fail writes log-2\n0 writes .\nend\n")
+	for path, want := range map[string]bool{"log-2/orders-0/0.log": true, "log-1/orders-1/0.log": false} {
+		if got := r.wait("writes", path); got != want {
+			t.Errorf("%s fails: got %t", path, got)
+		}
+	}
+	rewrite(t, r, "end\n")
+	if r.wait("writes", "log-2/orders-0/0.log") {
+		t.Error("a write fails without a rule")
+	}
+}
+
 func TestIgnoresInvalidLines(t *testing.T) {
 	r := newRules(t, "200\n\n200 writes\nsoon writes .\n7 writes .\nend\n")
 	expectDelay(t, r, "writes", "a", 7*time.Millisecond)
@@ -66,7 +79,7 @@ func TestSurvivesRandomFiles(t *testing.T) {
 			content.WriteString(words[random.Intn(len(words))])
 		}
 		rewrite(t, r, content.String()+"\nend\n")
-		if delay := r.delayOf("writes", "a"); delay < 0 {
+		if delay, _ := r.find("writes", "a"); delay < 0 {
 			t.Fatalf("%q: got %v", content.String(), delay)
 		}
 	}

@@ -22,6 +22,7 @@
 import { z } from 'zod';
 import { isClients } from '../../cluster/topology.ts';
 import type { Operation } from '../entry.ts';
+import { type FailedDirectory, listFailedDirectories } from '../failed-directories.ts';
 import { hasEffect } from '../fault-effects.ts';
 import { getMsSinceEffect, type Injection, trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
@@ -74,6 +75,7 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
   const faultyNodes = new Set<string>();
   const faultyLinks: string[] = [];
   let isShutDown = false;
+  let directories: FailedDirectory[] = [];
   const firstAckNs = new Map<number, number>();
   /** By partition, the broker of the attempts before that step, and now, and the first answer of a new one */
   const brokerBefore = new Map<number, number>();
@@ -92,7 +94,8 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
     const ids = [...faultyNodes].map((node) => brokerIds.get(node));
     const isWaitedFor = ({ leader, isr }: Leadership) =>
       leader !== null && isr.some((id) => ids.includes(id));
-    return isShutDown && now.size > 0 && ![...now.values()].some(isWaitedFor);
+    // A failed directory is healed by a controlled shutdown.
+    return (isShutDown || directories.length > 0) && now.size > 0 && ![...now.values()].some(isWaitedFor);
   }
 
   function beginStep(): void {
@@ -135,8 +138,11 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
   /** The partitions whose leader was faulty. */
   function findAffectedPartitions(): number[] {
     const ids = [...faultyNodes].map((node) => brokerIds.get(node));
+    const isInHealthyDirectory = ({ leader, partition }: Leadership) =>
+      directories.some(({ node, online }) => brokerIds.get(node) === leader && online.includes(partition));
     return [...before.values()]
       .filter(({ leader }) => leader !== null && ids.includes(leader))
+      .filter((each) => !isInHealthyDirectory(each))
       .map(({ partition }) => partition);
   }
 
@@ -178,6 +184,7 @@ export function measureRecovery({ partitions, nodes = [], steady, lag }: Recover
         for (const node of entry.nodes) faultyNodes.add(node);
         faultyLinks.push(...entry.links);
         isShutDown = hasEffect(entry.fault, 'shuts down');
+        directories = listFailedDirectories(entry);
       }
     },
     result() {

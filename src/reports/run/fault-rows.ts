@@ -2,6 +2,7 @@
  * The rows of a run's summary that say what was broken. Several faults get numbers, to which the other rows
  * refer.
  */
+import { type FailedDirectory, listFailedDirectories } from '../../history/failed-directories.ts';
 import type { Run } from '../../results/run-json.ts';
 import { pluralize } from '../../text/words.ts';
 import type { Row } from '../rows.ts';
@@ -25,6 +26,7 @@ const faultVerbs: Record<string, string> = {
   'elect-preferred': 'elected the preferred leader',
   evict: 'evicted the pod of',
   'expire-certificate': 'expired the certificate of',
+  'fail-log-directory': 'broke a log directory of',
   flap: 'repeatedly disrupted',
   kill: 'killed',
   'kill-app': 'killed',
@@ -80,6 +82,8 @@ function describeFault(fault: Run['faults'][number]): string {
   const { kind, evidence } = fault;
   if ('request' in evidence) return describeRequestFault(evidence)!;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
+  const directories = listFailedDirectories(fault);
+  if (directories.length > 0) return directories.map(describeDirectory).join('; ');
   const led = Number(evidence['partitions led'] ?? 0);
   return [
     `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim(),
@@ -87,3 +91,6 @@ function describeFault(fault: Run['faults'][number]): string {
     ...(evidence['active controller'] === true ? ['active controller'] : []),
   ].join(', ');
 }
+
+const describeDirectory = ({ node, folder, offline, online }: FailedDirectory): string =>
+  `broke the log directory ${folder} of ${node}: ${pluralize(offline.length, 'replica')} of the test topic went offline, and ${online.length} stayed online`;

@@ -62,6 +62,29 @@ describe('recovery', () => {
     expect(measure(history, [available(0)]).firstAckMs).toBe(105);
   });
 
+  it('does not wait for new leaders in the healthy log directories of a broker', () => {
+    const evidence = {
+      'broker-1 offline directory': 'log-2',
+      'broker-1 offline replicas': '0',
+      'broker-1 online replicas': '1',
+    };
+    const history = [
+      leadership(0, 1, 5, [1, 2], 0),
+      leadership(0, 1, 5, [1, 2], 1),
+      event(1000, {
+        kind: 'fault-injected',
+        fault: 'fail-log-directory',
+        nodes: ['broker-1'],
+        links: [],
+        evidence,
+      }),
+      leadership(1200, 2, 6, [2], 0),
+      leadership(16_000, 2, 6, [2], 1),
+      log(30_000, 'session-expired'),
+    ];
+    expect(measure(history)).toMatchObject({ electedMs: 200, detectedMs: null });
+  });
+
   const fencing = (atMs: number, id: number) =>
     event(atMs, { kind: 'node-log', node: 'controller-1', what: 'fenced', line: `Fencing broker ${id}` });
 
