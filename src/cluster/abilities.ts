@@ -35,6 +35,7 @@ export interface Abilities {
   acls: Acls;
   certificates: Certificates;
   logins: Logins;
+  quotas: Quotas;
   prometheus: PrometheusServer;
   helpers: Helpers;
   engine: Engine;
@@ -402,6 +403,15 @@ export interface Certificates {
 export interface Logins {
   /** Changes the password of a user that belongs to this cluster alone. */
   setPassword(login: Login): Promise<void>;
+}
+
+/** The quota `producer_byte_rate` of client ids. */
+export interface Quotas {
+  has(clientId: string): Promise<boolean>;
+  /** @param bytesPerSecond for each broker; null removes the quota */
+  set(clientId: string, bytesPerSecond: number | null): Promise<void>;
+  /** @returns for each broker that responds, how long it tells a producer with this id to wait now */
+  measureThrottleMs(clientId: string): Promise<number[]>;
 }
 
 /** The values of a series, one for each second in which it had data. */

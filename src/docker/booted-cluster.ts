@@ -7,6 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { missingForSecurity } from '../cluster/security.ts';
 import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
 import { getBudget } from '../kafka/budget/broker-budget.ts';
+import { controlQuotas } from '../kafka/quotas.ts';
 import type { BootOptions } from './boot-options.ts';
 import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
@@ -141,6 +142,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     files: accessFiles(containerOf),
     disks: controlDisks(hostOf),
     ...(slowDisks.length > 0 && { slowDisks: controlSlowDisks(containerOf) }),
+    quotas: controlQuotas(access),
     replacement,
     java: javaTools(processes, protection),
     javaClients: javaClients(docker, { id, images: allImages }),

@@ -29,6 +29,7 @@ import { packetLoss } from './packet-loss.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 import { pauseApp } from './pause-app.ts';
+import { quota } from './quota.ts';
 import { reassign } from './reassign.ts';
 import { reconfigure } from './reconfigure.ts';
 import { reformat } from './reformat.ts';
@@ -87,6 +88,7 @@ const catalogue = [
   reassign,
   electPreferred,
   reconfigure,
+  quota,
   unregister,
   expireCertificate,
   wrongCertificate,

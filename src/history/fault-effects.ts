@@ -20,6 +20,8 @@ export const faultsByEffect = {
   /** The fault is over when its effect is proved. */
   restarts: ['restart'],
   freezes: ['pause'],
+  /** Its evidence has the `client ids` and their `producer_byte_rate`. */
+  throttles: ['quota'],
   'cuts off the consumer': ['cut-consumer'],
   'breaks DNS for clients': ['client-dns'],
 } as const;

@@ -176,6 +176,18 @@ export const cases: readonly Case[] = [
       state.topicConfig['min.insync.replicas'] === '3' &&
       state.brokersConfig['unclean.leader.election.enable'] === 'true',
   },
+  {
+    kind: 'quota',
+    with: {},
+    target: 'cluster',
+    hasEffect: ({ state }) => state.quotas['kafka-chaos-probe'] === 200,
+  },
+  {
+    kind: 'quota',
+    with: { clientId: 'shop', bytesPerSecond: 500 },
+    target: 'cluster',
+    hasEffect: ({ state }) => state.quotas.shop === 500,
+  },
   node('expire-certificate', ({ certificate }) => certificate === 'expired'),
   node('wrong-certificate', ({ certificate }) => certificate === 'untrusted'),
   {
@@ -251,6 +263,7 @@ function condition(simulation: SimulatedCluster) {
       ]),
     ),
     dns: others.dns,
+    quotas: others.quotas,
     connections: consumer.connections,
     replicas: partitions.map(({ replicas }) => replicas),
     config: { topic: topicConfig, brokers: brokersConfig },

@@ -163,6 +163,7 @@ describe('rejects a target in the wrong state, and does not change it:', () => {
     ['fail-log-directory', undefined, 'it contains the metadata log', { folder: 'log-1' }],
     ['fail-log-directory', undefined, 'use --set cluster:logDirectories=3', { folder: 'log-3' }],
     ['latency', refusing, 'broker-1->broker-2 already refuses connections', { latencyMs: 9 }],
+    ['quota', { kind: 'quota' }, 'kafka-chaos-probe already has a producer_byte_rate'],
     ['cut', refusing, 'broker-1->broker-2 already refuses connections'],
     ['flap', refusing, 'broker-1->broker-2 already refuses connections'],
     [

@@ -76,6 +76,8 @@ interface State {
   dns: Record<string, DnsDamage>;
   topicConfig: Record<string, string>;
   brokersConfig: Record<string, string>;
+  /** By client id, in bytes per second. */
+  quotas: Record<string, number>;
   /** What the clients may not do. */
   forbidden: string[];
   /** The password with which the clients can log in. */
@@ -144,6 +146,7 @@ export class SimulatedCluster {
       dns: {},
       brokersConfig: {},
       forbidden: [],
+      quotas: {},
       password: 'first',
     };
     this.#wholeFiles = Object.fromEntries(

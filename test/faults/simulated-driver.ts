@@ -268,6 +268,15 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
         isTrusted: seen(node).certificate !== 'untrusted',
       }),
     },
+    quotas: {
+      has: async (clientId) => clientId in simulation.observed.quotas,
+      set: (clientId, bytesPerSecond) =>
+        simulation.act('set quota', clientId, () => {
+          if (bytesPerSecond === null) delete simulation.state.quotas[clientId];
+          else simulation.state.quotas[clientId] = bytesPerSecond;
+        }),
+      measureThrottleMs: async (clientId) => [0, clientId in simulation.observed.quotas ? 700 : 0],
+    },
     logins: {
       setPassword: ({ username, password }) =>
         simulation.act('set password', username, () => {

@@ -34,6 +34,7 @@ const groups: Group[] = [
       { fault: 'partition', target: toLeader },
       { fault: 'flap', target: toLeader },
       { fault: 'request', with: { api: 'Produce', do: 'lose-request' } },
+      { fault: 'quota' },
       { fault: 'reassign', target: { partition: 0 } },
       { fault: 'reconfigure', with: { topic: { 'min.insync.replicas': '3' } } },
       { fault: 'fail-log-directory', target: { node: 'broker-2' } },

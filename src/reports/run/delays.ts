@@ -23,6 +23,7 @@ const phrases: Record<DelayCause, string> = {
   session: 'waiting for the session of a former group member to expire',
   rebalancing: 'waiting for a group rebalance',
   silence: 'not sending any requests to Kafka',
+  quota: 'throttled by a quota (producer_byte_rate)',
   unknown: 'unexplained',
 };
 
@@ -55,6 +56,8 @@ const findLongest = (delay: Delay): DelayPart | undefined =>
   sumOwnParts(delay).sort((a, b) => b.ms - a.ms)[0];
 
 function blame(longest: DelayPart | undefined): string {
+  if (longest?.cause === 'quota')
+    return 'The brokers throttled the client. No client setting caused the delay.';
   if (longest?.cause === 'silence') {
     return 'Your application was unavailable for longer than Kafka. For most of the extra time, it sent no requests to Kafka.';
   }

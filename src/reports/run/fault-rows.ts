@@ -3,6 +3,7 @@
  * refer.
  */
 import { type FailedDirectory, listFailedDirectories } from '../../history/failed-directories.ts';
+import { hasEffect } from '../../history/fault-effects.ts';
 import type { Run } from '../../results/run-json.ts';
 import { pluralize } from '../../text/words.ts';
 import type { Row } from '../rows.ts';
@@ -81,6 +82,8 @@ export function listFaultRows({ faults }: Pick<Run, 'faults'>): Row[] {
 function describeFault(fault: Run['faults'][number]): string {
   const { kind, evidence } = fault;
   if ('request' in evidence) return describeRequestFault(evidence)!;
+  if (hasEffect(kind, 'throttles'))
+    return `throttled ${evidence['client ids']} with a quota (producer_byte_rate=${evidence.producer_byte_rate})`;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
   const directories = listFailedDirectories(fault);
   if (directories.length > 0) return directories.map(describeDirectory).join('; ');

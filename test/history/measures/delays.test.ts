@@ -94,6 +94,26 @@ describe('the outage of a client', () => {
     ]);
   });
 
+  test('names a quota only for the producer that it throttled, while no other fault let requests wait', () => {
+    const quota = {
+      fault: 'quota',
+      nodes: [],
+      links: [],
+      evidence: { 'client ids': 'shop, kafka-chaos-java' },
+    };
+    const events: At[] = [
+      [30, { kind: 'fault-injected', ...quota }],
+      [40, { kind: 'fault-healed', ...quota }],
+    ];
+    const unexplained = [['unknown', 6, null]];
+    expect(explain({ outage: [38, 44] }, events)).toEqual([['quota', 6, null]]);
+    expect(explain({ outage: [41, 47] }, events)).toEqual(unexplained);
+    expect(explain({ outage: [38, 44], does: 'reads' }, events)).toEqual(unexplained);
+    expect(explain({ outage: [38, 44], isOwn: () => false }, events)).toEqual(unexplained);
+    const pause: At = [41, { kind: 'fault-injected', ...quota, fault: 'pause' }];
+    expect(explain({ outage: [38, 44] }, [...events, pause])).toEqual(unexplained);
+  });
+
   test('blames neither the cluster nor the client while DNS is broken for the clients', () => {
     const dns = { fault: 'client-dns', nodes: [], links: [], evidence: {} };
     const events: At[] = [

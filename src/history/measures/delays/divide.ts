@@ -3,7 +3,7 @@
  * the timing.
  */
 
-import { nsPerMs } from '../time.ts';
+import { nsPerMs, type Span } from '../time.ts';
 import type { DelayEvidence } from './evidence.ts';
 import { briefNs, noticeableNs, type Outage } from './outage.ts';
 import { collectParts, type Parts } from './parts.ts';
@@ -23,6 +23,11 @@ export function divide(outage: Outage, evidence: DelayEvidence): DelayPart[] {
   const division = { outage, evidence, parts, signs: readSigns(outage, evidence) };
   parts.addClusterOutages(outage.fromNs + briefNs, () => {});
   parts.add(reachableNs, 'cut');
+
+  if (wasThrottled(outage, evidence)) {
+    parts.add(outage.toNs, 'quota');
+    return parts.list;
+  }
 
   let isRebalancing = false;
   /** In the new protocol, a group does not rebalance while it waits for a lost member. */
@@ -45,6 +50,13 @@ export function divide(outage: Outage, evidence: DelayEvidence): DelayPart[] {
   }
   addSilence(division, outage.toNs);
   return parts.list;
+}
+
+/** A wait that a broker has imposed goes on after the quota is removed, so any overlap is enough. */
+function wasThrottled({ does, isOwn, fromNs, toNs }: Outage, { quotas, hanging }: DelayEvidence): boolean {
+  const overlaps = (span: Span): boolean => span.fromNs < toNs && span.toNs > fromNs;
+  if (does === 'reads' || hanging.some(overlaps)) return false;
+  return quotas.some((each) => overlaps(each) && each.clientIds.some(isOwn));
 }
 
 /** Adds a time in which the client's group did not rebalance. */

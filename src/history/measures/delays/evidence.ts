@@ -26,6 +26,8 @@ export interface DelayEvidence {
   dnsFailures: Span[];
   /** When faults were active that let requests wait, such as a frozen broker. */
   hanging: Span[];
+  /** When a fault throttled the producers with these client ids. */
+  quotas: (Span & { clientIds: string[] })[];
   /** When a paused node ran again. */
   resumedNs: number[];
   /** What the library of the application, or of a client program, logged about its own waiting. */
@@ -50,6 +52,7 @@ export function collectDelayEvidence(): Fold<DelayEvidence> {
     cuts: [],
     dnsFailures: [],
     hanging: [],
+    quotas: [],
     resumedNs: [],
     waits: [],
     requests: [],
@@ -65,7 +68,8 @@ export function collectDelayEvidence(): Fold<DelayEvidence> {
 }
 
 /** The list that gets the time in which this fault is active. */
-function selectSpans({ cuts, dnsFailures, hanging }: DelayEvidence, fault: string): Span[] {
+function selectSpans({ cuts, dnsFailures, hanging, quotas }: DelayEvidence, fault: string): Span[] {
+  if (hasEffect(fault, 'throttles')) return quotas;
   if (hasEffect(fault, 'cuts off the consumer')) return cuts;
   return hasEffect(fault, 'breaks DNS for clients') ? dnsFailures : hanging;
 }
@@ -80,6 +84,9 @@ function addEvent(evidence: DelayEvidence, event: Event): void {
     evidence.timeouts.push(event);
   } else if (event.kind === 'idle-fetch') {
     evidence.idleFetchesNs.push(timeNs);
+  } else if (event.kind === 'fault-injected' && hasEffect(event.fault, 'throttles')) {
+    const clientIds = String(event.evidence['client ids']).split(', ');
+    evidence.quotas.push({ fromNs: timeNs, toNs: Infinity, clientIds });
   } else if (event.kind === 'fault-injected' || event.kind === 'fault-healed') {
     if (hasEffect(event.fault, 'closes connections')) return;
     if (event.kind === 'fault-healed' && hasEffect(event.fault, 'freezes')) evidence.resumedNs.push(timeNs);

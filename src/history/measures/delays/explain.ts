@@ -19,6 +19,7 @@
  *   for as long. Or it came back together with a paused broker, before its timeout.
  * - An application or a client program logs what its client library waits for, and with which setting.
  *   *silence*: no request of it reached a broker.
+ * - *quota*: a fault had proved that brokers throttled this producer, and no other fault let requests wait.
  * - *idle-fetch*: kafkajs asks a new leader only when its fetches to all brokers have ended, and read on just
  *   when an empty one did.
  * - *retries*: after a timeout, a pause that is no longer than the longest one between retries; otherwise at

@@ -16,6 +16,7 @@ const delayCauses = [
   'session',
   'rebalancing',
   'silence',
+  'quota',
   'unknown',
 ] as const;
 export type DelayCause = (typeof delayCauses)[number];
