@@ -1,13 +1,20 @@
 /** The client libraries that runs can test. */
 import { basename, extname } from 'node:path';
 import { javaLibraries } from './java.ts';
+import { javaLocal } from './java-local.ts';
 import { kafkajs } from './kafkajs.ts';
 import type { ClientLibrary } from './library.ts';
 import { librdkafka } from './librdkafka.ts';
 import { platformatic } from './platformatic.ts';
 import { programLibrary } from './program.ts';
 
-export const libraries: readonly ClientLibrary[] = [kafkajs, platformatic, librdkafka, ...javaLibraries];
+export const libraries: readonly ClientLibrary[] = [
+  kafkajs,
+  platformatic,
+  librdkafka,
+  ...javaLibraries,
+  javaLocal,
+];
 
 export const libraryNames = libraries.map(({ name }) => name);
 

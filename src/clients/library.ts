@@ -34,6 +34,8 @@ export interface ClientLibrary {
   listSettings?(role: ClientRole): ReadonlySet<string>;
   /** For Kafka's own clients: their version. They have all settings that Kafka documents. */
   javaVersion?: (ofCluster: string) => string;
+  /** Its main class in compose/pipelines/. The run builds it, and passes its `command` to `write`. */
+  javaClass?: string;
   /** How it introduces itself to brokers. */
   software?: RegExp;
   /**
@@ -83,6 +85,8 @@ export interface WriteOptions extends ClientOptions, Pick<ProducerOptions, 'acks
   intervalMs: number;
   clock: RunClock;
   record(operation: Operation): void;
+  /** Starts the `javaClass` of the library. */
+  command?: readonly string[] | undefined;
   /** Sends with a producer, on the schedule of the probe. */
   drive(producer: Producer): Running;
 }

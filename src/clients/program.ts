@@ -58,7 +58,11 @@ interface Program {
 async function start(
   path: string,
   task: 'produce' | 'consume',
-  { access, log, ...options }: Pick<WriteOptions, 'access' | 'log' | 'topic' | 'clientId' | 'settings'>,
+  {
+    access,
+    log,
+    ...options
+  }: Pick<WriteOptions, 'access' | 'log' | 'topic' | 'clientId' | 'settings' | 'command'>,
   environment: Record<string, string>,
   handle: (line: ClientLine) => void,
 ): Promise<Program> {
@@ -68,7 +72,8 @@ async function start(
     KAFKA_CLIENT_ID: options.clientId,
     KAFKA_SETTINGS: JSON.stringify(options.settings),
   };
-  const [command, ...args] = isScript(path) ? [process.execPath, resolve(path)] : [resolve(path)];
+  const [command, ...args] =
+    options.command ?? (isScript(path) ? [process.execPath, resolve(path)] : [resolve(path)]);
   const child = spawn(command!, [...args, task], {
     env: { ...process.env, ...files.environment, ...own, ...environment },
     stdio: ['pipe', 'pipe', 'pipe'],
@@ -130,7 +135,7 @@ async function start(
 
 async function openProducer(
   path: string,
-  options: ProducerOptions & Pick<WriteOptions, 'log' | 'settings'>,
+  options: ProducerOptions & Pick<WriteOptions, 'log' | 'settings' | 'command'>,
 ): Promise<Producer> {
   const pending = new Map<string, (attempt: Attempt) => void>();
   const complete = (payload: string, attempt: Attempt) => {

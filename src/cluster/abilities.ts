@@ -18,6 +18,7 @@ export interface Abilities {
   links: Links;
   toxics: Toxics;
   requests: Requests;
+  idleConnections: IdleConnections;
   capacity: Capacity;
   packets: Packets;
   network: Network;
@@ -156,6 +157,14 @@ export interface Requests {
     /** While it is on: a report for each proxy server. */
     readReports(): Promise<RequestReport[]>;
   };
+}
+
+export interface IdleConnections {
+  /**
+   * Drops all further requests of a connection that has sent nothing for `idleMs`. `off` closes it.
+   * @param spared the client ids that are not affected
+   */
+  forget(links: readonly Link[], idleMs: number, spared: RegExp): Switches;
 }
 
 export interface Capacity {

@@ -26,6 +26,8 @@ export interface PingOptions {
   timeoutMs: number;
   /** An answer is complete when no bytes have arrived for this long. */
   idleMs: number;
+  /** Leaves the connection idle for this part of the timeout first. Only for links with `idleConnections`. */
+  waitMs?: number;
   request?: (service: Service) => Buffer;
 }
 

@@ -20,7 +20,7 @@ import { lookUpFrom, pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
 import { javaClients } from './java-clients.ts';
 import { javaTools } from './java-tools.ts';
-import { controlLinks, controlRequests } from './link-control.ts';
+import { controlIdleConnections, controlLinks, controlRequests } from './link-control.ts';
 import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
 import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
@@ -129,6 +129,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...damage,
     ...(access.tls === undefined && { requests: controlRequests(proxies) }),
     links: { ...damage.links, damaged },
+    idleConnections: controlIdleConnections(proxies),
     capacity: controlCapacity(topology, proxies),
     packets: { lose: losePackets },
     network: controlNetwork(hostOf),

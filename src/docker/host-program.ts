@@ -54,10 +54,11 @@ export function formatLookupCommand(name: string, timeoutMs: number): string[] {
 
 export function formatPingCommand(
   pings: readonly { address: string; request: Buffer }[],
-  { timeoutMs, idleMs }: Omit<PingOptions, 'request'>,
+  { timeoutMs, idleMs, waitMs }: Omit<PingOptions, 'request'>,
 ): string[] {
   const targets = pings.map(({ address, request }) => `${address}=${request.toString('hex')}`);
-  return ['ask', String(timeoutMs), String(idleMs), ...targets];
+  const command = waitMs === undefined ? ['ask'] : ['ask-later', String(waitMs)];
+  return [...command, String(timeoutMs), String(idleMs), ...targets];
 }
 
 export function pingHosts(

@@ -1,7 +1,15 @@
 /** Damages links with Toxiproxy: disables their proxies, or adds toxics to them. */
 import { randomBytes } from 'node:crypto';
 import { allSettledOrThrow } from '../base/promises.ts';
-import type { Direction, Links, Requests, Switches, Toxic, Toxics } from '../cluster/abilities.ts';
+import type {
+  Direction,
+  IdleConnections,
+  Links,
+  Requests,
+  Switches,
+  Toxic,
+  Toxics,
+} from '../cluster/abilities.ts';
 import type { RequestReport } from '../cluster/requests.ts';
 import type { Link } from '../cluster/topology.ts';
 import { answersToxic } from './links.ts';
@@ -68,6 +76,20 @@ export function controlRequests(proxies: ToxicServers): Requests {
           Promise.all(
             [...onePerServer.values()].map((link) => proxies.readToxic(link, name) as Promise<RequestReport>),
           ),
+      };
+    },
+  };
+}
+
+export function controlIdleConnections(proxies: ToxicServers): IdleConnections {
+  return {
+    forget(links, idleMs, spared) {
+      const name = uniqueName();
+      const attributes = { idleMs, spared: spared.source };
+      const toxic = { name, type: 'idle', stream: 'upstream', toxicity: 1, attributes };
+      return {
+        on: forEachLink(links, (link) => proxies.addToxic(link, toxic as unknown as ToxicBody)),
+        off: forEachLink(links, (link) => proxies.removeToxic(link, name)),
       };
     },
   };

@@ -19,6 +19,7 @@ import { expireCertificate } from './expire-certificate.ts';
 import { failLogDirectory } from './fail-log-directory.ts';
 import type { Fault } from './fault.ts';
 import { flap } from './flap.ts';
+import { forgetIdle } from './forget-idle.ts';
 import { kill } from './kill.ts';
 import { killApp } from './kill-app.ts';
 import { latency } from './latency.ts';
@@ -74,6 +75,7 @@ const catalogue = [
   slowClose,
   slice,
   limitData,
+  forgetIdle,
   request,
   cut,
   packetLoss,

@@ -20,6 +20,8 @@ export const faultsByEffect = {
   /** The fault is over when its effect is proved. */
   restarts: ['restart'],
   freezes: ['pause'],
+  /** Its healing closes them, which frees a client that would never have reconnected. */
+  'forgets connections': ['forget-idle'],
   /** Its evidence has the `client ids` and their `producer_byte_rate`. */
   throttles: ['quota'],
   'cuts off the consumer': ['cut-consumer'],

@@ -110,10 +110,10 @@ const sharedIntervalMs = 250;
 
 /** The libraries that can be used without further installation. */
 function listInstalled(): ClientChoice[] {
-  const isInstalled = ({ requireInstalled }: ClientLibrary) => {
+  const isInstalled = ({ requireInstalled, javaClass }: ClientLibrary) => {
     try {
       requireInstalled?.();
-      return true;
+      return javaClass === undefined;
     } catch {
       return false;
     }

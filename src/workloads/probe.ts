@@ -29,6 +29,8 @@ export interface ProbeOptions {
    */
   maxInFlight?: number;
   producer: Producer;
+  /** While this is true, the scheduled attempts are skipped. */
+  isIdle?(): boolean;
   /** Kafka's id of the broker that clients find at an address; undefined if no broker is known there. */
   brokerAt(server: string): number | undefined;
   record(operation: Operation): void;
@@ -179,6 +181,12 @@ function lane(clock: RunClock, partition: number, options: ProbeOptions) {
   const send = (scheduledNs: number) => {
     const value = `${process}/${sequence++}`;
     const invokedNs = clock.now();
+    if (options.isIdle?.()) {
+      // An outage goes on as long as earlier attempts wait.
+      const error = { name: inFlight.size === 0 ? 'IDLE' : 'HELD_BACK' };
+      write(value, { scheduledNs, invokedNs }, { outcome: 'fail', error });
+      return;
+    }
     if (inFlight.size >= maxInFlight && invokedNs - lastSentNs < noticeableNs) {
       status.steadySinceNs = null;
       write(value, { scheduledNs, invokedNs }, { outcome: 'fail', error: { name: 'HELD_BACK' } });

@@ -130,6 +130,7 @@ export const cases: readonly Case[] = [
   toxic('slice', {}, 'slicer downstream'),
   toxic('slice', { direction: 'requests' }, 'slicer upstream'),
   toxic('limit-data', { bytes: 1_000 }, 'limit_data downstream'),
+  toxic('forget-idle', {}, 'idle upstream'),
   off('cut'),
   toxic('partition', {}, 'timeout upstream', 'timeout downstream'),
   off('partition', { as: 'refusal' }),

@@ -165,6 +165,7 @@ describe('rejects a target in the wrong state, and does not change it:', () => {
     ['latency', refusing, 'broker-1->broker-2 already refuses connections', { latencyMs: 9 }],
     ['quota', { kind: 'quota' }, 'kafka-chaos-probe already has a producer_byte_rate'],
     ['cut', refusing, 'broker-1->broker-2 already refuses connections'],
+    ['forget-idle', refusing, 'broker-1->broker-2 does not respond'],
     ['flap', refusing, 'broker-1->broker-2 already refuses connections'],
     [
       'elect-preferred',

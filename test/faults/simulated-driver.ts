@@ -13,7 +13,7 @@ import type { Access, Login } from '../../src/cluster/access.ts';
 import type { Cluster } from '../../src/cluster/cluster.ts';
 import { getInitialCoordination } from '../../src/cluster/migration.ts';
 import { getMainService, pingRequest } from '../../src/cluster/ping.ts';
-import { controlLinks } from '../../src/docker/link-control.ts';
+import { controlIdleConnections, controlLinks } from '../../src/docker/link-control.ts';
 import type { FaultContext } from '../../src/faults/fault.ts';
 import type { Admin } from '../../src/kafka/admin.ts';
 import {
@@ -103,10 +103,11 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
         const service = getMainService(node);
         return simulatePing(simulation, node.name, service, request(service));
       },
-      links: async (links, { request = pingRequest, timeoutMs }) =>
-        links.map((link) => simulateLinkPing(simulation, link, request(link.service), timeoutMs)),
+      links: async (links, { request = pingRequest, timeoutMs, waitMs }) =>
+        links.map((link) => simulateLinkPing(simulation, link, request(link.service), timeoutMs, waitMs)),
     },
     ...controlLinks(proxiesOf(simulation), 'http://toxiproxy'),
+    idleConnections: controlIdleConnections(proxiesOf(simulation)),
     packets: {
       lose(links, percent, direction) {
         const loss = { name: 'loss', type: 'loss', stream: direction, attributes: { percent } };

@@ -59,12 +59,17 @@ export function simulateLinkPing(
   link: Link,
   question: Buffer,
   withinMs: number,
+  waitMs = 0,
 ): PingResult {
   const { nodes, links } = simulation.observed;
   const { source, destination, service } = link;
   const isAway = (name: string) => name !== clients && !nodes[name]!.connected;
   if (isAway(source) || isAway(destination)) return unreachable;
   if (!links[link.name]!.on) return refused;
+  if (
+    links[link.name]!.toxics.some(({ type, attributes }) => type === 'idle' && waitMs >= attributes.idleMs!)
+  )
+    return silent;
   const own = simulatePing(simulation, destination, service, question);
   // The proxy accepts the connection before it detects that the port is closed.
   return within(withToxics(own.answer === 'refused' ? closed : own, links[link.name]!), withinMs);
@@ -87,6 +92,8 @@ function through({ type, attributes, stream }: LinkState['toxics'][number], read
     }
     case 'timeout':
       return silent;
+    case 'idle':
+      return reading;
     case 'loss':
       return attributes.percent === 100 ? unreachable : reading;
     case 'reset_peer': {

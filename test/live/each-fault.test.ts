@@ -29,6 +29,7 @@ const groups: Group[] = [
       { fault: 'slow-close', target: toLeader, with: { delayMs: 1_000 } },
       { fault: 'slice', target: toLeader },
       { fault: 'limit-data', target: toLeader, with: { bytes: 1_000 } },
+      { fault: 'forget-idle', with: { idleMs: 1_000 } },
       { fault: 'cut', target: toLeader },
       { fault: 'packet-loss', target: toLeader },
       { fault: 'partition', target: toLeader },

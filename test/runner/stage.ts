@@ -39,7 +39,7 @@ export function stageOf(mode: Mode, roles: { controller?: string; coordinator?: 
     random: createRandom(1),
     faults,
     clock,
-    participants: { areServed: () => true, haveFinishedReading: () => true },
+    participants: { setIdle() {}, areServed: () => true, haveFinishedReading: () => true },
     probe: { intervalMs: () => 20, changeInterval: () => {}, status: () => [], stop: async () => {} },
     enter: (name) => emit({ kind: 'phase', name }),
     emit,

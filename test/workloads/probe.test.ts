@@ -48,6 +48,23 @@ describe('the open-loop probe', () => {
     expect(of(1)[0]).not.toHaveProperty('broker');
   });
 
+  test('sends nothing while it is idle, but does not call a partition idle whose attempts still wait', async () => {
+    let isIdle = false;
+    const send = vi.fn<Producer['send']>((partition) =>
+      partition === 0 ? Promise.resolve({ outcome: 'ok' }) : new Promise(() => {}),
+    );
+    const { of } = await probing(send, { options: { isIdle: () => isIdle } });
+    await vi.advanceTimersByTimeAsync(100);
+    isIdle = true;
+    send.mockClear();
+    await vi.advanceTimersByTimeAsync(100);
+    expect(send).not.toHaveBeenCalled();
+    expect([0, 1].map((partition) => of(partition).at(-1)!.error?.name)).toEqual(['IDLE', 'HELD_BACK']);
+    isIdle = false;
+    await vi.advanceTimersByTimeAsync(100);
+    expect(of(0).at(-1)!.outcome).toBe('ok');
+  });
+
   test('sends on schedule, however the cluster fares', async () => {
     const { probe, of } = await probing(async () => ({ outcome: 'ok', offset: 1 }));
     await vi.advanceTimersByTimeAsync(1_000);

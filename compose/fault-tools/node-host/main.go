@@ -4,6 +4,7 @@
 //	host [PORT:SERVER_PORT …]            keeps the network alive, and forwards each port to its server
 //	host ask WITHIN_MS QUIET_MS ADDRESS=BYTES …
 //	                                     sends bytes, given in hex, to addresses, and prints the responses
+//	host ask-later WAIT_MS …             like ask, but leaves each connection idle for this time first
 //	host fill DIRECTORY                  fills the file system
 //	host free DIRECTORY                  frees the space again
 //	host space DIRECTORY                 prints the size and the free space
@@ -65,6 +66,7 @@ var commands = map[string]func(arguments []string){
 	"clear": clearAll,
 	"eat":   allocateMemory,
 
+	"ask-later":   pingLater,
 	"machine":     reportMachine,
 	"packets":     packets,
 	"lookup":      lookup,

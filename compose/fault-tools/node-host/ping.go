@@ -33,6 +33,14 @@ type reading struct {
 const textLimit = 2048
 
 func ping(arguments []string) {
+	pingAll(0, arguments)
+}
+
+func pingLater(arguments []string) {
+	pingAll(milliseconds(arguments[0]), arguments[1:])
+}
+
+func pingAll(wait time.Duration, arguments []string) {
 	within, quiet := milliseconds(arguments[0]), milliseconds(arguments[1])
 	readings := make([]reading, len(arguments)-2)
 	var all sync.WaitGroup
@@ -45,7 +53,7 @@ func ping(arguments []string) {
 		all.Add(1)
 		go func(found *reading) {
 			defer all.Done()
-			*found = pingOne(address, payloadBytes, within, quiet)
+			*found = pingOne(address, payloadBytes, wait, within, quiet)
 		}(&readings[index])
 	}
 	all.Wait()
@@ -61,8 +69,8 @@ func milliseconds(text string) time.Duration {
 }
 
 // pingOne reads until the connection is closed, until no data has arrived for the duration "quiet", or until the timeout
-// "within" has expired.
-func pingOne(address string, payloadBytes []byte, within, quiet time.Duration) reading {
+// "within" has expired. The timeout includes "wait", the time between connecting and sending.
+func pingOne(address string, payloadBytes []byte, wait, within, quiet time.Duration) reading {
 	began := time.Now()
 	since := func() *float64 {
 		milliseconds := float64(time.Since(began).Microseconds()) / 1000
@@ -79,6 +87,7 @@ func pingOne(address string, payloadBytes []byte, within, quiet time.Duration) r
 	}
 	defer connection.Close()
 	found.ConnectMs = since()
+	time.Sleep(wait)
 	connection.SetDeadline(began.Add(within))
 	_, err = connection.Write(payloadBytes)
 	var text []byte

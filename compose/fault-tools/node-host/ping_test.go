@@ -29,7 +29,7 @@ func TestPingTellsHowAServiceResponds(t *testing.T) {
 		"reset":  func(c *net.TCPConn) { c.SetLinger(0); c.Close() },
 	} {
 		address := serve(t, handle).Addr().String()
-		if found := pingOne(address, []byte("ping"), time.Minute, time.Minute); found.Answer != want {
+		if found := pingOne(address, []byte("ping"), 0, time.Minute, time.Minute); found.Answer != want {
 			t.Errorf("got %q, want %q", found.Answer, want)
 		}
 	}
@@ -38,7 +38,7 @@ func TestPingTellsHowAServiceResponds(t *testing.T) {
 func TestPingOfAClosedPortIsRefused(t *testing.T) {
 	listener := serve(t, func(*net.TCPConn) {})
 	listener.Close()
-	if found := pingOne(listener.Addr().String(), nil, time.Minute, time.Minute); found.Answer != "refused" {
+	if found := pingOne(listener.Addr().String(), nil, 0, time.Minute, time.Minute); found.Answer != "refused" {
 		t.Errorf("got %q", found.Answer)
 	}
 }

@@ -1,4 +1,4 @@
-// Toxiproxy's server with three more toxics: "request" and "answers", which understand Kafka's protocol, and "capacity".
+// Toxiproxy's server with four more toxics: "request" and "answers", which understand Kafka's protocol, "capacity" and "idle".
 package main
 
 import (
@@ -38,6 +38,7 @@ func main() {
 	toxics.Register("request", new(requestToxic))
 	toxics.Register("answers", new(responseToxic))
 	toxics.Register("capacity", new(capacityToxic))
+	toxics.Register("idle", new(idleToxic))
 	logger := zerolog.New(os.Stdout).With().Timestamp().Logger()
 	if level, err := zerolog.ParseLevel(os.Getenv("LOG_LEVEL")); err == nil && level != zerolog.NoLevel {
 		logger = logger.Level(level)

@@ -22,7 +22,8 @@
  * and after the last one, they widen the bounds, and the window says by how much.
  *
  * Waiting for a quota (THROTTLED) is no outage, so a window begins only after it. The whole gap between the
- * two successes is reported separately, because an outage may have begun unnoticed.
+ * two successes is reported separately, because an outage may have begun unnoticed. A client that has
+ * nothing to send (IDLE) has no outage either.
  *
  * Measuring begins with the first scheduled operation, so a partition that does not answer at the start has a
  * window there. It ends with the last operation that was sent since the last success, or scheduled on any
@@ -234,7 +235,8 @@ function createTrack(threshold: number, intervalNs: number, machine: Stalls): Tr
     add(operation) {
       firstScheduledNs = Math.min(firstScheduledNs, operation.scheduledNs);
       addThrottling(operation);
-      const endedGap = (operation.outcome === 'ok' || isThrottled(operation)) && closeGap(operation);
+      const isExcused = isThrottled(operation) || operation.error?.name === 'IDLE';
+      const endedGap = (operation.outcome === 'ok' || isExcused) && closeGap(operation);
       if (operation.invokedNs >= getStartNs(open)) {
         open.lastCompletedNs = Math.max(open.lastCompletedNs, operation.completedNs);
       }

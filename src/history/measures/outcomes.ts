@@ -12,7 +12,7 @@ export const operationCounts = z.object({
     'Operations that may or may not have had an effect, because the client received no definite response',
   ),
   notSent: count(
-    'Operations that were not sent, because too many others were still waiting for a response, or because of a quota',
+    'Operations that were not sent, because too many others were still waiting for a response, because of a quota, or in the step idle-producers',
   ),
 });
 export type OperationCounts = z.output<typeof operationCounts>;
@@ -35,8 +35,15 @@ export function countOperations(kind: Operation['kind']): Fold<OperationCounts> 
  * - `UNSENT`: the client sends nothing until other operations are answered.
  * - `OVER_BUDGET`: the budget of the broker had no connection for the operation.
  * - `THROTTLED`: the client waits for a quota.
+ * - `IDLE`: the method has told the client to send nothing.
  */
-const notSentErrors = new Set<string | undefined>(['HELD_BACK', 'UNSENT', 'OVER_BUDGET', 'THROTTLED']);
+const notSentErrors = new Set<string | undefined>([
+  'HELD_BACK',
+  'UNSENT',
+  'OVER_BUDGET',
+  'THROTTLED',
+  'IDLE',
+]);
 
 export const isSent = ({ error }: Pick<Operation, 'error'>): boolean => !notSentErrors.has(error?.name);
 

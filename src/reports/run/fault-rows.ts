@@ -5,7 +5,7 @@
 import { type FailedDirectory, listFailedDirectories } from '../../history/failed-directories.ts';
 import { hasEffect } from '../../history/fault-effects.ts';
 import type { Run } from '../../results/run-json.ts';
-import { pluralize } from '../../text/words.ts';
+import { formatDuration, pluralize } from '../../text/words.ts';
 import type { Row } from '../rows.ts';
 import { nameFaults, nameTargets } from './names.ts';
 import { describeRequestFault } from './request-fault.ts';
@@ -84,6 +84,8 @@ function describeFault(fault: Run['faults'][number]): string {
   if ('request' in evidence) return describeRequestFault(evidence)!;
   if (hasEffect(kind, 'throttles'))
     return `throttled ${evidence['client ids']} with a quota (producer_byte_rate=${evidence.producer_byte_rate})`;
+  if (hasEffect(kind, 'forgets connections'))
+    return `silently dropped connections that were idle for ${formatDuration(Number(evidence['idle ms']))}, on ${nameTargets(fault)}`;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
   const directories = listFailedDirectories(fault);
   if (directories.length > 0) return directories.map(describeDirectory).join('; ');

@@ -33,6 +33,7 @@ import { findingNames, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
 import { summarizeProbeTimeout } from './probe-timeout.ts';
 import { describeRecovery } from './recovery.ts';
+import { describeStuckClients } from './stuck-clients.ts';
 import { describeTestMachine } from './test-machine.ts';
 import { findVerdictWord } from './verdict-word.ts';
 
@@ -83,6 +84,7 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     row('zones', 'Clients in zones', describeZones(run)),
     row('recovery', 'Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run), inTable),
     row('delays', 'Client delays', describeDelays(delayed), { besideTable: summarizeDelays(delayed) }),
+    row('stuck', 'Client stuck', describeStuckClients(run)),
     row('crashes', 'Client crashed', describeCrashes(run)),
     row('records', nameRecords([run]), describeRecords(run), isIntact ? inTable : {}),
     ...listFeatureRows(run, 'records'),

@@ -6,18 +6,32 @@ import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { findLibrary } from '../../clients/index.ts';
 import { type ApplicationOptions, startReader, startWriter } from '../../features/clients/run/application.ts';
-import { type Application, hasOwnGroup, mergeClientSettings } from '../experiment/workload.ts';
+import { javaProgram } from '../../pipelines/java-program.ts';
+import { type Application, hasOwnGroup, listLibraries, mergeClientSettings } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import { asReader, asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
 import { describeTarget, listPartitions, onTheWire } from './targets.ts';
 
-export const clientLibraries: ParticipantKind = {
-  async start(scene, join) {
+export const clientLibraries: ParticipantKind<Map<string, string[]>> = {
+  /** @returns the commands of the libraries that have to be built, by name */
+  async prepare(workload, say) {
+    const commands = new Map<string, string[]>();
+    for (const { name, javaClass } of listLibraries(workload))
+      if (javaClass !== undefined) commands.set(name, await javaProgram(javaClass)(say));
+    return commands;
+  },
+  async start(scene, join, commands) {
+    let isIdle = false;
+    const setIdle = (value: boolean): void => {
+      isIdle = value;
+    };
     const starting = scene.experiment.workload.applications.flatMap((application) => {
       const { record, isServed } = trackServed(scene, 'produce');
-      const options = { ...describeApplication(scene, application), record };
-      const write = async () => join({ ...asWriter(await startWriter(scene.clock, options)), isServed });
+      const command = commands.get(application.client);
+      const options = { ...describeApplication(scene, application), record, command, isIdle: () => isIdle };
+      const write = async () =>
+        join({ ...asWriter(await startWriter(scene.clock, options)), isServed, setIdle });
       const read = async () => join(asReader(await startReader(scene.clock, options)));
       return [options.library.write && write(), hasOwnGroup(application) && read()];
     });

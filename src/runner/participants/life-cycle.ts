@@ -42,6 +42,9 @@ export async function prepareParticipants(workload: Workload, say: Say, cleanUp:
       return [clients, result] as const;
     },
     getControls: (): Participant['controls'] => Object.assign({}, ...joined.map((each) => each.controls)),
+    setIdle(isIdle: boolean) {
+      for (const each of joined) each.setIdle?.(isIdle);
+    },
     areServed: () => joined.every((each) => each.isServed?.() ?? true),
     checkRecovery() {
       for (const each of joined) each.checkRecovery?.();

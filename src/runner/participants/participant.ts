@@ -26,6 +26,8 @@ export type Join = (participant: Participant) => void;
 export interface Participant extends AsyncDisposable {
   /** 6: how faults and steps can reach it. */
   controls?: Pick<FaultContext, 'consumerGate' | 'pipeline' | 'listAppTopics' | 'load'>;
+  /** 6: stops or resumes its writes, and keeps its connections. */
+  setIdle?(isIdle: boolean): void;
   /** 7: the run waits up to a minute until this is true for all participants. */
   isServed?(): boolean;
   /** 7: reports trouble if it has not recovered by then. Only in a cluster that has recovered. */

@@ -11,6 +11,7 @@ export { compareInventory } from './compare-inventory.ts';
 export { createTopics } from './create-topics.ts';
 export { finalize } from './finalize.ts';
 export { heal } from './heal.ts';
+export { idleProducers } from './idle-producers.ts';
 export { inject } from './inject.ts';
 export { measureEnsemble } from './measure-ensemble.ts';
 export { measureHeap } from './measure-heap.ts';

@@ -24,6 +24,7 @@ export interface StepContext<Needs extends AbilityName = never> extends FaultCon
   probe: Probe;
   faults: ActiveFaults;
   participants: {
+    setIdle(isIdle: boolean): void;
     areServed(): boolean;
     haveFinishedReading(offsets: ReadonlyMap<number, number>): boolean;
   };

@@ -25,6 +25,15 @@ describe('availability', () => {
     });
   });
 
+  test('begins an outage only after the time in which the client was idle', () => {
+    const idle = Array.from({ length: 100 }, (_, i) => failure(1000 + 20 * i, 1000 + 20 * i, 'IDLE'));
+    const resumed = measure(inTime(steady(0, 1000), idle, steady(3000, 4000)));
+    expect(resumed).toMatchObject({ longestMs: 0, fail: 0, notSent: 100 });
+    expect(windowsOf(inTime(steady(0, 1000), idle, steady(5000, 6000)))).toMatchObject([
+      { fromMs: 2980, toMs: 5002 },
+    ]);
+  });
+
   test('uses a threshold of five intervals if they are longer than 250 ms', () => {
     const slow = measureAvailability({ kind: 'produce', intervalMs: 100 });
     const gapOf450 = [...steady(0, 500, 100), ...steady(852, 2000, 100)];

@@ -18,7 +18,7 @@ export interface ApplicationOptions
       WriteOptions,
       'name' | 'clientId' | 'log' | 'onCrash' | 'clock' | 'record' | 'drive' | 'settings'
     >,
-    Pick<ProbeOptions, 'brokerAt'> {
+    Pick<ProbeOptions, 'brokerAt' | 'isIdle'> {
   library: ClientLibrary;
   settings: Record<'producer' | 'consumer', WriteOptions['settings']>;
   readUncommitted: boolean;

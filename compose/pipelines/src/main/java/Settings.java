@@ -40,7 +40,7 @@ final class Settings {
     return read("KAFKA_CHAOS_PRODUCER_SETTINGS");
   }
 
-  private static Map<String, String> read(String variable) throws IOException {
+  static Map<String, String> read(String variable) throws IOException {
     return new ObjectMapper().readValue(System.getenv().getOrDefault(variable, "{}"), new TypeReference<>() {});
   }
 }
