@@ -18,6 +18,7 @@ export interface Abilities {
   links: Links;
   toxics: Toxics;
   requests: Requests;
+  idleConnections: IdleConnections;
   capacity: Capacity;
   packets: Packets;
   network: Network;
@@ -35,6 +36,7 @@ export interface Abilities {
   acls: Acls;
   certificates: Certificates;
   logins: Logins;
+  quotas: Quotas;
   prometheus: PrometheusServer;
   helpers: Helpers;
   engine: Engine;
@@ -155,6 +157,14 @@ export interface Requests {
     /** While it is on: a report for each proxy server. */
     readReports(): Promise<RequestReport[]>;
   };
+}
+
+export interface IdleConnections {
+  /**
+   * Drops all further requests of a connection that has sent nothing for `idleMs`. `off` closes it.
+   * @param spared the client ids that are not affected
+   */
+  forget(links: readonly Link[], idleMs: number, spared: RegExp): Switches;
 }
 
 export interface Capacity {
@@ -295,6 +305,8 @@ export interface DiskDelay {
 /** Disks that can be slow. The delay of a process outlives its restart. */
 export interface SlowDisks {
   delay(node: Node, delay: DiskDelay): Switches;
+  /** Ends all writes and flushes in a folder with an I/O error. */
+  fail(node: Node, folder: string): Switches;
   /** Writes a file and flushes it, like the process of the node. */
   measure(node: Node, folder: string): Promise<{ writeMs: number; flushMs: number }>;
 }
@@ -400,6 +412,15 @@ export interface Certificates {
 export interface Logins {
   /** Changes the password of a user that belongs to this cluster alone. */
   setPassword(login: Login): Promise<void>;
+}
+
+/** The quota `producer_byte_rate` of client ids. */
+export interface Quotas {
+  has(clientId: string): Promise<boolean>;
+  /** @param bytesPerSecond for each broker; null removes the quota */
+  set(clientId: string, bytesPerSecond: number | null): Promise<void>;
+  /** @returns for each broker that responds, how long it tells a producer with this id to wait now */
+  measureThrottleMs(clientId: string): Promise<number[]>;
 }
 
 /** The values of a series, one for each second in which it had data. */

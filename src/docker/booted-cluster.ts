@@ -7,6 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { missingForSecurity } from '../cluster/security.ts';
 import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
 import { getBudget } from '../kafka/budget/broker-budget.ts';
+import { controlQuotas } from '../kafka/quotas.ts';
 import type { BootOptions } from './boot-options.ts';
 import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
@@ -19,7 +20,7 @@ import { lookUpFrom, pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
 import { javaClients } from './java-clients.ts';
 import { javaTools } from './java-tools.ts';
-import { controlLinks, controlRequests } from './link-control.ts';
+import { controlIdleConnections, controlLinks, controlRequests } from './link-control.ts';
 import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
 import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
@@ -128,6 +129,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...damage,
     ...(access.tls === undefined && { requests: controlRequests(proxies) }),
     links: { ...damage.links, damaged },
+    idleConnections: controlIdleConnections(proxies),
     capacity: controlCapacity(topology, proxies),
     packets: { lose: losePackets },
     network: controlNetwork(hostOf),
@@ -141,6 +143,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     files: accessFiles(containerOf),
     disks: controlDisks(hostOf),
     ...(slowDisks.length > 0 && { slowDisks: controlSlowDisks(containerOf) }),
+    quotas: controlQuotas(access),
     replacement,
     java: javaTools(processes, protection),
     javaClients: javaClients(docker, { id, images: allImages }),

@@ -16,8 +16,10 @@ import { drain } from './drain.ts';
 import { electPreferred } from './elect-preferred.ts';
 import { evict } from './evict.ts';
 import { expireCertificate } from './expire-certificate.ts';
+import { failLogDirectory } from './fail-log-directory.ts';
 import type { Fault } from './fault.ts';
 import { flap } from './flap.ts';
+import { forgetIdle } from './forget-idle.ts';
 import { kill } from './kill.ts';
 import { killApp } from './kill-app.ts';
 import { latency } from './latency.ts';
@@ -28,6 +30,7 @@ import { packetLoss } from './packet-loss.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 import { pauseApp } from './pause-app.ts';
+import { quota } from './quota.ts';
 import { reassign } from './reassign.ts';
 import { reconfigure } from './reconfigure.ts';
 import { reformat } from './reformat.ts';
@@ -60,6 +63,7 @@ const catalogue = [
   outOfMemory,
   diskFull,
   slowDisk,
+  failLogDirectory,
   corrupt,
   wipe,
   loseMetadata,
@@ -71,6 +75,7 @@ const catalogue = [
   slowClose,
   slice,
   limitData,
+  forgetIdle,
   request,
   cut,
   packetLoss,
@@ -85,6 +90,7 @@ const catalogue = [
   reassign,
   electPreferred,
   reconfigure,
+  quota,
   unregister,
   expireCertificate,
   wrongCertificate,

@@ -19,6 +19,8 @@ export interface Case {
   hasEffect: (simulation: SimulatedCluster, before: SimulatedCluster) => boolean;
   /** The state that the healing does not restore. */
   notRestored?: keyof NodeCondition;
+  /** For a fault that is undone by a controlled shutdown. */
+  undoneWithinMs?: number;
   /** The only mode with such a target. */
   only?: 'zk' | 'kraft';
 }
@@ -89,6 +91,9 @@ export const cases: readonly Case[] = [
   node('disk-full', ({ diskFilled }) => diskFilled),
   node('slow-disk', ({ diskDelays }) => diskDelays[0] === 'stall'),
   node('slow-disk', ({ diskDelays }) => diskDelays[0] === 200, { with: { delayMs: 200 } }),
+  node('fail-log-directory', ({ logDirectory, running }) => logDirectory === 'failed' && running, {
+    undoneWithinMs: 1_000,
+  }),
   damagesFile({ file: 'partition' }),
   damagesFile({ file: 'partition', how: 'truncate', after: 'clean-stop' }),
   damagesFile({ file: 'checkpoint', how: 'flip', bytes: 2 }),
@@ -125,6 +130,7 @@ export const cases: readonly Case[] = [
   toxic('slice', {}, 'slicer downstream'),
   toxic('slice', { direction: 'requests' }, 'slicer upstream'),
   toxic('limit-data', { bytes: 1_000 }, 'limit_data downstream'),
+  toxic('forget-idle', {}, 'idle upstream'),
   off('cut'),
   toxic('partition', {}, 'timeout upstream', 'timeout downstream'),
   off('partition', { as: 'refusal' }),
@@ -170,6 +176,18 @@ export const cases: readonly Case[] = [
     hasEffect: ({ state }) =>
       state.topicConfig['min.insync.replicas'] === '3' &&
       state.brokersConfig['unclean.leader.election.enable'] === 'true',
+  },
+  {
+    kind: 'quota',
+    with: {},
+    target: 'cluster',
+    hasEffect: ({ state }) => state.quotas['kafka-chaos-probe'] === 200,
+  },
+  {
+    kind: 'quota',
+    with: { clientId: 'shop', bytesPerSecond: 500 },
+    target: 'cluster',
+    hasEffect: ({ state }) => state.quotas.shop === 500,
   },
   node('expire-certificate', ({ certificate }) => certificate === 'expired'),
   node('wrong-certificate', ({ certificate }) => certificate === 'untrusted'),
@@ -233,6 +251,7 @@ function condition(simulation: SimulatedCluster) {
       cpuQuota: Math.max(0, cpuQuota),
       certificate,
       diskDelays,
+      logDirectory: nodes[name]!.logDirectory,
       registered: roles.includes('broker') && registered.includes(id),
     };
   };
@@ -245,6 +264,7 @@ function condition(simulation: SimulatedCluster) {
       ]),
     ),
     dns: others.dns,
+    quotas: others.quotas,
     connections: consumer.connections,
     replicas: partitions.map(({ replicas }) => replicas),
     config: { topic: topicConfig, brokers: brokersConfig },

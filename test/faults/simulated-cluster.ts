@@ -41,6 +41,8 @@ export interface NodeState {
   memoryBytes: number;
   diskFilled: boolean;
   diskDelays: (number | 'stall')[];
+  /** The state of log-2. A broker uses a repaired directory only after a restart. */
+  logDirectory: 'online' | 'failed' | 'repaired';
   /** By path in the data directory. The content is hexadecimal. */
   files: Record<string, string>;
   /** Whether an administrator unregistered the broker. A restart registers it again. */
@@ -74,6 +76,8 @@ interface State {
   dns: Record<string, DnsDamage>;
   topicConfig: Record<string, string>;
   brokersConfig: Record<string, string>;
+  /** By client id, in bytes per second. */
+  quotas: Record<string, number>;
   /** What the clients may not do. */
   forbidden: string[];
   /** The password with which the clients can log in. */
@@ -142,6 +146,7 @@ export class SimulatedCluster {
       dns: {},
       brokersConfig: {},
       forbidden: [],
+      quotas: {},
       password: 'first',
     };
     this.#wholeFiles = Object.fromEntries(
@@ -208,6 +213,7 @@ export class SimulatedCluster {
   /** Starts a process. It may exit at once. */
   start(name: string): void {
     const node = this.node(name);
+    if (node.logDirectory === 'repaired') node.logDirectory = 'online';
     const taken = performance.now() < node.sessionUntil;
     const started = {
       running: true,
@@ -342,6 +348,7 @@ export class SimulatedCluster {
       memoryBytes: machineBytes,
       diskFilled: false,
       diskDelays: [],
+      logDirectory: 'online',
       files: filesOf(node, this.topology.mode, topic),
       unregistered: false,
       sessionUntil: 0,

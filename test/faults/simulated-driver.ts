@@ -13,7 +13,7 @@ import type { Access, Login } from '../../src/cluster/access.ts';
 import type { Cluster } from '../../src/cluster/cluster.ts';
 import { getInitialCoordination } from '../../src/cluster/migration.ts';
 import { getMainService, pingRequest } from '../../src/cluster/ping.ts';
-import { controlLinks } from '../../src/docker/link-control.ts';
+import { controlIdleConnections, controlLinks } from '../../src/docker/link-control.ts';
 import type { FaultContext } from '../../src/faults/fault.ts';
 import type { Admin } from '../../src/kafka/admin.ts';
 import {
@@ -103,10 +103,11 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
         const service = getMainService(node);
         return simulatePing(simulation, node.name, service, request(service));
       },
-      links: async (links, { request = pingRequest, timeoutMs }) =>
-        links.map((link) => simulateLinkPing(simulation, link, request(link.service), timeoutMs)),
+      links: async (links, { request = pingRequest, timeoutMs, waitMs }) =>
+        links.map((link) => simulateLinkPing(simulation, link, request(link.service), timeoutMs, waitMs)),
     },
     ...controlLinks(proxiesOf(simulation), 'http://toxiproxy'),
+    idleConnections: controlIdleConnections(proxiesOf(simulation)),
     packets: {
       lose(links, percent, direction) {
         const loss = { name: 'loss', type: 'loss', stream: direction, attributes: { percent } };
@@ -239,6 +240,16 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
             ),
         };
       },
+      fail: (node) => ({
+        on: () =>
+          simulation.act('add I/O errors', node.name, () => {
+            nodeOf(node).logDirectory = 'failed';
+          }),
+        off: () =>
+          simulation.act('remove I/O errors', node.name, () => {
+            if (nodeOf(node).logDirectory === 'failed') nodeOf(node).logDirectory = 'repaired';
+          }),
+      }),
       async measure(node) {
         const startMs = performance.now();
         while (seen(node).diskDelays.includes('stall')) await sleep(10);
@@ -257,6 +268,15 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
         expiresAt: new Date(seen(node).certificate === 'expired' ? 0 : '9999-01-01'),
         isTrusted: seen(node).certificate !== 'untrusted',
       }),
+    },
+    quotas: {
+      has: async (clientId) => clientId in simulation.observed.quotas,
+      set: (clientId, bytesPerSecond) =>
+        simulation.act('set quota', clientId, () => {
+          if (bytesPerSecond === null) delete simulation.state.quotas[clientId];
+          else simulation.state.quotas[clientId] = bytesPerSecond;
+        }),
+      measureThrottleMs: async (clientId) => [0, clientId in simulation.observed.quotas ? 700 : 0],
     },
     logins: {
       setPassword: ({ username, password }) =>

@@ -20,6 +20,7 @@ const toLeader = { from: 'clients', to: leader } as const;
 const groups: Group[] = [
   {
     name: 'links-and-administration',
+    settings: { ...soonGivenUp('kraft'), cluster: { logDirectories: '2' } },
     injections: [
       { fault: 'latency', target: toLeader, with: { latencyMs: 200 } },
       { fault: 'bandwidth', target: toLeader, with: { kilobytesPerSecond: 20 } },
@@ -28,13 +29,16 @@ const groups: Group[] = [
       { fault: 'slow-close', target: toLeader, with: { delayMs: 1_000 } },
       { fault: 'slice', target: toLeader },
       { fault: 'limit-data', target: toLeader, with: { bytes: 1_000 } },
+      { fault: 'forget-idle', with: { idleMs: 1_000 } },
       { fault: 'cut', target: toLeader },
       { fault: 'packet-loss', target: toLeader },
       { fault: 'partition', target: toLeader },
       { fault: 'flap', target: toLeader },
       { fault: 'request', with: { api: 'Produce', do: 'lose-request' } },
+      { fault: 'quota' },
       { fault: 'reassign', target: { partition: 0 } },
       { fault: 'reconfigure', with: { topic: { 'min.insync.replicas': '3' } } },
+      { fault: 'fail-log-directory', target: { node: 'broker-2' } },
     ],
   },
   {

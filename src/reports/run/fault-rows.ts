@@ -2,8 +2,10 @@
  * The rows of a run's summary that say what was broken. Several faults get numbers, to which the other rows
  * refer.
  */
+import { type FailedDirectory, listFailedDirectories } from '../../history/failed-directories.ts';
+import { hasEffect } from '../../history/fault-effects.ts';
 import type { Run } from '../../results/run-json.ts';
-import { pluralize } from '../../text/words.ts';
+import { formatDuration, pluralize } from '../../text/words.ts';
 import type { Row } from '../rows.ts';
 import { nameFaults, nameTargets } from './names.ts';
 import { describeRequestFault } from './request-fault.ts';
@@ -25,6 +27,7 @@ const faultVerbs: Record<string, string> = {
   'elect-preferred': 'elected the preferred leader',
   evict: 'evicted the pod of',
   'expire-certificate': 'expired the certificate of',
+  'fail-log-directory': 'broke a log directory of',
   flap: 'repeatedly disrupted',
   kill: 'killed',
   'kill-app': 'killed',
@@ -79,7 +82,13 @@ export function listFaultRows({ faults }: Pick<Run, 'faults'>): Row[] {
 function describeFault(fault: Run['faults'][number]): string {
   const { kind, evidence } = fault;
   if ('request' in evidence) return describeRequestFault(evidence)!;
+  if (hasEffect(kind, 'throttles'))
+    return `throttled ${evidence['client ids']} with a quota (producer_byte_rate=${evidence.producer_byte_rate})`;
+  if (hasEffect(kind, 'forgets connections'))
+    return `silently dropped connections that were idle for ${formatDuration(Number(evidence['idle ms']))}, on ${nameTargets(fault)}`;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
+  const directories = listFailedDirectories(fault);
+  if (directories.length > 0) return directories.map(describeDirectory).join('; ');
   const led = Number(evidence['partitions led'] ?? 0);
   return [
     `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim(),
@@ -87,3 +96,6 @@ function describeFault(fault: Run['faults'][number]): string {
     ...(evidence['active controller'] === true ? ['active controller'] : []),
   ].join(', ');
 }
+
+const describeDirectory = ({ node, folder, offline, online }: FailedDirectory): string =>
+  `broke the log directory ${folder} of ${node}: ${pluralize(offline.length, 'replica')} of the test topic went offline, and ${online.length} stayed online`;
