@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'log-directory-fails',
   shows:
     "Causes I/O errors in one of a broker's two log directories. Its replicas go offline, and the broker keeps serving the other directory. After 15 s, the directory is repaired and the broker is restarted.",
-  suites: ['disks'],
+  suites: [],
   settings: { cluster: { logDirectories: '2' } },
   // The broker leads four of them, so the failed directory is very likely to contain a leader.
   topic: { partitions: 12 },

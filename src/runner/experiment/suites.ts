@@ -18,7 +18,7 @@ export const suitePurposes = {
     'Failures that start in an application that reads one topic and writes another: deployments, a crash, a slow handler, and a wrong permission or password. The default pipeline needs a JDK and Maven.',
   clients: 'Failures that client libraries handle differently. The "clients" command runs this suite.',
   zones: 'Failures of a whole availability zone, with good and bad placement of replicas and controllers.',
-  disks: 'Slow, stalled and failed disks on brokers, controllers and ZooKeeper servers.',
+  disks: 'Slow and stalled disks on brokers, controllers and ZooKeeper servers.',
   replacements: 'Permanently replaces a failed broker, controller or ZooKeeper server with a new machine.',
   load: 'Failures in a busy cluster whose networks are limited: lost capacity, catch-up, replication throttles, reassignments and rolling restarts.',
   kubernetes:
