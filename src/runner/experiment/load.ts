@@ -16,8 +16,19 @@ const experimentsFolder = fileURLToPath(new URL('../../../experiments', import.m
 /** Studies are sweeps as data, not experiments. */
 const studiesFolder = join(experimentsFolder, 'studies');
 
+const builtIn = new Map<string, Experiment>();
+
+/** The project's own experiments, by file. Each is validated once, although a command asks several times. */
+async function loadBuiltIn(): Promise<ReadonlyMap<string, Experiment>> {
+  // One after the other, because each import passes the hooks of all imports that are in progress.
+  for (const file of experimentFiles()) {
+    if (!builtIn.has(file)) builtIn.set(file, await loadFile(file));
+  }
+  return builtIn;
+}
+
 export async function loadAllExperiments(): Promise<Experiment[]> {
-  const experiments = await Promise.all(experimentFiles().map(loadFile));
+  const experiments = [...(await loadBuiltIn()).values()];
   return experiments.sort((a, b) => a.name.localeCompare(b.name, 'en'));
 }
 
@@ -31,8 +42,7 @@ export async function loadAbout(
   runs: readonly Pick<PlannedRun, 'experiment' | 'set'>[] = [],
 ): Promise<Map<string, AboutExperiment>> {
   const about = new Map<string, AboutExperiment>();
-  for (const file of experimentFiles()) {
-    const experiment = await loadFile(file);
+  for (const [file, experiment] of await loadBuiltIn()) {
     about.set(experiment.name, {
       subject: relative(experimentsFolder, dirname(file)),
       shows: experiment.shows,
@@ -79,8 +89,11 @@ export function removeDuplicates(experiments: readonly Experiment[]): Experiment
   return [...byName.values()];
 }
 
-function experimentFiles(): string[] {
-  return modulesIn(experimentsFolder).filter((file) => dirname(file) !== studiesFolder);
+let builtInFiles: readonly string[] | undefined;
+
+function experimentFiles(): readonly string[] {
+  builtInFiles ??= modulesIn(experimentsFolder).filter((file) => dirname(file) !== studiesFolder);
+  return builtInFiles;
 }
 
 export function studyFiles(): string[] {
