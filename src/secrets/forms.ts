@@ -2,6 +2,7 @@
  * The usual ways to write a secret in a command, a URL or a log. Logs can have very long lines, so every
  * repetition that can be tried from many positions has a limit.
  */
+import { memoize } from '../base/memoize.ts';
 import { isHarmlessSetting } from './harmless-settings.ts';
 import { secretEnding } from './names.ts';
 
@@ -75,12 +76,16 @@ const forms = [
   ...formsInExactCase.map((form) => new RegExp(form, 'g')),
 ];
 
+/** Results repeat the same sentences in every run, and hardly any has a secret. */
+const hasForm = memoize((text) => forms.some((form) => text.search(form) >= 0));
+
 const variable = /^(?:\\?")?\$(?:[({]|[A-Za-z_]\w*(?:\\?")?$)/;
 /** Kafka logs `[hidden]` in place of a password. */
 const emptyOrMasked = /^['"\\]{0,4}(?:\*{3}\d*|…|null|true|false|\[hidden\])?['"\\,:;.)]{0,8}$/;
 
 /** @param replace gets each secret without its quotes */
 export function replaceSecretForms(text: string, replace: (secret: string) => string): string {
+  if (!hasForm(text)) return text;
   const replaceMatch = (match: string, ...details: unknown[]): string => {
     const { name, secret } = details.at(-1) as { name?: string; secret: string };
     if (variable.test(secret) || emptyOrMasked.test(secret)) return match;

@@ -1,0 +1,17 @@
+/** Together, these limit the memory of a process that runs for days. */
+const maxTexts = 10_000;
+const maxLength = 500;
+
+/** Remembers the results of a pure function that gets the same short texts again and again. */
+export function memoize<T>(compute: (text: string) => T): (text: string) => T {
+  const results = new Map<string, T>();
+  return (text) => {
+    if (text.length > maxLength) return compute(text);
+    if (results.has(text)) return results.get(text) as T;
+    if (results.size >= maxTexts) results.clear();
+    const result = compute(text);
+    // A slice would keep the whole string in memory from which it was cut.
+    results.set(structuredClone(text), result);
+    return result;
+  };
+}
