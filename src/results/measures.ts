@@ -5,6 +5,7 @@
 
 import { z } from 'zod';
 import { docsPath } from '../base/installation.ts';
+import { memoize } from '../base/memoize.ts';
 import { isOngoing } from '../history/measures/outages.ts';
 import { merge, nsPerMs, type Span, toSpan } from '../history/measures/time.ts';
 import { type NumberPath, type Traits, traits } from '../history/measures/traits.ts';
@@ -108,12 +109,14 @@ const measuresByPart = Map.groupBy(
   ({ keys }) => keys[0],
 );
 
-function findMeasure(measure: string): MeasureInfo | undefined {
-  const wanted = measure.split('.');
+const splitPath = memoize((path): readonly string[] => path.split('.'));
+
+const findMeasure = memoize((measure): MeasureInfo | undefined => {
+  const wanted = splitPath(measure);
   const isWanted = (key: string, i: number) => (key === 'NAME' ? wanted[i] !== '' : key === wanted[i]);
   const candidates = measuresByPart.get(wanted[0]) ?? [];
   return candidates.find(({ keys }) => keys.length === wanted.length && keys.every(isWanted))?.info;
-}
+});
 
 /** An unknown measure has none. The expectations of early versions do not name their measure. */
 export const getTraits = (measure = ''): Traits => findMeasure(measure) ?? {};
@@ -158,7 +161,7 @@ function insertNames(run: MeasuredRun, path: string): string[] {
 
 /** @param levelsUp 1 for the object that contains the field */
 function read(run: MeasuredRun, path: string, levelsUp = 0): unknown {
-  const keys = path.split('.');
+  const keys = splitPath(path);
   let value: unknown = run;
   for (const key of keys.slice(0, keys.length - levelsUp))
     value = (value as Record<string, unknown> | null | undefined)?.[key];
