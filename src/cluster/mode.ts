@@ -106,9 +106,13 @@ export function explainUnsupported(mode: Mode, kafkaVersion: string): string | u
   return undefined;
 }
 
+// localeCompare with options would create a collator for each comparison.
+let collator: Intl.Collator | undefined;
+
 /** Negative if the first version or release is older: 3.9.2 is older than 3.10. */
 export function compareVersions(first: string, second: string): number {
-  return first.localeCompare(second, 'en', { numeric: true });
+  collator ??= new Intl.Collator('en', { numeric: true });
+  return collator.compare(first, second);
 }
 
 /** `3.9` for both `3.9.2` and `3.9-IV0`. */
