@@ -22,7 +22,11 @@ import { readUpgradeRequest } from './upgrade/request-file.ts';
  * @throws UsageError if the folder has no results, or if they cannot be read
  */
 export function readResults(folder: string, damaged: 'refused' | 'not run' = 'refused'): Results {
-  const listed = readResultList(folder);
+  return readListedRuns(folder, readResultList(folder), damaged);
+}
+
+/** Like `readResults`, for a caller that already has the list of `readResultList`. */
+export function readListedRuns(folder: string, listed: Results, damaged: 'refused' | 'not run'): Results {
   const results = listed.results.map((result) =>
     damaged === 'refused' ? readRun(folder, result) : readIntactRun(folder, result),
   );

@@ -3,7 +3,13 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { findSuites, mergeResults, readResultList, readResults } from '../../results/read-results.ts';
+import {
+  findSuites,
+  mergeResults,
+  readListedRuns,
+  readResultList,
+  readResults,
+} from '../../results/read-results.ts';
 import type { Results } from '../../results/results.ts';
 import { unlessDamaged } from '../../results/stored-file.ts';
 import { advanceBaseline } from './baseline.ts';
@@ -68,7 +74,9 @@ function replayNights(
 function readNight(suites: readonly StoredSuite[]): Results {
   const merged = suites.filter(({ shard, isGated }) => shard === undefined && isGated);
   return mergeResults(
-    (merged.length > 0 ? merged : suites).map(({ folder }) => readResults(folder, 'not run')),
+    (merged.length > 0 ? merged : suites).map(({ folder, ...listed }) =>
+      readListedRuns(folder, listed, 'not run'),
+    ),
   );
 }
 

@@ -41,13 +41,14 @@ export async function ingestSuites(
       .digest('hex');
     const known = await db.runAndReadAll('SELECT 1 FROM suites WHERE digest = $digest', { digest });
     if (known.currentRowCount > 0) continue;
+    // Reading a damaged list again throws the reason.
     const suite = unlessDamaged(
-      () => readResultList(folder),
+      () => nights.get(folder)?.listed ?? readResultList(folder),
       ({ message }) => say(`skipped: ${message}`),
     );
     if (suite === undefined) continue;
     const { results, errors } = readIntactRuns(folder, suite);
-    await insertRuns(db, { ...suite, results }, nights.get(folder) ?? suite.startedAt);
+    await insertRuns(db, { ...suite, results }, nights.get(folder)?.night ?? suite.startedAt);
     // A folder with damaged runs is read again next time: they may be repaired by then.
     if (errors.length === 0) await db.run('INSERT INTO suites VALUES ($digest)', { digest });
     // If no run can be read, one reason is enough.
@@ -68,13 +69,15 @@ function readIntactRuns(folder: string, suite: Results): { results: Result[]; er
   return { results, errors };
 }
 
-/** When the night of each readable folder began. */
-export function readNights(folders: readonly string[]): Map<string, string> {
+/** For each readable folder: when its night began, and the list of its runs. */
+export function readNights(folders: readonly string[]): Map<string, { night: string; listed: Results }> {
   const suites = folders.flatMap((folder) => {
     const suite = unlessDamaged(() => readResultList(folder));
     return suite === undefined ? [] : { ...suite, folder };
   });
-  return new Map([...assignNights(suites)].map(([{ folder }, night]) => [folder, night]));
+  return new Map(
+    [...assignNights(suites)].map(([{ folder, ...listed }, night]) => [folder, { night, listed }]),
+  );
 }
 
 type Suite = Pick<Results, 'what' | 'seed' | 'startedAt' | 'shard'>;

@@ -3,7 +3,7 @@
  * that, so it needs their folders.
  */
 
-import { mergeResults, readResultList, readResults } from '../../results/read-results.ts';
+import { mergeResults, readListedRuns } from '../../results/read-results.ts';
 import type { Result, Results } from '../../results/results.ts';
 import { unlessDamaged } from '../../results/stored-file.ts';
 import { type ComparedFolders, compareFolders } from '../compare/compare.ts';
@@ -27,12 +27,14 @@ export function compareLastNights(
   folders: readonly string[],
   isWanted: (result: Result) => boolean,
 ): LastNights | undefined {
-  const nights = Map.groupBy(readNights(folders), ([, night]) => night);
+  const suites = readNights(folders);
+  const listOf = (folder: string) => suites.get(folder)!.listed;
+  const nights = Map.groupBy(suites, ([, { night }]) => night);
   const foldersOf = (night: string) => nights.get(night)!.map(([folder]) => folder);
-  const nameOf = (night: string) => readResultList(foldersOf(night)[0]!).what;
+  const nameOf = (night: string) => listOf(foldersOf(night)[0]!).what;
   const listExperiments = (night: string) =>
     foldersOf(night).flatMap((folder) =>
-      readResultList(folder)
+      listOf(folder)
         .results.filter(isWanted)
         .map(({ experiment }) => experiment),
     );
@@ -49,7 +51,9 @@ export function compareLastNights(
     results: suite.results.filter((each) => isWanted(each) && experiments.has(each.experiment)),
   });
   return unlessDamaged(() => {
-    const night = mergeResults(foldersOf(last).map((folder) => readResults(folder)));
+    const night = mergeResults(
+      foldersOf(last).map((folder) => readListedRuns(folder, listOf(folder), 'refused')),
+    );
     const isSameJob = (earlier: string) => earlier < last && nameOf(earlier) === nameOf(before);
     const baseline = night.isGated
       ? readStoredBaseline(foldersOf(last))
