@@ -16,6 +16,20 @@ const live = (name: string, include: string[], exclude: string[] = []) => ({
   },
 });
 
+const escapedRoot = import.meta.dirname.replaceAll(/\W/g, '\\$&');
+
+/**
+ * The code that judges and reports, which nearly every test needs. Node loads it like a package: once in each
+ * worker, so that its schemas are built once and its functions stay compiled. Mocks do not reach its imports,
+ * so all that it imports must be listed here too, or have no state and no classes.
+ */
+const loadedOnce = [
+  '(analysis|cluster|compatibility|history|results|secrets|text)/',
+  'features/(?![^/]+/run/)',
+  'reports/(?!write-reports)',
+  'base/errors',
+].map((path) => new RegExp(`${escapedRoot}/src/${path}`));
+
 export default defineConfig({
   test: {
     // The default leaves one core to a person who works meanwhile.
@@ -32,6 +46,7 @@ export default defineConfig({
           // On a busy machine, a test that needs one second of processor time takes ten.
           testTimeout: 30_000,
           isolate: false,
+          server: { deps: { external: loadedOnce } },
           setupFiles: ['test/fresh-modules.ts', 'test/fresh-state.ts', 'test/fixed-seed.ts'],
         },
       },
@@ -42,6 +57,10 @@ export default defineConfig({
           include: ['test/browser/*.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 300_000,
+          // They share the processors with the unit tests.
+          expect: { poll: { timeout: 10_000 } },
+          isolate: false,
+          server: { deps: { external: loadedOnce } },
         },
       },
       // One run in each mode, part of `npm test`.
