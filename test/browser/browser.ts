@@ -1,11 +1,13 @@
 /** Opens pages in the Chromium of the system. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
+import { findProgram } from '../../src/base/run-command.ts';
 import { ensurePrograms } from '../../src/docker/engine/install.ts';
 
 export const desktop = { width: 1440, height: 900 };
@@ -13,7 +15,16 @@ export const phone = { width: 390, height: 844 };
 /** A folder for screenshots, if somebody wants to look at the pages. */
 const screenshots = process.env.SCREENSHOTS;
 
-const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium';
+/** Prefers the headless shell: Chromium without its own user interface, which needs less processor time. */
+async function provideChromium(): Promise<string> {
+  const shell = 'chromium-headless-shell';
+  const installed = process.env.CHROMIUM ?? findProgram(shell) ?? findProgram('chromium');
+  if (installed !== undefined) return installed;
+  await ensurePrograms([{ program: shell, package: shell }], 'to test pages in a browser', console.log);
+  return findProgram(shell)!;
+}
+
+const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** Text of a page without its non-breaking spaces. */
 export const plain = (text: string | null) => text?.replaceAll('\u00a0', ' ');
@@ -41,12 +52,10 @@ export function pages(make: () => Promise<Record<string, string>>, ready: string
   let browser: Browser;
   let page: Page;
   let folder: string;
+  let loads = 0;
   const problems: string[] = [];
   beforeAll(async () => {
-    if (process.env.CHROMIUM === undefined) {
-      const chromium = { program: 'chromium', package: 'chromium' };
-      await ensurePrograms([chromium], 'to test pages in a browser', console.log);
-    }
+    const executablePath = await provideChromium();
     folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-pages-'));
     for (const [name, html] of Object.entries(await make())) {
       writeFileSync(join(folder, `${name}.html`), html);
@@ -79,11 +88,14 @@ export function pages(make: () => Promise<Record<string, string>>, ready: string
   return async (name, { viewport = desktop, colorScheme = 'light' }, use, hash = '') => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme, media: 'screen' });
-    // Otherwise the same page with another hash would not load again.
-    await page.goto('about:blank');
     problems.length = 0;
-    await page.goto(`${pathToFileURL(join(folder, `${name}.html`)).href}${hash}`);
-    await page.waitForSelector(ready).catch((error) => problems.push(String(error)));
+    // Without a new query, the same page with another hash would not load again.
+    await page.goto(`${pathToFileURL(join(folder, `${name}.html`)).href}?${++loads}${hash}`);
+    await page
+      .locator(ready)
+      .first()
+      .waitFor()
+      .catch((error) => problems.push(String(error)));
     expect(problems).toEqual([]);
     await use(page);
     expect(problems).toEqual([]);
@@ -98,7 +110,7 @@ export function pages(make: () => Promise<Record<string, string>>, ready: string
  */
 export async function expectReadable(page: Page, name: string): Promise<void> {
   // The Content-Security-Policy of the page forbids further script elements.
-  await page.evaluate(axe.source);
+  await page.evaluate(axeScript);
   for (const [device, viewport] of Object.entries({ desktop, phone })) {
     await page.setViewportSize(viewport);
     for (const colorScheme of ['light', 'dark'] as const) {
@@ -115,11 +127,21 @@ export async function expectReadable(page: Page, name: string): Promise<void> {
   }
 }
 
+/** These rules never find a serious problem. The public `getRules` does not tell the impact of a rule. */
+const lesserRules = (axe as unknown as { _audit: { rules: axe.Rule[] } })._audit.rules.filter(
+  ({ impact }) => impact === 'minor' || impact === 'moderate',
+);
+const axeOptions: axe.RunOptions = {
+  resultTypes: ['violations'],
+  preload: false,
+  rules: Object.fromEntries(lesserRules.map(({ id }) => [id, { enabled: false }])),
+};
+
 /** "color-contrast: .entry > small". */
 async function findAccessibilityProblems(page: Page): Promise<string[]> {
-  const { violations } = (await page.evaluate(
-    `axe.run({ resultTypes: ['violations'], preload: false })`,
-  )) as axe.AxeResults;
+  const violations = await page.evaluate<axe.Result[]>(
+    `axe.run(${JSON.stringify(axeOptions)}).then(({ violations }) => violations)`,
+  );
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
     .flatMap(({ id, nodes }) => nodes.slice(0, 5).map(({ target }) => `${id}: ${target.join(' ')}`));
