@@ -2,12 +2,13 @@
  * Runs one of the groups of tests below, step by step, and prints a line for each step. `npm test` runs
  * `quick`. Further arguments select test files by a part of their name.
  */
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-type Step = [name: string, command: string[]];
+/** The steps `beside` a step run one after the other, while that step runs. */
+type Step = [name: string, command: string[], beside?: Step[]];
 
 const root = new URL('..', import.meta.url).pathname;
 const reports = mkdtempSync(join(tmpdir(), 'kafka-chaos-test-'));
@@ -29,16 +30,19 @@ const withKubernetes = ['node', 'test/live/kubernetes/provide/run.ts'];
 // Live tests need the engine and images. They are installed here, so that this does not count toward the
 // timeout of a test.
 const setUp: Step = ['set-up', ['node', 'src/cli.ts', 'setup']];
+// They use the processors while unit tests wait for timers, sockets and the disk.
+const besideUnitTests: Step[] = [
+  ['Go tests', go('test')],
+  ['browser tests', [...vitest('browser', 'dot'), '--maxWorkers=50%']],
+];
 const groups: Record<string, Step[]> = {
   quick: [
     ['format and lint', ['biome', 'ci', '--reporter=summary', '.']],
-    ['types', ['tsc', '--noEmit']],
+    ['types', ['node', 'node_modules/typescript-native/bin/tsc']],
     ['import rules', ['depcruise', '--config', '.dependency-cruiser.cjs', 'src']],
     ['gofmt', go('format')],
     ['go vet', go('vet')],
-    ['Go tests', go('test')],
-    ['unit tests', vitest('unit', 'dot')],
-    ['browser tests', vitest('browser', 'dot')],
+    ['unit tests', vitest('unit', 'dot'), besideUnitTests],
     setUp,
     ['one run in each mode', vitest('quick')],
   ],
@@ -61,20 +65,34 @@ if (steps === undefined) {
   process.exit(64);
 }
 const failed: string[] = [];
-for (const [name, [command, ...args]] of steps) {
-  const startMs = performance.now();
-  const { status } = spawnSync(command!, args, { cwd: root, stdio: 'inherit' });
-  const seconds = Math.round((performance.now() - startMs) / 1000);
-  console.log(`── ${name}: ${status === 0 ? 'ok' : 'FAILED'} after ${seconds} s`);
-  if (status !== 0) failed.push(name);
-  // Without types or images the tests that need them only repeat the same error.
-  if (status !== 0 && !name.includes('test')) break;
-}
+await runSteps(steps, 'inherit');
 const counts = countTests();
 rmSync(reports, { recursive: true });
 if (failed.length > 0) console.log(`\nfailed: ${failed.join(', ')}`);
 console.log(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
-process.exit(failed.length === 0 ? 0 : 1);
+process.exitCode = failed.length === 0 ? 0 : 1;
+
+async function runSteps(steps: readonly Step[], stdio: 'inherit' | 'pipe'): Promise<void> {
+  for (const [name, command, beside = []] of steps) {
+    await Promise.all([runStep(name, command, stdio), runSteps(beside, 'pipe')]);
+    // Without types or images the tests that need them only repeat the same error.
+    if (failed.includes(name) && !name.includes('test')) break;
+  }
+}
+
+/** @param stdio `pipe` prints the output in one piece at the end, so that it does not mix with other output */
+async function runStep(name: string, [command, ...args]: string[], stdio: 'inherit' | 'pipe'): Promise<void> {
+  const startMs = performance.now();
+  const child = spawn(command!, args, { cwd: root, stdio });
+  const output: Buffer[] = [];
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
+  child.on('error', ({ message }) => console.error(message));
+  const status = await new Promise((resolve) => child.on('close', resolve));
+  const seconds = Math.round((performance.now() - startMs) / 1000);
+  if (output.length > 0) process.stdout.write(`\n${Buffer.concat(output)}`);
+  console.log(`── ${name}: ${status === 0 ? 'ok' : 'FAILED'} after ${seconds} s`);
+  if (status !== 0) failed.push(name);
+}
 
 function countTests() {
   const counts = { passed: 0, failed: 0, skipped: 0 };
