@@ -5,7 +5,9 @@
  * it writes is the same for every node and cluster of a version, except for the ids in `meta.properties`. So
  * the tool runs once for an image (image-facts.ts), and each node gets a copy with its own ids.
  */
+
 import { posix } from 'node:path';
+import { metadataFolder } from '../cluster/log-files.ts';
 import type { Coordination } from '../cluster/migration.ts';
 import type { Node } from '../cluster/topology.ts';
 import { randomUuid } from '../cluster/uuid.ts';
@@ -36,7 +38,7 @@ export function dataFiles(
 ): ContainerFile[] {
   if (node.roles.includes('zookeeper')) return [{ name: 'myid', content: `${node.id}\n` }];
   if (!needsFormatting(node, coordinatedBy)) return [];
-  return directories.flatMap((folder) => {
+  return directories.flatMap((folder, index) => {
     const ids = {
       'cluster.id': clusterId,
       'node.id': String(node.id),
@@ -44,7 +46,9 @@ export function dataFiles(
     };
     // Docker would create the folder for root only.
     const itself = folder === '.' ? [] : [{ name: `${folder}/`, content: '' }];
-    const files = formatted.map(({ name, content }) => ({
+    // Kafka refuses a metadata log in any but the first directory.
+    const own = formatted.filter(({ name }) => index === 0 || !name.includes(metadataFolder));
+    const files = own.map(({ name, content }) => ({
       name: posix.join(folder, name),
       content: name === 'meta.properties' ? withIds(String(content), ids) : content,
     }));
