@@ -17,6 +17,10 @@ type Variant = Pick<Result, 'mode' | 'kafkaVersion' | 'n' | 'attempt'> & {
   set?: readonly string[] | undefined;
 };
 
+/** A whole set of timeouts would bury a line of progress. */
+export const shortenSettings = (set: readonly string[] = []): readonly string[] =>
+  set.length > 4 ? [`${set.length} settings`] : set;
+
 /** "zk 3.9.2, broker:a=1, run 2, retry": distinguishes the runs of one experiment. */
 export function nameVariant({ mode, kafkaVersion, set = [], n, attempt }: Variant): string {
   const repeat = [...(n > 1 ? [`run ${n}`] : []), ...(attempt > 1 ? ['retry'] : [])];

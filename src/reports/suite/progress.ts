@@ -1,7 +1,7 @@
 /** How far a suite is, as a line after each of its runs. */
 
 import { formatOutage } from '../../history/measures/outages.ts';
-import { getFinalResults, nameVariant } from '../../results/outcomes.ts';
+import { getFinalResults, nameVariant, shortenSettings } from '../../results/outcomes.ts';
 import { explainOutcome } from '../../results/reasons.ts';
 import type { Result } from '../../results/results.ts';
 import { formatDuration, formatLongDuration } from '../../text/words.ts';
@@ -30,5 +30,6 @@ export function progress(
     done < planned && tookMs > 0
       ? `; about ${leftMs < 100_000 ? '1 min' : formatLongDuration(leftMs)} left`
       : '';
-  return `${done} of ${planned}: ${experiment} ${nameVariant(newest)} ${outcome}${outage}${silence}${reason === '' ? '' : ` (${reason})`}${left}`;
+  const variant = nameVariant({ ...newest, set: shortenSettings(newest.set) });
+  return `${done} of ${planned}: ${experiment} ${variant} ${outcome}${outage}${silence}${reason === '' ? '' : ` (${reason})`}${left}`;
 }

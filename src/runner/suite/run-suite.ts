@@ -2,11 +2,13 @@
  * Executes the runs of a plan, and stores the results after each. The suite goes on after runs that failed or
  * could not start.
  */
+
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explainError } from '../../base/defect.ts';
 import { causes, isDiskFull, StartError, UsageError } from '../../base/errors.ts';
 import type { Driver } from '../../cluster/driver.ts';
+import { shortenSettings } from '../../results/outcomes.ts';
 import { type Result, type Results, serializeSuite } from '../../results/results.ts';
 import { runFolder } from '../../results/run-folder.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -86,7 +88,7 @@ export async function runSuite(
 
   const attemptOne = async (each: Planned, attempt: number, executor?: Executor): Promise<Result> => {
     const { experiment, mode, set = [] } = each;
-    const at = set.length > 0 ? ` with ${set.join(' ')}` : '';
+    const at = set.length > 0 ? ` with ${shortenSettings(set).join(' ')}` : '';
     const shown = reporter.begin(`${experiment.name} ${mode} ${kafkaVersion}${at}`);
     const display = { ...shown, say: maskLines(shown.say), progress: maskLines(shown.progress) };
     if (attempt > 1) display.say('the run was inconclusive, so it is repeated');
