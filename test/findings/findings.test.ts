@@ -12,6 +12,7 @@ import { kubernetesTraces } from './sections/kubernetes.ts';
 import { loadTraces } from './sections/load.ts';
 import { operationTraces } from './sections/operations.ts';
 import { overviewTraces, traceReadme } from './sections/overview.ts';
+import { timeoutTraces } from './sections/timeouts.ts';
 import { method, recordSources, select } from './stored-runs.ts';
 import { figure, findMismatches, splitSections, type Trace, type Traces } from './trace.ts';
 
@@ -27,6 +28,7 @@ const traces: Traces = {
   ...operationTraces,
   ...kubernetesTraces,
   ...loadTraces,
+  ...timeoutTraces,
 };
 
 test.each(sections)(

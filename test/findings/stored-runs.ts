@@ -23,7 +23,7 @@ export function recordSources<T>(compute: () => T): [result: T, folders: string[
   return [compute(), [...sources].sort()];
 }
 
-function readFolder(name: string): Result[] {
+export function readFolder(name: string): Result[] {
   if (!folders.has(name)) folders.set(name, readResults(join(reference, name)).results);
   return folders.get(name)!;
 }

@@ -1,0 +1,29 @@
+import { describe, expect, test } from 'vitest';
+import { advise } from '../../../src/analysis/timeouts/advise.ts';
+import { readSituation } from '../../../src/commands/timeout-situation.ts';
+import { execute } from '../../commands/execute.ts';
+import { readProofCommand } from '../../commands/proof-command.ts';
+import { adviceFolders, longestOutageMs } from '../../findings/sections/timeouts.ts';
+import { readFolder } from '../../findings/stored-runs.ts';
+
+describe.each(adviceFolders)('%s', (folder) => {
+  const results = readFolder(folder);
+  const { set = [], mode, run, command = '' } = results[0]!;
+
+  test('has the settings that are advised today, and passed', async () => {
+    const options = command.match(/--(mode|client|max-outage|longest-pause) \S+/g)!.join(' ');
+    const { stdout } = await execute(['recommend', ...options.split(' ')]);
+    expect(readProofCommand(stdout).filter((word) => word.includes('='))).toEqual(set);
+    expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
+  });
+
+  test('has no outage above its estimate', () => {
+    const flags = { dir: [], set, mode: [mode], client: run!.objectives!.clients[0]! };
+    for (const { failure, currentMs } of advise(readSituation(flags, 0, () => {}).situation, 0).outages) {
+      const runs = results.filter(({ experiment }) => failure.experiments.includes(experiment));
+      expect(runs).not.toEqual([]);
+      for (const each of runs)
+        expect(longestOutageMs(each.run!), each.experiment).toBeLessThanOrEqual(currentMs);
+    }
+  });
+});
