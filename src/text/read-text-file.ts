@@ -82,9 +82,13 @@ function readStart(file: string, maxBytes: number, refuse: (reason: string) => U
   let descriptor: number | undefined;
   try {
     descriptor = openSync(file, 'r');
-    const bytes = Buffer.allocUnsafe(maxBytes + 1);
+    // It grows, because a buffer of the largest size would cause a full garbage collection for each file.
+    let bytes = Buffer.allocUnsafe(Math.min(16_384, maxBytes + 1));
     let length = 0;
-    for (let count = 1; count > 0; length += count) count = readSync(descriptor, bytes, { offset: length });
+    for (let count = 1; count > 0 && length <= maxBytes; length += count) {
+      if (length === bytes.length) bytes = Buffer.concat([bytes], Math.min(4 * length, maxBytes + 1));
+      count = readSync(descriptor, bytes, { offset: length });
+    }
     return bytes.subarray(0, length);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

@@ -61,3 +61,8 @@ test('names the path by default', () => {
   expect(() => readTextFile('/nothing')).toThrow(new UsageError('/nothing: there is no such file'));
   expect(() => readTextFile(folder)).toThrow(new UsageError(`${folder}: this is a folder`));
 });
+
+test.each([16_384, 16_385, 1e6])('reads all of a file with %i bytes', (size) => {
+  const content = Buffer.alloc(size, '0123456789');
+  expect(read(content, { maxMegabytes: 1 })).toBe(content.toString());
+});
