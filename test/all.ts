@@ -80,7 +80,7 @@ async function runSteps(steps: readonly Step[], stdio: 'inherit' | 'pipe'): Prom
   }
 }
 
-/** @param stdio `pipe` prints the output in one piece at the end, so that it does not mix with other output */
+/** @param stdio `pipe` prints the output at the end, so that it does not mix with other output */
 async function runStep(name: string, [command, ...args]: string[], stdio: 'inherit' | 'pipe'): Promise<void> {
   const startMs = performance.now();
   const child = spawn(command!, args, { cwd: root, stdio });
