@@ -13,6 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const program = join(folder, 'clients/librdkafka-program.ts');
 for (const name of [
   'clients/librdkafka-program.ts',
+  'clients/librdkafka-access.ts',
   'clients/librdkafka-package.ts',
   'base/optional-package.ts',
 ])

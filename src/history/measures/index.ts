@@ -30,7 +30,8 @@ export const parts = {
   actions: part(actions, collectActions),
   change: part(change, measureChange),
   replication: part(replication, measureReplication),
-  rebalances: part(rebalances, countRebalances),
+  // It has no default, because older histories have its events although their run.json lacks the number.
+  rebalances: { schema: rebalances.optional(), measure: countRebalances },
   processes: part(processes, measureProcesses),
   heap: part(heap, measureHeap),
   ensemble: part(ensemble, measureEnsemble),

@@ -5,7 +5,7 @@ import { indent, wrapText } from '../../text/words.ts';
 
 export type Syntax = Situation['library'] | 'spring';
 
-/** In the order in which the lines can be applied: limits and heartbeats before the sessions that need them. */
+/** In the order of applying them: limits and heartbeats before the sessions that need them. */
 const titles = {
   zookeeper: 'ZooKeeper servers',
   broker: 'Brokers',

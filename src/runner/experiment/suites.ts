@@ -2,8 +2,6 @@
 export const suitePurposes = {
   essentials:
     'The failures that a well-run cluster must survive, with your own settings, clients and objectives. "run" uses this suite if there is a project file.',
-  'timeout-advice':
-    'Tests a set of timeouts with the failures that they limit, and with pauses that they must tolerate. "recommend" prints the command. With the Java client, it needs a JDK and Maven.',
   smoke: 'A quick check before a merge: a killed broker, a controlled shutdown and a killed controller.',
   nightly:
     'Regular runs that cover failures of brokers, controllers, ZooKeeper, networks, disks, zones, security, requests and pipelines, and the replacement of nodes.',
@@ -23,6 +21,8 @@ export const suitePurposes = {
   load: 'Failures in a busy cluster whose networks are limited: lost capacity, catch-up, replication throttles, reassignments and rolling restarts.',
   kubernetes:
     'Failures that are typical of Kubernetes: deleted and evicted pods, a drained node, rolling restarts, and DNS. Use it with --cluster.',
+  'timeout-advice':
+    'Tests a set of timeouts with the failures that they limit, and with pauses that they must tolerate. "recommend" prints the command. With the Java client, it needs a JDK and Maven.',
 } as const;
 
 export type Suite = keyof typeof suitePurposes;
