@@ -1,4 +1,4 @@
-/** The numbers in the sections about advised timeouts, idle connections and quotas. */
+/** The numbers in the sections about advised timeouts, idle connections, quotas and log directories. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { failures } from '../../../src/analysis/timeouts/estimates.ts';
@@ -10,11 +10,13 @@ import {
   common,
   countRuns,
   longest,
+  method,
   methodWithoutProbe,
   readFolder,
   reference,
   select,
   total,
+  writes,
 } from '../stored-runs.ts';
 import { figure, type Traces } from '../trace.ts';
 import { failedIn, libraries, writesOf } from './clients.ts';
@@ -49,15 +51,23 @@ export const timeoutTraces: Traces = {
       versions: ['librdkafka 2.14.1'],
     };
   },
+  'Failed log directories'() {
+    const runs = select('log-directory', 'log-directory-fails');
+    return { figures: [figure`stopped for ${longest(runs, writes)}`, figure`${method(runs)}`] };
+  },
   'Idle connections and quotas'() {
     const idle = select('idle-connections/defaults', 'idle-connections-forgotten');
+    const closing = select('idle-connections/max-idle', 'idle-connections-forgotten', {
+      set: ['producer:connections.max.idle.ms=1000'],
+    });
     const throttled = select('quota', 'producer-throttled');
     const outages = (runs: Run[]) =>
       cells(libraries.with(-1, 'java-local'), (name) => longest(runs, writesOf(name)));
     return {
       figures: [
         figure`| default settings | ${outages(idle)} |`,
-        figure`${methodWithoutProbe(idle)}`,
+        figure`| ${outages(closing)} |`,
+        figure`${methodWithoutProbe(idle, closing)}`,
         figure`for ${longest(throttled, writesOf('java'))}, and ${total(throttled, failedIn('java'))} of its`,
         figure`${methodWithoutProbe(throttled)}`,
       ],
