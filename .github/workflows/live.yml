@@ -12,7 +12,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [live, faults, advice, load, upgrades, attached, in-use, real-world, kubernetes, mutants, versions]
+        suite:
+          [live, faults, advice, load, upgrades, attached, in-use, real-world, kubernetes, mutants, versions]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4

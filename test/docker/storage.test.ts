@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { dataFiles } from '../../src/docker/storage.ts';
+
 test('only the first log directory gets the metadata log', () => {
   const node = { id: 1, name: 'broker-1', roles: ['broker'] } as never;
   const formatted = ['meta.properties', '__cluster_metadata-0/'].map((name) => ({ name, content: '' }));
