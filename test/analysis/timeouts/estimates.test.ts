@@ -18,7 +18,7 @@ describe.each(adviceFolders)('%s', (folder) => {
   });
 
   test('has no outage above its estimate', () => {
-    const flags = { dir: [], set, mode: [mode], client: run!.objectives!.clients[0]! };
+    const flags = { dir: [], set: [...set], mode: [mode], client: run!.objectives!.clients[0]! };
     for (const { failure, currentMs } of advise(readSituation(flags, 0, () => {}).situation, 0).outages) {
       const runs = results.filter(({ experiment }) => failure.experiments.includes(experiment));
       expect(runs).not.toEqual([]);

@@ -29,7 +29,7 @@ export const longestOutageMs = (run: Run): number =>
   Math.max(...listJudgedOutages(run).map(({ measure }) => getValue(run, measure) ?? Infinity));
 
 const selectAdvised = (folder: string, experiment: string): Run[] =>
-  select(folder, experiment, { set: readFolder(folder)[0]!.set! });
+  select(folder, experiment, { set: [...readFolder(folder)[0]!.set!] });
 
 export const timeoutTraces: Traces = {
   'Timeouts for an objective'() {
