@@ -38,7 +38,7 @@ const follow = (team: Team): Team => ({
   set: [...team.set, ...adviseTeam(team).changes.map(({ role, name, value }) => `${role}:${name}=${value}`)],
 });
 
-test('a team that has followed the advice meets the objective, and is told to change no timeout', () => {
+test('a team that has followed the advice meets the objective, and needs no further change', () => {
   fc.assert(
     fc.property(teams, (team) => {
       fc.pre(adviseTeam(team).isMet);
