@@ -11,6 +11,34 @@ const ofOthers =
 const clientPrefix = /^(streams\.)?((producer|admin|((main|restore|global)\.)?consumer)\.)?/;
 const ofUntestedClients = /^(streams\.)?(admin|(restore|global)\.consumer)\./;
 
+const isRelevant = (name: string): boolean => !ofOthers.test(name.replace(clientPrefix, ''));
+const isOfOneClient = (name: string): boolean => /^(producer|consumer)\./.test(name);
+
+/** What the names in a file tell about the application. */
+export interface ClientTraits {
+  isStreams: boolean;
+  hasTransactionalId: boolean;
+  /** The prefixes that a new line needs so that no other line of the file overrides it. */
+  prefixes: Readonly<Record<'producer' | 'consumer', string>>;
+}
+
+export function readClientTraits(path: string, isOfSpring: boolean): ClientTraits {
+  const { names } = readPropertiesFile(path);
+  const hasPrefixes = names.filter(isRelevant).some(isOfOneClient);
+  const isStreams = isOfSpring
+    ? !hasPrefixes && names.some((name) => name.startsWith('streams.'))
+    : names.includes('application.id');
+  const main = names.some((name) => name.includes('main.consumer.')) ? 'main.' : '';
+  return {
+    isStreams,
+    hasTransactionalId: names.some((name) => name.endsWith('transactional.id')),
+    prefixes:
+      isStreams || (hasPrefixes && !isOfSpring)
+        ? { producer: 'producer.', consumer: `${main}consumer.` }
+        : { producer: '', consumer: '' },
+  };
+}
+
 /**
  * Settings that only producers or only consumers get begin with `producer.` or `consumer.`. The result never
  * has `acks` or `enable.idempotence` both with and without the prefix.
@@ -26,9 +54,9 @@ export function readClientSettings(path: string, say?: Say): Record<string, stri
       throw new UsageError(`${name} must be a number of milliseconds, without a unit, quotes or a comment`);
     return value;
   };
-  const relevant = names.filter((name) => !ofOthers.test(name.replace(clientPrefix, '')));
+  const relevant = names.filter(isRelevant);
   // A mix of their settings with those of Kafka Streams would be a client that the application does not have.
-  const hasPlainClients = relevant.some((name) => /^(producer|consumer)\./.test(name));
+  const hasPlainClients = relevant.some(isOfOneClient);
   const { used = [], ignored } = Object.groupBy(relevant, (name) =>
     ofUntestedClients.test(name) || (hasPlainClients && name.startsWith('streams.')) ? 'ignored' : 'used',
   );

@@ -32,7 +32,7 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
           ...formatProof(advice, situation, maxOutage, client, terminal),
         ]
       : formatLimit(advice, situation, maxOutage)),
-    wrapParagraph(listAssumptions(flags).join(' ')),
+    wrapParagraph(listAssumptions(flags, situation).join(' ')),
   ];
   const text = `${paragraphs.filter(Boolean).join('\n\n')}\n`;
   process.stdout.write(text);
@@ -53,12 +53,16 @@ function findSettings(wanted: string, situation: Situation): Setting[] {
   );
 }
 
-function listAssumptions({ longestPause, brokerConfig, clientConfig }: Request<'recommend'>): string[] {
+function listAssumptions(flags: Request<'recommend'>, { mode, settings }: Situation): string[] {
+  const { longestPause, brokerConfig, clientConfig } = flags;
   const pause = formatDuration(defaultPauseMs);
   return [
     longestPause === undefined && `Pauses of ${pause} are assumed; specify --longest-pause or --gc-log.`,
     brokerConfig === undefined && "Without --broker-config, the advice starts from Kafka's defaults.",
     clientConfig === undefined && "Without --client-config, it starts from the library's defaults.",
+    mode === 'zk' &&
+      settings.zookeeper?.tickTime === undefined &&
+      'ZooKeeper is assumed to have a tickTime of 2000; specify another value with --set zookeeper:tickTime=MS.',
   ].filter((each) => each !== false);
 }
 
@@ -67,7 +71,8 @@ function listTestedSettings(changes: readonly Change[], situation: Situation): s
   const kept = listAdvisedSettings(situation)
     .filter(({ key }) => key === 'session.timeout.ms' || key === 'transaction.timeout.ms')
     .map((each) => ({ ...each, value: each.current }));
-  const values = new Map([...kept, ...changes].map(({ role, name, value }) => [`${role}:${name}`, value]));
+  const tested = [...kept, ...changes.filter(({ isOfStreams }) => !isOfStreams)];
+  const values = new Map(tested.map(({ role, name, value }) => [`${role}:${name}`, value]));
   return Array.from(values, (pair) => pair.join('=')).sort();
 }
 

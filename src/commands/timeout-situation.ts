@@ -1,12 +1,12 @@
 /** Reads the team's mode, library and timeouts for `recommend`. */
 import { basename } from 'node:path';
-import { readClientSettings } from '../access/client-settings.ts';
+import { type ClientTraits, readClientSettings, readClientTraits } from '../access/client-settings.ts';
 import { advisedLibraries, type Situation } from '../analysis/timeouts/situation.ts';
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { findLibrary } from '../clients/index.ts';
 import type { ClientSettings } from '../clients/library.ts';
-import { toOwnNames } from '../clients/library-settings.ts';
+import { mapToOwnNames, toOwnNames } from '../clients/library-settings.ts';
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../cluster/settings.ts';
 import { omit } from '../project/conflicts.ts';
 import type { Syntax } from '../reports/timeouts/lines.ts';
@@ -28,33 +28,69 @@ export function readSituation(
   const typed = parseSettings(flags.set ?? []);
   rejectUnreadSettings(mode, typed);
 
-  const syntax = chooseSyntax(flags, say);
-  const library = syntax === 'spring' ? 'java' : syntax;
+  const clientSettings = flags.clientConfig === undefined ? {} : readClientSettings(flags.clientConfig, say);
+  const { producer, consumer } = mergeClientSettings({ clientSettings }, typed);
+  if (Object.keys(consumer).some((name) => name.startsWith('share.')))
+    throw new UsageError('there is no advice for share consumers; pass the file of another client');
+
+  const spelling = chooseSpelling(flags, clientSettings, say);
+  const library = spelling === 'spring' ? 'java' : spelling;
   const known = findLibrary({ client: library })!;
   // A real application does not translate these names, so they leave its timeouts as they are.
   const translate = (settings: ClientSettings): ClientSettings =>
     toOwnNames(known, omit(settings, known.homonyms ?? []) as ClientSettings);
-  const clientSettings = flags.clientConfig === undefined ? {} : readClientSettings(flags.clientConfig, say);
-  const { producer, consumer } = mergeClientSettings({ clientSettings }, typed);
   const settings = {
     ...mergeSettings(spreadOverRoles(brokerConfig?.settings, mode), typed),
     producer: translate(producer),
     consumer: translate(consumer),
   };
   const client = flags.client?.split(',').find((name) => nameLibrary(name) === library) ?? library;
-  return { client, situation: { mode, library, pauseMs, settings, spellings: known.settings }, syntax };
+  const traits =
+    flags.clientConfig === undefined
+      ? plainClients
+      : readClientTraits(flags.clientConfig, spelling === 'spring');
+  const transactions = findTransactions(traits, producer);
+  return {
+    client,
+    situation: { mode, library, pauseMs, transactions, settings, spellings: known.settings },
+    syntax: { ...traits, client: spelling, isStrimzi: brokerConfig?.cluster !== undefined },
+  };
+}
+
+const plainClients: ClientTraits = {
+  isStreams: false,
+  hasTransactionalId: false,
+  prefixes: { producer: '', consumer: '' },
+};
+
+function findTransactions(traits: ClientTraits, producer: ClientSettings): Situation['transactions'] {
+  if (producer['processing.guarantee']?.startsWith('exactly_once')) return 'streams';
+  return traits.hasTransactionalId ? 'own' : undefined;
 }
 
 const nameLibrary = (client: string): string => client.replace(/@\w+$/, '').replace(/^java4$/, 'java');
 
-const syntaxes: readonly Syntax[] = [...advisedLibraries, 'spring'];
+const spellings: readonly Syntax['client'][] = [...advisedLibraries, 'spring'];
 
-function chooseSyntax({ client = 'java', clientConfig = '' }: Request<'recommend'>, say: Say): Syntax {
+function chooseSpelling(flags: Request<'recommend'>, settings: ClientSettings, say: Say): Syntax['client'] {
+  const { client = guessLibrary(settings, say), clientConfig = '' } = flags;
   const names = client.split(',').map(nameLibrary);
-  const [syntax] = names.flatMap((name) => syntaxes.filter((each) => each === name));
-  if (syntax === undefined)
-    throw new UsageError(`there is no advice for --client ${client}; specify one of ${syntaxes.join(', ')}`);
-  if (new Set(names).size > 1) say(`the advice is for ${syntax}; choose another library with --client`);
+  const [spelling] = names.flatMap((name) => spellings.filter((each) => each === name));
+  if (spelling === undefined)
+    throw new UsageError(`there is no advice for --client ${client}; specify one of ${spellings.join(', ')}`);
+  if (new Set(names).size > 1) say(`the advice is for ${spelling}; choose another library with --client`);
   const isOfSpring = /^application|\.ya?ml$/.test(basename(clientConfig));
-  return syntax === 'java' && isOfSpring ? 'spring' : syntax;
+  return spelling === 'java' && isOfSpring ? 'spring' : spelling;
+}
+
+function guessLibrary(settings: ClientSettings, say: Say): string {
+  const ownNames = Object.values(mapToOwnNames(findLibrary({ client: 'librdkafka' })!));
+  const sign = Object.keys(settings).find(
+    (name) => ownNames.includes(name) || name.startsWith('queue.buffering.'),
+  );
+  if (sign === undefined) return 'java';
+  say(
+    `the advice is for librdkafka, because the Java client has no ${sign}; choose another library with --client`,
+  );
+  return 'librdkafka';
 }

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { execute } from './execute.ts';
 import { readProofCommand } from './proof-command.ts';
@@ -113,3 +113,99 @@ test.each(['--mode kraft', '--mode zk', '--mode kraft-combined', '--client kafka
     expect(stdout).toContain('wait 3.3 s');
   },
 );
+
+/** Adds the lines for clients to the file, as a user would, and asks again. */
+async function follow(name: string, text: string, options = '') {
+  // Spring reads all of its files in a folder.
+  const path = join(basename(mkdtempSync(join(folder, 'client-'))), name);
+  const ask = `--max-outage 15s --longest-pause 3s --client-config ${save(path, text)}${options}`;
+  const { stdout } = await recommend(ask);
+  const forClients = stdout.slice(stdout.search(/^(Producers|Consumers)/m));
+  const lines = Array.from(forClients.matchAll(/^ {2}([\w.]+=\d+)$/gm), ([, line]) => line!);
+  save(path, `${text}\n${lines.join('\n')}\n`);
+  return { lines, stdout, again: (await recommend(ask)).stdout };
+}
+
+const streams = 'processing.guarantee=exactly_once_v2\ncommit.interval.ms=30000\nsession.timeout.ms=90000';
+const ofSpringStreams = (text: string) => text.replaceAll(/^/gm, 'spring.kafka.streams.properties.');
+
+test.each([
+  ['streams.properties', `application.id=orders\n${streams}`, ''],
+  ['main.properties', 'application.id=orders\nmain.consumer.heartbeat.interval.ms=20000', ''],
+  ['connect.properties', 'consumer.session.timeout.ms=60000\nproducer.request.timeout.ms=60000', ''],
+  ['application.properties', ofSpringStreams(streams), ''],
+  ['application.properties', 'spring.kafka.streams.application-id=orders', ''],
+  [
+    'blocking.properties',
+    'transactional.id=t\nproducer.max.block.ms=1000\nconsumer.retry.backoff.ms=9000',
+    '',
+  ],
+  [
+    'derived.properties',
+    'producer.transactional.id=t\nproducer.transaction.timeout.ms=20000',
+    ' --client librdkafka',
+  ],
+  ['delivery.properties', 'transactional.id=t\nproducer.message.timeout.ms=10000', ' --client librdkafka'],
+])(
+  'after the lines have been added to %s, its clients need no further change',
+  async (name, text, options) => {
+    const { lines, again } = await follow(name, text, options);
+    expect(lines).not.toEqual([]);
+    expect(new Set(lines.map((line) => line.split('=')[0])).size).toBe(lines.length);
+    expect(again).toMatch(/^Brokers/m);
+    expect(again).not.toMatch(/^(Producers|Consumers)/m);
+  },
+);
+
+test('Kafka Streams gets its own keys and defaults, and commits within the transaction timeout', async () => {
+  const { lines, stdout } = await follow('application.properties', ofSpringStreams(streams));
+  const values = Object.fromEntries(lines.map((line) => line.replace(ofSpringStreams(''), '').split('=')));
+  expect(Number(values['commit.interval.ms'])).toBeLessThan(
+    Number(values['producer.transaction.timeout.ms']),
+  );
+  expect(stdout).toMatch(/Was 10000\. A transaction outlasts/);
+});
+
+test("with the group protocol of Kafka Streams, the brokers get that protocol's settings", async () => {
+  const { stdout } = await follow('protocol.properties', 'application.id=orders\ngroup.protocol=streams');
+  expect(stdout).toMatch(
+    /group\.streams\.session\.timeout\.ms=(\d+)\n.*group\.streams\.min\.session\.timeout\.ms=\1\n/s,
+  );
+  expect(stdout).not.toContain('consumer.session.timeout.ms');
+});
+
+test('commits and retries of the Java client fit the outage', async () => {
+  const text = 'transactional.id=t\nmax.block.ms=1000\ndefault.api.timeout.ms=2000\nretry.backoff.ms=9000';
+  const { lines } = await follow('java.properties', text);
+  expect(lines).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/^max\.block\.ms=\d{5}$/),
+      expect.stringMatching(/^default\.api\.timeout\.ms=\d{5}$/),
+      'retry.backoff.ms=1000',
+    ]),
+  );
+});
+
+test('a file with settings that only librdkafka has gets advice for librdkafka', async () => {
+  const file = save('python.properties', 'message.timeout.ms=5000\n');
+  const { stdout, stderr } = await recommend(`--max-outage 20s --client-config ${file}`);
+  expect(stderr).toContain('the Java client has no message.timeout.ms');
+  expect(stdout).toMatch(/^ {2}socket\.timeout\.ms=\d+$/m);
+});
+
+test('share consumers get no advice', async () => {
+  const file = save('share.properties', 'share.acknowledgement.mode=explicit\n');
+  expect(await recommend(`--max-outage 20s --client-config ${file}`)).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('no advice for share consumers'),
+  });
+});
+
+test('Strimzi gets YAML, and a warning about the settings that older operators ignore', async () => {
+  const file = save(
+    'kafka.yaml',
+    'apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {listeners: [{name: plain, port: 9092, tls: false}]}}\n',
+  );
+  const { prose } = await recommend(`--max-outage 10s --broker-config ${file}`);
+  expect(prose.replaceAll('# ', '')).toContain('before version 0.48. broker.session.timeout.ms: 3500');
+});

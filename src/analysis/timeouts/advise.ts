@@ -80,7 +80,7 @@ function listCandidates(
 ): number[] {
   const first = Math.max(values[timeout.id], findLeast(timeout, values, situation));
   const best = findBest(timeout, values, situation);
-  const candidates = [first];
+  const candidates = timeout.find(situation)!.isDerived ? [] : [first];
   for (let seconds = Math.floor(Math.min(first, maxOutageMs) / 1_000); seconds * 1_000 > best; seconds--)
     candidates.push(seconds * 1_000);
   return candidates;

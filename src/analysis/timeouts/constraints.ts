@@ -1,9 +1,9 @@
 /** Settings that have to follow the timeouts, or else a broker or a client refuses them, or writes fail. */
-import type { Values } from './estimates.ts';
+import { estimateSlowestWriteMs, type Values } from './estimates.ts';
 import {
   type FindSetting,
+  findNewGroupProtocol,
   getTickMs,
-  hasNewGroupProtocol,
   type Setting,
   type Situation,
   setting,
@@ -20,6 +20,8 @@ export interface Constraint extends Effect {
 export const listConstraints = (values: Values, outageMs: number, situation: Situation): Constraint[] => [
   ...constrainCluster(values, situation),
   ...constrainProducers(values, outageMs, situation),
+  ...constrainBackoffs(values),
+  ...(situation.library === 'java' ? constrainBlockingCalls(values, situation) : []),
   ...(situation.library === 'librdkafka' ? constrainLibrdkafka(values, situation) : []),
 ];
 
@@ -35,6 +37,7 @@ function allow(role: Setting['role'], key: string, value: number, min: number, m
 function constrainCluster(values: Values, situation: Situation): Constraint[] {
   const { brokerSession, groupSession, groupHeartbeat, transaction } = values;
   const tickMs = getTickMs(situation);
+  const protocol = findNewGroupProtocol(situation);
   const ofBrokers: Constraint = {
     find: setting('broker', 'broker.session.timeout.ms', 9_000),
     atMost: brokerSession,
@@ -46,10 +49,10 @@ function constrainCluster(values: Values, situation: Situation): Constraint[] {
     ...(situation.mode === 'zk'
       ? allow('zookeeper', '*SessionTimeout', brokerSession, 2 * tickMs, 20 * tickMs)
       : []),
-    ...(hasNewGroupProtocol(situation)
+    ...(protocol !== undefined
       ? [
-          ...allow('broker', 'group.consumer.*.session.timeout.ms', groupSession, 45_000, 60_000),
-          ...allow('broker', 'group.consumer.*.heartbeat.interval.ms', groupHeartbeat, 5_000, 15_000),
+          ...allow('broker', `group.${protocol}.*.session.timeout.ms`, groupSession, 45_000, 60_000),
+          ...allow('broker', `group.${protocol}.*.heartbeat.interval.ms`, groupHeartbeat, 5_000, 15_000),
         ]
       : allow('broker', 'group.*.session.timeout.ms', groupSession, 6_000, 1_800_000)),
     ...allow('broker', 'transaction.*.timeout.ms', transaction, 0, 900_000),
@@ -58,9 +61,12 @@ function constrainCluster(values: Values, situation: Situation): Constraint[] {
 
 const deliveryTimeout = setting('producer', 'delivery.timeout.ms', 120_000);
 
-/** In librdkafka, 0 means that there is no limit. */
-const isDeliveryLimited = (situation: Situation): boolean =>
-  situation.library !== 'kafkajs' && deliveryTimeout(situation).current > 0;
+/** In librdkafka, 0 means that there is no limit, and a transaction has its own rule for this timeout. */
+function isDeliveryLimited(situation: Situation): boolean {
+  const { library, transactions } = situation;
+  if (library === 'kafkajs' || (library === 'librdkafka' && transactions === 'own')) return false;
+  return deliveryTimeout(situation).current > 0;
+}
 
 function constrainProducers(
   { producerBackoff }: Values,
@@ -84,10 +90,30 @@ function constrainProducers(
   return isDeliveryLimited(situation) ? [retries, delivery] : [retries];
 }
 
+const constrainBackoffs = (values: Values): Constraint[] =>
+  (['producer', 'consumer'] as const).map((role) => ({
+    find: setting(role, 'retry.backoff.ms', 100),
+    atMost: values[`${role}Backoff`],
+    gain: 'Retries sooner when Kafka is back.',
+    cost: 'more retries during an outage.',
+  }));
+
+function constrainBlockingCalls(values: Values, situation: Situation): Constraint[] {
+  const outlastFailover = (find: FindSetting, commits: string): Constraint => ({
+    find,
+    atLeast: Math.ceil(estimateSlowestWriteMs(values, situation)),
+    gain: `The commit of ${commits} survives the failure of a broker instead of timing out.`,
+    cost: 'your application is blocked for longer.',
+  });
+  const offsets = outlastFailover(setting('consumer', 'default.api.timeout.ms', 60_000), 'offsets');
+  if (situation.transactions === undefined) return [offsets];
+  return [offsets, outlastFailover(setting('producer', 'max.block.ms', 60_000), 'a transaction')];
+}
+
 function constrainLibrdkafka({ groupSession, transaction }: Values, situation: Situation): Constraint[] {
   const poll: Constraint = {
     find: setting('consumer', 'max.poll.interval.ms', 300_000),
-    atLeast: hasNewGroupProtocol(situation) ? 0 : groupSession,
+    atLeast: findNewGroupProtocol(situation) === undefined ? groupSession : 0,
     gain: 'librdkafka refuses a value below the session timeout.',
     cost: 'a stuck consumer keeps its partitions for longer.',
   };

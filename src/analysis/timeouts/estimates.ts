@@ -14,6 +14,7 @@ export type TimeoutId =
   | 'coordinatorQuery'
   | 'groupHeartbeat'
   | 'groupSession'
+  | 'streamsCommit'
   | 'transaction'
   | 'transactionCleanup';
 

@@ -12,6 +12,8 @@ export interface Situation {
   library: (typeof advisedLibraries)[number];
   /** The longest time for which a healthy broker or client freezes. */
   pauseMs: number;
+  /** What the team's producers are known to use: its own transactions, or those of Kafka Streams. */
+  transactions?: 'own' | 'streams' | undefined;
   /** The team's values. Those of clients have the names of the library. */
   settings: Settings;
   /** The library's names and defaults, by the names of the Java client. */
@@ -28,6 +30,10 @@ export interface Setting {
   current: number;
   /** Producers without transactions must not get it. */
   isForTransactions?: true;
+  /** Kafka Streams reads it, and not one of its clients. */
+  isOfStreams?: true;
+  /** The library derives `current` from another timeout, so the advice must replace it with a fixed value. */
+  isDerived?: true;
 }
 
 export type FindSetting = (situation: Situation) => Setting;
@@ -44,9 +50,14 @@ export const setting =
     return { role, key, name, current: Number(written ?? ownDefault ?? kafkaDefault) };
   };
 
-/** With the group protocol of KIP-848, the brokers decide the timeouts of consumers. */
-export const hasNewGroupProtocol = ({ settings }: Situation): boolean =>
-  settings.consumer?.['group.protocol']?.trim().toLowerCase() === 'consumer';
+/**
+ * With the group protocols of KIP-848 and KIP-1071, the brokers decide the timeouts of consumers.
+ * @returns undefined for the classic protocol
+ */
+export const findNewGroupProtocol = ({ settings }: Situation): string | undefined =>
+  ['consumer', 'streams'].find(
+    (name) => name === settings.consumer?.['group.protocol']?.trim().toLowerCase(),
+  );
 
 /** The default is that of ZooKeeper's sample configuration. */
 export const getTickMs = (situation: Situation): number =>

@@ -10,8 +10,8 @@ import {
 import {
   type ClientRole,
   type FindSetting,
+  findNewGroupProtocol,
   getTickMs,
-  hasNewGroupProtocol,
   type Setting,
   type Situation,
   setting,
@@ -46,10 +46,26 @@ const onlyIf =
 
 const ofGroup =
   (key: string, classicDefault: number, newDefault: number): FindSetting =>
-  (situation) =>
-    hasNewGroupProtocol(situation)
-      ? setting('broker', `group.consumer.${key}`, newDefault)(situation)
-      : setting('consumer', key, classicDefault)(situation);
+  (situation) => {
+    const protocol = findNewGroupProtocol(situation);
+    return protocol === undefined
+      ? setting('consumer', key, classicDefault)(situation)
+      : setting('broker', `group.${protocol}.${key}`, newDefault)(situation);
+  };
+
+const findTransactionTimeout: FindSetting = (situation) => {
+  const defaultMs = situation.transactions === 'streams' ? 10_000 : 60_000;
+  return { ...setting('producer', 'transaction.timeout.ms', defaultMs)(situation), isForTransactions: true };
+};
+
+const findProducerRequestTimeout: FindSetting = (situation) => {
+  const { library, transactions, settings } = situation;
+  const found = setting('producer', 'request.timeout.ms', 30_000)(situation);
+  const isDerived = library === 'librdkafka' && transactions === 'own' && !settings.producer?.[found.name];
+  return isDerived
+    ? { ...found, current: findTransactionTimeout(situation).current - 100, isDerived }
+    : found;
+};
 
 const brokerSessions: Record<Situation['mode'], FindSetting> = {
   zk: setting('broker', 'zookeeper.session.timeout.ms', 18_000),
@@ -144,7 +160,7 @@ export const timeouts: readonly Timeout[] = [
   backoff('consumer'),
   {
     id: 'producerRequest',
-    find: setting('producer', 'request.timeout.ms', 30_000),
+    find: findProducerRequestTimeout,
     least: (_, situation) => outlastPause(situation),
     best: estimateFailoverMs,
     lowered: {
@@ -196,12 +212,25 @@ export const timeouts: readonly Timeout[] = [
     },
   },
   {
+    id: 'streamsCommit',
+    find: onlyIf(
+      ({ transactions }) => transactions === 'streams',
+      (situation) => ({
+        ...setting('producer', 'commit.interval.ms', 100)(situation),
+        isForTransactions: true,
+        isOfStreams: true,
+      }),
+    ),
+    best: () => 500,
+    lowered: {
+      gain: 'Kafka Streams commits each transaction before it expires.',
+      cost: 'more transactions, and more intermediate results from caches.',
+    },
+  },
+  {
     id: 'transaction',
-    find: (situation) => ({
-      ...setting('producer', 'transaction.timeout.ms', 60_000)(situation),
-      isForTransactions: true,
-    }),
-    least: estimateSlowestWriteMs,
+    find: findTransactionTimeout,
+    least: (values, situation) => values.streamsCommit + estimateSlowestWriteMs(values, situation),
     lowered: {
       gain: 'The open transaction of a crashed producer blocks read_committed consumers for less time.',
       cost: 'every transaction that takes longer is aborted, including the time that it waits for a failed broker.',

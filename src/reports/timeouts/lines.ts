@@ -1,9 +1,15 @@
 /** Advised timeouts as lines that the team can paste into its files. */
 import type { Change } from '../../analysis/timeouts/advise.ts';
-import type { Situation } from '../../analysis/timeouts/situation.ts';
+import type { ClientRole, Situation } from '../../analysis/timeouts/situation.ts';
 import { indent, wrapText } from '../../text/words.ts';
 
-export type Syntax = Situation['library'] | 'spring';
+/** How the team's files spell settings. */
+export interface Syntax {
+  client: Situation['library'] | 'spring';
+  prefixes: Readonly<Record<ClientRole, string>>;
+  isStreams: boolean;
+  isStrimzi: boolean;
+}
 
 /** In the order of applying them: limits and heartbeats before the sessions that need them. */
 const titles = {
@@ -13,6 +19,12 @@ const titles = {
   producer: 'Producers',
   transactions: 'Producers with transactions, in addition',
   consumer: 'Consumers',
+};
+
+const strimziPlaces = {
+  zookeeper: 'spec.zookeeper.config',
+  broker: 'spec.kafka.config',
+  controller: 'spec.kafka.config, which controllers share with brokers',
 };
 
 export function formatChanges(changes: readonly Change[], syntax: Syntax): string[] {
@@ -31,14 +43,20 @@ function formatChange(change: Change, syntax: Syntax): string {
     wrapText([`Was ${current}.`, gain, `Cost: ${cost}`, ...more].join(' '), 75)
       .map((line) => `${sign} ${line}\n`)
       .join('');
-  const isOfClient = role === 'producer' || role === 'consumer';
-  if (isOfClient && syntax === 'kafkajs')
+  if (role !== 'producer' && role !== 'consumer') {
+    if (!syntax.isStrimzi) return `${comment('#')}${name}=${value}`;
+    const limit = name.startsWith('broker.') ? ['Strimzi ignores this setting before version 0.48.'] : [];
+    return `${comment('#', `Set it in ${strimziPlaces[role]}.`, ...limit)}${name}: ${value}`;
+  }
+  if (syntax.client === 'kafkajs')
     return `${comment('//', `Set it in ${findKafkajsPlace(change)}.`)}${name}: ${value},`;
-  const prefix = isOfClient && syntax === 'spring' ? `spring.kafka.${role}.properties.` : '';
-  return `${comment('#')}${prefix}${name}=${value}`;
+  const ofSpring =
+    syntax.client === 'spring' ? `spring.kafka.${syntax.isStreams ? 'streams' : role}.properties.` : '';
+  return `${comment('#')}${ofSpring}${change.isOfStreams ? '' : syntax.prefixes[role]}${name}=${value}`;
 }
 
 function findKafkajsPlace({ role, key, name }: Change): string {
-  if (name === 'requestTimeout' || name === 'connectionTimeout') return 'new Kafka()';
+  if (name === 'requestTimeout' || name === 'connectionTimeout')
+    return `a new Kafka() that only ${role}s use`;
   return key.startsWith('retr') ? `the option "retry" of kafka.${role}()` : `kafka.${role}()`;
 }
