@@ -58,6 +58,9 @@ export class ConnectionPool {
   /** When each of these connections was requested. */
   readonly #opening = new Map<BudgetedConnection, number>();
   #waiting: Claimant[] = [];
+  /** All that have claimed a connection. */
+  readonly #partitions = new Set<number>();
+  #openedAhead = 0;
   #offer: Offer | undefined;
   #lastResponseMs = -Infinity;
 
@@ -69,6 +72,7 @@ export class ConnectionPool {
   claim(partition: number): Claim {
     const resolvers = Promise.withResolvers<BudgetedConnection | undefined>();
     const claimant: Claimant = { ...resolvers, partition, sinceMs: performance.now(), hasGivenUp: false };
+    this.#partitions.add(partition);
     this.#waiting.push(claimant);
     this.#dispatch();
     return {
@@ -84,8 +88,10 @@ export class ConnectionPool {
         const connection = this.#busy.get(claimant);
         if (connection === undefined) return;
         this.#busy.delete(claimant);
-        if (isOpen(connection) && connection.isIdle()) this.#lastResponseMs = performance.now();
+        const hasAnswered = isOpen(connection) && connection.isIdle();
+        if (hasAnswered) this.#lastResponseMs = performance.now();
         this.#addIdle(connection);
+        if (hasAnswered) this.#openAhead();
       },
     };
   }
@@ -151,15 +157,33 @@ export class ConnectionPool {
   }
 
   #grow(isEntitled: boolean): void {
-    const { access, spareUpTo, maxConnections } = this.#options;
+    const { access, maxConnections } = this.#options;
     // A handshake can be lost, so the pool does not wait for the whole timeout before it tries another one.
     if (performance.now() - Math.max(...this.#opening.values()) < getConnectTimeoutMs(access) / 5) return;
     if (this.#opening.keys().some(({ socket }) => socket === undefined)) return;
-    const size = this.#idle.length + this.#busy.size + this.#opening.size;
     const mayGrow = isEntitled
-      ? size < maxConnections || this.#closeAbandoned()
-      : size < spareUpTo && getBudget(this.#server).hasRoomForSpare();
+      ? this.#countConnections() < maxConnections || this.#closeAbandoned()
+      : this.#hasRoomForSpare();
     if (mayGrow) void this.#open();
+  }
+
+  /**
+   * Partitions can share a connection to a fast broker. Once it is slow, so are handshakes, and the
+   * partitions would wait for each other. The attempts are limited, because a broker may refuse all of them.
+   */
+  #openAhead(): void {
+    const wanted = Math.min(this.#partitions.size, this.#options.maxConnections, maxIdle);
+    if (Math.max(this.#countConnections(), this.#openedAhead) >= wanted || !this.#hasRoomForSpare()) return;
+    this.#openedAhead++;
+    void this.#open();
+  }
+
+  #countConnections(): number {
+    return this.#idle.length + this.#busy.size + this.#opening.size;
+  }
+
+  #hasRoomForSpare(): boolean {
+    return this.#countConnections() < this.#options.spareUpTo && getBudget(this.#server).hasRoomForSpare();
   }
 
   /**

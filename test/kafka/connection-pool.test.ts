@@ -28,6 +28,17 @@ test('a stalled partition causes no further connections, and does not delay anot
   await expect.poll(broker.connections).toBe(2);
 });
 
+test('each partition has a connection before the broker becomes slow, although one was enough', async () => {
+  const { broker, take } = await openPool({ spareUpTo: 5 });
+  const writeInTurn = async () => {
+    for (const partition of [0, 1]) (await take(partition)).release();
+    return broker.connections();
+  };
+  await expect.poll(writeInTurn).toBe(2);
+  for (let i = 0; i < 20; i++) await writeInTurn();
+  expect(broker.connections()).toBe(2);
+});
+
 test('a broker that recovers gets the newest attempt, and no backlog', async () => {
   const { take } = await openPool();
   const first = await take(0);
