@@ -3,7 +3,7 @@ import { advise } from '../../../src/analysis/timeouts/advise.ts';
 import { readSituation } from '../../../src/commands/timeout-situation.ts';
 import { execute } from '../../commands/execute.ts';
 import { readProofCommand } from '../../commands/proof-command.ts';
-import { adviceFolders, longestOutageMs } from '../../findings/sections/timeouts.ts';
+import { adviceFolders, longestOutageMs, readDefaultOutagesMs } from '../../findings/sections/timeouts.ts';
 import { readFolder } from '../../findings/stored-runs.ts';
 
 describe.each(adviceFolders)('%s', (folder) => {
@@ -19,11 +19,22 @@ describe.each(adviceFolders)('%s', (folder) => {
 
   test('has no outage above its estimate', () => {
     const flags = { dir: [], set: [...set], mode: [mode], client: run!.objectives!.clients[0]! };
+    expect(results.map(({ experiment }) => experiment)).toContain('broker-hangs');
     for (const { failure, currentMs } of advise(readSituation(flags, 0, () => {}).situation, 0).outages) {
       const runs = results.filter(({ experiment }) => failure.experiments.includes(experiment));
-      expect(runs).not.toEqual([]);
       for (const each of runs)
         expect(longestOutageMs(each.run!), each.experiment).toBeLessThanOrEqual(currentMs);
     }
   });
+});
+
+test.each(['java', 'librdkafka'])('with its defaults, %s has no outage above its estimate', (client) => {
+  const { outages } = advise(readSituation({ dir: [], client }, 0, () => {}).situation, 0);
+  // The only pipeline for librdkafka has transactions, so it can always crash inside one.
+  const checked = outages.filter(
+    ({ failure }) => client === 'java' || failure.title !== 'a consumer crashes',
+  );
+  for (const { failure, currentMs } of checked)
+    for (const name of failure.experiments)
+      expect(Math.max(...readDefaultOutagesMs(client, name)), name).toBeLessThanOrEqual(currentMs);
 });

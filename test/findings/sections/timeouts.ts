@@ -8,10 +8,13 @@ import type { Run } from '../../../src/results/run-json.ts';
 import {
   cells,
   common,
-  countRuns,
+  formatOutage,
+  formatSpan,
+  groupWait,
   longest,
   method,
   methodWithoutProbe,
+  readAll,
   readFolder,
   reference,
   select,
@@ -25,30 +28,80 @@ export const adviceFolders = readdirSync(join(reference, 'timeout-advice')).map(
   (name) => `timeout-advice/${name}`,
 );
 
-export const longestOutageMs = (run: Run): number =>
-  Math.max(...listJudgedOutages(run).map(({ measure }) => getValue(run, measure) ?? Infinity));
+/** @param client leaves out the other libraries of the run */
+export function longestOutageMs(run: Run, client?: string): number {
+  const outages = listJudgedOutages(run).filter(
+    ({ party, owner }) => party !== 'clients' || owner === (client ?? owner),
+  );
+  return Math.max(...outages.map(({ measure }) => getValue(run, measure) ?? Infinity));
+}
 
-const selectAdvised = (folder: string, experiment: string): Run[] =>
-  select(folder, experiment, { set: [...readFolder(folder)[0]!.set!] });
+const selectAll = (folder: string, experiment: string): Run[] =>
+  select(folder, experiment, { set: [...(readFolder(folder)[0]!.set ?? [])] });
+
+/** The comparison of client libraries has these failures already. */
+const ofComparison: Record<string, string> = {
+  'broker-crashes': 'kill-leader',
+  'coordinator-crashes': 'group-coordinator-killed',
+  'broker-hangs': 'frozen-leader',
+};
+
+export function readDefaultOutagesMs(client: string, experiment: string): number[] {
+  if (experiment in ofComparison) {
+    const runs = select('clients', ofComparison[experiment]!, { mode: 'kraft' });
+    return readAll(runs, (run) => Math.max(writesOf(client)(run)!, groupWait(client)(run)!));
+  }
+  const folder = `timeout-defaults/${ofBrokers.includes(experiment) ? 'brokers' : client}`;
+  return readAll(selectAll(folder, experiment), (run) => longestOutageMs(run, client));
+}
+
+const experiments = failures.flatMap((failure) => failure.experiments);
+
+const ofBrokers = experiments.filter((name) => !name.startsWith('consumer-'));
+
+const readAdvisedOutagesMs = (name: string, experiment: string): number[] =>
+  readAll(selectAll(`timeout-advice/${name}`, experiment), (run) => longestOutageMs(run));
+
+const formatLongest = (outagesMs: number[]): string => formatOutage(Math.max(...outagesMs));
 
 export const timeoutTraces: Traces = {
   'Timeouts for an objective'() {
-    const pauses = adviceFolders.map((folder) => selectAdvised(folder, 'broker-pauses'));
-    const describe = (runs: Run[]) =>
-      `${runs[0]!.objectives!.clients}, objective of ${longest(runs, (run) => run.objectives?.maxOutageMs)}`;
-    const rows = failures
-      .flatMap(({ experiments }) => experiments)
-      .map(
-        (name) =>
-          figure`| \`${name}\` | ${cells(adviceFolders, (folder) => longest(selectAdvised(folder, name), longestOutageMs))} |`,
-      );
+    const samples = experiments.map((experiment) =>
+      ['java', 'librdkafka'].flatMap((client) => [
+        readDefaultOutagesMs(client, experiment),
+        readAdvisedOutagesMs(`${client}-20s`, experiment),
+        readAdvisedOutagesMs(`${client}-10s`, experiment),
+      ]),
+    );
+    const counts = formatSpan(
+      samples.flat().map(({ length }) => length),
+      String,
+    );
+    const pauses = selectAll('timeout-advice/java-10s', 'broker-pauses');
+    const withZooKeeper = ofBrokers.flatMap((name) => readAdvisedOutagesMs('java-20s-zk', name));
+    const underLoad = readFolder('timeout-load').flatMap(({ run }) => run ?? []);
     return {
       figures: [
-        figure`| failure | ${cells(pauses, describe)} |`,
-        ...rows,
-        figure`KRaft on ${common(pauses.flat(), (run) => run.kafkaVersion)}; ${countRuns(pauses[0]!)} each`,
+        ...experiments.map(
+          (name, index) => figure`| \`${name}\` | ${cells(samples[index]!, formatLongest)} |`,
+        ),
+        figure`KRaft on ${common(pauses, (run) => run.kafkaVersion)}; ${counts} runs each`,
+        figure`the longest outage was ${formatLongest(withZooKeeper)}`,
+        figure`the Java producer waited for at most ${longest(underLoad, writesOf('java'))}`,
+        figure`the load stopped for ${longest(underLoad, (run) => run.load?.producers.outageMs)}`,
       ],
       versions: ['librdkafka 2.14.1'],
+      parameters: [
+        'Java, 20 s | Java, 10 s',
+        'librdkafka, 20 s | librdkafka, 10 s',
+        'pauses of 3 s for the objective of 20 s, and 2 s for 10 s',
+        'advice for Java and 20 s',
+        'load of 5 MB/s',
+        'In one run of each failure of a broker',
+        'in one run each',
+        'request timeout of 30 s',
+        'hang of 70 s',
+      ],
     };
   },
   'Failed log directories'() {
