@@ -41,7 +41,7 @@ const ofBothVersions = { timeoutInLog: /due to request timeout/, software: /^apa
 const inClusterVersion = { ...ofBothVersions, javaVersion: (ofCluster: string) => ofCluster };
 const inNewestVersion = { ...ofBothVersions, javaVersion: () => newestKafkaVersion };
 
-const java: JavaLibrary = {
+export const java: JavaLibrary = {
   name: 'java',
   summary: "Kafka's Java client, in the same version as the cluster",
   ...inClusterVersion,

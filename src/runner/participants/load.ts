@@ -1,9 +1,15 @@
 /** Producers and consumers that keep the cluster busy. */
+import { java } from '../../clients/java.ts';
+import type { ClientRole } from '../../clients/library.ts';
+import { readTimeouts } from '../../clients/library-settings.ts';
+import type { Settings } from '../../cluster/settings.ts';
 import { findNodes } from '../../cluster/topology.ts';
+import { usualTimeoutMs } from '../../features/load/run/leader-client.ts';
 import { startLoad } from '../../features/load/run/load.ts';
 import { toShape } from '../../features/load/run/options.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { describeTopic } from '../experiment/topic.ts';
+import { listLibraries, mergeClientSettings, type Workload } from '../experiment/workload.ts';
 import { allSteps } from '../method.ts';
 import type { ParticipantKind } from './participant.ts';
 
@@ -19,7 +25,13 @@ export const load: ParticipantKind = {
     const shape = toShape(wanted, brokers, replicationFactor);
     const running = await startLoad(
       { ...scene, progress: report.progress },
-      { shape, topicConfig, image: wanted.image, expectedMs: estimateDurationMs(experiment) },
+      {
+        shape,
+        topicConfig,
+        image: wanted.image,
+        requestTimeoutsMs: findRequestTimeouts(experiment.workload, settings),
+        expectedMs: estimateDurationMs(experiment),
+      },
     );
     join({
       controls: { load: running },
@@ -32,6 +44,18 @@ export const load: ParticipantKind = {
     });
   },
 };
+
+/**
+ * Objectives apply to the load too, so it must not wait longer for a silent broker than the team's clients
+ * do.
+ */
+export function findRequestTimeouts(workload: Workload, settings: Settings): Record<ClientRole, number> {
+  const [library = java] = listLibraries(workload);
+  const changed = mergeClientSettings(workload, settings);
+  const find = (role: ClientRole) =>
+    Math.min(usualTimeoutMs, readTimeouts(library, role, changed[role])['request.timeout.ms'] || Infinity);
+  return { producer: find('producer'), consumer: find('consumer') };
+}
 
 /** For the warm-up, the outages and the recovery of most experiments. */
 const usualMs = 120_000;

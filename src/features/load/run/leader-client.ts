@@ -13,7 +13,7 @@ import { findServer, type Source } from '../../../kafka/log-requests.ts';
 import type { LoadTask } from './messages.ts';
 
 /** The defaults of `request.timeout.ms` and `retry.backoff.ms` in the Java client. */
-export const requestTimeoutMs = 30_000;
+export const usualTimeoutMs = 30_000;
 const backoffMs = 100;
 const metadataTimeoutMs = 2_000;
 
@@ -49,6 +49,7 @@ export function shareMetadata(
   };
   const clients: Record<Role, BrokerConnections[]> = { producer: [], consumer: [] };
   return (role, partition, onError) => {
+    const requestTimeoutMs = task.requestTimeoutsMs?.[role] ?? usualTimeoutMs;
     const connections =
       clients[role].at(-countConnections(task, role)) ??
       brokerConnections(access, { clientId, requestTimeoutMs, priority: 'urgent' });

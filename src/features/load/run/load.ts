@@ -13,6 +13,7 @@ import type { LoadSample, LoadShape, LoadTotals } from '../events.ts';
 import { areConsumersBehind, areProducersBehind } from '../measure/samples.ts';
 import { explainLackOfSpace } from './disk-space.ts';
 import { driveGenerators, spawnGenerator } from './generator.ts';
+import type { LoadTask } from './messages.ts';
 import { observeBrokerCpus, observeReplicas } from './observe.ts';
 import { sampleReplicas } from './replicas.ts';
 import { createLoadTopic } from './topic.ts';
@@ -34,6 +35,7 @@ interface LoadRequest {
   topicConfig: Readonly<Record<string, string>>;
   /** If it is given, the generators run in pods of this image. */
   image: string | undefined;
+  requestTimeoutsMs: LoadTask['requestTimeoutsMs'];
   /** For the check of the free disk space. */
   expectedMs: number;
 }
@@ -50,7 +52,7 @@ const fillStallsAfterMs = 60_000;
  */
 export async function startLoad(context: LoadContext, request: LoadRequest): Promise<RunningLoad> {
   const { cluster, admin, clock, emit, emitQuietly, progress, signal } = context;
-  const { shape, topicConfig, image } = request;
+  const { shape, topicConfig, image, requestTimeoutsMs } = request;
   await using cleanUp = new AsyncDisposableStack();
   const topic = await createLoadTopic(admin, cluster.topology, shape, topicConfig, signal);
   await requireSpace(context, topic, request);
@@ -85,7 +87,7 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
     driveGenerators(
       pods?.programs ?? [spawnGenerator()],
       cluster.clientAccess,
-      { ...shape, topic },
+      { ...shape, topic, requestTimeoutsMs },
       {
         onTotals,
         onUsage: (usage) => emitQuietly({ kind: 'budget', of: 'load', ...usage }),

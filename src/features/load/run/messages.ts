@@ -11,6 +11,8 @@ export interface LoadTask
   topic: string;
   /** Those that this generator writes and reads. The rate and the data are those of the whole topic. */
   ownPartitions: number[];
+  /** How long its clients wait for a response. Missing: as long as the Java client does. */
+  requestTimeoutsMs?: Record<'producer' | 'consumer', number> | undefined;
   access: Omit<Access, 'tokenLogin'>;
   /** Present if the login needs tokens, which the generator gets from kafka-chaos. */
   tokenExtensions?: Readonly<Record<string, string>> | undefined;
