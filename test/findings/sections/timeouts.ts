@@ -78,17 +78,18 @@ export const timeoutTraces: Traces = {
       String,
     );
     const pauses = selectAll('timeout-advice/java-10s', 'broker-pauses');
-    const withZooKeeper = ofBrokers.flatMap((name) => readAdvisedOutagesMs('java-20s-zk', name));
-    const underLoad = readFolder('timeout-load').flatMap(({ run }) => run ?? []);
+    const withZooKeeper = experiments.flatMap((name) => readAdvisedOutagesMs('java-20s-zk', name));
+    const underLoad = readAll(
+      experiments.flatMap((name) => selectAll('timeout-load', name)),
+      (run) => longestOutageMs(run),
+    );
     return {
       figures: [
         ...experiments.map(
           (name, index) => figure`| \`${name}\` | ${cells(samples[index]!, formatLongest)} |`,
         ),
         figure`KRaft on ${common(pauses, (run) => run.kafkaVersion)}; ${counts} runs each`,
-        figure`the longest outage was ${formatLongest(withZooKeeper)}`,
-        figure`the Java producer waited for at most ${longest(underLoad, writesOf('java'))}`,
-        figure`the load stopped for ${longest(underLoad, (run) => run.load?.producers.outageMs)}`,
+        figure`${formatLongest(withZooKeeper)} with ZooKeeper, and ${formatLongest(underLoad)} under load`,
       ],
       versions: ['librdkafka 2.14.1'],
       parameters: [
@@ -97,9 +98,7 @@ export const timeoutTraces: Traces = {
         'pauses of 3 s for the objective of 20 s, and 2 s for 10 s',
         'advice for Java and 20 s',
         'load of 5 MB/s',
-        'In one run of each failure of a broker',
-        'in one run each',
-        'request timeout of 30 s',
+        'In one run of each failure',
         'hang of 70 s',
       ],
     };
