@@ -93,6 +93,14 @@ test('an accepted outage has a limit too, and is shown only when it occurs', () 
   ]);
 });
 
+test('the row of repeated runs shows the longest of their outages', () => {
+  const repeats = [8_000, 12_000, 9_000].map((ms, index) =>
+    literalResult({ index, n: index + 1, run: judge(ms) }),
+  );
+  const other = literalResult({ index: 3, experiment: 'other', run: judge(0) });
+  expect(answerObjectives(literalResults([...repeats, other]))!.rows[0]!.outages).toEqual(['12.0 s']);
+});
+
 test('any measure can have a limit, and a limit that nothing measured is named', () => {
   const limits = { 'recovery.fullIsrMs': 10_000, 'load.before.p99Ms': 5 };
   const { rows, notes } = answerObjectives(night(judge(9_000, {}, { limits })))!;

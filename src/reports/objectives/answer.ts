@@ -62,12 +62,16 @@ export function answerObjectives({ results, skipped = [] }: Results): Objectives
   };
 }
 
-/** Repeated runs share a row, which shows the worst of them. */
+/** Repeated runs share a row, which shows the worst outcome and the longest outages. */
 function createRow(repeats: readonly Result[], parties: readonly Party[], hasVariants: boolean): AnswerRow {
   const worst = sortWorstFirst(repeats)[0]!;
   const { experiment, outcome, run } = worst;
   const accepted = run === undefined ? [] : listUsedAcceptances(run);
   const passed = repeats.filter((each) => each.outcome === 'passed').length;
+  // An inconclusive run may have measured the test machine.
+  const measured = repeats.flatMap((each) =>
+    each === worst || each.outcome !== 'inconclusive' ? (each.run ?? []) : [],
+  );
   const listProblems = (): string[] => [
     ...(outcome === 'failed' && run ? explainMisses(run) : [`${outcome}: ${explainOutcome(worst)}`]),
     ...(passed === 0 ? [] : [`${passed} of ${repeats.length} runs passed`]),
@@ -77,7 +81,7 @@ function createRow(repeats: readonly Result[], parties: readonly Party[], hasVar
     label: hasVariants ? `${experiment}, ${nameCluster(worst)}` : experiment,
     outcome,
     isAccepted: outcome === 'passed' && accepted.length > 0,
-    outages: parties.map((party) => (run === undefined ? '–' : formatLongestOutage(run, party))),
+    outages: parties.map((party) => formatLongestOutage(measured, party)),
     reasons: [
       ...(outcome === 'passed' ? [] : listProblems()),
       ...accepted.map(({ why }) => `accepted: ${why}`),
@@ -88,14 +92,21 @@ function createRow(repeats: readonly Result[], parties: readonly Party[], hasVar
 /** A healthy service has shorter pauses, too. */
 const noticeableMs = 1_000;
 
-function formatLongestOutage(run: Run, party: Party): string {
-  const measures = listJudgedOutages(run).flatMap((each) => (each.party === party ? each.measure : []));
-  if (measures.length === 0 || run.objectives?.forcesOutage) return '–';
-  const values = measures.map((measure) => getValue(run, measure));
+function formatLongestOutage(runs: readonly Run[], party: Party): string {
+  const outages = runs
+    .filter(({ objectives }) => !objectives?.forcesOutage)
+    .flatMap((run) =>
+      listJudgedOutages(run).flatMap((each) => (each.party === party ? { run, ...each } : [])),
+    );
+  if (outages.length === 0) return '–';
+  const values = outages.map(({ run, measure }) => getValue(run, measure));
   if (values.includes(null)) return 'unknown';
   const ms = Math.max(...(values as number[]));
-  const ongoing = measures.some((measure) => isOutageOngoing(run, measure));
-  const unnoticedMs = Math.max(noticeableMs, ...measures.map((measure) => getThresholdMs(run, measure)));
+  const ongoing = outages.some(({ run, measure }) => isOutageOngoing(run, measure));
+  const unnoticedMs = Math.max(
+    noticeableMs,
+    ...outages.map(({ run, measure }) => getThresholdMs(run, measure)),
+  );
   return ms < unnoticedMs && !ongoing ? `< ${unnoticedMs / 1_000} s` : formatTime({ ms, ongoing });
 }
 
