@@ -16,7 +16,7 @@ const mayImport = {
   access: ['cluster', 'text'],
   compatibility: [],
   history: ['cluster', 'text'],
-  features: [...running, 'access', 'clients', 'text', 'workloads'],
+  features: [...running, 'access', 'clients', 'setup', 'text', 'workloads'],
   results: [...history, 'features', 'compatibility'],
   analysis: results,
   reports: [...results, 'analysis', 'upgrade'],
@@ -149,7 +149,7 @@ module.exports = {
       comment: 'only the folder run/ of a feature may need a cluster, so that check and report need none',
       severity: 'error',
       from: { path: '^src/(features|results|analysis|reports)/', pathNot: '^src/features/[^/]+/run/' },
-      to: { path: '^src/(features/[^/]+/run|access|clients|kafka|workloads)/' },
+      to: { path: '^src/(features/[^/]+/run|access|clients|kafka|setup|workloads)/' },
     },
     {
       name: 'features-stay-apart',

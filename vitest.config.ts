@@ -72,6 +72,8 @@ export default defineConfig({
       live('advice', ['test/live/advice/*.test.ts']),
       // Runs with a background load, which need the whole machine.
       live('load', ['test/live/load/*.test.ts']),
+      // Two clusters and MirrorMaker.
+      live('regions', ['test/live/regions/*.test.ts']),
       // A migration to KRaft and back takes five minutes.
       live('upgrades', ['test/live/upgrades/*.test.ts']),
       // Clusters that kafka-chaos has not booted.

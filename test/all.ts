@@ -50,6 +50,7 @@ const groups: Record<string, Step[]> = {
   faults: [setUp, ['live tests of faults', vitest('faults')]],
   advice: [setUp, ['live tests of advice', vitest('advice')]],
   load: [setUp, ['live tests under load', vitest('load')]],
+  regions: [setUp, ['live tests of MirrorMaker', vitest('regions')]],
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],
   'in-use': [setUp, ['live tests of watch on a cluster in use', vitest('in-use')]],

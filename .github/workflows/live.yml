@@ -13,7 +13,20 @@ jobs:
       fail-fast: false
       matrix:
         suite:
-          [live, faults, advice, load, upgrades, attached, in-use, real-world, kubernetes, mutants, versions]
+          [
+            live,
+            faults,
+            advice,
+            load,
+            regions,
+            upgrades,
+            attached,
+            in-use,
+            real-world,
+            kubernetes,
+            mutants,
+            versions,
+          ]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4

@@ -23,6 +23,10 @@ export interface ConsumerOptions
   settings?: ClientSettings | undefined;
   signal?: AbortSignal | undefined;
   log?(line: string): void;
+  /** Where a group without offsets starts. Default: true. */
+  fromBeginning?: boolean;
+  /** A fetch has ended. */
+  onFetch?(): void;
   /** A fetch has ended that waited for records as long as it may. */
   onIdleFetch?(): void;
 }
@@ -58,6 +62,7 @@ export async function kafkajsConsumer(options: ConsumerOptions): Promise<Reading
   consumer.on(consumer.events.REQUEST_TIMEOUT, (event) => options.log?.(describeTimeout(event)));
   const maxWaitMs = own.maxWaitTimeInMs ?? defaultMaxWaitMs;
   consumer.on(consumer.events.FETCH, ({ payload }) => {
+    options.onFetch?.();
     // One that took much longer has waited for a broker that did not answer.
     if (Math.abs(payload.duration - maxWaitMs) < 0.05 * maxWaitMs) options.onIdleFetch?.();
   });
@@ -73,7 +78,7 @@ export async function kafkajsConsumer(options: ConsumerOptions): Promise<Reading
   });
   const join = async () => {
     await consumer.connect();
-    await consumer.subscribe({ topic, fromBeginning: true });
+    await consumer.subscribe({ topic, fromBeginning: options.fromBeginning ?? true });
     await consumer.run({
       autoCommit: false,
       eachBatch: async ({ batch }) => {

@@ -9,7 +9,7 @@ import type { LoadPods } from './load-control.ts';
 import type { Coordination } from './migration.ts';
 import type { PingOptions, PingResult } from './ping.ts';
 import type { RequestReport, RequestRule } from './requests.ts';
-import type { Link, Node } from './topology.ts';
+import type { Link, Node, Topology } from './topology.ts';
 
 export interface Abilities {
   processes: Processes;
@@ -38,6 +38,7 @@ export interface Abilities {
   logins: Logins;
   quotas: Quotas;
   prometheus: PrometheusServer;
+  standby: Standby;
   helpers: Helpers;
   engine: Engine;
   relay: Relay;
@@ -449,6 +450,14 @@ export interface PrometheusServer {
    * @param signal also aborts all later requests
    */
   start(signal: AbortSignal, aheadMs?: number): Promise<Prometheus>;
+}
+
+/** A second region. */
+interface Standby {
+  /** How MirrorMaker gets into this cluster from there, over links of its own. */
+  remoteAccess: Access;
+  /** Boots a cluster with the version and the settings of this one. */
+  boot(topology: Topology, signal: AbortSignal): Promise<{ access: Access; release(): Promise<void> }>;
 }
 
 /** Programs that every run depends on and no fault touches. */

@@ -14,10 +14,19 @@ import {
   targetRoles,
   validateNodeTarget,
 } from './targets.ts';
-import { clients, clientsIn, isClients, type Link, type Node, services, type Topology } from './topology.ts';
+import {
+  clients,
+  clientsIn,
+  isClients,
+  type Link,
+  mirrorMaker,
+  type Node,
+  services,
+  type Topology,
+} from './topology.ts';
 
 /** `others` are the nodes that are not at the other end. `everyone` also includes the clients. */
-const endNames = [clients, 'others', 'everyone'] as const;
+const endNames = [clients, mirrorMaker, 'others', 'everyone'] as const;
 const end = z.union([z.enum(endNames), nodeTarget], {
   error: `is not a valid source or destination of a network link; "${programName} list targets" shows all targets`,
 });
@@ -28,7 +37,7 @@ export const linkTargetForms = [
   {
     form: '{ from: END, to: END }',
     summary:
-      "the network links from the first END to the second, in that direction only; END is a node target, 'clients', 'others' (all other nodes) or 'everyone' (all other nodes and the clients)",
+      "the network links from the first END to the second, in that direction only; END is a node target, 'clients', 'mirror-maker', 'others' (all other nodes) or 'everyone' (all other nodes and the clients)",
     schema: z.strictObject({ from: end, to: end, service }),
   },
   {
@@ -138,6 +147,7 @@ function findEndNames(
   const allClients = [...new Set(topology.links.map(({ source }) => source).filter(isClients))];
   const select = (end: End): string[] | undefined => {
     if (end === clients) return allClients;
+    if (end === mirrorMaker) return [end];
     return isNodeTarget(end) ? selectNames(end, selectNodes) : undefined;
   };
   const findRest = (end: End, excluded: readonly string[] = []): string[] => {

@@ -33,6 +33,8 @@ export interface Sizes {
   spares?: readonly SpareRole[] | undefined;
   /** Without it, the cluster has no zones. */
   zones?: Zones | undefined;
+  /** Whether the brokers get links from MirrorMaker. */
+  hasStandby?: boolean | undefined;
 }
 
 export type RequestedSizes = { [Role in keyof Sizes]?: Sizes[Role] | undefined };

@@ -17,9 +17,9 @@ export const workloadRoles = ['topic', 'producer', 'consumer'] as const;
 
 /**
  * `cluster:security` is the only setting of the cluster as a whole (security.ts). `fault` are the parameters
- * of the faults.
+ * of the faults, and `mirror` is MirrorMaker.
  */
-const configurable = [...nodeRoles, ...workloadRoles, 'cluster', 'fault'] as const;
+const configurable = [...nodeRoles, ...workloadRoles, 'cluster', 'fault', 'mirror'] as const;
 type Configurable = (typeof configurable)[number];
 
 export type Settings = Readonly<Partial<Record<Configurable, Readonly<Record<string, string>>>>>;

@@ -38,7 +38,10 @@ export type Service = (typeof services)[number];
 export const clients = 'clients';
 /** The same for the clients in a zone. */
 export const clientsIn = (zone: string) => `${clients}-${zone}`;
-export const isClients = (source: string) => source === clients || source.startsWith(clientsIn(''));
+/** The same for a MirrorMaker in another region. */
+export const mirrorMaker = 'mirror-maker';
+export const isClients = (source: string) =>
+  source === clients || source === mirrorMaker || source.startsWith(clientsIn(''));
 
 /** A connection from a node, or from clients, to one service of another node. */
 export interface Link {
@@ -92,34 +95,35 @@ const firstPortOf: Record<Service, number> = {
   'zookeeper-election': 2301,
 };
 
-/** The clients of each zone have a listener of their own on every broker. */
+/** The clients of each zone, and MirrorMaker, have a listener of their own on every broker. */
 const firstPortOfZones = 9401;
 
 export function createTopology(mode: Mode, sizes: Sizes): Topology {
   const nodes = createNodes(mode, sizes);
-  const zones = listZones({ nodes });
+  const otherClients = [...listZones({ nodes }).map(clientsIn), ...(sizes.hasStandby ? [mirrorMaker] : [])];
   return linkNodes(
     mode,
     nodes,
     (node, service, source) =>
-      source === clients || !isClients(source)
-        ? getPort(nodes, node, service)
-        : firstPortOfZones +
-          100 * zones.findIndex((zone) => source === clientsIn(zone)) +
-          nodes.indexOf(node),
-    zones.map(clientsIn),
+      otherClients.includes(source)
+        ? firstPortOfZones + 100 * otherClients.indexOf(source) + nodes.indexOf(node)
+        : getPort(nodes, node, service),
+    otherClients,
   );
 }
 
+export const hasStandby = ({ links }: Topology): boolean =>
+  links.some(({ source }) => source === mirrorMaker);
+
 /**
  * @param portOf the port on which a node has a service for the source of a link
- * @param clientsOfZones the sources of links from clients in zones
+ * @param otherClients the sources of links from clients in zones, and from MirrorMaker
  */
 export function linkNodes(
   mode: Mode,
   nodes: readonly Node[],
   portOf: (node: Node, service: Service, source: string) => number,
-  clientsOfZones: readonly string[] = [],
+  otherClients: readonly string[] = [],
 ): Topology {
   const users: typeof usersOf = mode === 'zk-to-kraft' ? usersInMigration : usersOf;
   const link = (source: string, roles: readonly (Role | typeof clients)[], destination: Node): Link[] =>
@@ -134,7 +138,7 @@ export function linkNodes(
         service,
         port: portOf(destination, service, source),
       }));
-  const sources = [clients, ...clientsOfZones].map((name) => ({ name, roles: [clients] as const }));
+  const sources = [clients, ...otherClients].map((name) => ({ name, roles: [clients] as const }));
   const links = [...sources, ...nodes].flatMap((source) =>
     nodes.filter((node) => node !== source).flatMap((node) => link(source.name, source.roles, node)),
   );
@@ -148,7 +152,9 @@ export function listZones({ nodes }: Pick<Topology, 'nodes'>): string[] {
 /** Whether a link connects two zones. Clients outside of all zones have no distance. */
 export function isBetweenZones({ nodes }: Pick<Topology, 'nodes'>, { source, destination }: Link): boolean {
   const zoneOf = (end: string) =>
-    isClients(end) ? end.slice(clientsIn('').length) : (nodes.find(({ name }) => name === end)?.rack ?? '');
+    end.startsWith(clients)
+      ? end.slice(clientsIn('').length)
+      : (nodes.find(({ name }) => name === end)?.rack ?? '');
   return zoneOf(source) !== '' && zoneOf(source) !== zoneOf(destination);
 }
 

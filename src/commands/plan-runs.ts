@@ -1,4 +1,5 @@
 /** Plans the runs of `run`. A suite skips the experiments that do not fit, so that the others can run. */
+
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { formatSettings } from '../cluster/settings.ts';
@@ -8,6 +9,7 @@ import type { Results } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { changePauses } from '../runner/experiment/fault-duration.ts';
 import { explainUnfit } from '../runner/experiment/fits.ts';
+import { requireMirror } from '../runner/experiment/region.ts';
 import { suites } from '../runner/experiment/suites.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { type ChosenCluster, selectFit } from '../session/running-cluster.ts';
@@ -31,7 +33,7 @@ export async function planRuns(
   request: Request<'run'>,
   { what, experiments: selected }: Selection,
   cluster: ChosenCluster,
-  { say, project }: Terminal,
+  { say, project, typed }: Terminal,
   { only, change = (experiment) => experiment, ignoresObjectives }: PlanVariation,
 ): Promise<{ runs: Planned[]; whole: Planned[]; shard: Results['shard']; skipped: Skipped }> {
   const { suite, repeat, longestPause } = request;
@@ -43,6 +45,8 @@ export async function planRuns(
     .filter(({ name }) => skipped.every(({ experiment }) => experiment !== name))
     .map((each) => (longestPause ? { ...each, method: changePauses(each.method, longestPause) } : each))
     .map((each) => change(changeWorkload(each)));
+  const forMirror = typed?.options.find(([flag]) => flag.startsWith('--mirror-'));
+  if (forMirror !== undefined) requireMirror(changed, forMirror[0]);
   const isAttached = running !== undefined && changed.length > 0;
   const hasFixedModes =
     (request.mode ?? (suite && request.brokerConfig)) !== undefined || suite === 'essentials';

@@ -144,9 +144,13 @@ async function chooseCluster(
   return request.dryRun ? cluster : { ...cluster, missingOnEngine: await askEngineForLimits() };
 }
 
-/** Whether the experiment has a run with ZooKeeper if no mode is requested. */
-const needsZooKeeper = ({ modes }: Experiment): boolean =>
-  modes.includes('zk') || (modes.includes('zk-to-kraft') && !modes.includes('kraft'));
+/**
+ * Whether the experiment has a run with ZooKeeper if no mode is requested. MirrorMaker behaves the same in
+ * both modes.
+ */
+const needsZooKeeper = ({ modes, workload }: Experiment): boolean =>
+  (modes.includes('zk') && workload.mirror === undefined) ||
+  (modes.includes('zk-to-kraft') && !modes.includes('kraft'));
 
 /** An upgrade cannot begin with the newest version. */
 const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;

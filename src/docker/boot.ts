@@ -9,7 +9,7 @@ import { isInitialNode } from '../cluster/migration.ts';
 import { NodeStoppedError, waitUntilServing } from '../cluster/node-start.ts';
 import { getSecurity } from '../cluster/security.ts';
 import { hasKafkaSettings, rejectUnknownSettings } from '../cluster/settings.ts';
-import { clients, findNodes, getPort, isClients, type Node } from '../cluster/topology.ts';
+import { clients, findNodes, getPort, isClients, type Node, type Topology } from '../cluster/topology.ts';
 import { randomUuid } from '../cluster/uuid.ts';
 import { aclsOfApplications, createAcls } from '../kafka/acls.ts';
 import { openAdmin } from '../kafka/admin.ts';
@@ -192,7 +192,9 @@ async function boot(
   const missingOnEngine = await findMissingAbilities(docker);
   const processors = await countProcessors(docker);
   const parts = { ...options, id, proxies, hosts, processes, protection, missingOnEngine, processors };
-  const cluster = createCluster(docker, { ...parts, bootMs: bootTimes.totalMs });
+  const bootStandby = (other: Topology, end: AbortSignal) =>
+    bootCluster(docker, newClusterId(), { topology: other, image, toxiproxyImage, settings }, end);
+  const cluster = createCluster(docker, { ...parts, bootStandby, bootMs: bootTimes.totalMs });
   if (protection !== undefined) {
     await using admin = openAdmin(cluster.access, 'kafka-chaos');
     await createAcls(admin, aclsOfApplications(applicationUser));

@@ -5,7 +5,16 @@ import type Docker from 'dockerode';
 import type { Abilities, MissingAbilities } from '../cluster/abilities.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { missingForSecurity } from '../cluster/security.ts';
-import { clients, clientsIn, findNode, isClients, listZones, type Node } from '../cluster/topology.ts';
+import {
+  clients,
+  clientsIn,
+  findNode,
+  hasStandby,
+  isClients,
+  listZones,
+  mirrorMaker,
+  type Node,
+} from '../cluster/topology.ts';
 import { getBudget } from '../kafka/budget/broker-budget.ts';
 import { controlQuotas } from '../kafka/quotas.ts';
 import type { BootOptions } from './boot-options.ts';
@@ -42,6 +51,7 @@ interface BootedParts extends BootOptions {
   bootMs: number;
   processors: number;
   missingOnEngine: MissingAbilities;
+  bootStandby: Abilities['standby']['boot'];
 }
 
 const missing: MissingAbilities = {
@@ -64,7 +74,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   };
   const [access, clientAccess] = [accessOf('admin'), accessOf('application')];
   const { bootstrapServers } = access;
-  const hasZones = topology.links.some(({ source }) => source !== clients && isClients(source));
+  const hasZones = topology.links.some(({ source }) => source.startsWith(clientsIn('')));
   const allImages = new Map([...images, [image.kafkaVersion, image]]);
   const damage = controlLinks(proxies, proxies.api.host);
   const holdRules = holdRulesInContainers(docker, { id, image: toxiproxyImage });
@@ -163,6 +173,9 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
         start: (signal, aheadMs) =>
           startPrometheus(docker, { id, topology, proxies, hostOf }, monitoring, signal, aheadMs),
       },
+    }),
+    ...(hasStandby(topology) && {
+      standby: { remoteAccess: accessOf('admin', mirrorMaker), boot: parts.bootStandby },
     }),
     helpers: helpersOf(docker, id, topology),
     engine: { runs: () => true, processors: parts.processors, startSensor: () => startSensor(proxies) },

@@ -6,7 +6,7 @@ import type { Say } from '../base/say.ts';
 import type { Driver, RuleFile } from '../cluster/driver.ts';
 import { isInitialNode } from '../cluster/migration.ts';
 import { getSecurity } from '../cluster/security.ts';
-import { listZones } from '../cluster/topology.ts';
+import { hasStandby, listZones } from '../cluster/topology.ts';
 import { bootCluster, newClusterId } from './boot.ts';
 import { composeFile } from './compose-file.ts';
 import { connectEngine } from './engine/engine.ts';
@@ -63,6 +63,7 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
     writeComposeFile({ topology, settings }) {
       // The file would show the passwords, and Toxiproxy's file cannot have the distances between zones.
       if (getSecurity(settings).protocol !== 'PLAINTEXT' || listZones(topology).length > 0) return undefined;
+      if (hasStandby(topology)) return undefined;
       const { topic: _, producer: __, consumer: ___, ...ofNodes } = settings;
       const references = { kafka: image.reference, toxiproxy: toxiproxyImage };
       return composeFile({

@@ -9,6 +9,7 @@ import type { AbilityName } from '../cluster/abilities.ts';
 import { type ClusterWith, withAbilities } from '../cluster/cluster.ts';
 import type { LinkTarget } from '../cluster/link-targets.ts';
 import type { LoadControl } from '../cluster/load-control.ts';
+import type { MirrorControl } from '../cluster/mirror-control.ts';
 import type { PipelineControl } from '../cluster/pipeline-control.ts';
 import type { Link, Node, Topology } from '../cluster/topology.ts';
 import type { Evidence } from '../history/entry.ts';
@@ -39,6 +40,7 @@ export interface FaultContext<Needs extends AbilityName = never> {
    */
   listAppTopics?(): Promise<string[]>;
   load?: LoadControl | undefined;
+  mirror?: MirrorControl | undefined;
   /** The names of the client libraries that write and read in the run. */
   libraries?: Record<'writers' | 'readers', readonly string[]>;
   /** Called when links are damaged, before it is proved. */

@@ -22,6 +22,7 @@ import { flap } from './flap.ts';
 import { forgetIdle } from './forget-idle.ts';
 import { kill } from './kill.ts';
 import { killApp } from './kill-app.ts';
+import { killMirror } from './kill-mirror.ts';
 import { latency } from './latency.ts';
 import { limitData } from './limit-data.ts';
 import { loseMetadata } from './lose-metadata.ts';
@@ -87,6 +88,7 @@ const catalogue = [
   killApp,
   stopApp,
   pauseApp,
+  killMirror,
   reassign,
   electPreferred,
   reconfigure,

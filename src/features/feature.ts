@@ -36,6 +36,11 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
 
   /** Whether it has records besides those of the test topic, so that reports must say which they mean. */
   hasOwnRecords?: boolean;
+  /**
+   * Whether the clients moved to another cluster. Then only the feature's own outages count, and not those
+   * of the cluster that they left.
+   */
+  hasLeftCluster?(result: Result): boolean;
   summary?(result: Result, run: JudgedContext): SummaryParts;
   answer?(result: Result, run: JudgedContext): Answer;
   table?: FigureTable<Result>;

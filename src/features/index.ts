@@ -2,6 +2,7 @@ import { alerts } from './alerts/index.ts';
 import { app } from './app/index.ts';
 import { clients, groups } from './clients/index.ts';
 import { load } from './load/index.ts';
+import { mirror } from './mirror/index.ts';
 import { pipeline } from './pipeline/index.ts';
 
 /** All features, by the name of their field in run.json. Reports show them in this order. */
@@ -11,5 +12,6 @@ export const features = {
   pipeline,
   app,
   load,
+  mirror,
   alerts,
 };

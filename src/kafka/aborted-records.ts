@@ -15,22 +15,28 @@ type Records = readonly (Message & { topic: string })[];
 const retries = { retries: Infinity, minTimeout: 100, maxTimeout: 1_000, maxRetryTime: 120_000 };
 const permanentError = /AUTHORIZATION_FAILED|AUTHENTICATION_FAILED|INVALID_TRANSACTION_TIMEOUT/;
 
+const explainToPipeline = (error: string): string =>
+  `could not write an aborted transaction to the input topic: ${error}; use --no-aborted-input to test the pipeline without aborted transactions`;
+
 /**
  * Writes records in a transaction, and aborts it. They stay in the log, and only `read_committed` consumers
  * skip them.
  *
  * kafkajs retries only some requests of a transaction, and never EndTxn. So the whole transaction is retried,
  * with the same transactional id: Kafka then aborts what the previous attempt left open.
+ * @param explain turns the name of Kafka's error into a message
  * @throws EnvironmentError if Kafka refuses the transaction, or still fails after two minutes
  */
-export async function writeAborted(access: Access, records: Records, signal: AbortSignal): Promise<void> {
+export async function writeAborted(
+  access: Access,
+  records: Records,
+  signal: AbortSignal,
+  explain = explainToPipeline,
+): Promise<void> {
   const transactionalId = nameResources().topic;
   const attempt = () =>
     writeOnce(access, transactionalId, records).catch((cause: unknown) => {
-      throw new EnvironmentError(
-        `could not write an aborted transaction to the input topic: ${kafkajsError(cause).name}; use --no-aborted-input to test the pipeline without aborted transactions`,
-        { cause },
-      );
+      throw new EnvironmentError(explain(kafkajsError(cause).name), { cause });
     });
   await pRetry(attempt, {
     ...retries,

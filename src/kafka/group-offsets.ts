@@ -74,6 +74,28 @@ export async function fetchOffsets(
   return listCommitted(groups[0]!).filter((each) => topic === undefined || each.topic === topic);
 }
 
+/**
+ * Commits like a consumer with manually assigned partitions.
+ * @param connection to the group's coordinator
+ */
+export async function requestCommit(
+  connection: Connection,
+  group: string,
+  name: string,
+  byPartition: ReadonlyMap<number, number>,
+): Promise<void> {
+  const offsets = Array.from(byPartition, ([partition, offset]) => ({
+    partitionIndex: partition,
+    committedOffset: BigInt(offset),
+    committedLeaderEpoch: -1,
+    committedMetadata: '',
+  }));
+  const noGeneration = -1;
+  await sendRequest(connection, 'OffsetCommit', group, noGeneration, '', null, [
+    { name, partitions: offsets },
+  ]);
+}
+
 /** A response is parsed in one go, and the probe cannot run meanwhile. */
 const groupsPerRequest = 100;
 

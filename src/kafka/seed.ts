@@ -2,6 +2,7 @@
  * Seeds a fresh cluster with examples of everything that a migration has to keep. They affect no client: the
  * users do not exist, and the quotas are never reached.
  */
+
 import type { Acl } from '@platformatic/kafka';
 import { UsageError } from '../base/errors.ts';
 import { pluralize } from '../text/words.ts';
@@ -11,6 +12,7 @@ import { registeredBrokers } from './administration.ts';
 import { type ArgumentsOf, sendRequest } from './apis.ts';
 import { countPartitions } from './compare-inventory.ts';
 import { alterConfig } from './configuration.ts';
+import { requestCommit } from './group-offsets.ts';
 import { describeAcl, describeEntity, requestCoordinator, takeInventory } from './inventory.ts';
 import { permissionsOf, triedTopic } from './permissions.ts';
 import { retryRequest, sendWithRetries } from './request.ts';
@@ -153,15 +155,8 @@ export async function commitOffsets(
   name: string,
   byPartition: ReadonlyMap<number, number>,
 ): Promise<void> {
-  const offsets = Array.from(byPartition, ([partition, offset]) => ({
-    partitionIndex: partition,
-    committedOffset: BigInt(offset),
-    committedLeaderEpoch: -1,
-    committedMetadata: '',
-  }));
-  const noGeneration = -1;
   await requestCoordinator(admin, 'offsets cannot be committed', group, (connection) =>
-    sendRequest(connection, 'OffsetCommit', group, noGeneration, '', null, [{ name, partitions: offsets }]),
+    requestCommit(connection, group, name, byPartition),
   );
 }
 

@@ -103,7 +103,7 @@ function listMissingRoles(
   modeOfFile: Mode[] | undefined,
 ): string[] {
   if (cluster !== undefined) return ['broker', 'controller', 'zookeeper', 'cluster'];
-  const roles = command === 'up' ? [...workloadRoles, 'fault'] : [];
+  const roles = command === 'up' ? [...workloadRoles, 'fault', 'mirror'] : [];
   // A setting that contradicts the file's own mode is a mistake, which the command reports.
   if (`${mode}` === `${modeOfFile}`) return roles;
   if (mode?.every((each) => each === 'zk')) return [...roles, 'controller'];

@@ -1,6 +1,7 @@
 /** The cells of tables about runs, and the clients of one run side by side. */
 
 import { formatNoOutage, formatOutage, getLongestOutage } from '../history/measures/outages.ts';
+import { hasLeftCluster } from '../results/features.ts';
 import { countOutcomes, filterConclusive } from '../results/outcomes.ts';
 import {
   computeSpread,
@@ -26,6 +27,7 @@ export function formatOutcomes(results: readonly Pick<Result, 'outcome'>[]): str
 
 /** The longest outage of a run, or the median of repeated runs. */
 export function formatOutages(runs: readonly Run[], service: Service): string {
+  if (runs.length > 0 && runs.every(hasLeftCluster)) return '–';
   const served = selectMeasured(runs).flatMap((run) => getServiceAvailability(run, service) ?? []);
   if (served.length === 0) return 'not measured';
   return formatSpread(computeSpread(served.map(getLongestOutage)), formatNoOutage(served));
@@ -33,6 +35,7 @@ export function formatOutages(runs: readonly Run[], service: Service): string {
 
 /** When a step of the recovery was reached, or the median of repeated runs. */
 export function formatStep(runs: readonly Run[], step: keyof Run['recovery']): string {
+  if (runs.length > 0 && runs.every(hasLeftCluster)) return '–';
   const broken = selectMeasured(runs).filter(({ faults }) => faults.length > 0);
   return formatSpread(computeSpread(broken.map((run) => getRecoveryTime(run, step))));
 }

@@ -3,6 +3,7 @@
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../cluster/mode.ts';
+import { defaultMirrorVersion } from '../features/mirror/run/options.ts';
 import { guarantees } from '../features/pipeline/events.ts';
 import { pipelineNames } from '../pipelines/index.ts';
 import { commaSeparated, type FlagsOf, list, no, option, text, yes } from './option.ts';
@@ -83,7 +84,7 @@ export const image = {
 export const settings = {
   set: list(
     '<role:key=value>',
-    'override a setting, such as topic:min.insync.replicas=1. The part before the colon is broker, controller, zookeeper, topic, producer or consumer. Can be repeated',
+    'override a setting, such as topic:min.insync.replicas=1. The part before the colon is broker, controller, zookeeper, topic, producer, consumer or mirror. Can be repeated',
   ),
 };
 export const security = {
@@ -177,6 +178,18 @@ export const load = {
   ),
 };
 export type LoadFlags = FlagsOf<typeof load>;
+export const mirrorHeading = 'Your standby cluster (for the suite regions):';
+export const mirror = {
+  mirrorConfig: text(
+    '<file>',
+    "your mm2.properties, or Strimzi's KafkaMirrorMaker2 resource; its addresses are replaced (default: MirrorMaker's defaults, with offset sync on)",
+  ),
+  mirrorVersion: text(
+    '<version>',
+    `Kafka version of MirrorMaker (default: the version in Strimzi's resource, or ${defaultMirrorVersion})`,
+  ),
+};
+export type MirrorFlags = FlagsOf<typeof mirror>;
 export const application = {
   app: text(
     '<command>',

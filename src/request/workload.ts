@@ -17,9 +17,10 @@ import {
 } from '../runner/experiment/workload.ts';
 import { readClientConfigFlag } from './client-config.ts';
 import { readLoadFlags } from './load.ts';
+import { readMirrorFlags } from './mirror.ts';
 import type { FlagsOf } from './option.ts';
 import { readPipelineFlags } from './pipeline.ts';
-import type { setup, sizeOptions, WorkloadFlags } from './shared-options.ts';
+import type { MirrorFlags, setup, sizeOptions, WorkloadFlags } from './shared-options.ts';
 import { oneOf } from './values.ts';
 
 type SetupFlags = FlagsOf<typeof setup & typeof sizeOptions>;
@@ -32,7 +33,7 @@ interface OtherFlags {
 
 /** @throws UsageError for what is no client library, is not installed, or is no record */
 export async function readWorkloadFlags(
-  flags: WorkloadFlags & SetupFlags & OtherFlags,
+  flags: WorkloadFlags & SetupFlags & MirrorFlags & OtherFlags,
   say: Say = () => {},
 ): Promise<(experiment: Experiment) => Experiment> {
   if (flags.app !== undefined && (flags.parallel ?? 1) > 1) {
@@ -46,6 +47,7 @@ export async function readWorkloadFlags(
   const app = readApp(flags);
   const changePipeline = readPipelineFlags(flags);
   if (flags.record !== undefined) await loadRecord(flags.record);
+  const changeMirror = readMirrorFlags(flags, say);
   const changeLoad = readLoadFlags(flags);
   return (experiment) =>
     changeLoad({
@@ -67,6 +69,7 @@ export async function readWorkloadFlags(
         ...(probeIntervalMs !== undefined && { intervalMs: probeIntervalMs }),
         ...(acks !== undefined && { acks }),
         ...(app !== undefined && { app }),
+        ...changeMirror(experiment.workload),
         ...changePipeline(
           experiment.workload.pipeline,
           experiment.workload.isLight ? lightRates.inputsPerSecond : undefined,

@@ -50,6 +50,10 @@ export function askFeatures<T>(
   );
 }
 
+/** Whether the outages of the run's cluster no longer concern its clients. */
+export const hasLeftCluster = (run: FeatureResults): boolean =>
+  askFeatures(run, (feature, result) => feature.hasLeftCluster?.(result)).includes(true);
+
 /** Splits the path of a measure into its part of run.json, and its path within that part. */
 export function splitMeasure(measure = ''): { part: string; field: string } {
   const [part, ...keys] = measure.split('.');

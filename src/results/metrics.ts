@@ -2,7 +2,7 @@
 
 import { isIdempotent } from '../features/clients/index.ts';
 import type { MetricMeaning } from '../features/feature.ts';
-import { askFeatures } from './features.ts';
+import { askFeatures, splitMeasure } from './features.ts';
 import { guarantees } from './guarantees.ts';
 import type { Measure, MeasuredRun } from './measures.ts';
 import { isDuration } from './measures.ts';
@@ -24,8 +24,12 @@ const guarantee = (measure: Measure, label: string): Declared => ({ measure, lab
 
 /** The metrics that apply to a run. The run may still lack the value of one. */
 export function listMetrics(run: MeasuredRun): Metric[] {
+  const [mover] = askFeatures(run, (feature, result, name) => (feature.hasLeftCluster?.(result) ? name : []));
+  const isRelevant = ({ measure, role }: Declared) =>
+    mover === undefined || role === 'guarantee' || splitMeasure(measure).part === mover;
   return [ofCluster, ofTestTopic, ofZones, ofFeatures]
     .flatMap((list) => list(run))
+    .filter(isRelevant)
     .map((metric) => ({ ...metric, unit: isDuration(metric.measure) ? 'ms' : 'times' }));
 }
 

@@ -3,7 +3,7 @@ import { isSecretName } from './names.ts';
 
 const harmlessValues = [
   String.raw`-?\d[\d.]{0,19}(?:e-?\d{1,3})? ?(?:[nmu]?s|m|h|d|[kmg]i?b?)?`,
-  'true|false|yes|no|on|off|all|none|auto|default|gzip|snappy|lz4|zstd|earliest|latest',
+  'true|false|yes|no|on|off|all|none|auto|default|gzip|snappy|lz4|zstd|earliest|latest|enabled|disabled',
   String.raw`org\.apache\.[\w.$]+`,
   // What reports say about a setting without a value.
   'null|missing|hidden|empty|not set',
@@ -21,6 +21,8 @@ const harmlessEndings = [
   // Addresses and names.
   'listeners|protocol.map|voters|servers|zookeeper.connect|broker.list|(?:endpoint|registry).url|ip.overrides|replicas|rack|tags',
   'names?|prefix|(?:client|group|instance|transactional|application).id|super.users|rules|audience|issuer',
+  // MirrorMaker's names and filters.
+  'clusters|topics?|groups|exclude|separator|plugin.discovery',
 ];
 const harmlessName = new RegExp(`(?:^|[.:_])(?:${harmlessEndings.join('|')})$`, 'i');
 

@@ -50,6 +50,7 @@ const cluster = {
 /** The first pattern that matches a word of the command line decides the content of that file. */
 const files: [name: RegExp, content: string][] = [
   [/^client\.properties$/, 'request.timeout.ms=10000'],
+  [/^mm2\.properties$/, 'clusters = east, west\neast->west.enabled = true'],
   [/^new\.properties$/, 'min.insync.replicas=2\nnum.io.threads=4'],
   [/^\w+\.properties$/, 'min.insync.replicas=2'],
   [/^topics\.txt$/, 'Topic: orders\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: retention.ms=86400000'],

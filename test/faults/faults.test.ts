@@ -35,10 +35,11 @@ test('the cases cover every fault, with its kind of target', () => {
   expect(Object.fromEntries(tested)).toEqual(
     // What `request` does happens inside of Toxiproxy: test/live/requests.test.ts.
     // Those of pipelines hit real processes: test/workloads/pipeline.test.ts.
+    // So does kill-mirror: test/live/regions.
     // Those of pods have pods.test.ts.
     Object.fromEntries(
       faults
-        .filter(({ kind, needs }) => kind !== 'request' && !kind.endsWith('-app') && !needs.includes('pods'))
+        .filter(({ kind, needs }) => !/^request$|-app$|-mirror$/.test(kind) && !needs.includes('pods'))
         .map(({ kind, target }) => [kind, target]),
     ),
   );

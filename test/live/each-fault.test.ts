@@ -91,8 +91,10 @@ const groups: Group[] = [
 
 test('every fault is in a group', () => {
   const tested = groups.flatMap(({ injections }) => injections.map(({ fault }) => fault));
-  // test/live/kubernetes has the faults of pods.
-  const ofDocker = faults.filter(({ needs }) => !needs.some((each) => podAbilities.includes(each)));
+  // test/live/kubernetes has the faults of pods, and test/live/regions that of MirrorMaker.
+  const ofDocker = faults.filter(
+    ({ kind, needs }) => kind !== 'kill-mirror' && !needs.some((each) => podAbilities.includes(each)),
+  );
   expect(tested.sort()).toEqual(ofDocker.map(({ kind }) => kind).sort());
 });
 

@@ -8,6 +8,8 @@ import {
   clients,
   image,
   load,
+  mirror,
+  mirrorHeading,
   newFolder,
   oneMode,
   ownCluster,
@@ -87,6 +89,7 @@ export const experimentCommands = {
         ),
       },
       [pipelineHeading]: pipeline,
+      [mirrorHeading]: mirror,
       'Your alerts:': {
         alerts: list('<file>', 'Prometheus alert rules to evaluate during each run; can be repeated'),
       },
@@ -150,6 +153,7 @@ export const experimentCommands = {
       'Load:': load,
       'Your application:': application,
       [pipelineHeading]: pipeline,
+      [mirrorHeading]: mirror,
       'Output:': {
         out: text(
           '<dir>',

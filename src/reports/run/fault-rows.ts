@@ -31,6 +31,7 @@ const faultVerbs: Record<string, string> = {
   flap: 'repeatedly disrupted',
   kill: 'killed',
   'kill-app': 'killed',
+  'kill-mirror': 'killed MirrorMaker',
   'pause-app': 'froze',
   'stop-app': 'shut down',
   latency: 'delayed',

@@ -2,8 +2,10 @@
  * Runs of one experiment side by side, for a terminal: the damage, what happened in which order, and each
  * reason once.
  */
+
 import { hasEffect } from '../../history/fault-effects.ts';
 import type { MeasuredTime } from '../../history/measures/outages.ts';
+import { hasLeftCluster } from '../../results/features.ts';
 import { filterConclusive } from '../../results/outcomes.ts';
 import { computeSpread, getRecoveryTime, groupRepeats } from '../../results/repeats.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -90,6 +92,7 @@ const stepNames: readonly [name: string, step: keyof RecoveryAfterFault][] = [
 ];
 
 function listSections(runs: readonly Run[]): [title: string, events: RunEvent[]][] {
+  if (runs.every(hasLeftCluster)) return [];
   if (runs.every(({ faults }) => faults.length <= 1)) {
     return [['After the fault', listEvents(runs.filter(isBroken))]];
   }

@@ -4,7 +4,7 @@ import { inTable, row, type SummaryParts, type SummaryRow } from '../../features
 import { hasEffect } from '../../history/fault-effects.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../history/measures/outages.ts';
 import { describeThrottling } from '../../results/checks/throttling.ts';
-import { askFeatures } from '../../results/features.ts';
+import { askFeatures, hasLeftCluster } from '../../results/features.ts';
 import { listReasons } from '../../results/reasons.ts';
 import type { Run } from '../../results/run-json.ts';
 import {
@@ -57,11 +57,12 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     ...run,
     delays: run.delays.filter((delay) => isKafkajsWanted(run) || !isOfKafkajsGroup(delay)),
   };
-  const hasFaultRow = change === null && (faults.length > 0 || actions === undefined);
+  const hasFaultRow =
+    change === null && (faults.length > 0 || (actions === undefined && !hasLeftCluster(run)));
   const isIntact = listFindings(run, false).every(({ number }) => number === 0);
   const isAsPredicted = (produce.longestMs ?? 0) <= (predicted?.atMostMs ?? Infinity);
   const notes = run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? what : []));
-  return [
+  const opening = [
     // The reasons for one verdict share its label.
     ...explainReasons(run).map(([label, text], i) =>
       row('reason', run.decision !== undefined && i > 0 ? '' : label, text),
@@ -72,6 +73,11 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     row('actions', 'Actions', actions),
     row('commands', 'Commands', [...new Set(run.actions.flatMap(({ command }) => command ?? []))]),
     ...listFeatureRows(run, 'own'),
+  ];
+  const testMachine = row('test-machine', 'Test machine', describeTestMachine(run));
+  if (hasLeftCluster(run)) return [...opening, testMachine];
+  return [
+    ...opening,
     ...explainWritesBesideTable(run),
     ...listServices([run], ['the application'])
       .filter((service) => service !== 'kafkajs group' || (isKafkajsWanted(run) && !isGroupSaid(run)))
@@ -98,7 +104,7 @@ export function listSummaryRows(run: Run): SummaryRow[] {
       predicted === null ? [] : describePrediction(run, predicted),
       isAsPredicted ? inTable : {},
     ),
-    row('test-machine', 'Test machine', describeTestMachine(run)),
+    testMachine,
   ];
 }
 

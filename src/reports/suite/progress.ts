@@ -1,6 +1,7 @@
 /** How far a suite is, as a line after each of its runs. */
 
 import { formatOutage } from '../../history/measures/outages.ts';
+import { hasLeftCluster } from '../../results/features.ts';
 import { getFinalResults, nameVariant, shortenSettings } from '../../results/outcomes.ts';
 import { explainOutcome } from '../../results/reasons.ts';
 import type { Result } from '../../results/results.ts';
@@ -17,7 +18,8 @@ export function progress(
   { planned, parallel }: { planned: number; parallel: number },
 ): string {
   const { experiment, outcome, run } = newest;
-  const outage = run?.produce.longestMs ? `, writes unavailable ${formatOutage(run.produce)}` : '';
+  const outage =
+    run?.produce.longestMs && !hasLeftCluster(run) ? `, writes unavailable ${formatOutage(run.produce)}` : '';
   const silence = run?.pipeline?.silenceMs ? `, no output for ${formatDuration(run.pipeline.silenceMs)}` : '';
   // A run that ended with an error has printed it, or its summary will. So will the table of objectives.
   const isExplained =

@@ -8,6 +8,7 @@ import {
   mergeSizes,
   modes,
   type RequestedSizes,
+  type Sizes,
   spareRoles,
   standingModes,
 } from '../../cluster/mode.ts';
@@ -135,6 +136,10 @@ export function checkExperiment(data: unknown, source: string): Experiment {
   return experiment;
 }
 
+/** @param requested overrides the sizes of the experiment */
+export const chooseSizes = ({ sizes, workload }: Experiment, requested: RequestedSizes): Sizes =>
+  mergeSizes(sizes, requested, workload.mirror === undefined ? {} : { hasStandby: true });
+
 /**
  * @param requested sizes that override those of the experiment
  * @param running the topology of a cluster that runs already
@@ -147,7 +152,7 @@ export function validateMode(
   running?: Topology,
 ): string | undefined {
   const { method, topic, workload, settings } = experiment;
-  const sizes = mergeSizes(experiment.sizes, requested);
+  const sizes = chooseSizes(experiment, requested);
   const { replicationFactor } = describeTopic(topic, settings);
   if (replicationFactor > sizes.brokers) {
     const advice = running === undefined ? `; use --brokers ${replicationFactor}` : '';

@@ -40,6 +40,7 @@ function explainIncapable(
 ): string | undefined {
   const { topology } = cluster;
   if (!modes.includes(topology.mode)) return `it runs only in ${modes.join(', ')} mode`;
+  if (workload.mirror) return 'it needs a test cluster, because it starts a standby cluster and MirrorMaker';
   const [setting] = formatSettings(settings);
   if (setting !== undefined) return `it needs nodes with the setting ${setting}`;
   if (workload.requestLog) return 'it changes the logging configuration of all brokers';

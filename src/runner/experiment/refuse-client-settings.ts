@@ -29,14 +29,20 @@ function listSettingUsers(workload: Workload): ClientLibrary[] {
   return [...libraries, application];
 }
 
+/** The groups of a mirrored topic take `auto.offset.reset`, whichever libraries the run has. */
+function selectForLibraries({ experiment, settings }: Request): Settings {
+  const { 'auto.offset.reset': _, ...consumer } = settings.consumer ?? {};
+  return experiment.workload.mirror === undefined ? settings : { ...settings, consumer };
+}
+
 /**
  * Checks what needs no Kafka image.
  * @throws UsageError if a client library is not installed, or none knows a setting
  */
-export function refuseWrongClients({ experiment, settings }: Request): void {
-  const libraries = listSettingUsers(experiment.workload);
+export function refuseWrongClients(request: Request): void {
+  const libraries = listSettingUsers(request.experiment.workload);
   for (const { requireInstalled } of libraries) requireInstalled?.();
-  checkClientSettings(settings, libraries, kafkajs);
+  checkClientSettings(selectForLibraries(request), libraries, kafkajs);
 }
 
 /**
@@ -49,7 +55,8 @@ export async function refuseUnknownClientSettings(
   request: Request,
 ): Promise<void> {
   refuseWrongClients(request);
-  const { experiment, settings } = request;
+  const { experiment } = request;
+  const settings = selectForLibraries(request);
   const { kafkaVersion } = driver;
   const libraries = listSettingUsers(experiment.workload);
   for (const role of ['producer', 'consumer'] as const) {

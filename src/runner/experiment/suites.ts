@@ -19,6 +19,8 @@ export const suitePurposes = {
   disks: 'Slow and stalled disks on brokers, controllers and ZooKeeper servers.',
   replacements: 'Permanently replaces a failed broker, controller or ZooKeeper server with a new machine.',
   load: 'Failures in a busy cluster whose networks are limited: lost capacity, catch-up, replication throttles, reassignments and rolling restarts.',
+  regions:
+    'A standby cluster with MirrorMaker 2: a lost region, a cut link, a crash of MirrorMaker, and a planned move. It needs Java and Maven.',
   kubernetes:
     'Failures that are typical of Kubernetes: deleted and evicted pods, a drained node, rolling restarts, and DNS. Use it with --cluster.',
   'timeout-advice':

@@ -8,6 +8,7 @@ export function findMissingClient(measure: Measure, workload: Workload): string 
   if (part === 'app') return workload.app === undefined ? '--app' : undefined;
   if (part === 'pipeline') return workload.pipeline === undefined ? '--pipeline or --input' : undefined;
   if (part === 'load') return workload.load === undefined ? '--load' : undefined;
+  if (part === 'mirror') return workload.mirror === undefined ? 'workload.mirror' : undefined;
   if (part === 'admin') return workload.administer === undefined ? 'workload.administer' : undefined;
   if (part === 'newClients') return workload.newClients === undefined ? 'workload.newClients' : undefined;
   // The run's own consumer group is over kafkajs.

@@ -7,6 +7,7 @@ import type { ClientLibrary, ClientRole, ClientSettings } from '../../clients/li
 import type { Settings } from '../../cluster/settings.ts';
 import { findNodes, type Topology } from '../../cluster/topology.ts';
 import { loadSchema } from '../../features/load/run/options.ts';
+import { mirrorSchema } from '../../features/mirror/run/options.ts';
 import { thresholdIntervals } from '../../history/measures/windows.ts';
 import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
 import { milliseconds } from './data-file.ts';
@@ -118,6 +119,8 @@ export const workloadSchema = z.strictObject({
   pipeline: pipelineSchema.optional(),
   /** Producers and consumers that keep the cluster busy (docs/guides/load.md). */
   load: loadSchema.optional(),
+  /** A standby cluster, to which MirrorMaker 2 copies a topic (docs/guides/regions.md). */
+  mirror: mirrorSchema.optional(),
   /**
    * The workload of the essentials. To save CPU time, zones get no probes of their own, and the clients and
    * the pipeline of the user send less. All groups have the same coordinator.

@@ -30,7 +30,11 @@ export function requestCluster(
     allSteps(method).some((step) => findStepKind(step).leavesTraces);
   // The user's application can leave anything in the cluster, and a load leaves gigabytes.
   const canShare =
-    !leavesTraces && !workload.app && !workload.load && (!workload.pipeline || workload.isLight);
+    !leavesTraces &&
+    !workload.app &&
+    !workload.load &&
+    !workload.mirror &&
+    (!workload.pipeline || workload.isLight);
   return {
     topology,
     settings,

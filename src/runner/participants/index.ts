@@ -7,6 +7,7 @@ import { adminProbe } from './admin-probe.ts';
 import { app } from './app.ts';
 import { clientLibraries } from './client-libraries.ts';
 import { load } from './load.ts';
+import { mirror } from './mirror.ts';
 import { monitoring } from './monitoring.ts';
 import { newClients } from './new-clients.ts';
 import type { ParticipantKind } from './participant.ts';
@@ -17,6 +18,7 @@ import { zoneProbes } from './zone-probes.ts';
 
 /** They start in this order, and are disposed in the reverse order. */
 export const participantKinds: readonly ParticipantKind[] = [
+  mirror,
   load,
   pipeline,
   monitoring,

@@ -8,6 +8,7 @@ import { createTopology, type Topology } from '../../cluster/topology.ts';
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { explainReads } from '../../compatibility/names.ts';
 import { describeLoad } from '../../features/load/run/options.ts';
+import { describeMirror } from '../../features/mirror/run/options.ts';
 import { formatBound, formatMeasure } from '../../results/format-measure.ts';
 import type { Objectives } from '../../results/objectives/schema.ts';
 import { maskData } from '../../secrets/mask-data.ts';
@@ -167,9 +168,11 @@ function describeClients({
   app,
   pipeline,
   load,
+  mirror,
 }: Workload): string[] {
   const settings = Object.entries(clientSettings).map((setting) => setting.join('='));
   return [
+    ...(mirror === undefined ? [] : describeMirror(mirror)),
     ...(load === undefined ? [] : describeLoad(load)),
     ...applications.map(
       (choice) => `run an application with ${choice.client}, which ${describeTasks(choice).join(' and ')}`,

@@ -6,6 +6,8 @@ import type { Planned } from './plan.ts';
 /** For the boot, the warm-up, the recovery and the final read. */
 const overheadMs = 42_000;
 const pipelineMs = 25_000;
+/** With MirrorMaker's default intervals. */
+const mirrorMs = 160_000;
 const clientMs = 4_000;
 /** Light workloads share their clusters, and start all clients at once. */
 const lightShare = 0.6;
@@ -26,6 +28,10 @@ export function estimateMs({ experiment: written, settings }: Planned, seed: num
   const stepsMs = expandMethod(method, seed).map((step) =>
     step.do === 'wait' ? step.durationMs : (slowStepsMs[step.do] ?? stepMs),
   );
-  const startMs = overheadMs + (workload.pipeline ? pipelineMs : 0) + workload.applications.length * clientMs;
+  const startMs =
+    overheadMs +
+    (workload.pipeline ? pipelineMs : 0) +
+    (workload.mirror ? mirrorMs : 0) +
+    workload.applications.length * clientMs;
   return stepsMs.reduce((sum, ms) => sum + ms, workload.isLight ? lightShare * startMs : startMs);
 }

@@ -3,14 +3,16 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { rejectUnsupportedCluster } from '../../cluster/cluster-settings.ts';
-import { explainUnsupported, type Mode, mergeSizes, type Sizes } from '../../cluster/mode.ts';
+import { explainUnsupported, type Mode, type Sizes } from '../../cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
 import { explainUnbootable, type WantedCluster } from '../../cluster/wanted-cluster.ts';
+import { mergeMirrorSettings } from '../../features/mirror/run/properties.ts';
 import type { UpgradeRequest } from '../../results/upgrade/request.ts';
 import { maskData, rememberSecrets } from '../../secrets/mask-data.ts';
 import { maskText } from '../../secrets/mask-text.ts';
-import { type Experiment, validateMode } from '../experiment/experiment.ts';
+import { chooseSizes, type Experiment, validateMode } from '../experiment/experiment.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
+import { requireMirror } from '../experiment/region.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import type { RunPlan } from '../loop/plan.ts';
 import { listFaultNeeds, listSeededTopics } from '../method.ts';
@@ -67,6 +69,7 @@ export function plan(
 ): Planned[] {
   const requested = mergeSettings(cluster.settings, parseSettings(set));
   rememberSecrets({ experiments, settings: requested });
+  if (set.some((each) => each.startsWith('mirror:'))) requireMirror(experiments, '--set mirror:…');
   const name = set.length > 0 && maskData({ set });
   const { onSkip = (experiment, reason) => say(`skipping ${experiment}, because ${reason}`) } = options;
   const refusals: string[] = [];
@@ -83,7 +86,7 @@ export function plan(
     }
     const common = {
       ...(options.addObjectives?.(experiment) ?? { experiment }),
-      sizes: mergeSizes(experiment.sizes, cluster.sizes),
+      sizes: chooseSizes(experiment, cluster.sizes),
       settings: mergeSettings(experiment.settings, requested),
     };
     const runs = modes.map((mode) => applySetup({ ...common, mode }, cluster.setup));
@@ -97,6 +100,8 @@ export function plan(
     for (const { mode, settings } of runs) {
       if (!cluster.running) rejectUnsupportedCluster(mode, cluster.kafkaVersion, requested);
       refuseMissingGroupProtocol(experiment.workload, settings, mode, cluster);
+      // Throws if MirrorMaker cannot run with its settings.
+      if (experiment.workload.mirror) mergeMirrorSettings(experiment.workload.mirror, settings.mirror);
       // Throws if the duration of the fault is fixed.
       changeFaultDuration(experiment, settings);
     }

@@ -20,7 +20,7 @@ const names = optionalMap(z.record(z.string(), z.unknown()));
 export const metadataSchema = z.object({ name: z.string(), labels: names, annotations: names });
 
 /** Kafka separates the items of a list with commas. */
-const configValue = z
+export const configValue = z
   .preprocess(
     (value) =>
       Array.isArray(value) && value.every((item) => typeof item === 'string') ? value.join() : value,

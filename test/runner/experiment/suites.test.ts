@@ -11,6 +11,7 @@ const notInNightly = {
   essentials: "its experiments check a team's objectives, and predict nothing",
   kubernetes: 'its experiments need an existing cluster on Kubernetes',
   load: 'a load needs a machine of its own',
+  regions: "its experiments check a team's MirrorMaker, and need Java and Maven",
   scale: 'its experiments test claims whose answer depends only on the Kafka version',
   timeouts: "its experiments test a team's timeouts, and predict nothing",
   upgrades: 'its experiments need several Kafka versions, and belong before an upgrade',

@@ -1,0 +1,18 @@
+import type { AppInstance } from './pipeline-control.ts';
+
+export interface FailoverOptions {
+  /** Whether the switch waits until MirrorMaker has copied all records. */
+  planned: boolean;
+  groupsAfterMs: number;
+}
+
+/** A standby cluster with MirrorMaker, as faults and steps use it. */
+export interface MirrorControl {
+  mirrorMaker: AppInstance;
+  /** Records that MirrorMaker was killed. */
+  reportCrash(): void;
+  /** Counts the records that have arrived in the standby cluster. */
+  countCopied(): number;
+  /** Moves the clients of the mirrored topic to the standby cluster, for the rest of the run. */
+  failOver(options: FailoverOptions): Promise<void>;
+}

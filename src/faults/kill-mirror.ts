@@ -1,0 +1,34 @@
+/** Kills MirrorMaker, like a crash or the loss of its machine: it saves neither its position nor offsets. */
+import { z } from 'zod';
+import { hasStandby } from '../cluster/topology.ts';
+import { applyDamage } from './damage.ts';
+import { defineFault } from './fault.ts';
+
+export const killMirror = defineFault({
+  kind: 'kill-mirror',
+  summary: 'kills MirrorMaker with SIGKILL; healed by starting it again',
+  target: 'cluster',
+  needs: [],
+  parameters: z.strictObject({}),
+  validateTopology: (topology) => (hasStandby(topology) ? undefined : 'there is no standby cluster'),
+  inject({ mirror, signal }) {
+    const { mirrorMaker: process, reportCrash, countCopied } = mirror!;
+    const pid = process.pid();
+    let wasRunning = false;
+    let copiedBefore = Infinity;
+    return applyDamage(signal, {
+      effect: 'MirrorMaker was killed',
+      async apply() {
+        wasRunning = await process.end('SIGKILL');
+        reportCrash();
+      },
+      proveEffect: async () => (wasRunning ? { pid } : undefined),
+      async undo() {
+        copiedBefore = countCopied();
+        process.start();
+      },
+      proveHealed: async () =>
+        countCopied() > copiedBefore ? { pid: process.pid(), 'copies again': true } : undefined,
+    });
+  },
+});

@@ -1,0 +1,132 @@
+/** Names the setting behind each finding, and the values that help. */
+
+import { compareVersions } from '../../cluster/mode.ts';
+import type { Mirror } from './measure/schema.ts';
+import { getSyncIntervals, groupNames, isExactlyOnce, type SettingName } from './model.ts';
+import { spellSetting } from './spelling.ts';
+
+type Changes = Partial<Record<SettingName, string>>;
+
+export interface Cause {
+  about: 'skipped' | 'reread' | 'copy';
+  text: string;
+  /** Settings of MirrorMaker that help. */
+  changes?: Changes;
+  /** What helps besides those. */
+  advice?: string;
+}
+
+const advisedSeconds = 5;
+const advisedFlushMs = 5_000;
+const intervals = ['emit.checkpoints.interval.seconds', 'sync.group.offsets.interval.seconds'] as const;
+
+export const listCauses = (mirror: Mirror): Cause[] =>
+  [explainBeyondEnd, explainMissingOffsets, explainReread, explainDuplicates, explainAborted]
+    .flatMap((explain) => explain(mirror) ?? [])
+    .concat(explainDifferences(mirror));
+
+const cite = ({ settings }: Mirror, ...names: SettingName[]): string =>
+  names.map((name) => `${name}=${settings[name]}`).join(', ');
+
+/** Those of the intervals that are switched off, or longer than advised. */
+const shorten = ({ settings }: Mirror, ...names: SettingName[]): Changes =>
+  Object.fromEntries(
+    names
+      .filter((name) => Number(settings[name]) > advisedSeconds || Number(settings[name]) < 0)
+      .map((name) => [name, String(advisedSeconds)]),
+  );
+
+const enable = ({ settings }: Mirror, ...names: SettingName[]): Changes =>
+  Object.fromEntries(
+    names.filter((name) => settings[name].toLowerCase() !== 'true').map((name) => [name, 'true']),
+  );
+
+const extrapolatesOffsets = ({ version }: Mirror): boolean => compareVersions(version, '3.4.1') < 0;
+
+function explainBeyondEnd(mirror: Mirror): Cause | undefined {
+  const groups = mirror.failover?.groups;
+  if (!groupNames.some((group) => groups?.[group].offsets === 'beyond-end')) return undefined;
+  const text = 'MirrorMaker committed offsets beyond the end of the copy';
+  return extrapolatesOffsets(mirror)
+    ? { about: 'skipped', text: `${text} (KAFKA-12468)`, advice: 'Upgrade MirrorMaker to 3.4.1 or newer.' }
+    : { about: 'skipped', text };
+}
+
+function explainMissingOffsets(mirror: Mirror): Cause | undefined {
+  const { settings, failover, newGroup, offsetReset } = mirror;
+  const about = offsetReset === 'latest' ? 'skipped' : 'reread';
+  const reset = `a group without offsets starts at the ${offsetReset === 'latest' ? 'end' : 'beginning'} (auto.offset.reset=${offsetReset})`;
+  const findGroups = {
+    ...enable(mirror, 'refresh.groups.enabled'),
+    ...shorten(mirror, 'refresh.groups.interval.seconds', ...intervals),
+  };
+  if (getSyncIntervals(settings) === undefined) {
+    const switches = enable(mirror, 'sync.group.offsets.enabled', 'emit.checkpoints.enabled');
+    const [off] = Object.keys(switches) as SettingName[];
+    const text = `MirrorMaker copies no offsets (${off ? cite(mirror, off) : cite(mirror, ...intervals)}), and ${reset}`;
+    return { about, text, changes: { ...switches, ...findGroups } };
+  }
+  const lacksOffsets = (group: 'current' | 'lagging') => failover?.groups[group].offsets === 'missing';
+  if (lacksOffsets('current') || lacksOffsets('lagging')) {
+    const text = `MirrorMaker did not translate the offsets of an existing group (see mirror-maker.log), and ${reset}`;
+    return { about, text };
+  }
+  if (newGroup.hasOffsets) return undefined;
+  const setting = 'refresh.groups.enabled' in findGroups ? 'enabled' : 'interval.seconds';
+  const text = `MirrorMaker had not copied the new group's offsets yet (${cite(mirror, `refresh.groups.${setting}`)}), and ${reset}`;
+  return { about, text, changes: findGroups };
+}
+
+function explainReread(mirror: Mirror): Cause | undefined {
+  if (getSyncIntervals(mirror.settings) === undefined || mirror.worst.reread === 0) return undefined;
+  return {
+    about: 'reread',
+    text: `offsets reach the standby cluster late (${cite(mirror, ...intervals)}), and are rounded down (${cite(mirror, 'offset.lag.max')})`,
+    changes: shorten(mirror, ...intervals),
+  };
+}
+
+function explainDuplicates(mirror: Mirror): Cause | undefined {
+  const { duplicated, crashes, settings } = mirror;
+  if (!duplicated || crashes === 0 || isExactlyOnce(settings)) return undefined;
+  const name = 'offset.flush.interval.ms';
+  return {
+    about: 'copy',
+    text: `after the crash, MirrorMaker resumed at the last position that it had saved (${cite(mirror, name)})`,
+    changes: Number(settings[name]) > advisedFlushMs ? { [name]: String(advisedFlushMs) } : {},
+  };
+}
+
+function explainAborted(mirror: Mirror): Cause | undefined {
+  const name = 'consumer.isolation.level';
+  if (!mirror.aborted) return undefined;
+  const text = `MirrorMaker copies aborted records as ordinary ones (${cite(mirror, name)})`;
+  return { about: 'copy', text, changes: { [name]: 'read_committed' } };
+}
+
+/** The default of `config.properties.exclude`. */
+const neverCopied =
+  /^(min\.insync\.replicas|unclean\.leader\.election\.enable|message\.timestamp\.(type|difference\.max\.ms))$|throttled\.replicas$/;
+
+function explainDifferences(mirror: Mirror): Cause[] {
+  return mirror.differences.map(({ name, primary, standby }): Cause => {
+    if (name === 'replication.factor') {
+      const text = `the copy has a replication factor of ${standby} instead of ${primary} (${cite(mirror, name)})`;
+      return { about: 'copy', text, changes: { [name]: primary } };
+    }
+    const suspects = neverCopied.test(name)
+      ? 'config.properties.exclude'
+      : 'config.properties.exclude or sync.topic.configs.enabled';
+    return {
+      about: 'copy',
+      text: `the copy has ${name}=${standby} instead of ${primary} (${suspects})`,
+      advice: `Set ${name}=${primary} on the standby brokers.`,
+    };
+  });
+}
+
+/** The advised settings, as the user's file or the command line needs them. */
+export function spellChanges(mirror: Mirror, causes: readonly Cause[]): string[] {
+  const changes: Changes = Object.assign({}, ...causes.map((each) => each.changes));
+  return Object.entries(changes).map(([name, value]) => spellSetting(mirror, name as SettingName, value));
+}

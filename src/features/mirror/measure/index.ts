@@ -1,0 +1,101 @@
+/** What a failover has cost, and what it would have cost at the worst moment. */
+import { type Fold, mapResult } from '../../../history/measures/fold.ts';
+import { ceilMs } from '../../../history/measures/time.ts';
+import { type GroupName, groupNames, mapGroups } from '../model.ts';
+import type { Extent, Moment } from './ledger.ts';
+import type { Failover, Mirror } from './schema.ts';
+import { followMirror, type Story } from './story.ts';
+
+export const measureMirror = (): Fold<Mirror | null> =>
+  mapResult(followMirror(), (story) => story && summarize(story));
+
+function summarize(story: Story): Mirror {
+  const { began, ended, ledger, crashes, newGroupFound, lastOffsets } = story;
+  const { version, source, target, file, topic, copy, settings, offsetReset, differences } = began;
+  const lost = ended && ledger.measureLoss();
+  return {
+    ...{ version, source, target, topic, copy, settings, offsetReset, differences, crashes },
+    ...(file !== undefined && { file }),
+    acknowledged: ledger.acknowledged.primary.size,
+    lost: lost?.records ?? null,
+    lostMs: lost?.ms ?? null,
+    duplicated: ended ? ledger.duplicated.size : null,
+    aborted: ended ? ledger.aborted.size : null,
+    differentSettings: differences.length,
+    newGroup: {
+      hasOffsets: newGroupFound !== undefined,
+      withoutOffsetsMs: ceilMs((newGroupFound ?? lastOffsets ?? began).timeNs - began.timeNs),
+    },
+    failover: measureFailover(story),
+    worst: findWorst(story),
+  };
+}
+
+function measureFailover(story: Story): Failover | null {
+  const { switched, ended, ledger } = story;
+  if (switched === undefined || ended === undefined) return null;
+  const sinceSwitch = (atNs: number | undefined) =>
+    atNs === undefined ? null : ceilMs(atNs - switched.timeNs);
+  const groups = mapGroups((group) => {
+    const isFinished = !ended.unfinished.includes(group);
+    return {
+      offsets: classifyOffsets(story, group),
+      reread: isFinished ? ledger.measureReread(group).records : null,
+      skipped: isFinished ? ledger.countSkipped(group) : null,
+    };
+  });
+  const findMost = (field: 'reread' | 'skipped') => {
+    const counts = groupNames.map((group) => groups[group][field]);
+    const most = Math.max(...counts.map((count) => count ?? 0));
+    return most === 0 && counts.includes(null) ? null : most;
+  };
+  return {
+    isPlanned: switched.isPlanned,
+    atMs: ceilMs(switched.timeNs),
+    writesMs: sinceSwitch(story.writesResumedNs),
+    readsMs: sinceSwitch(story.readsResumedNs),
+    reread: findMost('reread'),
+    skipped: findMost('skipped'),
+    groups,
+  };
+}
+
+function classifyOffsets({ lastOffsets }: Story, group: GroupName): Failover['groups']['new']['offsets'] {
+  if (lastOffsets === undefined) return 'missing';
+  const offsets = lastOffsets.offsets[group];
+  if (offsets.some((offset, partition) => (offset ?? 0) > lastOffsets.ends[partition]!)) return 'beyond-end';
+  return offsets.includes(null) ? 'missing' : 'translated';
+}
+
+/** The real failover is one of the moments. */
+function findWorst({ moments, ledger, ended }: Story): Mirror['worst'] {
+  const all: Omit<Moment, 'atNs'>[] = [...moments];
+  if (ended !== undefined) {
+    const hasSwitched = (group: GroupName) =>
+      ledger.read[group].standby.size > 0 && !ended.unfinished.includes(group);
+    const groups = mapGroups((group) => ({
+      reread: ledger.measureReread(group),
+      skipped: hasSwitched(group) ? ledger.countSkipped(group) : 0,
+    }));
+    all.push({ lost: ledger.measureLoss(), groups });
+  }
+  const lost = findLargest(all.map((each) => each.lost));
+  const rereads = mapGroups((group) => findLargest(all.map(({ groups }) => groups[group].reread)));
+  const reread = findLargest(Object.values(rereads));
+  const groups = mapGroups((group) => ({
+    reread: rereads[group].records,
+    skipped: all.reduce((most, each) => Math.max(most, each.groups[group].skipped), 0),
+  }));
+  const skipped = Math.max(...Object.values(groups).map((each) => each.skipped));
+  return {
+    lost: lost.records,
+    lostMs: lost.ms,
+    reread: reread.records,
+    rereadMs: reread.ms,
+    skipped,
+    groups,
+  };
+}
+
+const findLargest = (extents: readonly Extent[]): Extent =>
+  extents.reduce((a, b) => (b.records > a.records ? b : a), { records: 0, ms: 0 });

@@ -1,0 +1,73 @@
+/** Reads the events of a mirror once, for its result and for its timeline. */
+import type { EventOf } from '../../../history/entry.ts';
+import type { Fold } from '../../../history/measures/fold.ts';
+import { getPartition, groupNames, mirrorPartitions } from '../model.ts';
+import { Ledger, type Moment } from './ledger.ts';
+
+export interface Story {
+  began: EventOf<'mirror-began'>;
+  switched: EventOf<'mirror-switched'> | undefined;
+  /** Missing if the run was broken off, so that nobody knows what would still have arrived. */
+  ended: EventOf<'mirror-ended'> | undefined;
+  lastOffsets: EventOf<'mirror-offsets'> | undefined;
+  /** The first in which the new group had offsets. */
+  newGroupFound: EventOf<'mirror-offsets'> | undefined;
+  ledger: Ledger;
+  moments: Moment[];
+  crashes: number;
+  /** When all partitions of the standby cluster had acknowledged a write. */
+  writesResumedNs: number | undefined;
+  /** When all groups had read a new record of each of these partitions. */
+  readsResumedNs: number | undefined;
+}
+
+/** The result is null if the run had no mirror. */
+export function followMirror(): Fold<Story | null> {
+  const ledger = new Ledger();
+  const moments: Moment[] = [];
+  const seen: Partial<Pick<Story, 'began' | 'switched' | 'ended' | 'lastOffsets' | 'newGroupFound'>> = {};
+  const reads: EventOf<'mirror-read'>[] = [];
+  let crashes = 0;
+  return {
+    add(entry) {
+      if (entry.type !== 'event') return;
+      ledger.add(entry);
+      if (entry.kind === 'mirror-began') seen.began = entry;
+      if (entry.kind === 'mirror-switched') seen.switched = entry;
+      if (entry.kind === 'mirror-ended') seen.ended = entry;
+      if (entry.kind === 'mirror-crashed') crashes++;
+      if (entry.kind === 'mirror-read' && entry.region === 'standby') reads.push(entry);
+      if (entry.kind !== 'mirror-offsets' || seen.began === undefined) return;
+      seen.lastOffsets = entry;
+      const moment = ledger.imagineFailover(entry, seen.began.offsetReset);
+      if (!entry.offsets.new.includes(null)) seen.newGroupFound ??= entry;
+      // Every group begins without offsets. That time has its own field, and would hide all other moments.
+      else moment.groups.new = { reread: { records: 0, ms: 0 }, skipped: 0 };
+      moments.push(moment);
+    },
+    result() {
+      const { began, switched, ended, lastOffsets, newGroupFound } = seen;
+      if (began === undefined) return null;
+      const written = ledger.acknowledged.standby;
+      const groupsNs = groupNames.map((group) =>
+        findWhenAllServed(
+          reads
+            .filter((each) => each.group === group)
+            .flatMap(({ ids, timeNs }) => ids.filter((id) => written.has(id)).map((id) => [id, timeNs])),
+        ),
+      );
+      const writesResumedNs = findWhenAllServed([...written]);
+      const readsResumedNs = groupsNs.includes(undefined) ? undefined : Math.max(...(groupsNs as number[]));
+      return {
+        ...{ began, switched, ended, lastOffsets, newGroupFound },
+        ...{ ledger, moments, crashes, writesResumedNs, readsResumedNs },
+      };
+    },
+  };
+}
+
+/** @param served in order of time */
+function findWhenAllServed(served: readonly (readonly [id: number, atNs: number])[]): number | undefined {
+  const partitions = new Set<number>();
+  return served.find(([id]) => partitions.add(getPartition(id)).size === mirrorPartitions)?.[1];
+}

@@ -1,0 +1,87 @@
+/** Reads `--mirror-config`: an mm2.properties, or Strimzi's KafkaMirrorMaker2. */
+
+import { parse } from 'dot-properties';
+import { nameInErrors, UsageError } from '../../../base/errors.ts';
+import type { Say } from '../../../base/say.ts';
+import { isYaml } from '../../../text/parse-yaml.ts';
+import { readTextFile } from '../../../text/read-text-file.ts';
+import { shortenList } from '../../../text/words.ts';
+import { knownSettings, type SettingName } from '../model.ts';
+import { spellSetting } from '../spelling.ts';
+import type { MirrorOptions } from './options.ts';
+import { isForeign, type Properties, readEffectiveSettings } from './properties.ts';
+import { readStrimziMirror } from './strimzi.ts';
+
+export type MirrorFile = Omit<MirrorOptions, 'version'> & { version?: string | undefined };
+
+/** They would leave out the topic of the run, its groups, or its first records. */
+const filterKey =
+  /(^|\.)((topics|groups)(\.(exclude|blacklist))?|(topic|group)\.filter\.class|auto\.offset\.reset)$/;
+/** A run does not need them. */
+const accessKey = /(^|\.)(bootstrap|security|ssl|sasl|config\.providers|clusters|listeners|rest)\b/;
+
+/** @throws UsageError if the file cannot be read, or has no flow from one cluster to another */
+export function readMirrorFile(path: string, say: Say): MirrorFile {
+  const text = readTextFile(path, { allowLatin1: true, maxMegabytes: 8 });
+  const remark = (line: string) => say(`${path}: ${line}`);
+  const file = nameInErrors(path, () =>
+    isYaml(text, path) ? readStrimziMirror(text, remark) : readProperties(text, remark),
+  );
+  const entries = Object.entries(file.settings);
+  const list = (matches: (key: string, value: string) => boolean) =>
+    shortenList(entries.flatMap(([key, value]) => (matches(key, value) ? key : [])).join(', '));
+  const filters = list(
+    (key, value) => filterKey.test(key) && !(value === '.*' && /(topics|groups)$/.test(key)),
+  );
+  if (filters !== '')
+    remark(`the run copies the whole of its own topic, and its own groups, so it ignores ${filters}`);
+  const foreign = list((key, value) => isForeign(key, value) && !accessKey.test(key));
+  if (foreign !== '')
+    remark(`the run uses the defaults of ${foreign}, because their values refer to your own installation`);
+  const kept = entries.filter(([key, value]) => !isForeign(key, value) && !filterKey.test(key));
+  const result = { ...file, settings: Object.fromEntries(kept) };
+  for (const line of listMisplaced(result)) remark(line);
+  return result;
+}
+
+/** MirrorMaker reads the settings of its worker and of its consumer only in certain places. */
+function listMisplaced(file: MirrorFile): string[] {
+  const effective = readEffectiveSettings(file, file.settings);
+  return Object.entries(knownSettings).flatMap(([key, { of, usual }]) => {
+    const name = key as SettingName;
+    if (of.endsWith('Connector') || effective[name] !== usual) return [];
+    const [, value] =
+      Object.entries(file.settings).find(([written, each]) => written.endsWith(name) && each !== usual) ?? [];
+    if (value === undefined) return [];
+    return `${name} has no effect on copying where it stands; write ${spellSetting(file, name, value)}`;
+  });
+}
+
+function readProperties(text: string, say: Say): MirrorFile {
+  const entries = Object.entries(parse(text) as Properties).map(
+    ([key, value]) => [key, value.trim()] as const,
+  );
+  const aliases = Object.fromEntries(entries).clusters?.split(/\s*,\s*/);
+  if (aliases === undefined)
+    throw new UsageError(
+      'the file has no line such as "clusters = primary, standby"; pass the mm2.properties of a dedicated MirrorMaker, or a KafkaMirrorMaker2 of Strimzi',
+    );
+  const [flow, ...others] = entries.flatMap(([key, value]) => {
+    const [, source = '', target = ''] = /^(.+)->(.+)\.enabled$/.exec(key) ?? [];
+    const isFlow = aliases.includes(source) && aliases.includes(target) && source !== target;
+    return isFlow && value.toLowerCase() === 'true' ? { source, target } : [];
+  });
+  if (flow === undefined)
+    throw new UsageError(
+      'no flow between the clusters is enabled; the file needs a line "SOURCE->TARGET.enabled = true" with two aliases of "clusters", and no comment may follow it',
+    );
+  const { source, target } = flow;
+  if (others.length > 0)
+    say(`several flows are enabled, and the run tests only ${source}->${target}, whose line comes first`);
+  const isOfOthers = (key: string) =>
+    key.includes('->')
+      ? !key.startsWith(`${source}->${target}.`)
+      : aliases.some((alias) => alias !== source && alias !== target && key.startsWith(`${alias}.`));
+  const settings = Object.fromEntries(entries.filter(([key]) => !isOfOthers(key)));
+  return { source, target, settings, file: 'properties' };
+}

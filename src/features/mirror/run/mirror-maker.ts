@@ -1,0 +1,98 @@
+/** A dedicated MirrorMaker 2 as a process on this machine. It belongs to the standby region. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { formatProperties } from '../../../access/client-files.ts';
+import { StartError } from '../../../base/errors.ts';
+import { formatCommand } from '../../../base/format-command.ts';
+import { waitUntil } from '../../../base/promises.ts';
+import type { Access } from '../../../cluster/access.ts';
+import type { AppInstance } from '../../../cluster/pipeline-control.ts';
+import { listMaskedSettings } from '../../../secrets/mask-settings.ts';
+import { findCause } from '../../../workloads/start-failure.ts';
+import { supervise } from '../../../workloads/supervise.ts';
+import type { Region } from '../model.ts';
+import type { MirrorOptions } from './options.ts';
+import { describeAccess, type Properties } from './properties.ts';
+
+interface Launch {
+  options: MirrorOptions;
+  /** Starts its main class. */
+  program: readonly string[];
+  /** Without addresses and logins. */
+  properties: Properties;
+  access: Record<Region, Access>;
+  logFolder: string;
+  /** Is called if it exits by itself after `waitForStart`. It is then started again. */
+  onExit(reason: string): void;
+}
+
+export interface MirrorMaker extends AsyncDisposable {
+  process: AppInstance;
+  /**
+   * Waits until `findCopy` has a result.
+   * @throws StartError if MirrorMaker exits, or does not copy the topic
+   */
+  waitForStart<T>(findCopy: () => Promise<T | undefined>, signal: AbortSignal): Promise<T>;
+}
+
+/** On two busy CPUs, versions before 3.6 need a minute to search for plugins. */
+const startsWithinMs = 150_000;
+const foundNoTopic = /Started MirrorSourceConnector with 0 topic-partitions/;
+const noTopic = 'does not copy the topic, because its filters match no topic';
+const gaveUp =
+  /Task threw an uncaught and unrecoverable exception|Failed to start task|Error while starting connector|Failed to configure \w+ connector|Connector configuration is invalid/;
+
+export function startMirrorMaker(launch: Launch): MirrorMaker {
+  const { options, program, properties, access, logFolder, onExit } = launch;
+  const { version, source, target } = options;
+  const logFile = join(logFolder, 'mirror-maker.log');
+  const addresses = { ...describeAccess(source, access.primary), ...describeAccess(target, access.standby) };
+  const complete = { ...properties, ...addresses };
+  mkdirSync(logFolder, { recursive: true });
+  writeFileSync(join(logFolder, 'mirror-maker.properties'), `${listMaskedSettings(complete).join('\n')}\n`);
+
+  let hasStarted = false;
+  let problem: string | undefined;
+  const supervised = supervise({
+    // A pipe leaves no file with passwords behind. With --clusters, it writes only to its own region.
+    command: `printenv MM2_PROPERTIES | ${formatCommand([...program, '/dev/stdin', '--clusters', target])}`,
+    environment: { MM2_PROPERTIES: formatProperties(complete) },
+    logFile,
+    onLine(line) {
+      if (foundNoTopic.test(line)) problem ??= noTopic;
+      if (gaveUp.test(line)) problem ??= 'does not copy the topic, because a connector or task failed';
+    },
+    onExit(reason) {
+      if (hasStarted) onExit(reason);
+      else problem ??= `did not start (${reason})`;
+      return hasStarted;
+    },
+  });
+  const explain = (what: string) => {
+    const errors = supervised.lastOutput().filter((line) => !/^\S+ (INFO|WARN) /.test(line));
+    const cause = what === noTopic ? undefined : findCause(errors);
+    return `MirrorMaker ${version} ${what}${cause === undefined ? '' : `: ${cause}`}; its log is ${logFile}`;
+  };
+  return {
+    process: supervised,
+    async waitForStart(findCopy, signal) {
+      const check = async () => {
+        // The cause follows the line that announces it.
+        const known = problem;
+        const copy = await findCopy();
+        if (known !== undefined) throw new StartError(explain(known));
+        return copy;
+      };
+      const copy = await waitUntil(check, { atMostMs: startsWithinMs, pollMs: 500, signal });
+      if (copy === false)
+        throw new StartError(explain(`did not copy the topic within ${startsWithinMs / 1_000} s`));
+      hasStarted = true;
+      return copy;
+    },
+    async [Symbol.asyncDispose]() {
+      // A controlled shutdown waits a minute for a cluster that is down.
+      await supervised.end('SIGKILL');
+      await supervised.close();
+    },
+  };
+}

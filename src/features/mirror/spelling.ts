@@ -1,0 +1,20 @@
+import { type fileFormats, knownSettings, type SettingName } from './model.ts';
+
+interface Place {
+  source: string;
+  target: string;
+  file?: (typeof fileFormats)[number] | undefined;
+}
+
+/** A setting as it takes effect in the user's file, or on the command line if there is no file. */
+export function spellSetting({ file, source, target }: Place, name: SettingName, value: string): string {
+  const { of } = knownSettings[name];
+  if (file === undefined) return `--set mirror:${name}=${value}`;
+  if (file === 'strimzi') {
+    const section = { worker: `cluster ${target}`, sourceConsumer: 'sourceConnector' }[of as string] ?? of;
+    return `${name}: ${value} (config of ${section})`;
+  }
+  // A line for the flow overrides one without a prefix.
+  const prefix = { worker: target, sourceConsumer: source }[of as string] ?? `${source}->${target}`;
+  return `${prefix}.${name}=${value}`;
+}

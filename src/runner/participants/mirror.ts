@@ -1,0 +1,61 @@
+/** A standby cluster, MirrorMaker 2, and the clients of a mirrored topic. */
+import { UsageError } from '../../base/errors.ts';
+import type { OffsetReset } from '../../features/mirror/model.ts';
+import { conclude, failOver, waitForCopy } from '../../features/mirror/run/endings.ts';
+import { mergeMirrorSettings } from '../../features/mirror/run/properties.ts';
+import { startRegions } from '../../features/mirror/run/regions.ts';
+import { findMirrorMaker } from '../../pipelines/java-program.ts';
+import { describeTopic } from '../experiment/topic.ts';
+import { mergeClientSettings } from '../experiment/workload.ts';
+import type { Scene } from '../loop/scene.ts';
+import type { ParticipantKind } from './participant.ts';
+
+export const mirror: ParticipantKind<string[]> = {
+  // The boot of a second cluster would look like an outage to the probe.
+  starts: 'before-probe',
+  prepare: async ({ mirror }, say) =>
+    mirror === undefined ? [] : await findMirrorMaker(mirror.version, say),
+  async start(scene, join, program) {
+    const { experiment, settings, report, signal } = scene;
+    const options = experiment.workload.mirror;
+    if (options === undefined) return;
+    const context = { ...scene, emit: scene.emitQuietly, progress: report.progress };
+    const regions = await startRegions(context, {
+      ...{ options, program, prefix: scene.topic },
+      settings: mergeMirrorSettings(options, settings.mirror),
+      shape: describeTopic(experiment.topic, settings),
+      offsetReset: findOffsetReset(scene),
+    });
+    let hasSwitched = false;
+    join({
+      controls: {
+        mirror: {
+          mirrorMaker: regions.mirrorMaker.process,
+          reportCrash: () => context.emit({ kind: 'mirror-crashed' }),
+          countCopied: () => regions.copy.arrived.size,
+          async failOver(how) {
+            if (hasSwitched) throw new UsageError('an experiment can have only one step "fail-over"');
+            hasSwitched = true;
+            await failOver(context, regions, how);
+          },
+        },
+      },
+      async stopWriting() {
+        await Promise.all([regions.writer.stop(), regions.groups.stop()]);
+      },
+      async catchUp() {
+        if (hasSwitched) return;
+        await waitForCopy(regions, signal);
+        await regions.sampler.finish();
+        await conclude(context, regions);
+      },
+      [Symbol.asyncDispose]: regions[Symbol.asyncDispose],
+    });
+  },
+};
+
+/** Java and librdkafka both start at the end by default. librdkafka has three names for the beginning. */
+function findOffsetReset({ experiment, settings }: Scene): OffsetReset {
+  const value = mergeClientSettings(experiment.workload, settings).consumer['auto.offset.reset'] ?? '';
+  return /^(earliest|smallest|beginning)$/i.test(value) ? 'earliest' : 'latest';
+}

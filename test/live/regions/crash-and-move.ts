@@ -1,0 +1,8 @@
+import { defineRegionExperiment, groupsResume } from '../../../src/runner/experiment/region.ts';
+
+export default defineRegionExperiment({
+  name: 'crash-and-move',
+  shows: 'Provokes every finding that has advice: MirrorMaker crashes, and then the clients switch.',
+  method: [{ do: 'inject', fault: 'kill-mirror' }, { do: 'heal' }, { do: 'fail-over' }],
+  expectations: [...groupsResume],
+});
