@@ -11,8 +11,8 @@ export interface MirrorControl {
   mirrorMaker: AppInstance;
   /** Records that MirrorMaker was killed. */
   reportCrash(): void;
-  /** Counts the records that have arrived in the standby cluster. */
-  countCopied(): number;
+  /** @returns a function that tells whether a record that is written from now on was copied */
+  followNextRecord(): () => boolean;
   /** Moves the clients of the mirrored topic to the standby cluster, for the rest of the run. */
   failOver(options: FailoverOptions): Promise<void>;
 }

@@ -9,7 +9,15 @@ import { isInitialNode } from '../cluster/migration.ts';
 import { NodeStoppedError, waitUntilServing } from '../cluster/node-start.ts';
 import { getSecurity } from '../cluster/security.ts';
 import { hasKafkaSettings, rejectUnknownSettings } from '../cluster/settings.ts';
-import { clients, findNodes, getPort, isClients, type Node, type Topology } from '../cluster/topology.ts';
+import {
+  clients,
+  findNodes,
+  getPort,
+  hasStandby,
+  isClients,
+  type Node,
+  type Topology,
+} from '../cluster/topology.ts';
 import { randomUuid } from '../cluster/uuid.ts';
 import { aclsOfApplications, createAcls } from '../kafka/acls.ts';
 import { openAdmin } from '../kafka/admin.ts';
@@ -104,7 +112,9 @@ async function boot(
   clientPorts.catch(() => {});
   const security = getSecurity(settings);
   const protecting =
-    security.protocol === 'PLAINTEXT' ? Promise.resolve(undefined) : protect(security, topology.nodes);
+    security.protocol === 'PLAINTEXT'
+      ? Promise.resolve(undefined)
+      : protect(security, topology.nodes, { hasStandby: hasStandby(topology) });
   protecting.catch(() => {});
   const { format, sharedFiles, directoryIds } = createFormatter(docker, {
     ...options,

@@ -12,10 +12,10 @@ export const killMirror = defineFault({
   parameters: z.strictObject({}),
   validateTopology: (topology) => (hasStandby(topology) ? undefined : 'there is no standby cluster'),
   inject({ mirror, signal }) {
-    const { mirrorMaker: process, reportCrash, countCopied } = mirror!;
+    const { mirrorMaker: process, reportCrash, followNextRecord } = mirror!;
     const pid = process.pid();
     let wasRunning = false;
-    let copiedBefore = Infinity;
+    let copiesAgain = () => false;
     return applyDamage(signal, {
       effect: 'MirrorMaker was killed',
       async apply() {
@@ -24,11 +24,11 @@ export const killMirror = defineFault({
       },
       proveEffect: async () => (wasRunning ? { pid } : undefined),
       async undo() {
-        copiedBefore = countCopied();
+        // Earlier records can still arrive from the dead process.
+        copiesAgain = followNextRecord();
         process.start();
       },
-      proveHealed: async () =>
-        countCopied() > copiedBefore ? { pid: process.pid(), 'copies again': true } : undefined,
+      proveHealed: async () => (copiesAgain() ? { pid: process.pid(), 'copies again': true } : undefined),
     });
   },
 });

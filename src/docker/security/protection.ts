@@ -46,6 +46,7 @@ export interface Protection {
 export async function protect(
   { protocol, mechanism }: Security,
   nodes: readonly Node[],
+  { hasStandby = false } = {},
 ): Promise<Protection> {
   const hasTls = protocol.endsWith('SSL');
   // Loading it takes a third of a second.
@@ -77,7 +78,11 @@ export async function protect(
     mechanism && { mechanism, username, password: passwords[username] };
   const zookeeperPassword = randomBytes(18).toString('base64url');
 
-  const clientListeners = ['client', ...listZones({ nodes }).map((zone) => `client_${zone}`)];
+  const clientListeners = [
+    'client',
+    ...listZones({ nodes }).map((zone) => `client_${zone}`),
+    ...(hasStandby ? ['mirror_maker'] : []),
+  ];
 
   return {
     protocol,

@@ -92,7 +92,7 @@ function explainDuplicates(mirror: Mirror): Cause | undefined {
   const name = 'offset.flush.interval.ms';
   return {
     about: 'copy',
-    text: `after the crash, MirrorMaker resumed at the last position that it had saved (${cite(mirror, name)})`,
+    text: `after the crash, MirrorMaker resumed at the last position that it had saved, which can be a whole interval old (${cite(mirror, name)})`,
     changes: Number(settings[name]) > advisedFlushMs ? { [name]: String(advisedFlushMs) } : {},
   };
 }

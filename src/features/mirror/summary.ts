@@ -63,9 +63,11 @@ function describeGroup(mirror: Mirror, group: GroupName): string[] {
 }
 
 /** Each number can be of another moment. */
-function describeWorst({ worst: { lost, lostMs, reread, rereadMs, skipped } }: Mirror): string {
+function describeWorst({ worst, newGroup, failover }: Mirror): string {
+  const { lost, lostMs, reread, rereadMs, skipped } = worst;
   const period = (ms: number) => (ms < 100 ? '' : ` (${formatDuration(ms)})`);
-  return `up to ${pluralize(lost, 'record')} lost${period(lostMs)}, ${formatCount(reread)} read again${period(rereadMs)}, and ${formatCount(skipped)} skipped`;
+  const exception = newGroup.hasOffsets || failover !== null ? '' : ', not counting the new group';
+  return `up to ${pluralize(lost, 'record')} lost${period(lostMs)}, ${formatCount(reread)} read again${period(rereadMs)}, and ${formatCount(skipped)} skipped${exception}`;
 }
 
 function describeCopy({ duplicated, aborted }: Mirror): string {

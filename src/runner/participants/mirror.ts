@@ -32,7 +32,10 @@ export const mirror: ParticipantKind<string[]> = {
         mirror: {
           mirrorMaker: regions.mirrorMaker.process,
           reportCrash: () => context.emit({ kind: 'mirror-crashed' }),
-          countCopied: () => regions.copy.arrived.size,
+          followNextRecord() {
+            const nextId = regions.writer.getNextId();
+            return () => [...regions.copy.arrived].some((id) => id >= nextId);
+          },
           async failOver(how) {
             if (hasSwitched) throw new UsageError('an experiment can have only one step "fail-over"');
             hasSwitched = true;

@@ -48,7 +48,7 @@ replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPo
   console.log(second.stdout);
   expect(second.status, second.stderr).toBe(0);
   const after = readRun(`${out}-advised`).mirror!;
-  expect(after).toMatchObject({ aborted: 0, differentSettings: 0, failover: { skipped: 0 } });
+  expect(after).toMatchObject({ lost: 0, aborted: 0, differentSettings: 0, failover: { skipped: 0 } });
   expect(after.duplicated).toBeLessThan(before.duplicated! / 2);
   expect(connections).toBe(0);
 });

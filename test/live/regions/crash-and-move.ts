@@ -3,6 +3,11 @@ import { defineRegionExperiment, groupsResume } from '../../../src/runner/experi
 export default defineRegionExperiment({
   name: 'crash-and-move',
   shows: 'Provokes every finding that has advice: MirrorMaker crashes, and then the clients switch.',
-  method: [{ do: 'inject', fault: 'kill-mirror' }, { do: 'heal' }, { do: 'fail-over' }],
+  method: [
+    { do: 'inject', fault: 'kill-mirror' },
+    { do: 'heal' },
+    { do: 'wait', durationMs: 5_000 },
+    { do: 'fail-over' },
+  ],
   expectations: [...groupsResume],
 });
