@@ -3,6 +3,7 @@
  * declared as a version, a setting or a parameter. To add a figure, write its sentence in the page, and a
  * template for it in sections/.
  */
+
 import { describe, expect, test } from 'vitest';
 import { pages, read } from '../docs/pages.ts';
 import { applicationTraces } from './sections/applications.ts';
@@ -12,6 +13,7 @@ import { kubernetesTraces } from './sections/kubernetes.ts';
 import { loadTraces } from './sections/load.ts';
 import { operationTraces } from './sections/operations.ts';
 import { overviewTraces, traceReadme } from './sections/overview.ts';
+import { regionTraces } from './sections/regions.ts';
 import { timeoutTraces } from './sections/timeouts.ts';
 import { method, recordSources, select } from './stored-runs.ts';
 import { figure, findMismatches, splitSections, type Trace, type Traces } from './trace.ts';
@@ -29,6 +31,7 @@ const traces: Traces = {
   ...kubernetesTraces,
   ...loadTraces,
   ...timeoutTraces,
+  ...regionTraces,
 };
 
 test.each(sections)(

@@ -5,7 +5,7 @@ import { events } from './events.ts';
 import { listCauses } from './explain.ts';
 import { measureMirror } from './measure/index.ts';
 import { type Mirror, mirror as schema } from './measure/schema.ts';
-import { getSyncIntervals, isExactlyOnce } from './model.ts';
+import { getSyncIntervals, isExactlyOnce, laggingByMs } from './model.ts';
 import { answerMirror, describeSkipped, summarizeMirror } from './summary.ts';
 import { drawMirror, type MirrorOverTime, trackMirror } from './timeline.ts';
 
@@ -43,8 +43,9 @@ export const mirror: Feature<Mirror | null, MirrorOverTime> = {
       field: 'worst.rereadMs',
       label: 'writes read again at the worst moment',
       role: 'outage',
-      // A sync comes either just after a checkpoint, or just before it.
-      chanceMs: getSyncIntervals(settings)?.syncMs ?? 0,
+      // A sync comes just after a checkpoint or just before it, and the offset of a lagging group is rounded
+      // down by up to its lag.
+      chanceMs: (getSyncIntervals(settings)?.syncMs ?? 0) + laggingByMs,
     },
   ],
   identity: (mirror) => ({ MirrorMaker: mirror?.version }),
