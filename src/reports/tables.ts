@@ -64,6 +64,7 @@ const formatFound = (number: number | null | undefined) =>
 
 /** How the same faults affected each client. Empty if only the probe ran. */
 export function compareClients(run: Run): string {
+  if (hasLeftCluster(run)) return '';
   const clients = listClients(run);
   if (clients.length === 1) return '';
   const formatMs = (ms: number | null) => formatKnown(ms, formatDuration, '–');
