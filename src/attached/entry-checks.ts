@@ -15,9 +15,6 @@ import { findContainers } from './find-containers.ts';
 import { NotReadyError } from './reach.ts';
 import { listRunning } from './running-containers.ts';
 
-/** How long a busy broker may list a deleted topic. */
-const forgottenWithinMs = 15_000;
-
 /** @throws UsageError if this is not the cluster of the file, or has more nodes, or another run uses it */
 export async function requireExpected(admin: Admin, file: ClusterFile): Promise<void> {
   const id = await admin.clusterId().catch((cause) => {
@@ -37,7 +34,7 @@ export async function requireExpected(admin: Admin, file: ClusterFile): Promise<
       `broker ${stranger.id} (${stranger.server}) is part of the cluster but is not listed in cluster.yaml; kafka-chaos injects faults only if the file lists every broker`,
     );
   }
-  const topic = await waitUntilForgotten(admin, forgottenWithinMs);
+  const topic = await waitUntilForgotten(admin);
   if (topic !== undefined) {
     throw new UsageError(
       `the cluster already has a topic "${topic}", so another run may be using it; wait for that run to finish, or delete the topic`,

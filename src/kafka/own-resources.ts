@@ -13,6 +13,8 @@ import { errorNamesOf, fetchMetadata, requestTimeoutMs, sendWithRetries } from '
 export const isOwn = (name: string) => /^kafka-chaos(-|$)/.test(name);
 /** The topic of a watch, which may run beside other watches and runs. */
 export const watchPrefix = 'kafka-chaos-watch';
+/** How long a busy broker may list a deleted topic. */
+const forgottenWithinMs = 15_000;
 
 /**
  * The topic and the consumer group of a run, with new names. Requests of an earlier run can arrive half a
@@ -49,19 +51,15 @@ export async function findGroups(admin: Admin): Promise<string[]> {
 
 /**
  * Waits until no broker lists a topic of kafka-chaos: a busy broker still lists topics that were deleted.
- * @returns the name of one that remains after `atMostMs`
+ * @returns the name of one that remains
  */
-export async function waitUntilForgotten(
-  admin: Admin,
-  atMostMs: number,
-  signal?: AbortSignal,
-): Promise<string | undefined> {
+export async function waitUntilForgotten(admin: Admin, signal?: AbortSignal): Promise<string | undefined> {
   let topic: string | undefined;
   const isForgotten = async () => {
     [topic] = await findOwnTopics(admin);
     return topic === undefined;
   };
-  await waitUntil(isForgotten, { atMostMs, signal });
+  await waitUntil(isForgotten, { atMostMs: forgottenWithinMs, signal });
   return topic;
 }
 
@@ -73,6 +71,8 @@ export async function waitUntilForgotten(
 export async function deleteOwnResources(admin: Admin): Promise<void> {
   await deleteTopics(admin, await findOwnTopics(admin));
   await deleteGroups(admin, (await findGroups(admin)).filter(isOwn));
+  // Even an idle KRaft broker can learn of the deletion half a second after the controller has confirmed it.
+  await waitUntilForgotten(admin);
 }
 
 /** @throws EnvironmentError if a topic exists, and cannot be deleted */

@@ -167,7 +167,7 @@ async function isReady({ access, topology }: Cluster, signal: AbortSignal): Prom
   const isInSync = async () => (await admin.outOfSync(brokers)).length === 0;
   try {
     return (
-      (await waitUntilForgotten(admin, readyWithinMs, signal)) === undefined &&
+      (await waitUntilForgotten(admin, signal)) === undefined &&
       (await waitUntil(isInSync, { atMostMs: readyWithinMs, signal }))
     );
   } catch {

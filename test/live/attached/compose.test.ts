@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { openAdmin } from '../../../src/kafka/admin.ts';
-import { findOwnTopics } from '../../../src/kafka/own-resources.ts';
+import { deleteOwnResources, findOwnTopics } from '../../../src/kafka/own-resources.ts';
 import { listResources } from '../engine.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { compose, startProject } from './projects.ts';
@@ -61,4 +61,9 @@ test('breaks the cluster of a compose project, which is whole afterwards', async
   expect(await findOwnTopics(admin)).toEqual([]);
   expect((await project.containers()).map(({ state }) => state)).toEqual(Array(4).fill('running'));
   expect(await listResources()).toEqual([]);
+
+  // Without the rest of a command in between, which can take long enough to hide a broker that lags.
+  await admin.createTopic({ name: 'kafka-chaos-1', partitions: 3, replicationFactor: 3, config: {} });
+  await deleteOwnResources(admin);
+  expect(await findOwnTopics(admin)).toEqual([]);
 });

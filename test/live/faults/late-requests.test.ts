@@ -37,7 +37,7 @@ test('a record can arrive in a topic that was created after it was sent', async 
 
   await fault.heal();
   await deleteOwnResources(admin);
-  expect(await waitUntilForgotten(admin, 15_000)).toBeUndefined();
+  expect(await waitUntilForgotten(admin)).toBeUndefined();
   await create();
   expect(await cluster.records(name)).toEqual([]);
   await eventually('the old record is there', async () => (await cluster.records(name)).length === 1);
