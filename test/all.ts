@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { defaultKafkaVersion } from '../src/cluster/mode.ts';
 
 /** The steps `beside` a step run one after the other, while that step runs. */
 type Step = [name: string, command: string[], beside?: Step[]];
@@ -43,7 +44,8 @@ const groups: Record<string, Step[]> = {
     ['gofmt', go('format')],
     ['go vet', go('vet')],
     ['unit tests', vitest('unit', 'dot'), besideUnitTests],
-    setUp,
+    // Without the image of the newest Kafka, which these runs do not use.
+    ['set-up', ['node', 'src/cli.ts', 'setup', '--kafka', defaultKafkaVersion]],
     ['one run in each mode', vitest('quick')],
   ],
   live: [setUp, ['live tests', vitest('live')]],

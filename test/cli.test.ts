@@ -51,16 +51,6 @@ test('an error in a callback lets a command end by itself, so that it can remove
   expect(stdout).toContain('Nothing was started.');
 });
 
-test('says that a file with data is no experiment', { timeout: 30_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-cli-'));
-  for (const name of ['mine.yaml', 'mine.json']) {
-    writeFileSync(join(folder, name), '{}');
-    const { stderr } = spawnSync(process.execPath, [cli, 'run', join(folder, name)], { encoding: 'utf8' });
-    expect(stderr).toContain(`${name} is not a .ts or .js file; write \`export default`);
-  }
-  rmSync(folder, { recursive: true });
-});
-
 test('Ctrl-C is not called a defect', () => {
   expect(explainError(new Interruption('interrupted by SIGINT'))).toBe('interrupted by SIGINT');
 });

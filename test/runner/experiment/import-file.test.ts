@@ -17,17 +17,36 @@ export default defineExperiment({
 });
 `;
 
+const quoteSource = (name: string) =>
+  JSON.stringify(join(import.meta.dirname, '../../../src/runner/experiment', name));
+
+/** Vitest would import the files in its own way. */
+const runInNode = (program: string) =>
+  execFileSync(process.execPath, ['--input-type=module', '--eval', program], { encoding: 'utf8' });
+
 test('a file can import kafka-chaos in a folder that does not have it', () => {
   // As `npm init` writes it.
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }');
   writeFileSync(join(folder, 'helper.ts'), 'export const durationMs = 5_000;\n');
   const files = ['mine.ts', 'mine.mts'].map((name) => join(folder, name));
   for (const file of files) writeFileSync(file, experiment);
-  // Vitest would import the files in its own way.
-  const program = `
-    import { importFile } from ${JSON.stringify(join(import.meta.dirname, '../../../src/runner/experiment/import-file.ts'))};
+  const printed = runInNode(`
+    import { importFile } from ${quoteSource('import-file.ts')};
     for (const file of ${JSON.stringify(files)}) console.log((await importFile(file)).default.method[0].durationMs);
-  `;
-  const run = ['--input-type=module', '--eval', program];
-  expect(execFileSync(process.execPath, run, { encoding: 'utf8' })).toBe('5000\n5000\n');
+  `);
+  expect(printed).toBe('5000\n5000\n');
+});
+
+test('says that a file with data is no experiment', () => {
+  const names = ['mine.yaml', 'mine.json'];
+  const files = names.map((name) => join(folder, name));
+  for (const file of files) writeFileSync(file, '{}');
+  const printed = runInNode(`
+    import { loadExperiment } from ${quoteSource('load.ts')};
+    for (const file of ${JSON.stringify(files)}) await loadExperiment(file).catch((error) => console.log(String(error)));
+  `);
+  const hint = 'write `export default defineExperiment({…})`';
+  expect(printed).toBe(
+    names.map((name) => `UsageError: ${name} is not a .ts or .js file; ${hint}\n`).join(''),
+  );
 });
