@@ -8,6 +8,7 @@ import { isInitialNode } from '../cluster/migration.ts';
 import { getSecurity } from '../cluster/security.ts';
 import { hasStandby, listZones } from '../cluster/topology.ts';
 import { bootCluster, newClusterId } from './boot.ts';
+import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 import { composeFile } from './compose-file.ts';
 import { connectEngine } from './engine/engine.ts';
 import { findOtherClusters } from './engine/leftovers.ts';
@@ -48,11 +49,16 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
       const { topology } = request;
       const nodes = topology.nodes.filter((node) => isInitialNode(topology, node));
       progress(`booting ${nodes.length} nodes`);
-      const cluster = await bootCluster(await reconnect(), newClusterId(), options, signal);
+      const engine = await reconnect();
+      using untilBooted = new DisposableStack();
+      untilBooted.use(cleanAfterThisProcess());
+      const cluster = await bootCluster(engine, newClusterId(), options, signal);
+      const cleaning = untilBooted.move();
       progress(`all ${nodes.length} nodes are ready after ${(cluster.bootMs / 1000).toFixed(1)} s`);
       return {
         ...cluster,
         async release(how) {
+          using _ = cleaning;
           await reconnect();
           await cluster.release(how);
         },

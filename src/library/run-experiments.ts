@@ -20,7 +20,6 @@ import { openSession } from '../session/session.ts';
 import { addSetup } from '../session/test-cluster.ts';
 import { readSetup } from '../setup/read-setup.ts';
 import { parseData } from '../text/parse-data.ts';
-import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 
 const values = z.record(z.string(), z.string()).optional();
 const roles = ['broker', 'controller', 'zookeeper', 'cluster', 'topic', 'producer', 'consumer'] as const;
@@ -92,7 +91,6 @@ export async function runExperiments(
   const planned = plan(chosen.map(addClients), withSetup, { repeat, useOwnModes, set, say: onProgress });
   const what = chosen.map(({ name }) => name).join(', ');
   await using session = await openSession({ what, out, seed }, onProgress, signal);
-  using _ = cleanAfterThisProcess();
   const begin = (run: string) => tellProgress(run, onProgress);
   const { suite } = await session.run(planned, await session.boot(cluster), { retry, begin });
   return getFinalResults(suite.results).map((result) => ({

@@ -19,7 +19,6 @@ import { spreadOverRoles } from '../setup/fit-setup.ts';
 import { readSetup } from '../setup/read-setup.ts';
 import { chooseRepresentatives } from '../setup/representative-topics.ts';
 import { parseData } from '../text/parse-data.ts';
-import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 import { type ChaosCluster, operateCluster } from './cluster.ts';
 
 const values = z.record(z.string(), z.string()).optional();
@@ -79,20 +78,15 @@ export async function startCluster({
   const { diskBytes, keep, seed } = options;
   const slowDisks = options.slowDisks ? topology.nodes.map(({ name }) => name) : [];
   const request = { topology, settings, diskBytes, slowDisks };
-  const cleaning = keep ? undefined : cleanAfterThisProcess();
   const cluster = await driver.provide(request, { say, progress() {} }, signal);
-  const release: Cluster['release'] = async (how) => {
-    await cluster.release(how);
-    cleaning?.[Symbol.dispose]();
-  };
   try {
     await prepareCluster(cluster, chooseRepresentatives(topics, { brokers: sizes.brokers, brokerSettings }));
   } catch (error) {
-    await release();
+    await cluster.release();
     throw error;
   }
   if (keep) await cluster.release({ keep });
-  return operateCluster({ ...cluster, release }, { seed });
+  return operateCluster(cluster, { seed });
 }
 
 const controllerWithinMs = 15_000;

@@ -5,6 +5,7 @@ import { appendFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { listTree } from '../../src/base/process-table.ts';
 import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
 import { readHistory } from '../../src/results/read-history.ts';
 import { readResults } from '../../src/results/read-results.ts';
@@ -40,18 +41,15 @@ afterAll(async () => {
 });
 
 describe.each(Object.entries(moments))('killed with SIGKILL at %s', (_, moment) => {
-  test('"clean" removes the leftovers, and nothing else; the history is readable up to its end', async () => {
+  test('its cluster is removed, and nothing else; the history is readable up to its end', async () => {
     const out = resultsFolder();
     const program = quickKill(out);
     await program.says(moment);
     await expect.poll(listResources, { timeout: 10_000 }).not.toEqual([]);
     program.process.kill('SIGKILL');
     await program.ended;
-    expect(await listResources()).not.toEqual([]);
 
-    const { status, stderr } = await execute(['clean']);
-    expect(status, stderr).toBe(0);
-    expect(await listResources()).toEqual([]);
+    await expect.poll(listResources, { timeout: 60_000 }).toEqual([]);
     expect((await foreign.inspect()).State.Running).toBe(true);
 
     if (moment === moments.boot) return;
@@ -60,6 +58,20 @@ describe.each(Object.entries(moments))('killed with SIGKILL at %s', (_, moment) 
     const attempts = entries.filter((each) => each.type === 'operation' && each.kind === 'produce');
     expect(attempts.length).toBeGreaterThan(50);
   });
+});
+
+test('"clean" removes the leftovers if all processes were killed, and nothing else', async () => {
+  const program = quickKill(resultsFolder());
+  await program.says(/warming up/);
+  // The children first, so that none of them notices the end of the program.
+  for (const pid of listTree(program.process.pid!).toReversed()) process.kill(pid, 'SIGKILL');
+  await program.ended;
+
+  const { status, stderr } = await execute(['clean']);
+  expect(stderr).toMatch(/removed cluster .* left by an interrupted run/);
+  expect(status, stderr).toBe(0);
+  expect(await listResources()).toEqual([]);
+  expect((await foreign.inspect()).State.Running).toBe(true);
 });
 
 test('a suite goes on after a cluster that does not boot, and Ctrl-C keeps the results of its finished runs', async () => {

@@ -40,7 +40,7 @@ describe.each([
     );
   });
 
-  test('nothing is left after kill -9 and the next run, which gets Ctrl-C', async () => {
+  test('nothing is left after kill -9, or after Ctrl-C', async () => {
     const user = logIn();
     const interrupt = async (signal: NodeJS.Signals) => {
       const running = user.start('run kill-leader --mode kraft-combined');
@@ -49,7 +49,7 @@ describe.each([
       return await running.ended;
     };
     await interrupt('SIGKILL');
-    expect(await listResources(getEngine())).not.toEqual([]);
+    await expect.poll(() => listResources(getEngine()), { timeout: 60_000 }).toEqual([]);
     expect(await interrupt('SIGINT')).toMatchObject({ status: 2 });
     expect(await listResources(getEngine())).toEqual([]);
   });

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { listResources } from '../engine.ts';
-import { execute, resultsFolder, start } from '../program.ts';
+import { resultsFolder, start } from '../program.ts';
 
 const run = (...args: string[]) => start(['run', 'planned-move', '--out', resultsFolder(), ...args]);
 const listMirrorMakers = () => String(spawnSync('pgrep', ['-f', 'connect.mirror.MirrorMaker']).stdout);
@@ -35,13 +35,12 @@ test.each([/booting the standby cluster/, /copied the first offsets/])('Ctrl-C a
   expect(listMirrorMakers()).toBe('');
 });
 
-test('after a kill -9, MirrorMaker ends at once, and "clean" removes both clusters', async () => {
+test('after a kill -9, MirrorMaker ends, and both clusters are removed', async () => {
   const program = run();
   await program.says(/copied the first offsets/);
   expect(listMirrorMakers()).not.toBe('');
   program.process.kill('SIGKILL');
   await program.ended;
   await expect.poll(listMirrorMakers, { timeout: 10_000 }).toBe('');
-  expect((await execute(['clean'])).status).toBe(0);
-  expect(await listResources()).toEqual([]);
+  await expect.poll(listResources, { timeout: 60_000 }).toEqual([]);
 });
