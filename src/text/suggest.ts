@@ -20,7 +20,7 @@ export function suggestNames(name: string, known: readonly string[]): string {
 const formatter = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 /** The Levenshtein distance: how many letters have to be inserted, removed or replaced. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let previous = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {
     const row = [i];

@@ -1,3 +1,4 @@
+import { editDistance } from '../../text/suggest.ts';
 import { type fileFormats, knownSettings, type SettingName } from './model.ts';
 
 interface Place {
@@ -17,4 +18,19 @@ export function spellSetting({ file, source, target }: Place, name: SettingName,
   // A line for the flow overrides one without a prefix.
   const prefix = { worker: target, sourceConsumer: source }[of as string] ?? `${source}->${target}`;
   return `${prefix}.${name}=${value}`;
+}
+
+/** MirrorMaker has no other settings that are so similar to the known ones. */
+const maxTypos = 2;
+
+/**
+ * MirrorMaker silently ignores keys that it does not know.
+ * @returns undefined unless the key, after its prefix, is nearly that of a known setting
+ */
+export function explainMisspelling(key: string): string | undefined {
+  const meant = Object.keys(knownSettings).find((name) => {
+    const written = key.split('.').slice(-name.split('.').length).join('.');
+    return written !== name && editDistance(written, name) <= maxTypos;
+  });
+  return meant && `MirrorMaker has no setting ${key}, and would ignore it; did you mean ${meant}?`;
 }

@@ -9,6 +9,10 @@ test.each([
   ],
   ['run region-lost --mirror-version 2.8.1', 'must be a Kafka version from 3.0.0 on'],
   ['run region-lost --set mirror:primary.bootstrap.servers=kafka.invalid', 'manages addresses and logins'],
+  [
+    'sweep planned-move --set mirror:emit.checkpoint.interval.seconds=5,30',
+    'did you mean emit.checkpoints.interval.seconds?',
+  ],
 ])('%s is refused', async (line, message) => {
   const { status, stderr } = await execute([...line.split(' '), '--dry-run']);
   expect(stderr).toContain(message);

@@ -31,6 +31,20 @@ function read(content: string | Buffer, set = {}, name = 'mm2.properties') {
 const flow = 'clusters = east, west\neast->west.enabled = true\n';
 
 describe('mm2.properties', () => {
+  test('keeps a misspelt key, and says that it has no effect', () => {
+    const { effective, said } = read(`${flow}
+east->west.sync.group.offset.enabled = true
+refresh.topics.enabled = true
+refresh.topics.interval.seconds = 5
+emit.heartbeats.interval.seconds = 5
+checkpoints.topic.replication.factor = 3
+west.offset.flush.timeout.ms = 5000`);
+    expect(effective['sync.group.offsets.enabled']).toBe('false');
+    expect(said).toMatch(
+      /^[^\n]*no setting east->west.sync.group.offset.enabled, .* did you mean sync.group.offsets.enabled\?$/,
+    );
+  });
+
   test('keeps no address, login or filter of the team', () => {
     const { properties, said } = read(`${flow}
 east.bootstrap.servers = kafka.east.invalid:9093

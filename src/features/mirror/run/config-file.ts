@@ -7,7 +7,7 @@ import { isYaml } from '../../../text/parse-yaml.ts';
 import { readTextFile } from '../../../text/read-text-file.ts';
 import { shortenList } from '../../../text/words.ts';
 import { knownSettings, type SettingName } from '../model.ts';
-import { spellSetting } from '../spelling.ts';
+import { explainMisspelling, spellSetting } from '../spelling.ts';
 import type { MirrorOptions } from './options.ts';
 import { isForeign, type Properties, readEffectiveSettings } from './properties.ts';
 import { readStrimziMirror } from './strimzi.ts';
@@ -40,7 +40,8 @@ export function readMirrorFile(path: string, say: Say): MirrorFile {
     remark(`the run uses the defaults of ${foreign}, because their values refer to your own installation`);
   const kept = entries.filter(([key, value]) => !isForeign(key, value) && !filterKey.test(key));
   const result = { ...file, settings: Object.fromEntries(kept) };
-  for (const line of listMisplaced(result)) remark(line);
+  const misspellings = kept.flatMap(([key]) => explainMisspelling(key) ?? []);
+  for (const line of [...misspellings, ...listMisplaced(result)]) remark(line);
   return result;
 }
 

@@ -3,6 +3,7 @@ import { javaSecurity } from '../../../access/client-files.ts';
 import { UsageError } from '../../../base/errors.ts';
 import type { Access } from '../../../cluster/access.ts';
 import { type EffectiveSettings, getSyncIntervals, knownSettings } from '../model.ts';
+import { explainMisspelling } from '../spelling.ts';
 import type { MirrorOptions } from './options.ts';
 
 export type Properties = Record<string, string>;
@@ -39,6 +40,8 @@ export function mergeMirrorSettings(options: MirrorOptions, overrides: Propertie
       throw new UsageError(
         `--set mirror:${key}: kafka-chaos manages addresses and logins; remove the setting`,
       );
+    const misspelling = explainMisspelling(key);
+    if (misspelling !== undefined) throw new UsageError(misspelling);
     const hasPrefix = prefixes.some((prefix) => key.startsWith(prefix));
     if (key.includes('->') && !hasPrefix)
       throw new UsageError(
