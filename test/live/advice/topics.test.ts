@@ -41,9 +41,11 @@ test('topics with the advised replicas and min.insync.replicas are writable with
   await using cluster = await startCluster({ mode: 'kraft-combined' });
   const write = (shape: Shape) => writeToAllPartitions([...cluster.bootstrapServers], shape);
   const corrected = fragile.map(followAdvice);
-  for (const shape of [...fragile, ...corrected]) {
+  // The advice for several shapes leads to the same one.
+  const byName = new Map([...fragile, ...corrected].map((shape) => [nameTopic(shape), shape]));
+  for (const [name, shape] of byName) {
     const config = { 'min.insync.replicas': String(shape[1]) };
-    await cluster.createTopic(nameTopic(shape), { replicationFactor: shape[0], config });
+    await cluster.createTopic(name, { replicationFactor: shape[0], config });
   }
   await cluster.inject('stop', { leaderOf: { topic: nameTopic(fragile[0]!), partition: 0 } });
 
