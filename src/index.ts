@@ -69,7 +69,7 @@ export type Measured = Awaited<ReturnType<typeof measureHistory>>;
 
 /**
  * Starts a cluster, and waits until every node is ready. If this process is killed, the cluster is removed
- * the next time kafka-chaos starts.
+ * a few seconds later.
  *
  *     await using cluster = await startCluster({ mode: 'kraft', brokers: 3 });
  *
