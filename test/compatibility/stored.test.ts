@@ -3,7 +3,8 @@
  * two have the same runs of one night, a history and a trend database; the first one has a sweep, too, and
  * the second one an upgrade. The third one has a single run, a history, a trend database, an upgrade, a
  * search and a cluster.yaml. run-3-features has the histories of runs with a load, with a pipeline, on
- * Kubernetes, and of a watch.
+ * Kubernetes, and of a watch. run-3-objectives has two nights of a team with objectives, their trend
+ * database, and the history of a run with a mirror.
  */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,6 +13,7 @@ import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { readBaseline } from '../../src/analysis/gate/read-baseline.ts';
 import { prepareSchema, withDatabase } from '../../src/analysis/trend/database.ts';
 import { readPoints } from '../../src/analysis/trend/series.ts';
 import { readClusterFile } from '../../src/attached/cluster-file.ts';
@@ -30,7 +32,7 @@ const allVersions = [...versions, 'run-3'] as const;
 const root = mkdtempSync(join(tmpdir(), 'kafka-chaos-stored-'));
 
 beforeAll(async () => {
-  for (const version of [...allVersions, 'run-3-features']) {
+  for (const version of [...allVersions, 'run-3-features', 'run-3-objectives']) {
     const archive = gunzipSync(readFileSync(join(import.meta.dirname, `${version}.tar.gz`)));
     for (const { header, content } of await readArchive(Readable.from([archive]))) {
       if (header.type !== 'file') continue;
@@ -75,10 +77,11 @@ test('the first sweeps measured the outage of writes', () => {
 test.each([
   ...allVersions.map((version) => `${version}/history`),
   ...['load', 'pipeline', 'pod', 'watch'].map((name) => `run-3-features/${name}`),
+  ...['nights', 'mirror'].map((name) => `run-3-objectives/${name}`),
 ])('%s has a history that gives the numbers of its run.json', async (folder) => {
   const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const isNoGo = folder.endsWith('watch');
-  expect(await check({ dir: join(root, folder) }, terminalOf())).toBe(isNoGo ? 1 : 0);
+  const hasFailed = /watch$|mirror$/.test(folder);
+  expect(await check({ dir: join(root, folder) }, terminalOf())).toBe(hasFailed ? 1 : 0);
   expect(print.mock.calls.join('')).toContain('run.json has the same numbers as the recomputed results');
   print.mockRestore();
 });
@@ -113,6 +116,18 @@ test('run-3 has a trend database with its run', async () => {
   });
   const [{ experiment, run }] = readResults(join(root, 'run-3/night')).results as [Result];
   expect(points).toEqual([expect.objectContaining({ experiment, value: run!.produce!.longestMs })]);
+});
+
+test('nights with objectives are a baseline, and are in their trend database', async () => {
+  const { results } = readBaseline(join(root, 'run-3-objectives/nights'));
+  expect(results.at(-1)!.run!.objectives).toMatchObject({ maxOutageMs: 15_000, clients: ['java'] });
+  const file = join(root, 'run-3-objectives/trend.duckdb');
+  const points = await withDatabase(file, async (db) => {
+    await prepareSchema(db, file);
+    return await readPoints(db, 'groups.java.longestMs');
+  });
+  expect(points).toHaveLength(2);
+  expect(points[1]!.value).toBe(results.at(-1)!.run!.groups.java!.longestMs);
 });
 
 test.each([
