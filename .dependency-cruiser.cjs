@@ -145,6 +145,13 @@ module.exports = {
       to: { dependencyTypes: ['npm-no-pkg', 'unknown'] },
     },
     {
+      name: 'one-launcher',
+      comment: 'start processes with src/base/launch.ts; start.mjs cannot, because it also runs on old Node',
+      severity: 'error',
+      from: { path: '^src/', pathNot: '^src/(base/launch\\.ts|start\\.mjs)$' },
+      to: { path: '^(node:)?child_process$' },
+    },
+    {
       name: 'measuring-runs-nothing',
       comment: 'only the folder run/ of a feature may need a cluster, so that check and report need none',
       severity: 'error',

@@ -9,7 +9,7 @@ test('a command runs after a process that was killed, unless it was cancelled', 
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-after-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const script = `
-    const { runAfterThisProcess } = await import('./src/base/after-process.ts');
+    const { runAfterThisProcess } = await import('./src/base/launch.ts');
     const [first, second] = ['cancelled', 'a file'].map((name) => '${folder}/' + name);
     runAfterThisProcess('touch', first)[Symbol.dispose]();
     runAfterThisProcess('sh', '-c', 'sleep 0.3; touch "$0"', second);

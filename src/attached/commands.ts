@@ -1,12 +1,10 @@
 /** Acts on processes with the commands of `cluster.yaml`, such as `ssh kafka1 sudo systemctl start kafka`. */
-import { spawn } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../base/errors.ts';
-import { ended, lastLines } from '../base/run-command.ts';
+import { launch } from '../base/launch.ts';
+import { signalTree } from '../base/process-table.ts';
+import { lastLines, requireSuccess, runShell } from '../base/run-command.ts';
 import { type Pausing, type Pings, type Processes, RefusedError } from '../cluster/abilities.ts';
 import { waitForExitBy } from '../cluster/process-life.ts';
 import type { Node } from '../cluster/topology.ts';
@@ -27,34 +25,20 @@ const routerClosesWithinMs = 5_000;
 
 type FindNode = (node: Node) => AttachedNode;
 
-/**
- * The output goes into a file, because a process that the command leaves in the background would keep a pipe
- * open. A session of its own protects such a process from Ctrl-C.
- * @throws EnvironmentError with the last output if the command fails, or does not end
- */
+/** @throws EnvironmentError with the last output if the command fails, or does not end */
 async function run(node: AttachedNode, name: CommandName): Promise<void> {
   const command = node[name];
   if (command === undefined) {
     throw new RefusedError(`cluster.yaml has no "${name}" command for ${node.name}`);
   }
-  const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-command-'));
-  const path = join(folder, 'output');
-  const output = openSync(path, 'w');
-  const child = spawn('sh', ['-c', command], { stdio: ['ignore', output, output], detached: true });
-  closeSync(output);
   const what = `the "${name}" command for ${node.name}`;
-  const limit = setTimeout(() => process.kill(-child.pid!, 'SIGKILL'), endsWithinMs);
-  try {
-    await ended(child, what, () => lastLines(maskText(readFileSync(path, 'utf8'))) || 'it printed nothing');
-  } catch (error) {
-    if (child.signalCode !== 'SIGKILL') throw error;
+  // A node that is being started must survive the end of kafka-chaos.
+  const ending = await runShell(command, AbortSignal.timeout(endsWithinMs), { group: 'independent' });
+  if (ending === undefined)
     throw new EnvironmentError(
       `${what} did not finish within ${endsWithinMs / 1_000} s: ${maskText(command)}`,
     );
-  } finally {
-    clearTimeout(limit);
-    rmSync(folder, { recursive: true, force: true });
-  }
+  requireSuccess(ending, what, () => lastLines(maskText(ending.output)) || 'it printed nothing');
 }
 
 /**
@@ -117,19 +101,16 @@ export function commandPausing(find: FindNode): Pausing {
 }
 
 /** Yields what the command `logs` prints, each line with the present time before it. */
-export async function* followCommand(
-  { name, logs }: AttachedNode,
-  signal?: AbortSignal,
-): AsyncGenerator<string> {
+export async function* followCommand({ logs }: AttachedNode, signal?: AbortSignal): AsyncGenerator<string> {
   if (logs === undefined) return;
-  const child = spawn('sh', ['-c', `exec ${logs}`], { stdio: ['ignore', 'pipe', 'ignore'] });
-  const stop = () => child.kill();
+  const shell = launch(`exec ${logs}`, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const stop = () => signalTree(shell, 'SIGTERM');
   signal?.addEventListener('abort', stop, { once: true });
   if (signal?.aborted) stop();
-  const end = ended(child, `the "logs" command for ${name}`, () => '').catch(() => {});
   try {
-    for await (const line of createInterface({ input: child.stdout })) yield `[${timestamp()}] ${line}`;
-    await end;
+    for await (const line of createInterface({ input: shell.child.stdout! }))
+      yield `[${timestamp()}] ${line}`;
+    await shell.closed;
     // A command that ends at once must not be repeated in a busy loop.
     await sleep(pollMs);
   } finally {

@@ -1,13 +1,11 @@
 /** Runs Kafka's Java clients as processes of this machine, where there is no Docker, as in a pod. */
-import { spawn } from 'node:child_process';
 import { globSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
-import { runAfterThisProcess } from '../base/after-process.ts';
 import { UsageError } from '../base/errors.ts';
-import { endGroup } from '../base/process-group.ts';
+import { launch } from '../base/launch.ts';
 import { runCommand } from '../base/run-command.ts';
 import type { Say } from '../base/say.ts';
 import type { JavaClients, JavaProgram } from '../cluster/abilities.ts';
@@ -65,19 +63,14 @@ async function startClient(classPath: string[], program: JavaProgram): ReturnTyp
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-java-'));
   const { args, files } = describeJavaClient(program, folder.path);
   for (const { name, content } of files) writeFileSync(name, content);
-  const child = spawn('java', [...classPath, ...args], { cwd: folder.path, detached: true });
-  const guard = runAfterThisProcess('kill', '-KILL', String(child.pid));
+  const java = launch(['java', ...classPath, ...args], { cwd: folder.path, group: 'dependent' });
   const output = new PassThrough();
-  for (const stream of [child.stdout, child.stderr]) stream.pipe(output, { end: false });
-  child.on('error', ({ message }) => output.write(message));
-  child.on('close', () => {
-    guard[Symbol.dispose]();
-    output.end();
-  });
+  for (const stream of [java.child.stdout!, java.child.stderr!]) stream.pipe(output, { end: false });
+  void java.closed.then(({ error }) => output.end(error?.message));
   const { end } = await followUntilReady(program, createInterface({ input: output }));
   return {
     async stop(graceMs) {
-      await endGroup(child, 'SIGTERM', graceMs);
+      await java.end('SIGTERM', graceMs);
       await end;
     },
   };

@@ -3,7 +3,8 @@
  * machines, such as CI runners, can have the same host name and the same /etc/machine-id. Only the ids of
  * their boots differ, so each machine records its own.
  */
-import { spawnSync } from 'node:child_process';
+
+import { runSync } from './launch.ts';
 import { readIfExists } from './read-files.ts';
 import { listStateFiles, nameStateFile, writeStateFile } from './state-files.ts';
 
@@ -13,8 +14,7 @@ export const readLinuxBootId = (): string => readIfExists('/proc/sys/kernel/rand
 /** Changes with each boot of the machine. Empty if the system does not tell. */
 export function readBootId(): string {
   if (process.platform !== 'darwin') return readLinuxBootId();
-  const { stdout } = spawnSync('/usr/sbin/sysctl', ['-n', 'kern.bootsessionuuid'], { encoding: 'utf8' });
-  return stdout?.trim() ?? '';
+  return runSync(['/usr/sbin/sysctl', '-n', 'kern.bootsessionuuid']).stdout?.trim() ?? '';
 }
 
 export function recordBoot(id: string): void {

@@ -1,6 +1,6 @@
 /** The processes of this machine: from /proc, because many images have no `ps`, and from `ps` on macOS. */
-import { spawnSync } from 'node:child_process';
 import { globSync } from 'node:fs';
+import { type Launched, runSync, sendSignal } from './launch.ts';
 import { readIfExists } from './read-files.ts';
 
 interface ProcessEntry {
@@ -29,6 +29,13 @@ export function listTree(root: number): number[] {
   return list(root);
 }
 
+/** Signals a program that has no process group, and its descendants. @returns those that got the signal */
+export function signalTree(program: Launched, name: NodeJS.Signals): number[] {
+  const { pid, exitCode, signalCode } = program.child;
+  if (pid === undefined || (exitCode ?? signalCode) !== null) return [];
+  return listTree(pid).filter((each) => sendSignal(each, name));
+}
+
 function readStat(pid: number): ProcessEntry | undefined {
   const stat = readIfExists(`/proc/${pid}/stat`);
   if (stat === undefined) return undefined;
@@ -43,7 +50,7 @@ function runPs(...selection: string[]): ProcessEntry[] {
   const columns = ['pid', 'ppid', 'state', 'lstart'].flatMap((name) => ['-o', `${name}=`]);
   // Two processes may have different time zones and languages, and a narrow terminal would cut the lines.
   const env = { ...process.env, TZ: 'UTC', LC_ALL: 'C', COLUMNS: '200' };
-  const { stdout } = spawnSync('ps', [...selection, ...columns], { encoding: 'utf8', env });
+  const { stdout } = runSync(['ps', ...selection, ...columns], env);
   const lines = (stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(\S+) +(.*\S)/gm);
   return Array.from(lines, ([, pid, parent, state, startedAt]) => ({
     pid: Number(pid),

@@ -5,6 +5,7 @@
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { EnvironmentError } from './errors.ts';
+import type { Launched } from './launch.ts';
 
 export interface RemoteProgram {
   send(line: string): void;
@@ -47,4 +48,10 @@ export function connectProgram(
     hasEnded: () => hasEnded,
     end,
   };
+}
+
+/** @param graceMs how long the process may take to exit after its input was closed */
+export function connectProcess({ child, closed, endInput }: Launched, graceMs: number): RemoteProgram {
+  const streams = { input: child.stdin!, output: child.stdout!, errors: child.stderr! };
+  return connectProgram(streams, { closed, end: () => endInput(graceMs) });
 }

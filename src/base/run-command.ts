@@ -1,12 +1,14 @@
 /** Finds and runs programs of this machine, such as apt-get, mvn and go. */
-import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { accessSync, constants } from 'node:fs';
-import { setPriority, constants as system } from 'node:os';
+import { accessSync, constants, mkdtempDisposableSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { setPriority, constants as system, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { EnvironmentError } from './errors.ts';
+import { type Ending, type LaunchOptions, launch } from './launch.ts';
+import { unlessAborted } from './promises.ts';
 
 const shownLines = 5;
+const keptBytes = 100_000;
 
 /** Also looks in Debian's folders for root. */
 export function findProgram(name: string): string | undefined {
@@ -24,35 +26,60 @@ export function findProgram(name: string): string | undefined {
 export async function runCommand(
   program: string,
   args: readonly string[],
-  options: Pick<SpawnOptions, 'cwd' | 'env'> & {
+  options: Pick<LaunchOptions, 'cwd' | 'env'> & {
     complaint?(output: string): string;
     hasLowPriority?: boolean;
   } = {},
 ): Promise<string> {
-  const { complaint = lastLines, hasLowPriority = false, ...spawnOptions } = options;
-  const child = spawn(program, args, { ...spawnOptions, stdio: ['ignore', 'pipe', 'pipe'] });
+  const { complaint = lastLines, hasLowPriority = false, ...launchOptions } = options;
+  const { child, closed } = launch([program, ...args], {
+    ...launchOptions,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   if (hasLowPriority && child.pid !== undefined) setPriority(child.pid, system.priority.PRIORITY_LOW);
   let stdout = '';
   let output = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+  child.stdout!.setEncoding('utf8').on('data', (text: string) => {
     stdout += text;
     output += text;
   });
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+  child.stderr!.setEncoding('utf8').on('data', (text: string) => {
     output += text;
   });
-  await ended(child, program, () => complaint(output));
+  requireSuccess(await closed, program, () => complaint(output));
   return stdout;
 }
 
 /**
- * Waits until a child process exits.
- * @throws EnvironmentError with the result of `complaint` if the process failed
+ * Runs a command line of the user until its shell exits. A process that it has started in the background
+ * keeps running. That process would keep a pipe open, so the output goes into a file.
+ * @param limit ends the command, together with everything that it has started
+ * @returns how it exited, and the end of its output; undefined if `limit` has ended it
  */
-export async function ended(child: ChildProcess, program: string, complaint: () => string): Promise<void> {
-  const [status, signal] = await once(child, 'close').catch(({ message }: Error) => {
-    throw new EnvironmentError(`${program} cannot be started: ${message}`);
-  });
+export async function runShell(
+  command: string,
+  limit: AbortSignal,
+  options: Pick<LaunchOptions, 'env'> & Required<Pick<LaunchOptions, 'group'>>,
+): Promise<(Ending & { output: string }) | undefined> {
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-command-'));
+  // The output can have secrets, so the file must not remain after a kill -9.
+  await using file = await open(join(folder.path, 'output'), 'a+').finally(folder.remove);
+  const shell = launch(command, { ...options, stdio: ['ignore', file.fd, file.fd] });
+  const ending = await unlessAborted(shell.exited, limit).catch(() => shell.end());
+  if (ending === undefined) return undefined;
+  shell.release();
+  const position = Math.max(0, (await file.stat()).size - keptBytes);
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(keptBytes), { position });
+  return { ...ending, output: buffer.toString('utf8', 0, bytesRead) };
+}
+
+/** @throws EnvironmentError with the result of `complaint` if the program failed */
+export function requireSuccess(
+  { status, signal, error }: Ending,
+  program: string,
+  complaint: () => string,
+): void {
+  if (error !== undefined) throw new EnvironmentError(`${program} cannot be started: ${error.message}`);
   if (status === 0) return;
   const how = signal === null ? `failed with exit code ${status}` : `was terminated by ${signal}`;
   throw new EnvironmentError(`${program} ${how}: ${complaint()}`);

@@ -3,12 +3,12 @@
  * line of JSON for each record to its input, and reads a line for each result or delivery, in the format of
  * Kafka's verifiable clients.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
 import { accessSync, constants, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { writeClientFiles } from '../access/client-files.ts';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
+import { launch } from '../base/launch.ts';
 import { unlessAborted } from '../base/promises.ts';
 import { type Attempt, type Producer, unanswered } from '../kafka/attempt.ts';
 import { encodePayload } from '../kafka/payload.ts';
@@ -48,7 +48,7 @@ function requireProgram(path: string): void {
 }
 
 interface Program {
-  child: ChildProcess;
+  send(line: string): void;
   /** Resolves when the program has ended, with the reason. */
   ended: Promise<string>;
   stop(): Promise<void>;
@@ -72,14 +72,12 @@ async function start(
     KAFKA_CLIENT_ID: options.clientId,
     KAFKA_SETTINGS: JSON.stringify(options.settings),
   };
-  const [command, ...args] =
-    options.command ?? (isScript(path) ? [process.execPath, resolve(path)] : [resolve(path)]);
-  const child = spawn(command!, [...args, task], {
+  const command = options.command ?? (isScript(path) ? [process.execPath, resolve(path)] : [resolve(path)]);
+  const { child, closed, signal, endInput } = launch([...command, task], {
     env: { ...process.env, ...files.environment, ...own, ...environment },
-    stdio: ['pipe', 'pipe', 'pipe'],
+    // The program can be a script that starts the client.
+    group: 'dependent',
   });
-  // It may end before it has read everything.
-  child.stdin.on('error', () => {});
   const ready = Promise.withResolvers<void>();
   const last: string[] = [];
   const note = (line: string) => {
@@ -87,9 +85,9 @@ async function start(
     if (line.trim() !== '') last.push(line);
     if (last.length > mostLines) last.shift();
   };
-  createInterface({ input: child.stderr }).on('line', note);
+  createInterface({ input: child.stderr! }).on('line', note);
   let mistake: string | undefined;
-  createInterface({ input: child.stdout }).on('line', (line) => {
+  createInterface({ input: child.stdout! }).on('line', (line) => {
     try {
       const parsed = parseClientLine(line);
       if (parsed === undefined) note(line);
@@ -97,18 +95,15 @@ async function start(
       else handle(parsed);
     } catch (error) {
       mistake ??= (error as Error).message;
-      child.kill('SIGKILL');
+      signal('SIGKILL');
     }
   });
-  const ended = new Promise<string>((resolve) => {
-    child.once('error', ({ message }) => resolve(message));
-    child.once('close', (code, signal) => resolve(mistake ?? signal ?? `exit code ${code}`));
-  });
+  const ended = closed.then(
+    (how) => how.error?.message ?? mistake ?? how.signal ?? `exit code ${how.status}`,
+  );
   const stop = async () => {
-    child.stdin.end();
-    const timer = setTimeout(() => child.kill('SIGKILL'), graceMs);
-    await ended;
-    clearTimeout(timer);
+    await endInput(graceMs);
+    signal('SIGKILL');
     files[Symbol.dispose]();
   };
   const timeout = setTimeout(
@@ -124,13 +119,13 @@ async function start(
   try {
     await ready.promise;
   } catch (error) {
-    child.kill('SIGKILL');
+    signal('SIGKILL');
     await stop();
     throw error;
   } finally {
     clearTimeout(timeout);
   }
-  return { child, ended, stop };
+  return { send: (line) => void child.stdin!.write(`${line}\n`), ended, stop };
 }
 
 async function openProducer(
@@ -162,7 +157,7 @@ async function openProducer(
       const payload = encodePayload(value).toString('latin1');
       const { promise, resolve } = Promise.withResolvers<Attempt>();
       pending.set(payload, resolve);
-      program.child.stdin!.write(`${JSON.stringify({ partition, value: payload })}\n`);
+      program.send(JSON.stringify({ partition, value: payload }));
       return await promise;
     },
     async close() {

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
-import { runAfterThisProcess } from '../base/after-process.ts';
 import { isInstalled } from '../base/installation.ts';
+import { runAfterThisProcess } from '../base/launch.ts';
 
 const program = fileURLToPath(new URL(`../cli.${isInstalled ? 'js' : 'ts'}`, import.meta.url));
 

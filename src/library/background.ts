@@ -3,12 +3,12 @@
  * the healing of a fault need what is known from its injection. `inject`, `heal` and `status` send it
  * requests.
  */
-import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
+import { describeEnding, launchModule } from '../base/launch.ts';
 import { programName } from '../base/program-name.ts';
 import { nameSocketFile } from '../base/socket-file.ts';
 import type { FaultKind } from '../faults/index.ts';
@@ -65,35 +65,30 @@ export async function startInBackground(
   const extension = import.meta.filename.endsWith('.ts') ? 'ts' : 'js';
   const program = fileURLToPath(new URL(`./background-process.${extension}`, import.meta.url));
   // Open streams would keep a caller waiting that reads the output of this program.
-  const child = fork(program, [JSON.stringify(options)], {
-    detached: true,
+  const { child, exited } = launchModule(program, [JSON.stringify(options)], {
+    group: 'independent',
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
-  const end = () => child.kill('SIGTERM');
-  signal.addEventListener('abort', end, { once: true });
-  try {
-    return await waitUntilReady(child, say);
-  } finally {
-    signal.removeEventListener('abort', end);
-    if (child.connected) child.disconnect();
-    child.unref();
-  }
-}
-
-async function waitUntilReady(child: ChildProcess, say: (line: string) => void): Promise<ClusterStatus> {
   const { promise, resolve, reject } = Promise.withResolvers<ClusterStatus>();
   child.on('message', (message: BootMessage) => {
     if ('say' in message) say(message.say);
     else if ('ready' in message) resolve(message.ready);
     else reject(errorOf(message));
   });
-  child.once('error', reject);
-  once(child, 'exit').then(([status]) =>
+  void exited.then((ending) =>
     reject(
-      new EnvironmentError(`the background process exited with code ${status} before the cluster was ready`),
+      new EnvironmentError(`the background process ${describeEnding(ending)} before the cluster was ready`),
     ),
   );
-  return await promise;
+  const end = () => child.kill('SIGTERM');
+  signal.addEventListener('abort', end, { once: true });
+  try {
+    return await promise;
+  } finally {
+    signal.removeEventListener('abort', end);
+    if (child.connected) child.disconnect();
+    child.unref();
+  }
 }
 
 /** @throws EnvironmentError if the background process of the cluster does not run any more */

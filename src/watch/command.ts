@@ -2,13 +2,12 @@
  * The user's command, as `time` runs it: without a shell, with this terminal and in this process group. It is
  * ended only if the user says so, because half an upgrade is worse than an unmeasured one.
  */
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import { UsageError } from '../base/errors.ts';
-import { findProcess, listTree } from '../base/process-table.ts';
+import { launch, runSync, sendSignal } from '../base/launch.ts';
+import { findProcess, listTree, signalTree } from '../base/process-table.ts';
 import { waitUntil } from '../base/promises.ts';
 
 export interface RunningCommand {
@@ -26,12 +25,8 @@ export interface RunningCommand {
 
 /** @throws UsageError if there is no such program */
 export function requireProgram(program: string): void {
-  const found = spawnSync('sh', [
-    '-c',
-    'test -x "$(command -v "$1")" || type "$1" | grep -q builtin',
-    'sh',
-    program,
-  ]);
+  const script = 'test -x "$(command -v "$1")" || type "$1" | grep -q builtin';
+  const found = runSync(['sh', '-c', script, 'sh', program]);
   if (found.status === 0 || found.error !== undefined) return;
   const advice = /\s/.test(program)
     ? 'pass the command and its arguments without quotes, or use sh -c'
@@ -50,14 +45,11 @@ export const ignoresHangup = (): boolean => ![0, 1, 2].some((descriptor) => isat
  * the end of a CI job. The command has got such a signal, and a second one could end its rollback.
  */
 function startWitness(): { hasDied(): Promise<boolean> } {
-  const witness = spawn('sh', ['-c', 'read _'], { stdio: ['pipe', 'ignore', 'ignore'] }).on(
-    'error',
-    () => {},
-  );
+  const witness = launch(['sh', '-c', 'read _'], { stdio: ['pipe', 'ignore', 'ignore'] }).child;
   return {
     async hasDied() {
       await sleep(200);
-      witness.stdin.destroy();
+      witness.stdin!.destroy();
       return witness.signalCode !== null;
     },
   };
@@ -71,46 +63,29 @@ export function startCommand(
   environment: Readonly<Record<string, string>>,
   onError: (message: string) => void,
 ): RunningCommand {
-  const [program, ...args] = ignoresHangup() ? ['sh', '-c', 'trap "" HUP; exec "$@"', 'sh', ...words] : words;
+  const command = ignoresHangup() ? ['sh', '-c', 'trap "" HUP; exec "$@"', 'sh', ...words] : words;
   let witness = startWitness();
-  const child = spawn(program!, args, { stdio: 'inherit', env: { ...process.env, ...environment } });
-  const ended = once(child, 'exit').then(
-    ([status, signal]) => (status as number | null) ?? 128 + constants.signals[signal as NodeJS.Signals],
-    ({ message }: Error) => {
-      onError(message);
-      return notStarted;
-    },
-  );
-  const listProcesses = () =>
-    child.pid !== undefined && child.exitCode === null && child.signalCode === null
-      ? listTree(child.pid)
-      : [];
+  const program = launch(command, { stdio: 'inherit', env: { ...process.env, ...environment } });
   return {
-    pid: child.pid,
-    ended,
+    pid: program.child.pid,
+    ended: program.exited.then(({ status, signal, error }) => {
+      if (error === undefined) return status ?? 128 + constants.signals[signal!];
+      onError(error.message);
+      return notStarted;
+    }),
     async forward(signal) {
       const wasForAll = await witness.hasDied();
       witness = startWitness();
-      if (!wasForAll) signalAll(listProcesses(), signal);
+      if (!wasForAll) signalTree(program, signal);
     },
     async stop() {
-      let left = signalAll(listProcesses(), 'SIGTERM');
+      let left = signalTree(program, 'SIGTERM');
       const haveEnded = async () => {
-        left = signalAll(left, 0).filter((pid) => !findProcess(pid)?.isZombie);
+        left = left.filter((pid) => sendSignal(pid, 0) && !findProcess(pid)?.isZombie);
         return left.length === 0;
       };
       if (!(await waitUntil(haveEnded, { atMostMs: stopsWithinMs })))
-        signalAll(left.flatMap(listTree), 'SIGKILL');
+        for (const pid of left.flatMap(listTree)) sendSignal(pid, 'SIGKILL');
     },
   };
 }
-
-/** @returns the processes that got the signal */
-const signalAll = (pids: readonly number[], signal: NodeJS.Signals | 0): number[] =>
-  pids.filter((pid) => {
-    try {
-      return process.kill(pid, signal);
-    } catch {
-      return false;
-    }
-  });

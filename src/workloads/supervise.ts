@@ -1,9 +1,6 @@
 /** Runs a command of the user, and like a supervisor starts it again when it has ended. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { runAfterThisProcess } from '../base/after-process.ts';
-import { endGroup, signalGroup } from '../base/process-group.ts';
+import { type Launched, launch } from '../base/launch.ts';
 import type { AppInstance } from '../cluster/pipeline-control.ts';
 import { openLogFile } from './log-file.ts';
 
@@ -30,52 +27,43 @@ const restartAfterMs = 1_000;
 
 export function supervise({ command, environment, logFile, onLine, onExit }: SuperviseOptions): Supervised {
   const log = openLogFile(logFile);
-  let child: ChildProcess | undefined;
-  /** Also of shells that have ended, and left programs behind. Each is killed if this process is. */
-  const groups = new Map<ChildProcess, Disposable>();
-  const forget = (group: ChildProcess) => {
-    groups.get(group)?.[Symbol.dispose]();
-    groups.delete(group);
-  };
+  let current: Launched | undefined;
+  /** Also of shells that have ended, and left programs behind. */
+  let groups: Launched[] = [];
   let restart: NodeJS.Timeout | undefined;
   let isClosed = false;
   const start = () => {
-    if (child !== undefined || isClosed) return;
-    // Its own process group, so that everything ends that the shell has started.
+    if (current !== undefined || isClosed) return;
     const env = { ...process.env, ...environment };
-    const started = spawn(command, { shell: true, detached: true, env, stdio: ['ignore', 'pipe', 'pipe'] });
-    child = started;
-    for (const output of [started.stdout!, started.stderr!]) {
+    const started = launch(command, { group: 'dependent', env, stdio: ['ignore', 'pipe', 'pipe'] });
+    current = started;
+    groups = [...groups.filter((group) => group.signal(0)), started];
+    for (const output of [started.child.stdout!, started.child.stderr!]) {
       createInterface({ input: output }).on('line', (line) => {
         log.write(line);
         onLine?.(line);
       });
     }
-    groups.set(started, runAfterThisProcess('kill', '-9', `-${started.pid}`));
-    started.once('exit', (status, ending) => {
-      if (!signalGroup(started, 0)) forget(started);
-      if (child !== started) return;
-      child = undefined;
-      if (onExit(ending ?? `exit code ${status}`)) restart = setTimeout(start, restartAfterMs).unref();
+    void started.exited.then(({ status, signal, error }) => {
+      if (current !== started) return;
+      current = undefined;
+      if (onExit(error?.message ?? signal ?? `exit code ${status}`))
+        restart = setTimeout(start, restartAfterMs).unref();
     });
   };
   const end = async (signal: 'SIGTERM' | 'SIGKILL', graceMs?: number) => {
     clearTimeout(restart);
-    const running = child;
-    child = undefined;
-    const exited = running && once(running, 'exit');
-    await Promise.all(
-      [...groups.keys()].map((group) => endGroup(group, signal, graceMs).then(() => forget(group))),
-    );
-    await exited;
-    return running !== undefined;
+    const wasRunning = current !== undefined;
+    current = undefined;
+    await Promise.all(groups.map((group) => group.end(signal, graceMs)));
+    return wasRunning;
   };
   start();
   return {
-    pid: () => child?.pid,
+    pid: () => current?.child.pid,
     start,
     end,
-    signal: (name) => child !== undefined && signalGroup(child, name),
+    signal: (name) => current?.signal(name) ?? false,
     lastOutput: log.last,
     async close() {
       isClosed = true;

@@ -12,6 +12,7 @@ import { RefusedError } from '../../src/cluster/abilities.ts';
 import { type PingResult, pingRequest } from '../../src/cluster/ping.ts';
 import type { Node } from '../../src/cluster/topology.ts';
 import { choosePort } from '../choose-port.ts';
+import { createPidFile } from '../processes.ts';
 
 const node: Node = { name: 'broker-1', id: 1, roles: ['broker'] };
 
@@ -118,4 +119,16 @@ test('a log has the time before each line', async () => {
     expect.stringMatching(/^\[\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d,\d{3}\] first$/),
     expect.stringMatching(/second$/),
   ]);
+});
+
+test('the end of a log also ends the processes that its script has started', async () => {
+  const pid = createPidFile();
+  const { attached } = await service();
+  const lines = followCommand({
+    ...attached,
+    logs: `sh -c 'sleep 60 & echo $! > ${pid.path}; echo a; wait'`,
+  });
+  await lines.next();
+  await lines.return(undefined);
+  await pid.waitForEnd();
 });

@@ -7,6 +7,7 @@ import type { ReadOptions, WriteOptions } from '../../src/clients/library.ts';
 import { programLibrary } from '../../src/clients/program.ts';
 import type { Attempt, Producer } from '../../src/kafka/attempt.ts';
 import { encodePayload } from '../../src/kafka/payload.ts';
+import { createPidFile } from '../processes.ts';
 
 /** Acknowledges every record, except those to partition 9. */
 const client = `
@@ -64,6 +65,15 @@ async function open(): Promise<{ producer: Producer; lines: string[] }> {
 }
 
 describe('a program as a client library', () => {
+  test('is killed if it does not exit, also behind a script without exec', async () => {
+    const pid = createPidFile();
+    path = join(folder, 'client.sh');
+    const script = `#!/bin/sh\nsleep 60 &\necho $! > ${pid.path}\necho '{"name":"startup_complete"}'\nwait`;
+    writeFileSync(path, script, { mode: 0o755 });
+    const { producer } = await open();
+    await Promise.all([producer.close(), pid.waitForEnd()]);
+  });
+
   test('writes, and reports results', async () => {
     const { producer, lines } = await open();
     expect(await producer.send(0, 'a/0')).toEqual({ outcome: 'ok', offset: 5 });

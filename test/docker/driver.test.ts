@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { runAfterThisProcess } from '../../src/base/after-process.ts';
+import { runAfterThisProcess } from '../../src/base/launch.ts';
 import { mergeSizes } from '../../src/cluster/mode.ts';
 import { createTopology } from '../../src/cluster/topology.ts';
 import { bootCluster } from '../../src/docker/boot.ts';
 import { dockerDriver } from '../../src/docker/driver.ts';
 
 const cancel = vi.fn();
-vi.mock('../../src/base/after-process.ts', () => ({
+vi.mock('../../src/base/launch.ts', async (original) => ({
+  ...(await original<object>()),
   runAfterThisProcess: vi.fn(() => ({ [Symbol.dispose]: cancel })),
 }));
 vi.mock('../../src/docker/engine/engine.ts', () => ({ connectEngine: async () => ({}) }));

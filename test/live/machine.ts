@@ -3,7 +3,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ended, runCommand } from '../../src/base/run-command.ts';
+import { launch } from '../../src/base/launch.ts';
+import { requireSuccess, runCommand } from '../../src/base/run-command.ts';
 
 export type Machine = Awaited<ReturnType<typeof startMachine>>;
 
@@ -16,13 +17,18 @@ export async function startMachine(name: string, folder: string, env: NodeJS.Pro
 
   // `cat` ends when its input is closed, and a PID namespace ends with its first process.
   const namespaces = ['--net', '--mount', '--uts', '--pid'];
-  const unshare = spawn('unshare', [...namespaces, '--fork', '--mount-proc', 'tini', '--', 'cat'], {
-    stdio: ['pipe', 'pipe', 'inherit'],
-    detached: true,
-  });
-  const hasEnded = ended(unshare, 'unshare', () => 'this machine does not allow new namespaces');
-  unshare.stdin.write('started');
-  await Promise.race([once(unshare.stdout, 'data'), hasEnded]);
+  const { child: unshare, closed } = launch(
+    ['unshare', ...namespaces, '--fork', '--mount-proc', 'tini', '--', 'cat'],
+    {
+      stdio: ['pipe', 'pipe', 'inherit'],
+      group: 'independent',
+    },
+  );
+  const hasEnded = closed.then((ending) =>
+    requireSuccess(ending, 'unshare', () => 'this machine does not allow new namespaces'),
+  );
+  unshare.stdin!.write('started');
+  await Promise.race([once(unshare.stdout!, 'data'), hasEnded]);
   const pid = readFileSync(`/proc/${unshare.pid}/task/${unshare.pid}/children`, 'utf8').trim();
   const enter = ['--target', pid, ...namespaces];
 
@@ -47,7 +53,7 @@ export async function startMachine(name: string, folder: string, env: NodeJS.Pro
       return join(folder, file);
     },
     async [Symbol.asyncDispose]() {
-      unshare.stdin.end();
+      unshare.stdin!.end();
       await hasEnded;
     },
   };

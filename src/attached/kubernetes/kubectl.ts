@@ -1,9 +1,7 @@
 /** Talks to one namespace of one Kubernetes through kubectl, so that every login of a kubeconfig works. */
-import { spawn } from 'node:child_process';
-import { runAfterThisProcess } from '../../base/after-process.ts';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
-import { signalGroup } from '../../base/process-group.ts';
-import { connectProgram, type RemoteProgram } from '../../base/remote-program.ts';
+import { launch } from '../../base/launch.ts';
+import { connectProcess, type RemoteProgram } from '../../base/remote-program.ts';
 import { findProgram } from '../../base/run-command.ts';
 import type { KubernetesSection } from '../cluster-file.ts';
 
@@ -91,44 +89,32 @@ export const nameContext = ({ context }: Pick<Kubectl, 'context'>): string =>
   context === undefined ? 'the default login of kubectl' : `the context ${context}`;
 
 function createKubectl(namespace: string, context: string | undefined): Kubectl {
-  const options = [`--namespace=${namespace}`, ...(context === undefined ? [] : [`--context=${context}`])];
-  /** @param graceMs how long kubectl may take to end by itself after its input was closed */
-  const spawnKubectl = (args: readonly string[], graceMs: number) => {
-    // A process group of its own: after Ctrl-C, the faults are still undone through kubectl.
-    const child = spawn('kubectl', [...options, ...args], { detached: true });
-    const closed = new Promise((resolve) => child.once('close', resolve).once('error', resolve));
-    const end = async () => {
-      child.stdin.end();
-      const limit = setTimeout(() => signalGroup(child, 'SIGKILL'), graceMs);
-      await closed;
-      clearTimeout(limit);
-    };
-    const streams = { input: child.stdin, output: child.stdout, errors: child.stderr };
-    return { child, program: connectProgram(streams, { closed, end }) };
-  };
+  const kubectl = [
+    'kubectl',
+    `--namespace=${namespace}`,
+    ...(context === undefined ? [] : [`--context=${context}`]),
+  ];
+  // Each kubectl gets a process group: after Ctrl-C, the faults are still undone through it.
   return {
     context,
     namespace,
     async run(args, input) {
       // kubectl's own --request-timeout would switch off the service account of a pod.
-      const { child, program } = spawnKubectl(args, answersWithinMs);
+      const launched = launch([...kubectl, ...args], { group: 'independent' });
+      const program = connectProcess(launched, answersWithinMs);
       const lines: string[] = [];
       program.onLine((line) => lines.push(line));
       if (input !== undefined) program.send(JSON.stringify(input));
       await program.end();
-      if (child.exitCode === 0) return lines.join('\n');
+      const { status, signal } = await launched.closed;
+      if (status === 0) return lines.join('\n');
       const silence = `no response within ${answersWithinMs / 1_000} s`;
-      throw new KubectlError(child.signalCode === null ? (await program.ended) || lines.join(' ') : silence);
+      throw new KubectlError(signal === null ? (await program.ended) || lines.join(' ') : silence);
     },
-    start(args) {
-      const { child, program } = spawnKubectl(args, 0);
-      const guard = runAfterThisProcess('kill', String(child.pid));
-      void program.ended.then(guard[Symbol.dispose]);
-      return program;
-    },
+    start: (args) => connectProcess(launch([...kubectl, ...args], { group: 'dependent' }), 0),
     execute(pod, container, command) {
       const args = ['exec', '--stdin', `--container=${container}`, pod, '--', ...command];
-      const { program } = spawnKubectl(args, endsWithinMs);
+      const program = connectProcess(launch([...kubectl, ...args], { group: 'independent' }), endsWithinMs);
       const heartbeat = setInterval(() => program.send(''), heartbeatMs).unref();
       void program.ended.then(() => clearInterval(heartbeat));
       return program;

@@ -1,8 +1,8 @@
 /** Starts an installed Docker engine: with systemd if it runs, otherwise as a background process. */
-import { spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
 import pRetry, { AbortError } from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
+import { launch } from '../../base/launch.ts';
 import { readIfExists } from '../../base/read-files.ts';
 import { findProgram, lastLines, runCommand } from '../../base/run-command.ts';
 
@@ -54,9 +54,7 @@ function spawnDaemon() {
   try {
     // dockerd needs iptables, which may be missing on root's PATH.
     const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin:/sbin` };
-    // `detached` starts a new process group, so Ctrl-C in this terminal does not stop the engine.
-    const child = spawn(dockerd, [], { cwd: '/', env, detached: true, stdio: ['ignore', log, log] });
-    child.on('error', () => {}); // The engine does not answer then.
+    const { child } = launch([dockerd], { cwd: '/', env, group: 'independent', stdio: ['ignore', log, log] });
     child.unref();
     return child;
   } finally {

@@ -1,8 +1,8 @@
 /** Makes an image of Debian packages, without a Dockerfile or a base image. */
-import { spawn } from 'node:child_process';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
-import { ended, lastLines } from '../../base/run-command.ts';
+import { launch } from '../../base/launch.ts';
+import { lastLines, requireSuccess } from '../../base/run-command.ts';
 import { ensurePrograms, isDebianLike, thisMachine } from '../engine/install.ts';
 import { formatSources, readAptSources } from './apt-sources.ts';
 import { readDebianArchitecture } from './architecture.ts';
@@ -43,24 +43,23 @@ export async function importPackages(
     '--dpkgopt=path-exclude=/usr/share/locale/*',
   ];
   // mmdebstrap streams the file system to the engine.
-  const child = spawn('mmdebstrap', [...options, release, '-', '-'], { stdio: ['pipe', 'pipe', 'pipe'] });
-  child.stdin.on('error', () => {}).end(sources);
+  const { child, closed } = launch(['mmdebstrap', ...options, release, '-', '-']);
+  child.stdin!.end(sources);
   let complaints = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+  child.stderr!.setEncoding('utf8').on('data', (text: string) => {
     complaints += text;
   });
-  const end = ended(child, 'mmdebstrap', () => lastLines(complaints));
-  // It is awaited below. Until then, a failure must not count as an unhandled rejection.
-  end.catch(() => {});
+  const requireBuilt = async (): Promise<void> =>
+    requireSuccess(await closed, 'mmdebstrap', () => lastLines(complaints));
   let id: string | undefined;
   try {
-    const messages = await docker.importImage(child.stdout, {
+    const messages = await docker.importImage(child.stdout!, {
       changes: [`ENV PATH=${path}`, 'ENV LANG=C.UTF-8', `LABEL ${definitionLabel}=${definition.hash}`],
     });
     await followEngine(docker, messages, ({ status }) => {
       if (status?.startsWith('sha256:')) id = status;
     });
-    await end;
+    await requireBuilt();
     if (id === undefined) throw new Error('Docker did not report the id of the new image');
     await nameImage(docker, id, definition.reference);
   } catch (error) {
@@ -68,9 +67,7 @@ export async function importPackages(
     child.kill();
     if (id !== undefined) await removeIfUnused(docker, id);
     // If mmdebstrap failed by itself, its error explains more than that of the engine.
-    await end.catch((reason) => {
-      if (!wasRunning) throw reason;
-    });
+    await (wasRunning ? closed : requireBuilt());
     throw new EnvironmentError(`importing ${packages[0]} failed: ${(error as Error).message}`);
   }
 }

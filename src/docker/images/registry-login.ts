@@ -4,8 +4,8 @@
  * Testcontainers exports its own lookup only as a part of its pull, which drops the errors of a download, and
  * ignores `docker login` as soon as DOCKER_AUTH_CONFIG is set.
  */
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { text } from 'node:stream/consumers';
+import { launch } from '../../base/launch.ts';
 import type { Say } from '../../base/say.ts';
 import { rememberSecret } from '../../secrets/known-secrets.ts';
 import { type DockerConfig, dockerConfigPath, readAuthVariable, readDockerConfig } from './docker-config.ts';
@@ -63,15 +63,21 @@ function readStored({ auths }: DockerConfig, registry: string): Credentials | un
 }
 
 async function askHelper(program: string, address: string, say: Say): Promise<Credentials | undefined> {
+  // It gets no process group, because it may ask for a passphrase in the terminal.
+  const { child, closed } = launch([program, 'get'], { stdio: ['pipe', 'pipe', 'ignore'] });
+  child.stdin!.end(address);
+  const limit = setTimeout(() => {
+    child.kill();
+    child.stdout!.destroy();
+  }, helperTimeoutMs);
+  const [stdout, { status, error }] = await Promise.all([text(child.stdout!).catch(() => ''), closed]);
+  clearTimeout(limit);
   try {
-    const answer = promisify(execFile)(program, ['get'], { timeout: helperTimeoutMs });
-    answer.child.stdin?.on('error', () => {}).end(address);
-    const { Username: username, Secret: secret } = JSON.parse((await answer).stdout);
+    const { Username: username, Secret: secret } = JSON.parse(status === 0 ? stdout : '');
     if (!secret) return undefined;
     return username === '<token>' ? { identitytoken: secret } : { username, password: secret };
-  } catch (error) {
-    const { code, stdout = '' } = error as { code?: unknown; stdout?: string };
-    if (code === 'ENOENT') say(`the credential helper ${program} is not on the PATH`);
+  } catch {
+    if (error?.code === 'ENOENT') say(`the credential helper ${program} is not on the PATH`);
     else if (!stdout.includes('credentials not found')) {
       // Its output is not shown, because it may contain the secret.
       say(`the credential helper ${program} failed; to see why, run: echo ${address} | ${program} get`);

@@ -1,16 +1,12 @@
 /** A change that somebody else makes: a script that reassigns partitions, or upgrades the cluster. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { z } from 'zod';
 import { writeClientFiles } from '../../access/client-files.ts';
-import { runAfterThisProcess } from '../../base/after-process.ts';
 import { EnvironmentError } from '../../base/errors.ts';
-import { endGroup } from '../../base/process-group.ts';
+import { describeEnding } from '../../base/launch.ts';
+import { runShell } from '../../base/run-command.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 import { findError } from './try-program.ts';
-
-const printedAtMost = 100_000;
 
 export const command = defineStep({
   kind: 'command',
@@ -33,27 +29,13 @@ export const command = defineStep({
     using files = writeClientFiles(cluster.access);
     const beganNs = clock.now();
     const env = { ...process.env, ...files.environment, KAFKA_CHAOS_TOPIC: topic };
-    const child = spawn(run, { shell: true, detached: true, env, stdio: ['ignore', 'pipe', 'pipe'] });
-    using _ = runAfterThisProcess('kill', '-9', `-${child.pid}`);
-    let printed = '';
-    const keep = (text: Buffer) => {
-      printed = `${printed}${text}`.slice(-printedAtMost);
-    };
-    child.stdout.on('data', keep);
-    child.stderr.on('data', keep);
-    try {
-      const limit = AbortSignal.any([signal, AbortSignal.timeout(atMostMs)]);
-      const [status, ending] = await once(child, 'close', { signal: limit });
-      if (status !== 0) {
-        const how = ending === null ? `exited with status ${status}` : `was killed by ${ending}`;
-        throw new EnvironmentError(`"${run}" ${how}: ${findError(printed)}`);
-      }
-    } catch (error) {
-      await endGroup(child);
-      signal.throwIfAborted();
-      if (error instanceof EnvironmentError) throw error;
+    const limit = AbortSignal.any([signal, AbortSignal.timeout(atMostMs)]);
+    const ending = await runShell(run, limit, { env, group: 'dependent' });
+    signal.throwIfAborted();
+    if (ending === undefined)
       throw new EnvironmentError(`"${run}" was still running after ${atMostMs / 1000} s`);
-    }
+    if (ending.status !== 0)
+      throw new EnvironmentError(`"${run}" ${describeEnding(ending)}: ${findError(ending.output)}`);
     const tookMs = Math.round((clock.now() - beganNs) / 1e6);
     emit({ kind: 'action', what: 'command', tookMs, detail: run });
   },

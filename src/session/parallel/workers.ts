@@ -2,11 +2,10 @@
  * Executes parallel runs in separate processes, because a probe stalls while its process evaluates another
  * run. A worker stays for further runs, so that they can reuse its cluster.
  */
-import { fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
 import { extname, join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
+import { describeEnding, launchModule } from '../../base/launch.ts';
 import type { Say } from '../../base/say.ts';
 import { connectEngine } from '../../docker/engine/engine.ts';
 import { removeLeftovers } from '../../docker/environment.ts';
@@ -56,16 +55,13 @@ export function prepareWorkers(driver: DriverRequest, say: Say, program = worker
 }
 
 function startWorker(program: string, say: Say): Worker {
-  const child = fork(program, {
+  const { child, exited } = launchModule(program, [], {
     env: { ...process.env, DOCKER_HOST },
     // JSON has no Infinity.
     serialization: 'advanced',
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
-  const ended: Promise<string> = once(child, 'exit').then(
-    ([status, signal]) => (signal === null ? `exited with status ${status}` : `was killed by ${signal}`),
-    ({ message }: Error) => `could not start (${message})`,
-  );
+  const ended = exited.then(describeEnding);
   // If a message cannot be sent, `ended` has the reason.
   const send = (message: ToWorker) => child.connected && child.send(message, () => {});
   const interrupt = () => send({ kind: 'interrupt' });

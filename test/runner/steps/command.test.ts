@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createPidFile } from '../../processes.ts';
 import { stageOf } from '../stage.ts';
 
 const take = async (run: string, atMostMs = 20_000) => {
@@ -23,9 +24,16 @@ test.each([
 });
 
 test('a command that never ends is killed with everything that it has started', async () => {
-  const { succeeded, last } = await take('sleep 1234.5 & sleep 1234.5', 300);
+  const pid = createPidFile();
+  const run = `sleep 60 & echo $! > ${pid.path}; wait`;
+  const { succeeded, last } = await take(run, 1_000);
   expect(succeeded).toBe(false);
-  expect(last).toMatchObject({
-    what: 'command: "sleep 1234.5 & sleep 1234.5" was still running after 0.3 s',
-  });
+  expect(last).toMatchObject({ what: `command: "${run}" was still running after 1 s` });
+  await pid.waitForEnd();
+});
+
+test('a command is finished when it exits, and its process in the background keeps running', async () => {
+  const pid = createPidFile();
+  const { succeeded } = await take(`sleep 60 & echo $! > ${pid.path}`, 4_000);
+  expect([succeeded, pid.isRunning()]).toEqual([true, true]);
 });

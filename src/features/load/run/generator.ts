@@ -1,9 +1,9 @@
 /** Talks to the load generators (program.ts), and adds up their totals. */
 
-import { spawn } from 'node:child_process';
 import { extname, join } from 'node:path';
+import { launch } from '../../../base/launch.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import { connectProgram, type RemoteProgram } from '../../../base/remote-program.ts';
+import { connectProcess, type RemoteProgram } from '../../../base/remote-program.ts';
 import { version } from '../../../base/version.ts';
 import type { Access } from '../../../cluster/access.ts';
 import type { BudgetUsage } from '../../../cluster/budget.ts';
@@ -16,15 +16,7 @@ const heartbeatMs = 2_000;
 const longestSilenceMs = 30_000;
 const graceMs = 5_000;
 
-export function spawnGenerator(): RemoteProgram {
-  const child = spawn(process.execPath, [program]);
-  const closed = new Promise((resolve) => child.once('close', resolve).once('error', resolve));
-  const end = async () => {
-    child.kill('SIGKILL');
-    await closed;
-  };
-  return connectProgram({ input: child.stdin, output: child.stdout, errors: child.stderr }, { closed, end });
-}
+export const spawnGenerator = (): RemoteProgram => connectProcess(launch([process.execPath, program]), 0);
 
 export interface Generators extends AsyncDisposable {
   /** How much of `dataBytes` has been written. */

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runAfterThisProcess } from '../../../../src/base/after-process.ts';
+import { runAfterThisProcess } from '../../../../src/base/launch.ts';
 import { runCommand } from '../../../../src/base/run-command.ts';
 import { buildImages } from './build-images.ts';
 import type { Kubernetes } from './kubernetes.ts';

@@ -1,8 +1,8 @@
 /** A real Kubernetes with three nodes, from packages, for machines that reach no container registry. */
 import { globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runAfterThisProcess } from '../../../../../src/base/after-process.ts';
 import { EnvironmentError } from '../../../../../src/base/errors.ts';
+import { runAfterThisProcess } from '../../../../../src/base/launch.ts';
 import { tryLock } from '../../../../../src/base/lock.ts';
 import { allSettledOrThrow } from '../../../../../src/base/promises.ts';
 import { lastLines, runCommand } from '../../../../../src/base/run-command.ts';
