@@ -1,5 +1,11 @@
 /** `recommend` without a study: one set of timeouts for an objective, and the command that tests it. */
-import { type Advice, advise, type Change, listAdvisedSettings } from '../analysis/timeouts/advise.ts';
+import {
+  type Advice,
+  advise,
+  type Change,
+  coversAllFailures,
+  listAdvisedSettings,
+} from '../analysis/timeouts/advise.ts';
 import type { Setting, Situation } from '../analysis/timeouts/situation.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
@@ -37,7 +43,7 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
   const text = `${paragraphs.filter(Boolean).join('\n\n')}\n`;
   process.stdout.write(text);
   if (out !== undefined) writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${text}\`\`\`\n`);
-  return (advice.isMet && advice.unlimited.length === 0) || maxOutage === undefined
+  return (advice.isMet && coversAllFailures(advice)) || maxOutage === undefined
     ? exitStatus.passed
     : exitStatus.failed;
 }

@@ -209,3 +209,21 @@ test('Strimzi gets YAML, and a warning about the settings that older operators i
   const { prose } = await recommend(`--max-outage 10s --broker-config ${file}`);
   expect(prose.replaceAll('# ', '')).toContain('before version 0.48. broker.session.timeout.ms: 3500');
 });
+
+test.each([
+  ['java', 'transaction.timeout.ms=600000'],
+  ['java', 'processing.guarantee=exactly_once_v2\nproducer.transaction.timeout.ms=40000'],
+  ['librdkafka', 'transactional.id=t\ntransaction.timeout.ms=600001'],
+])('a raised transaction timeout is kept, with its cost: %s, %j', async (client, text) => {
+  const file = save('raised.properties', text);
+  const { status, prose } = await recommend(`--max-outage 20s --client ${client} --client-config ${file}`);
+  expect(prose.match(/transaction\.timeout\.ms=\d+/g)).toEqual(text.match(/transaction\.timeout.*/g));
+  expect(prose).toMatch(/does not shorten it\..* Cost: .* wait for up to \d.* keep the other outages within/);
+  expect(status).toBe(1);
+});
+
+test('a raised transaction timeout that fits the objective is no obstacle', async () => {
+  const { status, prose } = await recommend('--max-outage 75s --set producer:transaction.timeout.ms=70000');
+  expect(prose).not.toContain('Was 70000');
+  expect(status).toBe(0);
+});

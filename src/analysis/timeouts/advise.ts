@@ -1,8 +1,8 @@
 /** Finds the timeouts that meet an objective, and that are as close to the team's values as possible. */
 import { listConstraints } from './constraints.ts';
-import { type Failure, failures, type Values } from './estimates.ts';
+import { crashInTransaction, type Failure, failures, type Values } from './estimates.ts';
 import type { Setting, Situation } from './situation.ts';
-import { type Effect, type Timeout, timeouts } from './timeouts.ts';
+import { type Effect, findRaisedTransactionTimeout, type Timeout, timeouts } from './timeouts.ts';
 
 export interface Change extends Setting, Effect {
   value: number;
@@ -14,6 +14,8 @@ export interface Advice {
   outages: { failure: Failure; currentMs: number; advisedMs: number }[];
   /** Failures whose outage no timeout of this library limits. `isMet` and `outages` do not cover them. */
   unlimited: Failure[];
+  /** A timeout that the team has raised, and its outage. `isMet` and `outages` do not cover that failure. */
+  kept?: { setting: Setting; failure: Failure; outageMs: number };
   changes: Change[];
 }
 
@@ -21,9 +23,28 @@ const stepMs = 500;
 const roundUp = (ms: number): number => Math.ceil(ms / stepMs) * stepMs;
 
 export function advise(situation: Situation, maxOutageMs: number): Advice {
+  const { advice } = adviseOn(failures, situation, maxOutageMs);
+  const setting = findRaisedTransactionTimeout(situation);
+  if (advice.isMet || setting === undefined) return advice;
+  // The team can still meet its objective in the other failures.
+  const failure = crashInTransaction;
+  const others = adviseOn(
+    failures.filter((each) => each !== failure),
+    situation,
+    maxOutageMs,
+  );
+  const outageMs = roundUp(failure.estimate(others.advised, situation));
+  return { ...others.advice, kept: { setting, failure, outageMs } };
+}
+
+function adviseOn(
+  covered: readonly Failure[],
+  situation: Situation,
+  maxOutageMs: number,
+): { advice: Advice; advised: Values } {
   const current = readValues(situation);
   const applicable = timeouts.filter(({ find }) => find(situation) !== undefined);
-  const { limited = [], unlimited = [] } = Object.groupBy(failures, (each) =>
+  const { limited = [], unlimited = [] } = Object.groupBy(covered, (each) =>
     each.unlimited?.[situation.library] ? 'unlimited' : 'limited',
   );
   const meetsObjective = (values: Values): boolean =>
@@ -48,8 +69,11 @@ export function advise(situation: Situation, maxOutageMs: number): Advice {
     ...applicable.map((timeout) => describeChange(timeout, advised, situation)),
     ...followConstraints(advised, longestMs, situation),
   ].filter(({ value, current }) => value !== current);
-  return { isMet: meetsObjective(advised), outages, unlimited, changes };
+  return { advice: { isMet: meetsObjective(advised), outages, unlimited, changes }, advised };
 }
+
+export const coversAllFailures = ({ unlimited, kept }: Advice): boolean =>
+  unlimited.length === 0 && kept === undefined;
 
 const readValues = (situation: Situation): Values =>
   Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;

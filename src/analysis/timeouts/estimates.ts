@@ -112,6 +112,17 @@ export interface Failure {
   unlimited?: Partial<Record<Situation['library'], string>>;
 }
 
+export const crashInTransaction: Failure = {
+  title: 'a consumer crashes in a transaction',
+  experiments: ['consumer-crashes-in-transaction'],
+  estimate: (values, situation) =>
+    Math.max(
+      estimateTakeoverMs(values, situation),
+      values.transaction + values.transactionCleanup + rebalanceMs,
+    ),
+  limit: 'a transaction must outlast a pause, and the failover of a broker',
+};
+
 export const failures: readonly Failure[] = [
   {
     title: 'a broker crashes',
@@ -139,14 +150,5 @@ export const failures: readonly Failure[] = [
     estimate: estimateTakeoverMs,
     limit: "the consumer's session must outlast a pause, and the failover of its group coordinator",
   },
-  {
-    title: 'a consumer crashes in a transaction',
-    experiments: ['consumer-crashes-in-transaction'],
-    estimate: (values, situation) =>
-      Math.max(
-        estimateTakeoverMs(values, situation),
-        values.transaction + values.transactionCleanup + rebalanceMs,
-      ),
-    limit: 'a transaction must outlast a pause, and the failover of a broker',
-  },
+  crashInTransaction,
 ];

@@ -53,10 +53,19 @@ const ofGroup =
       : setting('broker', `group.${protocol}.${key}`, newDefault)(situation);
   };
 
-const findTransactionTimeout: FindSetting = (situation) => {
-  const defaultMs = situation.transactions === 'streams' ? 10_000 : 60_000;
-  return { ...setting('producer', 'transaction.timeout.ms', defaultMs)(situation), isForTransactions: true };
-};
+const getDefaultTransactionMs = ({ transactions }: Situation): number =>
+  transactions === 'streams' ? 10_000 : 60_000;
+
+const findTransactionTimeout: FindSetting = (situation) => ({
+  ...setting('producer', 'transaction.timeout.ms', getDefaultTransactionMs(situation))(situation),
+  isForTransactions: true,
+});
+
+/** Only the team knows how long its transactions take, so the advice never shortens a raised timeout. */
+export function findRaisedTransactionTimeout(situation: Situation): Setting | undefined {
+  const found = findTransactionTimeout(situation);
+  return found.current > getDefaultTransactionMs(situation) ? found : undefined;
+}
 
 const findProducerRequestTimeout: FindSetting = (situation) => {
   const { library, transactions, settings } = situation;
@@ -231,6 +240,7 @@ export const timeouts: readonly Timeout[] = [
     id: 'transaction',
     find: findTransactionTimeout,
     least: (values, situation) => values.streamsCommit + estimateSlowestWriteMs(values, situation),
+    best: (_, situation) => findRaisedTransactionTimeout(situation)?.current ?? 0,
     lowered: {
       gain: 'The open transaction of a crashed producer blocks read_committed consumers for less time.',
       cost: 'every transaction that takes longer is aborted, including the time that it waits for a failed broker.',

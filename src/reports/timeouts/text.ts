@@ -1,5 +1,5 @@
 /** The paragraphs of `recommend` for a set of timeouts. */
-import type { Advice } from '../../analysis/timeouts/advise.ts';
+import { type Advice, coversAllFailures } from '../../analysis/timeouts/advise.ts';
 import type { Setting, Situation } from '../../analysis/timeouts/situation.ts';
 import { terminalTable } from '../../text/table.ts';
 import { formatDuration, indent, pluralize, wrapParagraph } from '../../text/words.ts';
@@ -11,12 +11,13 @@ export function formatAdvice(
   maxOutageMs: number,
   syntax: Syntax,
 ): string[] {
-  const { changes, unlimited } = advice;
-  const objective = `to keep ${unlimited.length === 0 ? 'outages' : 'the other outages'} within ${formatDuration(maxOutageMs)}`;
+  const { changes } = advice;
+  const objective = `to keep ${coversAllFailures(advice) ? 'outages' : 'the other outages'} within ${formatDuration(maxOutageMs)}`;
   const action =
     changes.length === 0 ? 'No change is needed' : `Change ${pluralize(changes.length, 'setting')}`;
   return [
     ...explainUnlimited(advice, situation),
+    ...explainKept(advice),
     `${action} ${objective}.\n${describeSituation(situation)}`,
     formatOutages(advice, changes.length === 0 ? undefined : 'with the changes'),
     ...formatChanges(changes, syntax),
@@ -33,9 +34,10 @@ export function formatLimit(best: Advice, situation: Situation, maxOutageMs: num
   return [
     `${headline}.\n${describeSituation(situation)}`,
     ...explainUnlimited(best, situation),
+    ...explainKept(best),
     formatOutages(best, 'at best'),
     wrapParagraph(
-      `The outage is longest if ${failure.title}: ${failure.limit}. To get the settings, specify --max-outage ${advisedMs / 1_000}s or more.`,
+      `${coversAllFailures(best) ? 'The' : 'Among these failures, the'} outage is longest if ${failure.title}: ${failure.limit}. To get the settings, specify --max-outage ${advisedMs / 1_000}s or more.`,
     ),
   ];
 }
@@ -57,6 +59,18 @@ const explainUnlimited = ({ unlimited }: Advice, { library }: Situation): string
       `No timeout limits the outage if ${failure.title}, because ${failure.unlimited![library]}. Expect ${failure.experiments.join(' and ')} to fail.`,
     ),
   );
+
+function explainKept({ kept, isMet }: Advice): string[] {
+  if (kept === undefined) return [];
+  const { setting, failure, outageMs } = kept;
+  const sentences = [
+    `You have raised ${setting.name} to ${setting.current}, so the advice does not shorten it.`,
+    'Kafka aborts a transaction that takes longer, and an application that commits at checkpoints, such as Flink, then loses data.',
+    `Cost: if ${failure.title}, read_committed consumers wait for up to ${formatDuration(outageMs)}, or until a producer with the same transactional.id starts.`,
+    ...(isMet ? [`Expect ${failure.experiments.join(' and ')} to fail.`] : []),
+  ];
+  return [wrapParagraph(sentences.join(' '))];
+}
 
 function formatOutages({ outages }: Advice, advisedHead: string | undefined): string {
   const heads = ['Estimated longest outage if', 'now', ...(advisedHead === undefined ? [] : [advisedHead])];
