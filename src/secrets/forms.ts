@@ -25,6 +25,12 @@ const plainValue = raw`(?:-?[\d.]+|true|false|missing|hidden|empty)(?![\w-])`;
 /** In Kafka's logs, an API key is the type of a request: `apiKey=FETCH, apiVersion=17`. */
 const requestType = raw`(?:\d{1,3}|[a-z_]{1,40}), ?(?:api_?|min)version=\d{1,2}\b`;
 const sameCommand = raw`\b[^\n;|]{0,500}?\s`;
+const user = raw`[A-Za-z_][\w$#-]{0,63}`;
+const loginStart = raw`(?<![^\s='"])${user}`;
+/** Images, packages and Java's objects look similar: shop/app@sha256:…, shop/app@v2, shop/app@1.2.3. */
+const versionOrHash = raw`sha\d+:|(?:v\d+|latest|next|main|master|[\da-f]{6,40})(?![\w-])`;
+const databaseHost = raw`(?!${versionOrHash})(?:[A-Za-z][\w.-]|[$(\[]|//|\d+(?:\.\d+){3})`;
+const kerberosPrincipal = raw`\b(?:kafka|zookeeper|krbtgt|host|HTTP)/[\w.-]{1,200}@[A-Z\d-]{1,63}\.[A-Z]`;
 
 /** Each pattern ends with the group `secret`. With a group `name`, it is the value of that setting. */
 const formsInAnyCase = [
@@ -67,6 +73,10 @@ const formsInExactCase = [
     raw`"[^\s:"]{0,200}:(?<secret>[^"]+)`,
     raw`[^\s:'"]{0,200}:${word}`,
   ].map((login) => raw`\bcurl${sameCommand}(?:-[a-zA-Z]{0,6}[uU] *|--(?:proxy-)?user[ =])${login}`),
+  // Database logins without a scheme: Go's user:X@tcp(host)/db, and Oracle's user/X@host.
+  raw`${loginStart}:(?!//)(?<secret>[^\s'"]{1,200})(?=@(?:(?:tcp[46]?|unix)?\\?\(|/))`,
+  raw`${loginStart}:(?<secret>[^\s'"/]{1,200})(?=@[\w.:-]{1,200}/)`,
+  raw`(?:(?!${kerberosPrincipal})${loginStart}|\bjdbc:oracle:\w{1,8}:${user})/(?<secret>\\?"[^\s"]{1,200}"|[^\s'"/]{1,200})(?=@${databaseHost})`,
   raw`\bBearer (?<secret>[\w.~+/=-]{12,})`,
   raw`(?<![\w-])(?<secret>eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*)`,
 ];

@@ -19,6 +19,11 @@ test.each([
   'echo § | sudo -S systemctl restart kafka',
   'echo § | docker login -u me --password-stdin',
   'redis-cli -a § ping',
+  "./app --dsn 'me:§@tcp(db.invalid:3306)/shop?tls=true'",
+  'A=me:§@unix(/run/db.sock)/shop B=me:§@/shop C=me:§@db.invalid:5432/shop ./app',
+  'sqlplus me/§@host',
+  './app --db=me/§@//db.invalid:1521/shop "me/§@192.0.2.1" me/§@$DB',
+  'java -Durl=jdbc:oracle:thin:me/§@db.invalid:1521:shop',
   'curl -fsSu admin:§ http://a.invalid',
   'curl --user "admin:§" http://a.invalid',
   "curl -H 'Authorization: Bearer §' -H 'X-Api-Key: §' http://a.invalid",
@@ -39,6 +44,8 @@ test.each([
   ['required password="a\\"b" user_shop="c";', 'required password=*** user_shop=***;'],
   ['sasl:\n  password: Zx9,q_7\n  user: me', 'sasl:\n  password: ***\n  user: me'],
   ['-e "{db_password: Zx9-q_7, user: me}"', '-e "{db_password: ***, user: me}"'],
+  ['me:p@s/s:1@tcp(db)/shop', 'me:***@tcp(db)/shop'],
+  ['sqlplus me/"p@s/s"@db', 'sqlplus me/***@db'],
   ['amqp://me:p@ss@a.invalid/', 'amqp://me:***@a.invalid/'],
   ["sh -c 'roll --token '\\''a b'\\'' now'", "sh -c 'roll --token *** now'"],
 ])('masks all of the secret in %s', (text, masked) => {
@@ -55,6 +62,12 @@ test.each([
   'topic reset-token: cleanup.policy is compact, was delete',
   'ssl.key.password: the password is wrong',
   'topic reset-password: deleted',
+  'docker run shop/app@sha256:0a1b app:1.2@sha256:0a1b',
+  'npx @shop/app@beta shop/app@1.2.3 actions/checkout@v4 example.org/app@latest node_modules/@shop/app',
+  'User:alice@example.org principal="kafka/broker-1.invalid@EXAMPLE.ORG" --out results/java@b',
+  'sqlplus me/$PASSWORD@db',
+  'controller.quorum.voters=1@node-1:9093,2@node-2:9093',
+  'Processing ruok [main:QuorumPeer@1234]',
   'RequestHeader(apiKey=PRODUCE, apiVersion=2) {api_key=3,api_version=9} partition_key=eu',
   'use the form broker:key=value, such as broker:num.io.threads=16',
 ])('keeps %s', (text) => {
@@ -98,11 +111,31 @@ test('a shell reads a masked command as the same words, whatever the secret cont
   }
 });
 
-test.each(['a', '-', ' ', "'", "'\\''", '"a', 'token="\\', '://a:', 'curl ', ': a.b is ', '--token ', 'eyJ'])(
-  'is quick with a long line of %j',
-  (unit) => {
-    const before = process.threadCpuUsage();
-    maskText(`'--token=${unit.repeat(200_000 / unit.length)}`);
-    expect(process.threadCpuUsage(before).user / 1_000).toBeLessThan(2_000);
-  },
-);
+test.each([
+  'a',
+  '-',
+  ' ',
+  "'",
+  "'\\''",
+  '"a',
+  'token="\\',
+  '://a:',
+  'curl ',
+  ': a.b is ',
+  '--token ',
+  'eyJ',
+  '=a:',
+  '=a/',
+])('is quick with a long line of %j', (unit) => {
+  const before = process.threadCpuUsage();
+  maskText(`'--token=${unit.repeat(200_000 / unit.length)}`);
+  expect(process.threadCpuUsage(before).user / 1_000).toBeLessThan(2_000);
+});
+
+test('masks the password of a database login in the output of a real program', () => {
+  const command = `for dsn in 'me:GoPw7x@tcp(db)/shop' me/OraPw7x@db; do echo "$dsn" | tr ':/@' '   '; done`;
+  rememberSecretsIn(command);
+  expect(maskText(execFileSync('sh', ['-c', command], { encoding: 'utf8' }))).toBe(
+    'me *** tcp(db) shop\nme *** db\n',
+  );
+});
