@@ -21,6 +21,8 @@ export interface PipelineControl {
   group: string | undefined;
   /** None for an application that kafka-chaos has not started. */
   instances: readonly AppInstance[];
+  /** Whether the processes that get the signals of an instance were seen with a connection to a broker. */
+  canSignal(instance: AppInstance): Promise<boolean>;
   /** Starts an instance. If others share the work with it, this returns when it has joined them. */
   join(instance: AppInstance): Promise<void>;
   /** Waits until a new input of each partition has come out. @returns whether that happened in time */

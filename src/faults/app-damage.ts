@@ -1,7 +1,8 @@
 /** What the faults of a pipeline's application have in common. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { UsageError } from '../base/errors.ts';
+import { EnvironmentError, UsageError } from '../base/errors.ts';
+import { waitUntil } from '../base/promises.ts';
 import type { AppInstance, PipelineControl } from '../cluster/pipeline-control.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
@@ -17,6 +18,8 @@ const parameters = z.strictObject({
 /** Outputs that were on their way. */
 const lastOutputsMs = 500;
 const silenceMs = 1_500;
+const timeoutMs = 10_000;
+const advice = 'start the application directly, not through Docker, ssh, Gradle or another daemon';
 
 /** Whether new inputs have stopped coming out. */
 export async function hasFallenSilent(pipeline: PipelineControl): Promise<boolean> {
@@ -46,6 +49,12 @@ export function appFault<const Kind extends string>(options: {
         throw new UsageError(
           `the fault ${kind} targets instance ${number} of the pipeline, but kafka-chaos has not started that instance`,
         );
+      if (
+        !(await waitUntil(() => pipeline.canSignal(instance), { atMostMs: timeoutMs, pollMs: 500, signal }))
+      )
+        throw new EnvironmentError(
+          `signals would not reach your application, because the connections to Kafka were not found in the process group of instance ${number}; ${advice}`,
+        );
       let pid: number | undefined;
       return await applyDamage(signal, {
         effect: `${kind} was applied to instance ${number}`,
@@ -53,18 +62,18 @@ export function appFault<const Kind extends string>(options: {
           pid = instance.pid();
           if (!(await apply(instance))) pid = undefined;
         },
-        timeoutMs: 10_000,
+        timeoutMs,
         async proveEffect() {
           if (pid === undefined) return undefined;
-          // A signal does not reach a container, or the child of a daemon. With several instances, the output
-          // cannot tell.
+          // Silence proves nothing, because another fault can cause it. But output from the only instance
+          // disproves the effect.
           if (pipeline.instances.length > 1) return { instance: number, pid };
           return (await hasFallenSilent(pipeline)) ? { instance: number, pid } : undefined;
         },
         explainMiss: () =>
           pid === undefined
             ? `instance ${number} had already exited`
-            : 'the pipeline still produces output, so the signal that the fault sent did not reach the application process; start the application directly, not through Docker or Gradle',
+            : `the pipeline still produces output, so the signal that the fault sent did not reach the application process; ${advice}`,
         undo: async () => (undo === undefined ? await pipeline.join(instance) : undo(instance)),
         proveHealed: async () => (instance.pid() === undefined ? undefined : { pid: instance.pid() }),
       });

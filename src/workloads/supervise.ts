@@ -18,6 +18,8 @@ export interface SuperviseOptions {
 }
 
 export interface Supervised extends AppInstance {
+  /** The ids of the process groups that get its signals. */
+  listGroups(): number[];
   lastOutput(): readonly string[];
   /** Ends it for good. */
   close(): Promise<void>;
@@ -63,7 +65,8 @@ export function supervise({ command, environment, logFile, onLine, onExit }: Sup
     pid: () => current?.child.pid,
     start,
     end,
-    signal: (name) => current?.signal(name) ?? false,
+    signal: (name) => current !== undefined && groups.filter((group) => group.signal(name)).length > 0,
+    listGroups: () => groups.flatMap(({ child }) => child.pid ?? []),
     lastOutput: log.last,
     async close() {
       isClosed = true;

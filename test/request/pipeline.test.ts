@@ -62,3 +62,12 @@ test('an experiment is refused before its run if it breaks an instance that it d
   expect(check({ pipeline: { known: 'streams' } })).toThrow('kill-app needs instance 2');
   expect(check({ pipeline: { known: 'streams', instances: 2 } })).not.toThrow();
 });
+
+test('an application in a container is refused only for faults that signal it', () => {
+  const workload = { pipeline: { command: 'docker run shop', input: ['a'], output: 'b' } };
+  const check = (step: object) => () =>
+    checkExperiment({ name: 'a', shows: 'A.', workload, method: [step], expectations: intact }, 'a.ts');
+  for (const fault of ['kill-app', 'pause-app', 'stop-app'])
+    expect(check({ do: 'inject', fault })).toThrow('a signal would reach only the docker command');
+  expect(check({ do: 'await-output', atMostMs: 1_000 })).not.toThrow();
+});

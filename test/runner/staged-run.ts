@@ -334,6 +334,7 @@ function replaceWorkloads(
     group: undefined,
     instances: [],
     join: async () => {},
+    canSignal: async () => true,
     untilFlowing: () => step('wait for output').then(() => true),
     finish: () => step('finish the pipeline'),
     [Symbol.asyncDispose]: (await start('pipeline')).stop,

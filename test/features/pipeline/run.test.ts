@@ -94,6 +94,7 @@ test('a fault that does not stop the output has no proof', async () => {
   const ended = new AbortController();
   const pipeline = {
     instances: [instance],
+    canSignal: async () => true,
     untilFlowing: async () => ended.abort(new Error('no proof')) ?? true,
   };
   const context = { pipeline, cluster: {}, signal: ended.signal } as never;
@@ -110,6 +111,7 @@ test('a killed instance stays down until it is healed, and one that ends by itse
   onTestFinished(instance.close);
   const pipeline = {
     instances: [instance],
+    canSignal: async () => true,
     join: async () => instance.start(),
     untilFlowing: async () => false,
   };

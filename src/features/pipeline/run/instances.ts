@@ -8,6 +8,7 @@ import type { Emit, RunClock } from '../../../history/clock.ts';
 import type { Admin } from '../../../kafka/admin.ts';
 import { listForeignGroups } from '../../../kafka/foreign-clients.ts';
 import type { GroupMembers } from '../../../kafka/group-members.ts';
+import { holdsKafkaClients } from '../../../workloads/signal-reach.ts';
 import { explainFailedStart } from '../../../workloads/start-failure.ts';
 import { type Supervised, supervise } from '../../../workloads/supervise.ts';
 
@@ -24,7 +25,7 @@ interface InstancesOptions {
   signal: AbortSignal;
 }
 
-export interface Instances extends Pick<PipelineControl, 'instances' | 'join'> {
+export interface Instances extends Pick<PipelineControl, 'instances' | 'canSignal' | 'join'> {
   /** @throws StartError if the first instance exits again and again */
   requireStarting(): void;
   /** Starts the other instances, when the first one works. */
@@ -74,11 +75,21 @@ export function startInstances(options: InstancesOptions): Instances {
       'no consumer group gained a member when an instance of the application started, so that instance may have been idle';
     if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 }))) emit({ kind: 'note', what });
   };
+  const seenConnected = new Set<Supervised>();
+  const canSignal = async (instance: Supervised): Promise<boolean> => {
+    if (
+      !seenConnected.has(instance) &&
+      (await holdsKafkaClients(instance.listGroups(), access.bootstrapServers))
+    )
+      seenConnected.add(instance);
+    return seenConnected.has(instance);
+  };
   const explain = (problem: string) =>
     explainFailedStart({ problem, output: instances[0]!.lastOutput(), logFile: logFileOf?.(1), access });
   add();
   return {
     instances,
+    canSignal,
     join: (instance: AppInstance) => join(instance.start),
     requireStarting() {
       if (endings.length < maxStarts) return;
@@ -88,6 +99,8 @@ export function startInstances(options: InstancesOptions): Instances {
     },
     async startOthers() {
       while (instances.length < count) await join(add);
+      // Later, another fault may have closed their connections.
+      for (const instance of instances) await canSignal(instance);
     },
     explain,
     async close() {

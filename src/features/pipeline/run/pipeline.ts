@@ -153,6 +153,7 @@ export async function startPipeline(
     output,
     group,
     instances: app?.instances ?? [],
+    canSignal: async (instance) => (await app?.canSignal(instance)) ?? false,
     join: async (instance) => await app?.join(instance),
     untilFlowing: (atMostMs) => untilFlowing(parts, atMostMs),
     untilDelivered: (atMostMs) => untilDelivered(parts, atMostMs),
