@@ -6,12 +6,24 @@ import type { Say } from '../base/say.ts';
 import { rememberNamedSecrets } from '../secrets/known-secrets.ts';
 import { isYaml } from '../text/parse-yaml.ts';
 import { type EncodedText, readEncodedText } from '../text/read-text-file.ts';
-import { parseClientProperties, type SettingValues } from './client-properties.ts';
+import { explainTerraform, isTerraform } from '../text/terraform.ts';
+import {
+  type ClientValues,
+  type FileLibrary,
+  parseClientProperties,
+  recognizeLibrary,
+  type SettingValues,
+} from './client-properties.ts';
+import { isOfQuarkus, readQuarkusFile } from './quarkus.ts';
 import { parseSpringFile } from './spring/config-files.ts';
 import { isOfSecurity, readKafkaSettings } from './spring/kafka-settings.ts';
 import { mergeProfiles } from './spring/profiles.ts';
 
-export interface PropertiesFile {
+type Format = 'plain' | 'spring' | 'quarkus';
+
+export interface PropertiesFile extends Omit<ClientValues, 'values'> {
+  format: Format;
+  library: FileLibrary | undefined;
   names: readonly string[];
   /** @throws UsageError if the value is a reference that kafka-chaos cannot resolve */
   get(name: string): string | undefined;
@@ -34,37 +46,49 @@ const misnamedSetting =
 
 const springProperty = /^[ \t]*spring\.(kafka|cloud|profiles|application)\./im;
 
+function findFormat(text: string, path: string): Format {
+  if (springProperty.test(text)) return 'spring';
+  if (isTerraform(text)) return 'plain';
+  if (isOfQuarkus(text)) return 'quarkus';
+  return isYaml(text, path) ? 'spring' : 'plain';
+}
+
 /**
- * Reads the properties of a Java client or of librdkafka, or Spring Boot's application.yml or
- * application.properties. The names are those of Kafka. Those that only producers or only consumers get begin
+ * Reads the properties of a Java client or of librdkafka, or the application.yml or application.properties of
+ * Spring Boot or Quarkus. The names are those of Kafka. Those that only producers or only consumers get begin
  * with `producer.` or `consumer.`. Those of Spring's other clients begin with `admin.` or `streams.`.
  * @param say gets what the user may not expect, such as the Spring profile that is used
  * @throws UsageError if the file cannot be read, or has no settings
  */
 export function readPropertiesFile(path: string, say: Say = () => {}): PropertiesFile {
   const file = readEncodedText(path, { allowLatin1: true });
-  const isOfSpring = isYaml(file.text, path) || springProperty.test(file.text);
-  const read = (decode: Decode, say: Say): SettingValues =>
-    isOfSpring ? readSpringFiles(path, file, decode, say) : parseClientProperties(decode(file, path));
-  const values = read(
+  const format = findFormat(file.text, path);
+  const read = (decode: Decode, say: Say): ClientValues => {
+    const text = decode(file, path);
+    if (format === 'plain') return { values: parseClientProperties(text) };
+    const own = nameInErrors(
+      path,
+      (): ClientValues =>
+        format === 'spring'
+          ? { values: readSpringFiles(path, file, decode, say) }
+          : readQuarkusFile(text, path, say),
+    );
+    // One properties file can serve both the application and Kafka's command-line tools.
+    const ofTools = isYaml(file.text, path) ? [] : Object.entries(parseClientProperties(text));
+    return {
+      ...own,
+      values: { ...Object.fromEntries(ofTools.filter(([name]) => isOfSecurity(name))), ...own.values },
+    };
+  };
+  const { values, ...layout } = read(
     ({ text }) => text,
     (line) => say(`${path}: ${line}`),
   );
-  const valuesOfJava = read(decodeAsJava, () => {});
+  const valuesOfJava = read(decodeAsJava, () => {}).values;
   rememberNamedSecrets(values);
   rememberNamedSecrets(valuesOfJava);
-  if (!Object.keys(values).some((key) => /^([a-z]+(\.[a-z\d]+)+|acks|retries)$/.test(key) || isOfSpring)) {
-    throw new UsageError(
-      isOfSpring
-        ? `${path}: the file has no Kafka client settings under spring.kafka; pass a client.properties file, or the application.yml of a Spring Boot application`
-        : `${path}: the file contains no Kafka client settings, such as security.protocol=SSL`,
-    );
-  }
-  const misnamed = Object.keys(values).find((name) => misnamedSetting.test(name));
-  if (misnamed !== undefined)
-    say(
-      `${path}: Kafka's clients do not know names such as ${misnamed}; use Kafka's own names, with dots and without a prefix`,
-    );
+  // Quarkus has defaults for everything, and attributes of its own with dashes.
+  if (format !== 'quarkus') checkNames(Object.keys(values), format === 'spring', file.text, path, say);
   const find = (name: string, among: SettingValues) => {
     // A client that only writes or only reads has its login under its own prefix.
     const value = among[name] ?? among[`consumer.${name}`] ?? among[`producer.${name}`];
@@ -73,6 +97,9 @@ export function readPropertiesFile(path: string, say: Say = () => {}): Propertie
   };
   const get = (name: string) => find(name, values);
   return {
+    ...layout,
+    format,
+    library: format === 'plain' ? recognizeLibrary(file.text) : { name: 'java' },
     names: Object.keys(values),
     get,
     getAsJava: (name) => find(name, valuesOfJava),
@@ -94,6 +121,29 @@ export function readPropertiesFile(path: string, say: Say = () => {}): Propertie
   };
 }
 
+/** @throws UsageError if none of the names is a client setting */
+function checkNames(
+  names: readonly string[],
+  isOfSpring: boolean,
+  text: string,
+  path: string,
+  say: Say,
+): void {
+  if (!names.some((key) => /^([a-z]+(\.[a-z\d]+)+|acks|retries)$/.test(key) || isOfSpring)) {
+    if (isTerraform(text)) throw new UsageError(`${path}: ${explainTerraform('a client.properties file')}`);
+    throw new UsageError(
+      isOfSpring
+        ? `${path}: the file has no Kafka client settings under spring.kafka; pass a client.properties file, or the application.yml of a Spring Boot application`
+        : `${path}: the file contains no Kafka client settings, such as security.protocol=SSL`,
+    );
+  }
+  const misnamed = names.find((name) => misnamedSetting.test(name));
+  if (misnamed !== undefined)
+    say(
+      `${path}: Kafka's clients do not know names such as ${misnamed}; use Kafka's own names, with dots and without a prefix`,
+    );
+}
+
 type Decode = (file: EncodedText, path: string) => string;
 
 const decodeAsJava: Decode = ({ text, isUnmarkedUtf8 }, path) =>
@@ -107,10 +157,5 @@ function readSpringFiles(path: string, file: EncodedText, decode: Decode, say: S
     const other = readEncodedText(each, { name, allowLatin1: true, allowEmpty: true });
     return nameInErrors(name, () => parseSpringFile(decode(other, each), each));
   };
-  // One properties file can serve both the application and Kafka's command-line tools.
-  const ofTools = isYaml(file.text, path) ? [] : Object.entries(parseClientProperties(decode(file, path)));
-  return {
-    ...Object.fromEntries(ofTools.filter(([name]) => isOfSecurity(name))),
-    ...nameInErrors(path, () => readKafkaSettings(mergeProfiles(path, readFile, say), say)),
-  };
+  return readKafkaSettings(mergeProfiles(path, readFile, say), say);
 }

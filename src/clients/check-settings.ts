@@ -55,32 +55,3 @@ export function checkClientSettings(
     }
   }
 }
-
-/**
- * Finds the settings of a file that no library has. Those that only producers or only consumers get begin
- * with `producer.` or `consumer.`.
- * @param all libraries, because the Java client ignores settings with the names of another one
- */
-export function findUnusedSettings(
-  settings: ClientSettings,
-  libraries: readonly ClientLibrary[],
-  all: readonly ClientLibrary[],
-): string[] {
-  const isNamedOnlyElsewhere = ({ javaVersion }: ClientLibrary, name: string) => {
-    const known = all.flatMap((each) => clientRoles.flatMap((role) => Object.entries(each.settings[role])));
-    return (
-      javaVersion !== undefined &&
-      known.some(([, [own]]) => own === name) &&
-      !known.some(([ofJava]) => ofJava === name)
-    );
-  };
-  return Object.keys(settings).filter((written) => {
-    const only = clientRoles.find((role) => written.startsWith(`${role}.`));
-    const name = only === undefined ? written : written.slice(only.length + 1);
-    const roles = only === undefined ? clientRoles : [only];
-    return !libraries.some(
-      (library) =>
-        !isNamedOnlyElsewhere(library, name) && roles.some((role) => hasSetting(library, role, name)),
-    );
-  });
-}

@@ -18,6 +18,19 @@ export const libraries: readonly ClientLibrary[] = [
 
 export const libraryNames = libraries.map(({ name }) => name);
 
+export function isInstalled({ requireInstalled }: ClientLibrary): boolean {
+  try {
+    requireInstalled?.();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The libraries that can be used without further installation. */
+export const listInstalledLibraries = (): ClientLibrary[] =>
+  libraries.filter((each) => each.javaClass === undefined && isInstalled(each));
+
 /** An application of a workload: a library by its name, or a program that joins as one. */
 export interface ClientChoice {
   client: string;

@@ -7,16 +7,11 @@ import { unlessAborted } from '../base/promises.ts';
 import { withAbilities } from '../cluster/cluster.ts';
 import { compareVersions, newestKafkaVersion } from '../cluster/mode.ts';
 import { type JavaWorkload, javaValuePrefixes } from '../kafka/payload.ts';
+import { followLoggedConfig, listDifferences } from './java-logged-config.ts';
 import { javaOperations } from './java-operations.ts';
-import type {
-  ClientLibrary,
-  ClientSettings,
-  GroupReports,
-  Reading,
-  ReadOptions,
-  Running,
-  WriteOptions,
-} from './library.ts';
+import { explainJavaOverride, findGroupProtocol, type GroupProtocol } from './java-overrides.ts';
+import type { ClientLibrary, GroupReports, Reading, ReadOptions, Running, WriteOptions } from './library.ts';
+import { omitOverridden } from './library-settings.ts';
 import { findPartitionCycle, parseClientLine } from './verifiable-lines.ts';
 
 const common = {
@@ -34,10 +29,12 @@ const ofGroup = {
 
 interface JavaLibrary extends ClientLibrary {
   javaVersion: NonNullable<ClientLibrary['javaVersion']>;
-  /** Settings with which it does not start, because brokers decide them. */
-  refuses?: readonly string[];
 }
-const ofBothVersions = { timeoutInLog: /due to request timeout/, software: /^apache-kafka-java$/ };
+const ofBothVersions = {
+  timeoutInLog: /due to request timeout/,
+  software: /^apache-kafka-java$/,
+  explainOverride: explainJavaOverride,
+};
 const inClusterVersion = { ...ofBothVersions, javaVersion: (ofCluster: string) => ofCluster };
 const inNewestVersion = { ...ofBothVersions, javaVersion: () => newestKafkaVersion };
 
@@ -47,7 +44,7 @@ export const java: JavaLibrary = {
   ...inClusterVersion,
   settings: { producer: common, consumer: { ...common, ...ofGroup } },
   write: (options) => writeWith('java', options, java),
-  read: (options) => readInGroup(options, java, 'classic'),
+  read: (options) => readInGroup(options, java),
 };
 
 const java4: JavaLibrary = {
@@ -56,17 +53,15 @@ const java4: JavaLibrary = {
   ...inNewestVersion,
   settings: java.settings,
   write: (options) => writeWith('java4', options, java4),
-  read: (options) => readInGroup(options, java4, 'classic'),
+  read: (options) => readInGroup(options, java4),
 };
-
-const ofClassicGroups = ['session.timeout.ms', 'heartbeat.interval.ms', 'partition.assignment.strategy'];
 
 const newGroups: JavaLibrary = {
   name: 'java-kip848',
   summary: "the Java consumer with Kafka 4's new group protocol (KIP-848)",
   ...inClusterVersion,
   settings: { producer: {}, consumer: common },
-  refuses: ofClassicGroups,
+  explainOverride: (name, settings) => explainJavaOverride(name, settings, 'consumer'),
   since: '4.0',
   read: (options) => readInGroup(options, newGroups, 'consumer'),
 };
@@ -76,7 +71,7 @@ const shareGroups: JavaLibrary = {
   summary: 'the Java consumer in a share group (KIP-932)',
   ...inClusterVersion,
   settings: { producer: {}, consumer: common },
-  refuses: [...ofClassicGroups, 'auto.offset.reset', 'enable.auto.commit', 'isolation.level'],
+  explainOverride: (name, settings) => explainJavaOverride(name, settings, 'share'),
   since: '4.2',
   sharesRecords: true,
   read: readInShareGroup,
@@ -92,11 +87,16 @@ const isSince = (kafkaVersion: string, version: string) => compareVersions(kafka
 async function writeWith(
   name: JavaWorkload,
   { cluster, clock, record, ...options }: WriteOptions,
-  { javaVersion }: JavaLibrary,
+  library: JavaLibrary,
 ): Promise<Running> {
-  const { access, clientId, topic, partitions, intervalMs, acks, idempotent, settings, log } = options;
+  const { access, clientId, topic, partitions, intervalMs, acks, idempotent, log } = options;
+  const settings = {
+    ...(idempotent !== undefined && { 'enable.idempotence': String(idempotent) }),
+    ...omitOverridden(library, options.settings),
+  };
+  const logged = followLoggedConfig();
   const { javaClients } = withAbilities(cluster, 'javaClients');
-  const kafkaVersion = javaVersion(cluster.kafkaVersion);
+  const kafkaVersion = library.javaVersion(cluster.kafkaVersion);
   const perSecond = Math.max(1, Math.round((1_000 * partitions.length) / intervalMs));
   const cycle = findPartitionCycle(partitions.length);
   const operations = javaOperations(clock, { name, perSecond, cycle, record });
@@ -116,15 +116,17 @@ async function writeWith(
       // VerifiableProducer disables retries by default. The producers of applications have Java's default
       // instead.
       retries: String(2 ** 31 - 1),
-      ...(idempotent !== undefined && { 'enable.idempotence': String(idempotent) }),
       ...settings,
     },
     onLine(line) {
+      logged.read(line);
       const parsed = parseClientLine(line);
       if (parsed === undefined) log(line);
       else operations.handle(parsed);
     },
   });
+  for (const each of listDifferences('producer', { acks: String(acks), ...settings }, logged))
+    options.onDifference?.(each);
   return {
     async stop() {
       await producer.stop(gracePeriodMs);
@@ -139,14 +141,20 @@ const sessionTimeoutMs = '45000';
 async function readInGroup(
   options: ReadOptions,
   library: JavaLibrary,
-  protocol: 'classic' | 'consumer',
+  protocol: GroupProtocol = findGroupProtocol(options.settings),
 ): Promise<Reading> {
-  const { groupId, readUncommitted, settings } = options;
+  const { groupId, readUncommitted } = options;
+  const settings = omitOverridden(library, options.settings);
+  const assignors = settings['partition.assignment.strategy'];
   const session = ['--session-timeout', settings['session.timeout.ms'] ?? sessionTimeoutMs];
   return await readWith(options, library, {
     tool: 'VerifiableConsumer',
+    // The tool overwrites these settings of the file with its options, or with their defaults.
     args: [
-      ...['--group-id', groupId, '--enable-autocommit', '--reset-policy', 'earliest'],
+      ...['--group-id', groupId, '--reset-policy', 'earliest'],
+      // Without this option, it calls commitSync after each poll.
+      ...(settings['enable.auto.commit']?.toLowerCase() === 'false' ? [] : ['--enable-autocommit']),
+      ...(assignors === undefined ? [] : ['--assignment-strategy', assignors]),
       // Older versions only have the classic protocol, and no option for it.
       ...(protocol === 'classic' ? session : ['--group-protocol', protocol]),
     ],
@@ -186,15 +194,12 @@ function trackPositions(onPosition: GroupReports['onPosition']) {
   };
 }
 
-const omit = (settings: ClientSettings, names: readonly string[]): ClientSettings =>
-  Object.fromEntries(Object.entries(settings).filter(([name]) => !names.includes(name)));
-
 /** If closing the consumer fails too, the tool ends with an exception instead of its usual last line. */
 const lastLine = /"name":"shutdown_complete"|Exception in thread "main"/;
 
 async function readWith(
-  { cluster, access, clientId, topic, settings, log, signal }: ReadOptions,
-  { name, javaVersion, refuses = [] }: JavaLibrary,
+  { cluster, access, clientId, topic, settings, log, signal, onDifference }: ReadOptions,
+  library: JavaLibrary,
   consumer: {
     tool: string;
     args: readonly string[];
@@ -203,12 +208,14 @@ async function readWith(
   },
 ): Promise<Reading> {
   const { javaClients } = withAbilities(cluster, 'javaClients');
-  const kafkaVersion = javaVersion(cluster.kafkaVersion);
+  const kafkaVersion = library.javaVersion(cluster.kafkaVersion);
   const { onDelivery, onPosition, onGroup } = consumer.reports;
   const isReading = Promise.withResolvers<void>();
+  const wanted = omitOverridden(library, settings);
+  const logged = followLoggedConfig();
   let hasExited = false;
   const program = await javaClients.start({
-    name: `${name}-consumer`,
+    name: `${library.name}-consumer`,
     kafkaVersion,
     mainClass: `${tools}.${consumer.tool}`,
     access,
@@ -217,8 +224,9 @@ async function readWith(
       isSince(kafkaVersion, '4.2') ? '--command-config' : '--consumer.config',
       javaClients.propertiesPath,
     ],
-    settings: { 'client.id': clientId, ...consumer.settings, ...omit(settings, refuses) },
+    settings: { 'client.id': clientId, ...consumer.settings, ...wanted },
     onLine(line) {
+      logged.read(line);
       const parsed = parseClientLine(line);
       hasExited ||= lastLine.test(line);
       if (parsed === undefined) log(line);
@@ -237,5 +245,6 @@ async function readWith(
     await program.stop(0);
     throw error;
   }
+  for (const each of listDifferences('consumer', wanted, logged)) onDifference?.(each);
   return { hasExited: () => hasExited, close: () => program.stop(gracePeriodMs) };
 }

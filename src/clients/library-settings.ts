@@ -4,25 +4,45 @@ import type { ClientLibrary, ClientRole, ClientSettings, LibrarySettings } from 
 export const listOwnNames = (settings: LibrarySettings): string[] =>
   Object.values(settings).map(([name]) => name);
 
+/** Marks a name that Java has too, but that has librdkafka's meaning. Other libraries do not get it. */
+export const librdkafkaPrefix = 'librdkafka.';
+
 /**
  * Renames settings to the names of the library. A Java name that is another setting of the library keeps its
  * meaning in the library if a name that only the library has is beside it: then the settings were written for
  * the library.
  */
 export function toOwnNames(
-  { settings, homonyms = [] }: Pick<ClientLibrary, 'settings' | 'homonyms'>,
+  { settings, homonyms = [], isProgram }: Pick<ClientLibrary, 'settings' | 'homonyms' | 'isProgram'>,
   typed: ClientSettings,
 ): ClientSettings {
   const known: LibrarySettings = { ...settings.producer, ...settings.consumer };
   const ownNames = new Set(listOwnNames(known));
   const areOwn = Object.keys(typed).some((name) => ownNames.has(name) && known[name] === undefined);
   return Object.fromEntries(
-    Object.entries(typed).map(([name, value]) => {
+    Object.entries(typed).flatMap(([name, value]) => {
+      if (name.startsWith(librdkafkaPrefix)) {
+        const own = name.slice(librdkafkaPrefix.length);
+        return isProgram || homonyms.includes(own) ? [[own, value]] : [];
+      }
       const isOwn = areOwn && homonyms.includes(name);
-      return [isOwn ? name : (known[name]?.[0] ?? name), value];
+      return [[isOwn ? name : (known[name]?.[0] ?? name), value]];
     }),
   );
 }
+
+export const omitOverridden = (
+  { explainOverride }: ClientLibrary,
+  settings: ClientSettings,
+): ClientSettings =>
+  Object.fromEntries(
+    Object.entries(settings).filter(([name]) => explainOverride?.(name, settings) === undefined),
+  );
+
+export const explainOffsetReset = (name: string, settings: ClientSettings): string | undefined =>
+  name === 'auto.offset.reset' && !/^(earliest|smallest|beginning)$/i.test(settings[name] ?? '')
+    ? 'its consumer must start at the earliest offset, or skipped records would count as missing'
+    : undefined;
 
 /** What the library calls settings that have another name in the Java client, by their names there. */
 export function mapToOwnNames({ settings }: ClientLibrary): Record<string, string> {
@@ -49,7 +69,7 @@ export function readTimeouts(
   role: ClientRole,
   changed: ClientSettings = {},
 ): Record<string, number> {
-  const own = toOwnNames(library, changed);
+  const own = omitOverridden(library, toOwnNames(library, changed));
   const timeouts = Object.entries(library.settings[role]).flatMap(
     ([key, [name, usual]]): [string, number][] => {
       const value = own[name] === undefined ? usual : Number(own[name]);

@@ -32,6 +32,8 @@ export interface ClientLibrary {
   homonyms?: readonly string[];
   /** Its further settings, which it takes as they are. */
   listSettings?(role: ClientRole): ReadonlySet<string>;
+  /** @returns why the client does not get this one of its settings; undefined if it does */
+  explainOverride?(name: string, settings: ClientSettings): string | undefined;
   /** For Kafka's own clients: their version. They have all settings that Kafka documents. */
   javaVersion?: (ofCluster: string) => string;
   /** Its main class in compose/pipelines/. The run builds it, and passes its `command` to `write`. */
@@ -65,6 +67,8 @@ interface ClientOptions {
   log(line: string): void;
   /** Gets an error that a library in this process has thrown where no application could catch it. */
   onCrash(error: Error): void;
+  /** Gets each difference between `settings` and the configuration that the client itself reports. */
+  onDifference?(difference: string): void;
 }
 
 /** What an application sets on its producer; the library's defaults apply to everything else. */

@@ -76,9 +76,9 @@ const partitionsAssigned = -175;
 
 function consume(): void {
   const consumer = new KafkaConsumer({
+    'isolation.level': env.KAFKA_ISOLATION_LEVEL,
     ...common,
     'group.id': env.KAFKA_GROUP_ID,
-    'isolation.level': env.KAFKA_ISOLATION_LEVEL,
     'auto.offset.reset': 'earliest',
     // Applications that turn these off commit themselves, but this program does not.
     'enable.auto.commit': true,

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { UsageError } from '../base/errors.ts';
 import { describeInstallCommand } from '../base/program-name.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
+import { explainOffsetReset } from './library-settings.ts';
 import { findLibrdkafka, librdkafkaPackage, listLibrdkafkaSettings } from './librdkafka-package.ts';
 import { programLibrary } from './program.ts';
 
@@ -40,11 +41,24 @@ const settings: ClientLibrary['settings'] = {
  */
 const homonyms = ['request.timeout.ms', 'metadata.max.age.ms'];
 
+const isJavaClass = (value: string): boolean => value.startsWith('org.apache.kafka.');
+
+function explainOverride(name: string, settings: ClientSettings): string | undefined {
+  const value = settings[name] ?? '';
+  if (isJavaClass(value)) return 'the value is a Java class';
+  const isOn = /^(true|t|1)$/i.test(value);
+  if (['enable.auto.commit', 'enable.auto.offset.store'].includes(name) && !isOn)
+    return 'the test consumer relies on automatic commits';
+  if (name === 'delivery.report.only.error' && isOn) return 'kafka-chaos must see every acknowledgement';
+  if (name === 'log_level' && value !== '6') return 'kafka-chaos reads timeouts from the log';
+  return explainOffsetReset(name, settings);
+}
+
 /** librdkafka refuses unknown settings and Java's classes, and files for Java clients have both. */
 export function withKnownSettings<T extends { settings: ClientSettings }>(options: T, role: ClientRole): T {
   const known = listLibrdkafkaSettings(role);
   const own = Object.entries(options.settings).filter(
-    ([name, value]) => known.has(name) && !value.startsWith('org.apache.kafka.'),
+    ([name, value]) => known.has(name) && !isJavaClass(value),
   );
   return { ...options, settings: Object.fromEntries(own) };
 }
@@ -53,6 +67,7 @@ export const librdkafka: ClientLibrary = {
   name: asProgram.name,
   settings,
   homonyms,
+  explainOverride,
   listSettings: listLibrdkafkaSettings,
   write: (options) => asProgram.write!(withKnownSettings(options, 'producer')),
   read: (options) => asProgram.read!(withKnownSettings(options, 'consumer')),

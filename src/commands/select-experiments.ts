@@ -1,8 +1,10 @@
 /** The experiments of `run`: those that the user names, or those of a suite that fit the request. */
+
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import type { Project } from '../project/project.ts';
 import { loadExperiments } from '../request/arguments.ts';
+import { readTeamClients } from '../request/client-config.ts';
 import { oneOf } from '../request/values.ts';
 import { findFaultDurationMs } from '../results/fault-duration.ts';
 import { missedApplication, missesApplication } from '../runner/experiment/application-reach.ts';
@@ -73,12 +75,13 @@ const breaksService = ({ suites, workload }: Experiment): boolean =>
 
 /** @returns why a suite skips the experiment with these options; undefined if it can run */
 export function explainUnsuitable(experiment: Experiment, request: Request<'run'>): string | undefined {
-  const { suite, app, pipeline, input, client, clientConfig, partitions = 0 } = request;
+  const { suite, app, pipeline, input, partitions = 0 } = request;
   const { workload, method } = experiment;
   if (breaksService(experiment) && (input ?? pipeline) === undefined)
     return 'there is no service with --app, --input and --output';
   const hasGroup =
-    workload.consumer !== false || (workload.pipeline ?? input ?? pipeline ?? client ?? clientConfig);
+    workload.consumer !== false ||
+    (workload.pipeline ?? input ?? pipeline ?? readTeamClients(request).client);
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
     return 'kafka-chaos knows no consumer group of yours without --client or --input';
   if (workload.pipeline !== undefined && suite !== 'pipelines' && suite !== 'applications') {

@@ -1,15 +1,20 @@
 /** Reads the team's mode, library and timeouts for `recommend`. */
-import { basename } from 'node:path';
-import { type ClientTraits, readClientSettings, readClientTraits } from '../access/client-settings.ts';
+import {
+  type ClientFile,
+  type ClientTraits,
+  findClientTraits,
+  readClientFile,
+} from '../access/client-settings.ts';
 import { advisedLibraries, type Situation } from '../analysis/timeouts/situation.ts';
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { findLibrary } from '../clients/index.ts';
 import type { ClientSettings } from '../clients/library.ts';
-import { mapToOwnNames, toOwnNames } from '../clients/library-settings.ts';
+import { toOwnNames } from '../clients/library-settings.ts';
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../cluster/settings.ts';
 import { omit } from '../project/conflicts.ts';
 import type { Syntax } from '../reports/timeouts/lines.ts';
+import { chooseLibrary } from '../request/client-config.ts';
 import { mergeClientSettings } from '../runner/experiment/workload.ts';
 import { spreadOverRoles } from '../setup/fit-setup.ts';
 import { findMode, readSetup } from '../setup/read-setup.ts';
@@ -28,12 +33,12 @@ export function readSituation(
   const typed = parseSettings(flags.set ?? []);
   rejectUnreadSettings(mode, typed);
 
-  const clientSettings = flags.clientConfig === undefined ? {} : readClientSettings(flags.clientConfig, say);
-  const { producer, consumer } = mergeClientSettings({ clientSettings }, typed);
+  const file = flags.clientConfig === undefined ? undefined : readClientFile(flags.clientConfig, say);
+  const { producer, consumer } = mergeClientSettings({ clientSettings: file?.settings }, typed);
   if (Object.keys(consumer).some((name) => name.startsWith('share.')))
     throw new UsageError('there is no advice for share consumers; pass the file of another client');
 
-  const spelling = chooseSpelling(flags, clientSettings, say);
+  const spelling = chooseSpelling(flags.client ?? chooseLibrary(file, say), file, say);
   const library = spelling === 'spring' ? 'java' : spelling;
   const known = findLibrary({ client: library })!;
   // A real application does not translate these names, so they leave its timeouts as they are.
@@ -45,10 +50,7 @@ export function readSituation(
     consumer: translate(consumer),
   };
   const client = flags.client?.split(',').find((name) => nameLibrary(name) === library) ?? library;
-  const traits =
-    flags.clientConfig === undefined
-      ? plainClients
-      : readClientTraits(flags.clientConfig, spelling === 'spring');
+  const traits = file === undefined ? plainClients : findClientTraits(file, spelling === 'spring');
   const transactions = findTransactions(traits, producer);
   return {
     client,
@@ -72,25 +74,11 @@ const nameLibrary = (client: string): string => client.replace(/@\w+$/, '').repl
 
 const spellings: readonly Syntax['client'][] = [...advisedLibraries, 'spring'];
 
-function chooseSpelling(flags: Request<'recommend'>, settings: ClientSettings, say: Say): Syntax['client'] {
-  const { client = guessLibrary(settings, say), clientConfig = '' } = flags;
+function chooseSpelling(client: string, file: ClientFile | undefined, say: Say): Syntax['client'] {
   const names = client.split(',').map(nameLibrary);
   const [spelling] = names.flatMap((name) => spellings.filter((each) => each === name));
   if (spelling === undefined)
     throw new UsageError(`there is no advice for --client ${client}; specify one of ${spellings.join(', ')}`);
   if (new Set(names).size > 1) say(`the advice is for ${spelling}; choose another library with --client`);
-  const isOfSpring = /^application|\.ya?ml$/.test(basename(clientConfig));
-  return spelling === 'java' && isOfSpring ? 'spring' : spelling;
-}
-
-function guessLibrary(settings: ClientSettings, say: Say): string {
-  const ownNames = Object.values(mapToOwnNames(findLibrary({ client: 'librdkafka' })!));
-  const sign = Object.keys(settings).find(
-    (name) => ownNames.includes(name) || name.startsWith('queue.buffering.'),
-  );
-  if (sign === undefined) return 'java';
-  say(
-    `the advice is for librdkafka, because the Java client has no ${sign}; choose another library with --client`,
-  );
-  return 'librdkafka';
+  return spelling === 'java' && file?.format === 'spring' ? 'spring' : spelling;
 }

@@ -2,8 +2,13 @@
 
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
-import { type ClientChoice, findLibrary, libraries, libraryNames, nameProgram } from '../clients/index.ts';
-import type { ClientLibrary } from '../clients/library.ts';
+import {
+  type ClientChoice,
+  findLibrary,
+  libraryNames,
+  listInstalledLibraries,
+  nameProgram,
+} from '../clients/index.ts';
 import { replicateTopics } from '../cluster/settings.ts';
 import { isPath } from '../runner/experiment/data-file.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
@@ -15,7 +20,7 @@ import {
   withApplications,
   workloadSchema,
 } from '../runner/experiment/workload.ts';
-import { readClientConfigFlag } from './client-config.ts';
+import { readTeamClients } from './client-config.ts';
 import { readLoadFlags } from './load.ts';
 import { readMirrorFlags } from './mirror.ts';
 import type { FlagsOf } from './option.ts';
@@ -41,11 +46,11 @@ export async function readWorkloadFlags(
       'runs with --app cannot be parallel, because all copies of your application would use the same address; remove --parallel',
     );
   }
-  const applications = readApplications(flags);
-  const configureClients = readClientConfigFlag(flags.clientConfig, say);
+  const { client, configure: configureClients } = readTeamClients(flags, say);
+  const applications = readApplications({ client });
   const { acks, intervalMs: probeIntervalMs, partitions } = flags;
   const app = readApp(flags);
-  const changePipeline = readPipelineFlags(flags);
+  const changePipeline = readPipelineFlags({ ...flags, client });
   if (flags.record !== undefined) await loadRecord(flags.record);
   const changeMirror = readMirrorFlags(flags, say);
   const changeLoad = readLoadFlags(flags);
@@ -96,10 +101,10 @@ export function readWatchedClients(
   return { applications, app: readApp(flags, { mayRunAlready: true }), ...pipeline };
 }
 
-/** A client configuration without `--client` is for the Java client, whose names such files use. */
+/** A client configuration without `--client` is for the library whose names it uses. */
 export function readApplications({
   clientConfig,
-  client = clientConfig && 'java',
+  client = readTeamClients({ clientConfig }).client,
 }: WorkloadFlags & SetupFlags) {
   const choices = client === 'all' ? listInstalled() : (client?.split(',').map(readClient) ?? []);
   const intervalMs = choices.length > fewClients ? { intervalMs: sharedIntervalMs } : {};
@@ -111,18 +116,7 @@ const fewClients = 2;
 
 const sharedIntervalMs = 250;
 
-/** The libraries that can be used without further installation. */
-function listInstalled(): ClientChoice[] {
-  const isInstalled = ({ requireInstalled, javaClass }: ClientLibrary) => {
-    try {
-      requireInstalled?.();
-      return javaClass === undefined;
-    } catch {
-      return false;
-    }
-  };
-  return libraries.filter(isInstalled).map(({ name }) => ({ client: name }));
-}
+const listInstalled = (): ClientChoice[] => listInstalledLibraries().map(({ name }) => ({ client: name }));
 
 /** A name of `list clients`, or the path of a program; `java@b` runs in zone b. */
 function readClient(text: string): ClientChoice & { zone?: string } {

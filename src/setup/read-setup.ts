@@ -4,6 +4,7 @@ import type { Say } from '../base/say.ts';
 import type { StandingMode } from '../cluster/mode.ts';
 import type { TopicSpec } from '../kafka/topics.ts';
 import { readTextFile } from '../text/read-text-file.ts';
+import { explainTerraformInErrors } from '../text/terraform.ts';
 import { type BrokerConfig, fitBrokerConfig } from './broker-config.ts';
 import { type BrokerFile, parseBrokerFile } from './broker-file.ts';
 import { type DescribedPartition, readDescribedPartitions } from './described-partitions.ts';
@@ -40,7 +41,9 @@ export function readBrokerConfigFile(path: string): BrokerConfigFile {
   const name = `--broker-config ${path}`;
   const text = readTextFile(path, { name, allowLatin1: true });
   return nameInErrors(name, () => {
-    const file = parseBrokerFile(text, path);
+    const file = explainTerraformInErrors(text, 'a server.properties file', () =>
+      parseBrokerFile(text, path),
+    );
     const { security } = fitBrokerConfig(file.settings);
     return { path, ...file, ...(security !== undefined && { security }) };
   });
@@ -55,7 +58,11 @@ function readTopicsFile(path: string, brokers: BrokerFile | undefined, say: Say)
     cluster: brokers?.cluster?.name,
     say: (line: string) => say(`${path}: ${line}`),
   };
-  const topics = nameInErrors(name, () => readTopics(text, brokers?.settings, context));
+  const topics = nameInErrors(name, () =>
+    explainTerraformInErrors(text, 'the output of kafka-topics.sh --describe', () =>
+      readTopics(text, brokers?.settings, context),
+    ),
+  );
   return { topics, internalTopics, partitions: readDescribedPartitions(text) };
 }
 

@@ -90,3 +90,34 @@ test('the position of a share group is below the first missing record', async ()
     [0, 4],
   ]);
 });
+
+test('passes as options the settings that the tool would overwrite', async () => {
+  const read = (settings: Record<string, string>) => start('java', '4.4.0', { settings }, [delivery(0)]);
+  const sticky = 'org.apache.kafka.clients.consumer.StickyAssignor';
+  const classic = await read({ 'partition.assignment.strategy': sticky });
+  expect(classic.args).toContain(`--enable-autocommit --assignment-strategy ${sticky}`);
+  const { args, program } = await read({
+    'group.protocol': 'CONSUMER',
+    'enable.auto.commit': 'false',
+    'session.timeout.ms': '7000',
+  });
+  expect(args).toContain('--group-protocol consumer');
+  expect(args).not.toMatch(/autocommit|session/);
+  expect(program.settings).not.toHaveProperty(['session.timeout.ms']);
+});
+
+test.each([
+  [
+    ['INFO ConsumerConfig values: ', '\tgroup.protocol = CLASSIC', '\tmax.poll.records = 500'],
+    [/^uses max.poll.records=500 instead of 9,/, /^ignores retry.backoff.max.ms,/],
+  ],
+  [[], [/^did not log its configuration/]],
+])('reports how the logged configuration differs: %j', async (log, expected) => {
+  const differences: string[] = [];
+  const settings = { 'group.protocol': 'classic', 'max.poll.records': '9', 'retry.backoff.max.ms': '1' };
+  await start('java', '3.9.2', { settings, onDifference: (each) => differences.push(each) }, [
+    ...log,
+    delivery(0),
+  ]);
+  expect(differences).toEqual(expected.map((each) => expect.stringMatching(each)));
+});

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { checkClientSettings, findUnusedSettings } from '../../src/clients/check-settings.ts';
-import { findLibrary, libraries } from '../../src/clients/index.ts';
+import { checkClientSettings } from '../../src/clients/check-settings.ts';
+import { findLibrary } from '../../src/clients/index.ts';
 import { kafkajs } from '../../src/clients/kafkajs.ts';
 import { kafkajsSettings } from '../../src/clients/kafkajs-settings.ts';
 import { pickNumbers, readTimeouts, toOwnNames } from '../../src/clients/library-settings.ts';
@@ -98,21 +98,6 @@ debug           |  *  | all
     expect([...parseLibrdkafkaSettings(documentation, 'producer')]).toEqual(['linger.ms', 'debug']);
     expect([...parseLibrdkafkaSettings(documentation, 'consumer')]).toEqual(['fetch.min.bytes', 'debug']);
   });
-});
-
-test('findUnusedSettings names what no client has, by its own names and those of Java', () => {
-  const find = (names: string[], client: string) =>
-    findUnusedSettings(
-      Object.fromEntries(names.map((name) => [name, '1'])),
-      [findLibrary({ client })!],
-      libraries,
-    );
-  const names = ['consumer.session.timeout.ms', 'producer.session.timeout.ms', 'socket.timeout.ms'];
-  expect(find(names, 'kafkajs')).toEqual(names.slice(1));
-  expect(find(['socket.timeout.ms', 'request.timeout.ms'], 'librdkafka')).toEqual([]);
-  expect(find(['any.setting', 'request.timeout.ms', 'socket.timeout.ms'], 'java')).toEqual([
-    'socket.timeout.ms',
-  ]);
 });
 
 describe('checkClientSettings', () => {

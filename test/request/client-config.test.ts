@@ -18,7 +18,9 @@ test('the clients get the settings of a file, and a setting that none of them ha
   const changed = change(await loadExperiment('kill-leader'));
   expect(changed.workload.applications).toMatchObject([{ acks: 'all', idempotent: true }]);
   expect(changed.workload.clientSettings).toMatchObject({ 'request.timeout.ms': '5000' });
-  expect(said).toEqual([`${clientConfig}: none of the selected client libraries supports socket.a`]);
+  expect(said).toEqual([
+    `${clientConfig}: kafkajs ignores socket.a, because kafka-chaos knows no such setting for this client`,
+  ]);
 });
 
 test('a built-in pipeline gets the timeouts of a file, unless --set overrides them', async () => {

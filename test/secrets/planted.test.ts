@@ -189,13 +189,20 @@ const upgrade = ['upgrade', '--from', '3.9.2', '--to', '4.3.1'];
 const strimzi = (kind: string, spec: object): string =>
   JSON.stringify({ apiVersion: 'kafka.strimzi.io/v1beta2', kind, metadata: { name: 'shop' }, spec });
 
+/** The dry run lists only the values that a client gets, and a program gets all. */
+const withProgram = clients.toSpliced(-1, 0, '--client', 'java,java-local');
+
 test.each<[string, string[], string]>([
   [
     'client.properties',
-    clients,
+    withProgram,
     `linger.ms=5\naudit.sasl.jaas.config=Module required pin="${plant('Jaas')}";`,
   ],
-  ['application.yml', clients, `spring:\n  kafka:\n    properties:\n      vendor.unlock: ${plant('Spring')}`],
+  [
+    'application.yml',
+    withProgram,
+    `spring:\n  kafka:\n    properties:\n      vendor.unlock: ${plant('Spring')}`,
+  ],
   ['server.properties', [...upgrade, '--broker-config'], `vendor.unlock=${plant('BrokerFile')}`],
   [
     'kafka.yaml',

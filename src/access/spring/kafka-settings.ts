@@ -76,7 +76,8 @@ function readValue(properties: SpringDocument, name: string, convert?: Convert):
   return property === undefined ? '' : resolve(properties, property, convert);
 }
 
-const readMap = (properties: SpringDocument, prefix: string): SettingValues =>
+/** The resolved values below a prefix, by the rest of their names. */
+export const readMap = (properties: SpringDocument, prefix: string): SettingValues =>
   Object.fromEntries(
     listBelow(properties, prefix).map(([name, property]) => [name, resolve(properties, property)]),
   );

@@ -1,6 +1,7 @@
 /** The clients that use the cluster during a run, as an experiment describes them. */
 
 import { z } from 'zod';
+import { findIgnoredSettings, type IgnoredSettings } from '../../clients/ignored-settings.ts';
 import { type ClientChoice, findLibrary, libraryNames } from '../../clients/index.ts';
 import { kafkajs } from '../../clients/kafkajs.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from '../../clients/library.ts';
@@ -184,6 +185,21 @@ export function mergeClientSettings(
     ]);
   };
   return { producer: { ...read('producer'), ...producer }, consumer: { ...read('consumer'), ...consumer } };
+}
+
+/** The settings of the workload and of `--set` that have no effect on each library. */
+export function listIgnoredSettings(
+  libraries: readonly ClientLibrary[],
+  workload: Pick<Workload, 'clientSettings'>,
+  settings: Settings = {},
+): IgnoredSettings[] {
+  const typed = (['producer', 'consumer'] as const).flatMap((role) =>
+    Object.keys(settings[role] ?? {}).map((name) => `${role}.${name}`),
+  );
+  const names = [...new Set([...Object.keys(workload.clientSettings ?? {}), ...typed])];
+  return libraries.flatMap((library) =>
+    findIgnoredSettings(library, names, mergeClientSettings(workload, settings)),
+  );
 }
 
 /** The libraries of the applications. */

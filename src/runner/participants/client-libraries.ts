@@ -4,10 +4,17 @@
  */
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
+import { describeIgnored } from '../../clients/ignored-settings.ts';
 import { findLibrary } from '../../clients/index.ts';
 import { type ApplicationOptions, startReader, startWriter } from '../../features/clients/run/application.ts';
 import { javaProgram } from '../../pipelines/java-program.ts';
-import { type Application, hasOwnGroup, listLibraries, mergeClientSettings } from '../experiment/workload.ts';
+import {
+  type Application,
+  hasOwnGroup,
+  listIgnoredSettings,
+  listLibraries,
+  mergeClientSettings,
+} from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import { asReader, asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
@@ -22,11 +29,14 @@ export const clientLibraries: ParticipantKind<Map<string, string[]>> = {
     return commands;
   },
   async start(scene, join, commands) {
+    const { workload } = scene.experiment;
+    for (const ignored of listIgnoredSettings(listLibraries(workload), workload, scene.settings))
+      scene.note(describeIgnored(ignored));
     let isIdle = false;
     const setIdle = (value: boolean): void => {
       isIdle = value;
     };
-    const starting = scene.experiment.workload.applications.flatMap((application) => {
+    const starting = workload.applications.flatMap((application) => {
       const { record, isServed } = trackServed(scene, 'produce');
       const command = commands.get(application.client);
       const options = { ...describeApplication(scene, application), record, command, isIdle: () => isIdle };

@@ -1,5 +1,7 @@
 /** An application that reads one topic and writes another. */
 import { join as joinPath } from 'node:path';
+import { toOwnNames } from '../../clients/library-settings.ts';
+import { programLibrary } from '../../clients/program.ts';
 import { type PipelineOptions, startPipeline } from '../../features/pipeline/run/pipeline.ts';
 import { preparePipeline } from '../experiment/pipeline.ts';
 import { lightRates, mergeClientSettings } from '../experiment/workload.ts';
@@ -16,6 +18,9 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
     const logFileOf = (instance: number) => joinPath(scene.logFolder, `pipeline-${instance}.log`);
     const clientSettings = mergeClientSettings(scene.experiment.workload, scene.settings);
     const isOwn = scene.experiment.workload.pipeline?.known === undefined;
+    // Like a client program, the team's application gets the names as its file has them.
+    for (const role of isOwn ? (['producer', 'consumer'] as const) : [])
+      clientSettings[role] = toOwnNames(programLibrary('pipeline', ''), clientSettings[role]);
     if (isOwn && Object.keys({ ...scene.settings.producer, ...scene.settings.consumer }).length > 0)
       report.say(
         'consumer and producer settings affect your application only if it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS',

@@ -1,9 +1,11 @@
 /** `--dry-run`: describes what the runs of a plan would do, without starting anything. */
 
 import { UsageError } from '../../base/errors.ts';
+import { describeIgnored, formatSettingName } from '../../clients/ignored-settings.ts';
 import { findLibrary } from '../../clients/index.ts';
+import { kafkajs } from '../../clients/kafkajs.ts';
 import { isInitialNode } from '../../cluster/migration.ts';
-import { formatSettings } from '../../cluster/settings.ts';
+import { formatSettings, type Settings } from '../../cluster/settings.ts';
 import { createTopology, type Topology } from '../../cluster/topology.ts';
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { explainReads } from '../../compatibility/names.ts';
@@ -25,7 +27,12 @@ import { changeFaults } from '../experiment/fault-parameters.ts';
 import { describePipelineLoad } from '../experiment/pipeline.ts';
 import { refuseWrongClients } from '../experiment/refuse-client-settings.ts';
 import { findMissingClient } from '../experiment/unmeasured.ts';
-import { countProbedPartitions, type Workload } from '../experiment/workload.ts';
+import {
+  countProbedPartitions,
+  listIgnoredSettings,
+  listLibraries,
+  type Workload,
+} from '../experiment/workload.ts';
 import { firstIntervalMs } from '../loop/warm-up.ts';
 import { describeStep, expandMethod } from '../method.ts';
 import { estimateMs } from './estimate.ts';
@@ -135,7 +142,7 @@ function describeRun(
   return [
     `${running === undefined ? 'boot' : 'attach to'} ${describeTopology(topology)}, Kafka ${kafkaVersion}`,
     ...(settings.length === 0 ? [] : [`with ${settings.join(', ')}`]),
-    ...describeClients(workload),
+    ...describeClients(workload, planned.settings),
     `probe ${probed === topic.partitions ? '' : `${probed} of `}${pluralize(topic.partitions, 'partition')} every ${workload.intervalMs ?? firstIntervalMs(probed)} ms, for ${steadyMs / 1000} s`,
     ...expandMethod(method, seed).flatMap((step) => describeStep(step, topology).split('\n')),
     'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:',
@@ -159,25 +166,15 @@ function describeObstacle({ measure }: WrittenExpectation, workload: Workload): 
 }
 
 /** The clients besides the probe and its consumer. */
-function describeClients({
-  applications,
-  clientSettings = {},
-  transactions,
-  administer,
-  newClients,
-  app,
-  pipeline,
-  load,
-  mirror,
-}: Workload): string[] {
-  const settings = Object.entries(clientSettings).map((setting) => setting.join('='));
+function describeClients(workload: Workload, settings: Settings): string[] {
+  const { applications, transactions, administer, newClients, app, pipeline, load, mirror } = workload;
   return [
     ...(mirror === undefined ? [] : describeMirror(mirror)),
     ...(load === undefined ? [] : describeLoad(load)),
     ...applications.map(
       (choice) => `run an application with ${choice.client}, which ${describeTasks(choice).join(' and ')}`,
     ),
-    ...(settings.length === 0 ? [] : [`configure the clients with ${settings.join(', ')}`]),
+    ...describeClientSettings(workload, settings),
     ...(transactions === undefined ? [] : [`begin a transaction every ${transactions.intervalMs} ms`]),
     ...(administer === undefined ? [] : [`create and delete a topic every ${administer.intervalMs} ms`]),
     ...(newClients === undefined ? [] : [`start a new client every ${newClients.intervalMs} ms`]),
@@ -187,6 +184,24 @@ function describeClients({
       : [
           `${app.command === undefined ? '' : `run ${app.command}, and `}send a health request to ${app.health} every ${app.intervalMs} ms`,
         ]),
+  ];
+}
+
+function describeClientSettings(workload: Workload, settings: Settings): string[] {
+  const { applications, pipeline, consumer, mirror } = workload;
+  const hasOnlyGroup = applications.length === 0 && (pipeline ?? mirror) === undefined;
+  if (hasOnlyGroup && consumer === false) return [];
+  const libraries = hasOnlyGroup ? [kafkajs] : listLibraries(workload);
+  const users = applications.length === 0 && pipeline !== undefined ? 'pipeline' : 'clients';
+  const ignored = listIgnoredSettings(libraries, workload, settings);
+  const isUsed = (name: string): boolean =>
+    libraries.length === 0 || ignored.filter(({ names }) => names.includes(name)).length < libraries.length;
+  const used = Object.entries(workload.clientSettings ?? {}).flatMap(([name, value]) =>
+    isUsed(name) ? `${formatSettingName(name)}=${value}` : [],
+  );
+  return [
+    ...(used.length === 0 ? [] : [`configure the ${users} with ${used.join(', ')}`]),
+    ...ignored.map(describeIgnored),
   ];
 }
 

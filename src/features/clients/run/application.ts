@@ -42,6 +42,7 @@ export async function startWriter(clock: RunClock, options: ApplicationOptions):
     settings: toOwnNames(library, settings.producer),
     log: log.write,
     onCrash: log.onCrash,
+    onDifference: log.onDifference,
     // Applications do not stop sending while responses are missing.
     drive: (producer) => startProbe(clock, { ...options, name, record, producer, maxInFlight: Infinity }),
   });
@@ -73,6 +74,7 @@ export async function startReader(clock: RunClock, options: ApplicationOptions):
         signal: limit,
         log: log.write,
         onCrash: log.onCrash,
+        onDifference: log.onDifference,
         settings: toOwnNames(library, settings.consumer),
       }),
   });
@@ -100,7 +102,10 @@ function openClientLog(
     log.write(error.stack ?? String(error));
     emit({ kind: 'note', what: `the ${library.name} ${role} threw an uncaught ${error}`, isCrash: true });
   };
-  return { write, onCrash, close: log.close };
+  const onDifference = (difference: string): void => {
+    emit({ kind: 'note', what: `the ${library.name} ${role} ${difference}`, qualifiesFault: true });
+  };
+  return { write, onCrash, onDifference, close: log.close };
 }
 
 const clientIdOf = (name: string) => `kafka-chaos-${name}`;

@@ -1,0 +1,53 @@
+/** Compares a team's client settings with the configuration that the Java clients log. */
+import { globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { isJavaSetting } from '../../../src/clients/java-setting-names.ts';
+import { newestKafkaVersion } from '../../../src/cluster/mode.ts';
+import { execute } from '../../commands/execute.ts';
+
+const assignor = 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor';
+const common = `enable.auto.commit=false
+auto.offset.reset=latest
+session.timeout.ms=17000
+partition.assignment.strategy=${assignor}
+consumer.metadata.recovery.rebootstrap.trigger.ms=200000
+linger.ms=13
+`;
+
+test.each([
+  { kafka: newestKafkaVersion, protocol: 'consumer', logged: /group\.protocol = consumer/i, differences: [] },
+  {
+    kafka: '3.9.2',
+    protocol: 'classic',
+    logged: `partition.assignment.strategy = [${assignor}]`,
+    differences: ['the java consumer ignores metadata.recovery.rebootstrap.trigger.ms'],
+  },
+])(
+  'settings are in effect or reported with Kafka $kafka',
+  async ({ kafka, protocol, logged, differences }) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-settings-'));
+    const path = join(folder.path, 'client.properties');
+    writeFileSync(path, `${common}group.protocol=${protocol}`);
+    const { status, stdout, stderr } = await execute([
+      ...['run', 'none', '--mode', 'kraft-combined', '--brokers', '1', '--kafka', kafka],
+      ...['--client-config', path, '--out', join(folder.path, 'out')],
+    ]);
+    console.log(stderr, stdout);
+    const readLog = (role: string): string =>
+      readFileSync(globSync(join(folder.path, `**/java-${role}.log`))[0]!, 'utf8');
+    expect(readLog('consumer')).toMatch(logged);
+    expect(readLog('consumer')).toContain('enable.auto.commit = false');
+    expect(readLog('producer')).toContain('linger.ms = 13');
+    expect(stderr).toContain('java ignores auto.offset.reset, because');
+    expect(
+      stdout.replaceAll(/\s+/g, ' ').match(/the java \w+ (ignores|uses|did not log) [^,]+/g) ?? [],
+    ).toEqual(differences);
+    for (const role of ['producer', 'consumer'] as const) {
+      const names = readLog(role).match(/(?<=\t)\S+(?= = )/g)!;
+      expect(names.filter((name) => !isJavaSetting(role, name))).toEqual([]);
+    }
+    expect(status).toBe(0);
+  },
+);
