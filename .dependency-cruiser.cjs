@@ -47,6 +47,7 @@ const mayImport = {
   project: [...results, 'request', 'runner'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
   session: [
+    'project',
     'setup',
     ...running,
     'features',
@@ -76,6 +77,8 @@ const mayImport = {
   ],
   init: ['access', 'attached', 'cluster', 'kafka', 'request', 'setup', 'text', 'watch'],
   library: [
+    'project',
+    'commands/definitions',
     'request',
     'setup',
     ...running,

@@ -16,6 +16,9 @@ export class EnvironmentError extends Error {
 /** The user's application exits whenever it is started, so a retry of the run would not help. */
 export class StartError extends EnvironmentError {}
 
+/** The engine or a tool of kafka-chaos failed during a run. That says nothing about Kafka. */
+export class HarnessError extends EnvironmentError {}
+
 /** Somebody has ended the program, such as by Ctrl-C. Exit status 2. */
 export class Interruption extends Error {
   override name = 'Interruption';

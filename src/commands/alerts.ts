@@ -6,7 +6,7 @@ import { runSelected } from './run-selected.ts';
 
 export const alerts: Command<'alerts'> = async ({ file, suite = 'smoke', gate, ...flags }, terminal) => {
   const { status, results } = await runSelected({ ...flags, experiment: [], suite, alerts: file }, terminal, {
-    ignoresObjectives: true,
+    command: 'alerts',
   });
   if (!gate || flags.dryRun) return status;
   if (findUnnoticed(results).length > 0) return exitStatus.failed;

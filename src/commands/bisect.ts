@@ -18,7 +18,6 @@ import {
 } from '../request/bisect-candidates.ts';
 import { readClusterFlags, requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
-import { readWorkloadFlags } from '../request/workload.ts';
 import { formatMeasure } from '../results/format-measure.ts';
 import { getComparableValue, type Measure } from '../results/measures.ts';
 import { computeMedianInterval } from '../results/median.ts';
@@ -28,22 +27,27 @@ import type { Experiment } from '../runner/experiment/experiment.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { describeSession, openSession, readKnownSettings, type Session } from '../session/session.ts';
+import { resolveSetup } from '../session/team-setup.ts';
 import { addSetup } from '../session/test-cluster.ts';
-import { readSetup, type SetupFiles } from '../setup/read-setup.ts';
+import type { SetupFiles } from '../setup/read-setup.ts';
 import { pluralize } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */
-export const bisect: Command<'bisect'> = async ({ experiment: name, ...flags }, { say, handleSignals }) => {
+export const bisect: Command<'bisect'> = async (
+  { experiment: name, ...flags },
+  { say, handleSignals, project },
+) => {
   const signal = handleSignals();
   if (name === undefined) throw new UsageError('specify one experiment, such as kill-leader');
   const measure = readMeasure(flags.measure ?? 'produce.longestMs');
   const [named] = await loadExperiments([name]);
-  const experiment = (await readWorkloadFlags(flags, say))(named!);
   const { good, bad, areVersions } = readEnds(flags);
   const kafka = areVersions ? completeVersion(bad) : flags.kafka;
   // Two configuration files take the place of the team's own.
-  const files = readSetup(areVersions ? flags : { topics: flags.topics }, say);
+  const options = areVersions ? flags : { ...flags, brokerConfig: undefined };
+  const { files, equip } = await resolveSetup('bisect', options, { project, say });
+  const experiment = equip(named!);
   const requested = readClusterFlags({ ...flags, kafka }, ['kraft']);
   const cluster = await addSetup(requested, files, { say, signal, dryRun: true });
   requireOneMode(cluster, 'bisect works with one mode at a time');

@@ -5,9 +5,12 @@ import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { worstOutcome } from '../history/checkers/checker.ts';
+import { nameResult } from '../reports/run/verdict-word.ts';
 import { formatRun } from '../reports/terminal.ts';
 import { evaluate } from '../results/evaluate.ts';
 import { decideEarlierUpgrade, readRunFile } from '../results/read-results.ts';
+import { listReasons } from '../results/reasons.ts';
+import { rulesVersion } from '../results/run-facts.ts';
 import { type Run, serializeRun } from '../results/run-json.ts';
 import type { Command } from './definitions/index.ts';
 
@@ -20,12 +23,14 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
     );
   const outcomes: Run['outcome'][] = [];
   for (const path of histories) {
-    const run = await evaluateHistory(path, histories.length === 1);
-    if (run === undefined) {
+    const recomputed = await evaluateHistory(path, histories.length === 1);
+    if (recomputed === undefined) {
       outcomes.push('inconclusive');
       continue;
     }
-    const differences = compareWithStored(join(dirname(path), 'run.json'), run);
+    const stored = existsSync(join(dirname(path), 'run.json')) ? readRunFile(dirname(path)) : undefined;
+    const run = keepEarlierVerdict(recomputed, stored);
+    const differences = stored && compareWithStored(stored, run);
     outcomes.push(run.outcome, differences === undefined || differences.length === 0 ? 'passed' : 'failed');
     const beside =
       differences === undefined
@@ -33,6 +38,7 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
         : differences.length > 0
           ? differences
           : ['run.json has the same numbers as the recomputed results'];
+    if (run.outcome !== recomputed.outcome) beside.push(...describeNewVerdict(recomputed));
     const lines = [formatRun(run, { verbose: true }), '', ...beside.map((line) => `  ${line}`)];
     process.stdout.write(`${lines.join('\n')}\n\n`);
   }
@@ -64,10 +70,20 @@ function findHistories(folder: string): string[] {
   }
 }
 
-/** A line for each number that differs from the stored run.json; undefined if there is none. */
-function compareWithStored(path: string, run: Run): string[] | undefined {
-  if (!existsSync(path)) return undefined;
-  const stored = readRunFile(dirname(path));
+/** A run keeps the verdict of the rules that judged it. */
+function keepEarlierVerdict(recomputed: Run, stored: Run | undefined): Run {
+  if (stored === undefined || recomputed.harness.rules === rulesVersion) return recomputed;
+  const { outcome, expectations, decision = recomputed.decision } = stored;
+  return { ...recomputed, outcome, expectations, decision };
+}
+
+const describeNewVerdict = (run: Run): string[] => [
+  `this run keeps its stored verdict; by the rules of this version, it would be "${nameResult({ outcome: run.outcome, run })}"`,
+  ...listReasons(run).map(({ reason }) => `  ${reason}`),
+];
+
+/** A line for each number that differs from the stored run.json. */
+function compareWithStored(stored: Run, run: Run): string[] {
   const maxLines = 10;
   const found = [...findDifferences(stored, JSON.parse(serializeRun(run)), '')];
   const more = found.length > maxLines ? [`and ${found.length - maxLines} more differences`] : [];

@@ -18,7 +18,7 @@ export const clients: Command<'clients'> = async (flags, terminal) => {
     clusters: 'fresh',
     ...(flags.experiment.length === 0 && { suite: 'clients' as const }),
   } as const;
-  const variation = { change: compareOnly, format: formatClients, ignoresObjectives: true };
+  const variation = { change: compareOnly, format: formatClients, command: 'clients' } as const;
   return (await runSelected({ ...defaults, ...flags }, terminal, variation)).status;
 };
 

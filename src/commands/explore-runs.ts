@@ -20,6 +20,7 @@ import { applySetup } from '../runner/suite/apply-setup.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { leaveOutUnfitClients } from '../runner/suite/unfit-clients.ts';
 import type { Session } from '../session/session.ts';
+import type { TeamSetup } from '../session/team-setup.ts';
 
 /** Enough to see whether a finding happens always, often or rarely. */
 const repeats = 5;
@@ -29,12 +30,12 @@ interface SeekerOptions extends Pick<Seeker, 'saved'> {
   /** It has one mode. */
   cluster: WantedCluster;
   session: Session;
-  changeWorkload(experiment: Experiment): Experiment;
+  equip: TeamSetup['equip'];
 }
 
 /** A schedule gets a cluster that may have served others. Repetitions of a finding get new ones. */
 export function createSeeker(options: SeekerOptions): Seeker {
-  const { driver, cluster, changeWorkload, saved, session } = options;
+  const { driver, cluster, equip, saved, session } = options;
   const { modes, sizes, settings } = cluster;
   const { say, signal, seed } = session;
   const quiet = { progress() {}, happened() {}, show() {}, say };
@@ -43,8 +44,14 @@ export function createSeeker(options: SeekerOptions): Seeker {
     saved,
     async run(made, folder) {
       mkdirSync(folder, { recursive: true });
-      const experiment = giveClientsTime(changeWorkload(made));
-      const own = { experiment, mode: modes[0]!, sizes: mergeSizes(sizes), settings };
+      const { objectives, ...experiment } = equip(made);
+      const own = {
+        experiment: giveClientsTime(experiment),
+        objectives,
+        mode: modes[0]!,
+        sizes: mergeSizes(sizes),
+        settings,
+      };
       const runPlan = { ...applySetup(own, cluster.setup), seed, folder };
       const [fitted] = leaveOutUnfitClients([runPlan], cluster.kafkaVersion, () => {});
       const run = await runExperiment(driver, fitted!, quiet, signal);
@@ -60,7 +67,7 @@ export function createSeeker(options: SeekerOptions): Seeker {
 async function repeatFinding(
   { what, shortest, faults, client }: Counterexample,
   name: string,
-  { driver, cluster, changeWorkload, session }: SeekerOptions,
+  { driver, cluster, equip, session }: SeekerOptions,
 ): Promise<Judged[]> {
   const made = createExperiment(
     name,
@@ -69,7 +76,7 @@ async function repeatFinding(
     // As in the search: not every fault is possible at its time in each run.
     { optional: true, healInOrder: shortest?.healInOrder ?? false, client },
   );
-  const experiment: Experiment = { ...giveClientsTime(changeWorkload(made)), modes: cluster.modes };
+  const experiment: Experiment = { ...giveClientsTime(equip(made)), modes: cluster.modes };
   const parent = session.folder;
   const folder = join(parent, name);
   rmSync(folder, { recursive: true, force: true });

@@ -12,13 +12,13 @@ import { createSearch, hasSearch, readSearch } from '../explore/search-file.ts';
 import { summarizeSearch } from '../explore/summary.ts';
 import { requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
-import { readWorkloadFlags } from '../request/workload.ts';
 import { explainUnfit } from '../runner/experiment/fits.ts';
 import { rejectUnusedDefaults, topicSchema } from '../runner/experiment/topic.ts';
 import type { CheckedUse } from '../runner/fault-use.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../session/running-cluster.ts';
 import { describeSession, openSession } from '../session/session.ts';
+import { resolveSetup } from '../session/team-setup.ts';
 import { chooseTestCluster } from '../session/test-cluster.ts';
 import { pluralize } from '../text/words.ts';
 import type { Command, Request } from './definitions/index.ts';
@@ -30,19 +30,17 @@ import { createSeeker } from './explore-runs.ts';
 const clusterForMs = 30 * 60_000;
 
 /** @returns the exit status: failed if a guarantee was broken */
-export const explore: Command<'explore'> = async (flags, { say, handleSignals }) => {
+export const explore: Command<'explore'> = async (flags, { say, handleSignals, project }) => {
   const signal = handleSignals();
   const { for: forMs = 60 * 60_000, seed, out, yes, dryRun, ...others } = flags;
+  const attached = flags.cluster === undefined ? undefined : await readRunningCluster(flags.cluster, flags);
+  const { files, equip } = await resolveSetup('explore', flags, { project, say });
   const cluster: ChosenCluster =
-    flags.cluster === undefined
-      ? await chooseTestCluster(flags, ['kraft'], { say, signal })
-      : await readRunningCluster(flags.cluster, flags);
+    attached ?? (await chooseTestCluster(flags, files, ['kraft'], { say, signal }));
   const { running, file, kafkaVersion, settings } = cluster;
   const mode = requireOneMode(cluster, 'explore works with one mode at a time');
   if (flags.app === undefined) rejectUnusedDefaults(topicSchema.parse({}), settings);
-  const changeWorkload = await readWorkloadFlags(flags, say);
-  const testOf = (use: CheckedUse) =>
-    changeWorkload(createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]));
+  const testOf = (use: CheckedUse) => equip(createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]));
   const hasTls = settings.cluster?.security?.includes('SSL') === true;
   const topology = running?.topology ?? createTopology(mode, mergeSizes(cluster.sizes));
   const choices = listChoices(topology, { hasTls }).filter(
@@ -58,7 +56,7 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals })
   const first = createExperiment('explored-1', 'The first schedule.', makeUpFirst(search, choices), {
     optional: true,
   });
-  const planned = plan([changeWorkload(first)], cluster, { say });
+  const planned = plan([equip(first)], cluster, { say });
   if (dryRun) {
     process.stdout.write(describeSession(wanted, planned, cluster));
     return exitStatus.passed;
@@ -77,7 +75,7 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals })
       ? session.share(await session.boot(cluster), { forMs: clusterForMs })
       : await session.attach(file);
   const saved = () => writeFileSync(join(folder, 'summary.md'), `${summarizeSearch(search, choices)}\n`);
-  const seeker = createSeeker({ driver, cluster, session, changeWorkload, saved });
+  const seeker = createSeeker({ driver, cluster, session, equip, saved });
   try {
     await continueSearch(search, { choices, forMs, folder }, seeker, signal);
   } catch (error) {

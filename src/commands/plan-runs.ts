@@ -2,9 +2,6 @@
 
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
-import { formatSettings } from '../cluster/settings.ts';
-import type { Project } from '../project/project.ts';
-import { readWorkloadFlags } from '../request/workload.ts';
 import type { Results } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { changePauses } from '../runner/experiment/fault-duration.ts';
@@ -13,17 +10,17 @@ import { requireMirror } from '../runner/experiment/region.ts';
 import { suites } from '../runner/experiment/suites.ts';
 import { type Planned, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import { type ChosenCluster, selectFit } from '../session/running-cluster.ts';
+import type { TeamSetup } from '../session/team-setup.ts';
+import { listNamingSettings } from '../session/test-cluster.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
-import { readObjectives } from './run-objectives.ts';
 import { explainUnsuitable, type Selection } from './select-experiments.ts';
 
 export interface PlanVariation {
   /** Selects runs of the plan. Experiments that fit no mode are then left out instead of refused. */
   only?: ((planned: Planned) => boolean) | undefined;
   change?: ((experiment: Experiment) => Experiment) | undefined;
-  ignoresObjectives?: boolean;
 }
 
 type Skipped = NonNullable<Results['skipped']>;
@@ -32,21 +29,25 @@ type Skipped = NonNullable<Results['skipped']>;
 export async function planRuns(
   request: Request<'run'>,
   { what, experiments: selected }: Selection,
-  cluster: ChosenCluster,
+  { cluster, setup }: { cluster: ChosenCluster; setup: TeamSetup },
   { say, project, typed }: Terminal,
-  { only, change = (experiment) => experiment, ignoresObjectives }: PlanVariation,
+  { only, change = (experiment) => experiment }: PlanVariation,
 ): Promise<{ runs: Planned[]; whole: Planned[]; shard: Results['shard']; skipped: Skipped }> {
   const { suite, repeat, longestPause } = request;
   const { running, modes } = cluster;
-  const changeWorkload = await readWorkloadFlags(request, say);
   const skipped =
     suite === undefined ? [] : listSkipped(selected, (each) => explainUnsuitable(each, request));
   const changed = selected
     .filter(({ name }) => skipped.every(({ experiment }) => experiment !== name))
     .map((each) => (longestPause ? { ...each, method: changePauses(each.method, longestPause) } : each))
-    .map((each) => change(changeWorkload(each)));
+    .map((each) => change(setup.equip(each)));
   const forMirror = typed?.options.find(([flag]) => flag.startsWith('--mirror-'));
   if (forMirror !== undefined) requireMirror(changed, forMirror[0]);
+  if (
+    (request.mirrorConfig ?? request.mirrorVersion) !== undefined &&
+    changed.every(({ workload }) => !workload.mirror)
+  )
+    say('mirror-config and mirror-version have no effect here; to test a failover, use --suite regions');
   const isAttached = running !== undefined && changed.length > 0;
   const hasFixedModes =
     (request.mode ?? (suite && request.brokerConfig)) !== undefined || suite === 'essentials';
@@ -57,7 +58,6 @@ export async function planRuns(
     skipUnfit: suite !== undefined || only !== undefined,
     keepSetup: suites.some((each) => each === suite),
     onSkip: (experiment, reason) => skipped.push({ experiment, reason }),
-    ...(!ignoresObjectives && { addObjectives: readObjectives(request, project) }),
     say,
   }).filter(only ?? (() => true));
   reportSkipped(skipped, say);
@@ -98,12 +98,4 @@ function reportSkipped(skipped: Skipped, say: Say): void {
     say(
       wrapForTerminal(`skipped, because ${reason}: ${same.map(({ experiment }) => experiment).join(', ')}`),
     );
-}
-
-/** The team's own settings and security are the same in all runs, and would only make their names long. */
-function listNamingSettings({ settings, setup }: ChosenCluster, project: Project | undefined): string[] {
-  const isOfTeam = (setting: string): boolean =>
-    project?.set.includes(setting) ||
-    ((project ?? setup) !== undefined && setting.startsWith('cluster:security='));
-  return formatSettings(settings).filter((setting) => !isOfTeam(setting));
 }

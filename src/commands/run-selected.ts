@@ -8,6 +8,7 @@ import type { Say } from '../base/say.ts';
 import type { RuleFile } from '../cluster/driver.ts';
 import { modeNames } from '../cluster/mode.ts';
 import { readRuleFiles } from '../features/alerts/run/rule-files.ts';
+import { checkAcceptedNames } from '../project/known-experiments.ts';
 import { formatAlerts } from '../reports/alerts.ts';
 import { formatWorsened } from '../reports/compare/worsened.ts';
 import { answerObjectives } from '../reports/objectives/answer.ts';
@@ -27,6 +28,8 @@ import { askEngineForLimits } from '../session/engine-limits.ts';
 import { readGate } from '../session/gate-options.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../session/running-cluster.ts';
 import { describeSession, openSession } from '../session/session.ts';
+import type { TeamSetup } from '../session/team-setup.ts';
+import { resolveSetup } from '../session/team-setup.ts';
 import { chooseTestCluster } from '../session/test-cluster.ts';
 import { pluralize } from '../text/words.ts';
 import type { Terminal } from './definitions/definition.ts';
@@ -34,7 +37,6 @@ import type { Request } from './definitions/index.ts';
 import { type PlanVariation, planRuns } from './plan-runs.ts';
 import { addRepeatCommands } from './repeat-command.ts';
 import { printTotals } from './report.ts';
-import { checkAcceptedNames } from './run-objectives.ts';
 import { selectExperiments } from './select-experiments.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
@@ -42,6 +44,7 @@ export const defaultModes = ['zk', 'kraft'] as const;
 
 /** How a command that is based on `run` differs from it. */
 interface Variation extends PlanVariation {
+  command?: 'clients' | 'alerts';
   format?: typeof formatResults;
 }
 
@@ -57,8 +60,17 @@ export async function runSelected(
   const { out, yes, parallel, retry = true, keep = false, verbose, json } = request;
   const selection = await selectExperiments(request, project);
   await checkAcceptedNames(project, selection.experiments);
-  const cluster = await chooseCluster(request, selection.experiments, say, signal);
-  const { runs, whole, shard, skipped } = await planRuns(request, selection, cluster, terminal, variation);
+  const attached =
+    request.cluster === undefined ? undefined : await readRunningCluster(request.cluster, request);
+  const setup = await resolveSetup(variation.command ?? 'run', request, terminal);
+  const cluster = attached ?? (await chooseCluster(request, setup, selection.experiments, say, signal));
+  const { runs, whole, shard, skipped } = await planRuns(
+    request,
+    selection,
+    { cluster, setup },
+    terminal,
+    variation,
+  );
   const rules = readAlerts(request);
   const gate = readGate(request, whole, say);
   const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
@@ -129,14 +141,17 @@ function printUnchecked(runs: readonly Planned[], kafkaVersion: string, stream: 
 
 async function chooseCluster(
   request: Request<'run'>,
+  { files }: TeamSetup,
   experiments: readonly Experiment[],
   say: Say,
   signal: AbortSignal,
 ): Promise<ChosenCluster> {
-  if (request.cluster !== undefined) return await readRunningCluster(request.cluster, request);
   const hasBothModes =
     request.suite !== 'essentials' && experiments.some((each) => needsZooKeeper(each) || isUpgrade(each));
-  const cluster = await chooseTestCluster(request, hasBothModes ? defaultModes : ['kraft'], { say, signal });
+  const cluster = await chooseTestCluster(request, files, hasBothModes ? defaultModes : ['kraft'], {
+    say,
+    signal,
+  });
   if (hasBothModes && (request.mode ?? request.brokerConfig) === undefined && !cluster.modes.includes('zk'))
     say(
       `Kafka ${cluster.kafkaVersion} has no ZooKeeper mode, so the experiments run only in ${modeNames.kraft} mode`,

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
+import { loadKnownExperiments } from '../project/known-experiments.ts';
 import type { Project } from '../project/project.ts';
 import { loadExperiments } from '../request/arguments.ts';
 import { readTeamClients } from '../request/client-config.ts';
@@ -10,7 +11,7 @@ import { findFaultDurationMs } from '../results/fault-duration.ts';
 import { missedApplication, missesApplication } from '../runner/experiment/application-reach.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { explainFixedDuration } from '../runner/experiment/fault-duration.ts';
-import { loadAllExperiments, removeDuplicates } from '../runner/experiment/load.ts';
+import { removeDuplicates } from '../runner/experiment/load.ts';
 import { maxPartitions } from '../runner/experiment/pipeline.ts';
 import { suites } from '../runner/experiment/suites.ts';
 import { listFaults } from '../runner/method.ts';
@@ -40,14 +41,6 @@ export async function selectExperiments(
   if (named !== undefined) throw new UsageError(`${named} is a suite; use --suite ${named}`);
   const experiments = await loadExperiments(names);
   return { experiments, what: experiments.map(({ name }) => name).join(', ') };
-}
-
-/** The built-in experiments, and those that the suites of the project file name. */
-export async function loadKnownExperiments(project: Project | undefined): Promise<Experiment[]> {
-  return [
-    ...(await loadAllExperiments()),
-    ...(await loadExperiments(Object.values(project?.suites ?? {}).flat())),
-  ];
 }
 
 async function loadSuite(

@@ -7,7 +7,6 @@ import { analyzeTradeoff, comparableSweep } from '../analysis/tradeoff/recommend
 import { readMeasure } from '../analysis/trend/series.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import type { Say } from '../base/say.ts';
 import type { Mode } from '../cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../cluster/settings.ts';
 import { explainIncomparable } from '../reports/tradeoff/sentences.ts';
@@ -15,7 +14,6 @@ import { formatTradeoff } from '../reports/tradeoff/text.ts';
 import { loadExperiments } from '../request/arguments.ts';
 import { requireOneMode } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
-import { readWorkloadFlags } from '../request/workload.ts';
 import type { Results, Sweep } from '../results/results.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { removeDuplicates } from '../runner/experiment/load.ts';
@@ -26,24 +24,29 @@ import { maskData } from '../secrets/mask-data.ts';
 import { placeholder } from '../secrets/names.ts';
 import { findCompletedRuns, readEarlierResults } from '../session/resume.ts';
 import { describeSession, openSession } from '../session/session.ts';
+import { resolveSetup } from '../session/team-setup.ts';
 import { chooseTestCluster } from '../session/test-cluster.ts';
+import type { SetupFiles } from '../setup/read-setup.ts';
 import { pluralize } from '../text/words.ts';
+import type { Terminal } from './definitions/definition.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { printTotals } from './report.ts';
 
 /** Without `--points`, a larger grid is sampled. */
 const maxPoints = 32;
 
-export const sweep: Command<'sweep'> = async (flags, { say, handleSignals, project }) => {
+export const sweep: Command<'sweep'> = async (flags, terminal) => {
+  const { say, handleSignals, project } = terminal;
   const signal = handleSignals();
   const { out, parallel, retry } = flags;
-  const requested = await readSweep(flags, say);
+  const requested = await readSweep(flags, terminal);
   const { what, axes, speed, steadiness, repeat, mode } = requested;
   const before = readEarlierResults(out);
   // The default version may have changed since the sweep began.
   const kafka = flags.kafka ?? before?.results[0]?.kafkaVersion;
   const cluster = await chooseTestCluster(
     { ...flags, mode: [mode], set: [...(project?.set ?? [])], kafka },
+    requested.files,
     [mode],
     { say, signal },
   );
@@ -91,13 +94,14 @@ export const sweep: Command<'sweep'> = async (flags, { say, handleSignals, proje
 interface SweepRequest extends Pick<Study, 'repeat' | 'defaults' | 'measure' | 'alarms'> {
   what: string;
   mode: Mode;
+  files: SetupFiles;
   axes: Axis[];
   speed: Experiment[];
   steadiness: Experiment[];
 }
 
 /** Reads the study that the flags name, or makes one of the flags. Other flags override a named study. */
-async function readSweep(flags: Request<'sweep'>, say: Say): Promise<SweepRequest> {
+async function readSweep(flags: Request<'sweep'>, terminal: Terminal): Promise<SweepRequest> {
   const { experiment: names, set = [], against = [] } = flags;
   if (flags.study !== undefined && names.length + set.length + against.length > 0) {
     throw new UsageError('specify either --study, or experiments with --set, not both');
@@ -107,9 +111,10 @@ async function readSweep(flags: Request<'sweep'>, say: Say): Promise<SweepReques
   const settings = parseSettings(study.set);
   rejectReservedSettings(settings);
   rejectUnreadSettings(mode, settings);
-  const changeWorkload = await readWorkloadFlags(
+  const { files, equip } = await resolveSetup(
+    'sweep',
     { client: study.clients.join(',') || undefined, ...flags },
-    say,
+    terminal,
   );
   const [speed, steadiness] = [await loadExperiments(study.speed), await loadExperiments(study.steadiness)];
   return {
@@ -118,9 +123,10 @@ async function readSweep(flags: Request<'sweep'>, say: Say): Promise<SweepReques
         ? `sweep of ${speed.map(({ name }) => name).join(', ')}`
         : `study ${study.name}`,
     mode,
+    files,
     axes: readAxes(study.set),
-    speed: speed.map(changeWorkload),
-    steadiness: steadiness.map(changeWorkload),
+    speed: speed.map(equip),
+    steadiness: steadiness.map(equip),
     repeat: flags.repeat ?? study.repeat,
     defaults: study.defaults,
     measure: readMeasure(flags.measure ?? study.measure),

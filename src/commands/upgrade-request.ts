@@ -18,11 +18,9 @@ import {
   upgradeExperiment,
   upgradeParts,
 } from '../runner/rehearsal/upgrade-experiment.ts';
+import { defaultPlannedOutageMs } from '../session/team-setup.ts';
 import { findMode, type SetupFiles } from '../setup/read-setup.ts';
 import type { Request } from './definitions/index.ts';
-
-/** Longer than any leader election, shorter than the retries of most clients. */
-const defaultMaxOutageMs = 10_000;
 
 /** The request, and the experiment that rehearses it. */
 interface Rehearsal {
@@ -34,7 +32,7 @@ interface Rehearsal {
 
 /** @throws UsageError for a wrong flag, or an upgrade that Kafka does not support */
 export function readUpgrade(flags: Request<'upgrade'>, files: SetupFiles): Rehearsal {
-  const { from, to, maxOutage: maxOutageMs = defaultMaxOutageMs } = flags;
+  const { from, to, maxOutage: maxOutageMs = defaultPlannedOutageMs } = flags;
   if (from === undefined || to === undefined) {
     throw new UsageError(
       '--from and --to are both required, such as --from 3.9.2 --to 4.3.1, or --from zk --to kraft for a migration',
@@ -112,7 +110,10 @@ function readRollingUpgrade(
   const request = { from, to, mode, rollbackAfter, maxOutageMs };
   const meanwhile = readFaults(flags.faultIn, upgradeParts);
   const experiment = upgradeExperiment({
-    ...request,
+    from,
+    to,
+    mode,
+    rollbackAfter,
     topics,
     meanwhile,
     mayKeepVersion: flags.load !== undefined,
@@ -151,7 +152,6 @@ function readMigration(
     meanwhile,
     skippedNodes,
     topics,
-    maxOutageMs,
   });
   const request = {
     from: kafka,

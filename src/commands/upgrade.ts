@@ -12,7 +12,6 @@ import { formatPreflight } from '../reports/upgrade/sections/preflight.ts';
 import { writeCiReports } from '../reports/write-reports.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import { chooseSeed } from '../request/values.ts';
-import { readWorkloadFlags } from '../request/workload.ts';
 import { getSuiteOutcome } from '../results/outcomes.ts';
 import type { Result } from '../results/results.ts';
 import { listBlockers } from '../results/upgrade/preflight.ts';
@@ -25,6 +24,7 @@ import { plan } from '../runner/suite/plan.ts';
 import { shortenPath } from '../session/results-folder.ts';
 import { tryToWrite } from '../session/run-and-report.ts';
 import { describeSession, openSession } from '../session/session.ts';
+import { defaultPlannedOutageMs, resolveSetup } from '../session/team-setup.ts';
 import { addSecurity } from '../session/test-cluster.ts';
 import {
   addMetadataVersion,
@@ -33,23 +33,22 @@ import {
   provideNewImage,
 } from '../session/upgrade-configuration.ts';
 import { describeUserFiles, listDifferences } from '../setup/describe-setup.ts';
-import { readSetup } from '../setup/read-setup.ts';
 import type { Command } from './definitions/index.ts';
 import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
 import { readUpgrade } from './upgrade-request.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
-export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed }) => {
+export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {
   const signal = handleSignals();
-  const files = readSetup(flags, say);
+  const { maxOutage = defaultPlannedOutageMs } = flags;
+  const { files, equip } = await resolveSetup('upgrade', { ...flags, maxOutage }, { project, say });
   const { brokerConfig } = files;
   const { request, experiment, settingsAfter } = readUpgrade(flags, files);
   const { mode, from } = request;
   const requested = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
   const cluster = addMetadataVersion(addSecurity(requested, files), files);
-  const addClients = await readWorkloadFlags(flags, say);
-  const changeWorkload = (original: Experiment) => prepareComparison(addClients(original));
+  const changeWorkload = (original: Experiment) => prepareComparison(equip(original));
   const planned = plan([changeWorkload(experiment)], cluster, { say });
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
   for (const difference of listDifferences(brokerConfig, cluster, request.to)) say(difference);
@@ -86,6 +85,8 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
     ...run,
     upgrade: checkedRequest,
+    // The service needs its topics before the rehearsal seeds the cluster.
+    topics: files.topics && checked.topics.map((topic) => ({ ...topic, others: 0 })),
     command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),
     settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
   }));

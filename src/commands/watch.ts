@@ -5,24 +5,26 @@ import { EnvironmentError, exitStatus, Interruption } from '../base/errors.ts';
 import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import { formatResults } from '../reports/terminal.ts';
-import { readWatchedClients } from '../request/workload.ts';
+import { describeObjectives } from '../runner/suite/dry-run.ts';
 import { maskCommand, maskText } from '../secrets/mask-text.ts';
 import { showPartitions } from '../session/display.ts';
+import { defaultPlannedOutageMs, resolveSetup } from '../session/team-setup.ts';
 import { wrapText } from '../text/words.ts';
 import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from '../watch/command.ts';
 import { operatorBeginsWithinMs } from '../watch/follow-operator.ts';
 import { marksVariable } from '../watch/marks.ts';
 import { narrate } from '../watch/narrate.ts';
-import { announceWatch, planWatch, usualMaxOutageMs, type WatchRequest } from '../watch/plan.ts';
+import { announceWatch, planWatch, type WatchRequest } from '../watch/plan.ts';
 import { type Changer, type Ending, watchChange } from '../watch/watch-change.ts';
 import type { Command } from './definitions/index.ts';
+import { wrapForTerminal } from './layout.ts';
 import { formatRepeatCommand } from './repeat-command.ts';
 import { printTotals } from './report.ts';
 
 /** @returns the exit status: that of the command if it failed, or else that of the verdict */
 export const watch: Command<'watch'> = async (
   { address: first, command, ...flags },
-  { say, handleSignals, typed, rest = [] },
+  { say, handleSignals, typed, project, rest = [] },
 ) => {
   const { cluster, namespace, context, kafkaUser, waitForOperator } = flags;
   // Without an address, commander takes the first word of the command for it.
@@ -31,18 +33,22 @@ export const watch: Command<'watch'> = async (
   const hasCommand = words.length > 0;
   if (hasCommand) requireProgram(words[0]!);
   const { clientConfig, topic, rate, allow: allowed, recoverWithin: recoverWithinMs, out } = flags;
+  const maxOutage = flags.maxOutage ?? (hasCommand || waitForOperator ? defaultPlannedOutageMs : undefined);
   const request: WatchRequest = {
     ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
     ...{ cluster, namespace, context, kafkaUser, waitForOperator },
-    maxOutageMs: flags.maxOutage ?? (hasCommand || waitForOperator ? usualMaxOutageMs : undefined),
+    maxOutageMs: maxOutage,
     isChangeRequired: flags.requireChange,
-    clients: readWatchedClients(flags),
+    setup: await resolveSetup('watch', { ...flags, maxOutage }, { project, say }),
     repeatCommand:
       typed && formatRepeatCommand(typed, { args: address === undefined ? [] : [address], rest: words }),
   };
   const plan = await planWatch(request, say);
   for (const line of announceWatch(plan)) say(wrapText(maskText(line), 80).join('\n'));
-  if (flags.dryRun) return exitStatus.passed;
+  if (flags.dryRun) {
+    for (const line of describeObjectives(plan.objectives)) say(wrapForTerminal(`objective: ${line}`));
+    return exitStatus.passed;
+  }
 
   // Lines that are drawn again and again would overwrite the output of a command.
   const live = hasCommand ? undefined : showPartitions();

@@ -4,10 +4,11 @@ import { UsageError } from '../base/errors.ts';
 import type { Values } from '../project/conflicts.ts';
 import type { Commands } from '../project/option-keys.ts';
 import { type Entry, type ProjectFile, readProjectFile } from '../project/read-file.ts';
-import { selectValues } from '../project/select-values.ts';
+import { describeSelection, selectValues } from '../project/select-values.ts';
 import { listOptions } from '../request/option.ts';
 import type { Terminal, TypedCommand } from './definitions/definition.ts';
 import { commands } from './definitions/index.ts';
+import { wrapForTerminal } from './layout.ts';
 
 /** @returns the exit status */
 export async function executeWithProject(
@@ -32,16 +33,13 @@ export async function executeWithProject(
   const isTyped = ([name, value]: [string, unknown]): boolean =>
     Array.isArray(value) ? value.length > 0 : value !== options.get(name)?.isOnByDefault;
   const typedValues: Values = Object.fromEntries(Object.entries(given).filter(isTyped));
-  const { values, set, used, leftOut } = await selectValues(
-    file,
-    typed.name,
-    [...options.keys()],
-    typedValues,
-  );
+  const selection = await selectValues(file, typed.name, [...options.keys()], typedValues);
+  const { values, used, project } = selection;
+  const { set } = project;
   const request = { ...given, ...values, ...typedValues };
   if (set.length > 0 && typed.name !== 'sweep') request.set = [...set, ...(typedValues.set ?? [])];
-  const project = { path, set, suites: file.suites, limits: file.limits, accept: file.accept };
-  say(`using ${path}${leftOut.length === 0 ? '' : `, except for ${leftOut.join(', ')}`}`);
+  for (const line of takesOptions ? describeSelection(selection, typed.name) : [`using ${path}`])
+    say(wrapForTerminal(line));
   try {
     return await execute(request, { ...terminal, project, typed: { ...typed, file: { project, values } } });
   } catch (error) {

@@ -3,7 +3,7 @@
  * coordination.
  */
 import type Docker from 'dockerode';
-import { EnvironmentError } from '../base/errors.ts';
+import { EnvironmentError, HarnessError, UsageError } from '../base/errors.ts';
 import type { NodeChange, Replacement } from '../cluster/abilities.ts';
 import { listLogDirectories } from '../cluster/cluster-settings.ts';
 import { type Coordination, getInitialCoordination } from '../cluster/migration.ts';
@@ -135,8 +135,16 @@ export function createProcesses(
           );
         }
         changes.set(node.name, { ...changes.get(node.name), ...change });
-        await stop(node);
-        await start(node);
+        try {
+          await stop(node);
+          await start(node);
+        } catch (cause) {
+          if (cause instanceof UsageError) throw cause;
+          throw new HarnessError(
+            `the container of ${node.name} could not be replaced: ${(cause as Error).message}`,
+            { cause },
+          );
+        }
       },
       async end(node) {
         await stop(node);

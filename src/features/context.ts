@@ -15,7 +15,9 @@ export interface MeasureContext extends MeasureOptions {
 export interface Workload {
   applications: readonly { client: string; acks?: string; idempotent?: boolean | undefined }[];
   app?: object | undefined;
-  pipeline?: { known?: string | undefined; command?: string | undefined } | undefined;
+  pipeline?:
+    | { known?: string | undefined; command?: string | undefined; rate?: number | undefined }
+    | undefined;
 }
 
 export interface RunContext {

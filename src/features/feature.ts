@@ -25,8 +25,11 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
   /** A value without spaces that `trend` shows and stores among the settings of the run. */
   setting?(result: Result): string;
 
-  /** What it adds to the verdict of `upgrade` and `watch`. */
-  statements?(result: Result, run: RunContext, limits: { maxOutageMs: number }): Statements;
+  /**
+   * What it adds to the verdict of `upgrade` and `watch`, besides the limits of its metrics.
+   * @param hasLimit whether a limit of the user replaces the guarantee of a field
+   */
+  statements?(result: Result, run: RunContext, hasLimit: (field: string) => boolean): Statements;
   /** Says why an expectation about one of its fields was not met, if the number alone does not. */
   explainUnmet?(result: Result, expectation: { name: string; field: string }): string | undefined;
   /** What the evidence says about why this field is so high. */
@@ -64,6 +67,10 @@ export interface MetricMeaning {
   role?: 'guarantee' | 'outage';
   /** Who had the outage. `--max-outage` limits the outages that have a party. */
   party?: Party;
+  /** If the metric is only a part of an outage, `--max-outage` limits this field of the feature instead. */
+  wholeOutage?: string;
+  /** The field of the feature that adds up this guarantee and others, and by which they are judged. */
+  total?: string;
   /** Whose records or outage it covers. Missing for the records of the test topic as a whole. */
   owner?: string;
   /** An outage can be this much longer by chance, because a client's timeout expires only in some runs. */

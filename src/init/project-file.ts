@@ -80,6 +80,8 @@ ${formatEntry('client-config', { value: paths.clientConfig })}
 
 # Your objectives: the longest outage that you accept, and limits for other metrics.
 ${formatEntry('max-outage', maxOutage)}
+# The limit of "upgrade" and "watch". A broker that shuts down cleanly hands its partitions over at once.
+max-planned-outage: 5s
 # limits: { recovery.fullIsrMs: 60s }
 
 # Known weaknesses that you accept, each with its reason.

@@ -18,7 +18,7 @@ import { permissionsOf, triedTopic } from './permissions.ts';
 import { retryRequest, sendWithRetries } from './request.ts';
 import { createTopic, type TopicSpec } from './topics.ts';
 
-const group = 'seeded-group';
+export const seededGroup = 'seeded-group';
 
 /** A smaller cluster gets fewer replicas. */
 const defaultTopics: readonly TopicSpec[] = [
@@ -91,6 +91,7 @@ const exampleAcls: Acl[] = [
  * Seeds a fresh cluster, and waits until every broker knows everything.
  * @param topics instead of the default ones; the committed offsets are in the first
  * @param options.hasUsers whether the users of permissions.ts can log in; they get their permissions
+ * @param options.existing the topics that have been created already
  * @returns a summary such as "4 topics (14 partitions), 4 ACLs, …"
  * @throws UsageError if the cluster cannot have one of the topics
  * @throws EnvironmentError if Kafka refuses something else, or brokers still miss something after a minute
@@ -98,7 +99,7 @@ const exampleAcls: Acl[] = [
 export async function seedCluster(
   admin: Admin,
   topics?: readonly TopicSpec[],
-  { hasUsers = false } = {},
+  { hasUsers = false, existing = new Set<string>() } = {},
 ): Promise<string> {
   const brokers = await registeredBrokers(admin);
   const own = [...(topics === undefined ? defaultTopics : []), ...(hasUsers ? [triedTopic] : [])];
@@ -110,7 +111,7 @@ export async function seedCluster(
       `topic ${name}: the replication factor is ${replicationFactor}, but the cluster has only ${pluralize(brokers.length, 'broker')}`,
     );
   }
-  for (const topic of wanted) await createTopic(admin.connections, topic);
+  for (const topic of wanted) if (!existing.has(topic.name)) await createTopic(admin.connections, topic);
   const configuredBroker = brokers[0]!;
   await alterConfig(admin, 'all-brokers', allBrokersConfig);
   await alterConfig(admin, { broker: configuredBroker }, oneBrokerConfig);
@@ -123,14 +124,14 @@ export async function seedCluster(
       { length: first.partitions },
       (_, partition) => [partition, 10 + partition] as const,
     );
-    await commitOffsets(admin, group, first.name, new Map(offsets));
+    await commitOffsets(admin, seededGroup, first.name, new Map(offsets));
   }
   const hasAcls = await createAcls(admin, acls);
   await waitForBrokers(admin, [
     ...wanted.map(({ name, partitions }) => topicText(name, partitions)),
     ...['all brokers', `broker ${configuredBroker}`].map((name) => `the configuration of ${name}`),
     ...quotas.map(({ entities }) => `the quota of ${describeEntity(entities)}`),
-    ...(first === undefined ? [] : [`group ${group}`]),
+    ...(first === undefined ? [] : [`group ${seededGroup}`]),
     ...(hasAcls ? acls.map((each) => `ACL ${describeAcl(each)}`) : []),
   ]);
   const partitions = wanted.reduce((sum, each) => sum + each.partitions, 0);

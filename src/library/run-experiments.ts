@@ -3,11 +3,12 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Say } from '../base/say.ts';
-import { chooseKafkaVersion } from '../cluster/mode.ts';
 import { formatSettings, type Settings } from '../cluster/settings.ts';
-import { clusterOptions, wantCluster } from '../cluster/wanted-cluster.ts';
+import { clusterOptions } from '../cluster/wanted-cluster.ts';
+import type { Zones } from '../cluster/zones.ts';
+import { checkAcceptedNames } from '../project/known-experiments.ts';
 import { describeEvent } from '../reports/terminal.ts';
-import { readWorkloadFlags } from '../request/workload.ts';
+import * as shared from '../request/shared-options.ts';
 import { getFinalResults } from '../results/outcomes.ts';
 import { explainOutcome } from '../results/reasons.ts';
 import type { Result } from '../results/results.ts';
@@ -17,14 +18,32 @@ import { loadExperiment, removeDuplicates } from '../runner/experiment/load.ts';
 import type { RunReporter } from '../runner/run.ts';
 import { plan } from '../runner/suite/plan.ts';
 import { openSession } from '../session/session.ts';
-import { addSetup } from '../session/test-cluster.ts';
-import { readSetup } from '../setup/read-setup.ts';
+import { resolveSetup } from '../session/team-setup.ts';
+import { chooseTestCluster, listNamingSettings } from '../session/test-cluster.ts';
 import { parseData } from '../text/parse-data.ts';
+import { addProjectFile } from './project-options.ts';
 
 const values = z.record(z.string(), z.string()).optional();
 const roles = ['broker', 'controller', 'zookeeper', 'cluster', 'topic', 'producer', 'consumer'] as const;
 
+/** The keys of a project file that describe the system and its objectives. */
+const projectOptions = [
+  ...[
+    shared.bothModes,
+    shared.testCluster,
+    shared.setup,
+    shared.clients,
+    shared.load,
+    shared.application,
+    shared.pipeline,
+    shared.mirror,
+  ].flatMap(Object.keys),
+  'maxOutage',
+];
+
 const optionsSchema = z.strictObject({
+  /** The path of a project file, with your setup, your service and your objectives. Options override it. */
+  config: z.string().optional(),
   ...clusterOptions,
   /** Configuration by role, such as `{ controller: { 'broker.session.timeout.ms': '6000' } }`. */
   settings: z.partialRecord(z.enum(roles), values).default({}),
@@ -32,6 +51,8 @@ const optionsSchema = z.strictObject({
   client: z.string().optional(),
   /** The path of a client.properties or Spring application.yml with their settings. */
   clientConfig: z.string().optional(),
+  /** The longest outage that passes, as for `--max-outage`. */
+  maxOutageMs: z.number().positive().optional(),
   /** How many times each experiment runs. */
   repeat: z.int().min(1).max(99).default(1),
   /** Whether an inconclusive run is retried once. */
@@ -74,21 +95,32 @@ export async function runExperiments(
   { onProgress = () => {}, signal = new AbortController().signal, ...rest }: RunOptions = {},
 ): Promise<ExperimentResult[]> {
   const options = parseData(optionsSchema, rest, 'runExperiments', 'option');
-  const { repeat, retry, seed, out, client, clientConfig } = options;
+  const { config, repeat, retry, seed, out, mode, zones, settings, maxOutageMs, ...others } = options;
+  const say = onProgress;
+  const set = formatSettings(settings as Settings);
+  const given = {
+    ...others,
+    set,
+    maxOutage: maxOutageMs,
+    mode: rest.mode && [mode],
+    zones: formatZones(zones),
+  };
+  const { options: flags, project } = await addProjectFile('run', config, given, projectOptions, say);
   const load = (each: string | ExperimentInput) =>
     typeof each === 'string' ? loadExperiment(each) : parseExperiment(each, `experiment "${each.name}"`);
   const chosen = removeDuplicates(await Promise.all(experiments.map(load)));
-  const cluster = wantCluster([options.mode], options, options.settings as Settings);
+  await checkAcceptedNames(project, chosen);
+  const { files, equip } = await resolveSetup('run', flags, { project, say });
   // Migrations, and experiments of one mode, run in their own mode. The newest Kafka may not have it.
-  const useOwnModes = rest.mode === undefined;
-  if (useOwnModes && cluster.isVersionOpen) {
-    const ownModes = chosen.flatMap(({ modes }) => (modes.includes(options.mode) ? [] : modes));
-    cluster.kafkaVersion = chooseKafkaVersion(ownModes, cluster.image);
-  }
-  const set = formatSettings(cluster.settings);
-  const withSetup = await addSetup(cluster, readSetup(options, onProgress), { say: onProgress, signal });
-  const addClients = await readWorkloadFlags({ client, clientConfig }, onProgress);
-  const planned = plan(chosen.map(addClients), withSetup, { repeat, useOwnModes, set, say: onProgress });
+  const useOwnModes = flags.mode === undefined;
+  const otherModes = useOwnModes ? chosen.flatMap(({ modes }) => (modes.includes(mode) ? [] : modes)) : [];
+  const cluster = await chooseTestCluster(flags, files, [mode], { say, signal, otherModes });
+  const planned = plan(chosen.map(equip), cluster, {
+    repeat,
+    useOwnModes,
+    set: listNamingSettings(cluster, project),
+    say,
+  });
   const what = chosen.map(({ name }) => name).join(', ');
   await using session = await openSession({ what, out, seed }, onProgress, signal);
   const begin = (run: string) => tellProgress(run, onProgress);
@@ -101,6 +133,13 @@ export async function runExperiments(
     folder: join(session.folder, result.folder),
   }));
 }
+
+const formatZones = (zones: Zones | undefined): string | undefined =>
+  typeof zones === 'object'
+    ? Object.entries(zones)
+        .map((pair) => pair.join('='))
+        .join()
+    : zones?.toString();
 
 function tellProgress(run: string, onProgress: Say): RunReporter & { end(): void } {
   const say = (line: string) => onProgress(`${run}: ${line}`);

@@ -2,15 +2,18 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
+import { application, ownPipeline } from '../request/shared-options.ts';
 import type { Run } from '../results/run-json.ts';
 import { maskLines } from '../secrets/mask-text.ts';
+import { defaultPlannedOutageMs, resolveSetup } from '../session/team-setup.ts';
 import { parseData } from '../text/parse-data.ts';
 import { finishInterruptedWatches } from '../watch/finish-interrupted.ts';
 import { operatorBeginsWithinMs } from '../watch/follow-operator.ts';
 import { cleanMark } from '../watch/marks.ts';
 import { narrate } from '../watch/narrate.ts';
-import { announceWatch, planWatch, usualMaxOutageMs } from '../watch/plan.ts';
+import { announceWatch, planWatch } from '../watch/plan.ts';
 import { type Changer, type Ending, watchChange } from '../watch/watch-change.ts';
+import { addProjectFile } from './project-options.ts';
 
 const targetSchema = z.strictObject({
   /** `host:port` of any broker. With a namespace, it can be the name of Strimzi's Kafka, or be omitted. */
@@ -28,7 +31,18 @@ const targetSchema = z.strictObject({
 /** A cluster in Strimzi's namespace or in a cluster file, as the options of `watch` specify it. */
 export type WatchTarget = z.input<typeof targetSchema>;
 
+/** The keys of a project file that describe the clients, the service and the objectives. */
+const projectOptions = [
+  ...Object.keys({ ...application, ...ownPipeline }),
+  'client',
+  'clientConfig',
+  'allow',
+  'maxOutage',
+];
+
 const optionsSchema = z.strictObject({
+  /** The path of a project file, with your objectives and the section `watch`. Options override it. */
+  config: z.string().optional(),
   /** Whether `result` first waits until Strimzi's operator has begun and finished its work. */
   waitForOperator: z.boolean().optional(),
   /** Path of a `client.properties` file, if clients need certificates or a login. */
@@ -38,7 +52,7 @@ const optionsSchema = z.strictObject({
   /** Records per second, across all partitions. Default: 30. */
   rate: z.int().positive().optional(),
   /** The longest outage that still gets the verdict Go. Default: 10 s. */
-  maxOutageMs: z.number().positive().default(usualMaxOutageMs),
+  maxOutageMs: z.number().positive().optional(),
   /**
    * Topics, groups and settings that are allowed to change or become idle: names, or patterns such as `ci-*`.
    */
@@ -88,13 +102,28 @@ export async function watchCluster(
   target: string | WatchTarget,
   { onProgress = () => {}, ...options }: WatchClusterOptions = {},
 ): Promise<WatchedChange> {
-  const { allow: allowed, ...others } = parseData(optionsSchema, options, 'watchCluster', 'option');
+  const { config, allow, clientConfig, maxOutageMs, ...others } = parseData(
+    optionsSchema,
+    options,
+    'watchCluster',
+    'option',
+  );
   const say = maskLines(onProgress);
   const wanted =
     typeof target === 'string'
       ? { address: target }
       : parseData(targetSchema, target, 'watchCluster', 'option');
-  const request = { ...wanted, allowed, ...others };
+  const given = { allow, clientConfig, maxOutage: maxOutageMs };
+  const { options: flags, project } = await addProjectFile('watch', config, given, projectOptions, say);
+  const { maxOutage = defaultPlannedOutageMs } = flags;
+  const request = {
+    ...wanted,
+    ...others,
+    allowed: flags.allow,
+    clientConfig: flags.clientConfig,
+    maxOutageMs: maxOutage,
+    setup: await resolveSetup('watch', { ...flags, maxOutage }, { project, say }),
+  };
   await finishInterruptedWatches(say);
   const plan = await planWatch(request, say);
   for (const line of announceWatch(plan)) say(line);

@@ -7,8 +7,10 @@ export interface Project {
   /** The team's own suites: names of built-in experiments, and paths that are valid in the current folder. */
   suites: Readonly<Record<string, readonly string[]>>;
   limits: Limits;
-  /** By the name of an experiment, or `all`. */
+  /** By the name of an experiment, or `all`, `upgrade` or `watch`. */
   accept: Readonly<Record<string, Acceptance>>;
+  /** The keys and settings of the file that have no effect on this command. */
+  unused: readonly string[];
 }
 
 /** The highest allowed value of each metric, by its path in run.json. Durations are in ms. */
@@ -22,3 +24,9 @@ export interface Acceptance {
   /** Names or patterns of topics that may be unavailable. */
   topics: readonly string[];
 }
+
+/** The commands that judge a planned change. Their limit is `max-planned-outage`. */
+export const plannedChanges: readonly string[] = ['upgrade', 'watch'];
+
+/** The commands that compare runs or search among them. Long outages are what they look for. */
+export const comparisons: readonly string[] = ['sweep', 'explore', 'bisect', 'clients', 'alerts'];

@@ -5,12 +5,13 @@ import { nameInErrors, UsageError } from '../base/errors.ts';
 import { docsPath } from '../base/installation.ts';
 import { renameExperiment } from '../compatibility/names.ts';
 import { listExperimentNames } from '../request/experiment-names.ts';
+import { duration } from '../request/values.ts';
 import { findByName, isPath, kebabCase } from '../runner/experiment/data-file.ts';
 import { suitePurposes } from '../runner/experiment/suites.ts';
 import { rememberSecrets } from '../secrets/mask-data.ts';
 import { isMap } from '../text/parse-yaml.ts';
 import { readTextFile } from '../text/read-text-file.ts';
-import { type Field, parseFields, readMap, readNames, refuse, refuseUnknown } from './field.ts';
+import { type Field, parseFields, readMap, readNames, readValue, refuse, refuseUnknown } from './field.ts';
 import { readAcceptance, readLimits } from './objectives.ts';
 import { type Commands, listKeys, listSections, readOption, typedOnly } from './option-keys.ts';
 import { relocateNameOrPath } from './paths.ts';
@@ -27,11 +28,12 @@ export interface Entry {
   section: string | undefined;
 }
 
-export interface ProjectFile extends Omit<Project, 'set'> {
+export interface ProjectFile extends Omit<Project, 'set' | 'unused'> {
   entries: Entry[];
 }
 
-const ownKeys = ['suites', 'limits', 'accept'];
+/** The top-level keys that are not options of `run`. */
+export const ownKeys = ['max-planned-outage', 'suites', 'limits', 'accept'];
 
 /** @throws UsageError with the file and the line */
 export function readProjectFile(path: string, commands: Commands): ProjectFile {
@@ -48,13 +50,21 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
   return nameInErrors(path, () => {
     const file: ProjectFile = { path, suites: {}, limits: {}, accept: {}, entries: [] };
     for (const field of readMap(parseFields(text))) {
-      const { key, data } = field;
+      const { key, line, data } = field;
       // `alerts` is also an option.
       const isSection = listSections(commands).includes(key) && (isMap(data) || data === '');
       if (isSection) file.entries.push(...readMap(field).map((each) => readEntry(each, key)));
       else if (key === 'suites') file.suites = readEach(field, (suite) => readSuite(suite, folder));
       else if (key === 'limits') file.limits = readLimits(field);
       else if (key === 'accept') file.accept = readEach(field, readAcceptance);
+      else if (key === 'max-planned-outage')
+        file.entries.push({
+          name: 'maxPlannedOutage',
+          value: readValue(field, duration),
+          key,
+          line,
+          section: undefined,
+        });
       else file.entries.push(readEntry(field));
     }
     return file;

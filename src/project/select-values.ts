@@ -4,6 +4,8 @@ import type { Mode } from '../cluster/mode.ts';
 import { workloadRoles } from '../cluster/settings.ts';
 import { loadStudy } from '../runner/sweep/study.ts';
 import { fitToExistingCluster, giveWay, omit, type Values } from './conflicts.ts';
+import type { Project } from './project.ts';
+import { comparisons, plannedChanges } from './project.ts';
 import type { Entry, ProjectFile } from './read-file.ts';
 
 /** Other commands have options with these names, but with another purpose. */
@@ -12,12 +14,9 @@ const onlyForRun = ['suite', 'repeat', 'out', 'json', 'cluster'];
 export interface Selection {
   /** The file's values for the request, before typed options override them. */
   values: Values;
-  /** The file's settings for every run. */
-  set: string[];
+  project: Project;
   /** The entries that take effect. */
   used: Entry[];
-  /** Keys and settings that the command has, but that do not fit the request. */
-  leftOut: string[];
 }
 
 /** @param names of the command's options */
@@ -27,11 +26,9 @@ export async function selectValues(
   names: readonly string[],
   typed: Values,
 ): Promise<Selection> {
-  const isInherited = (name: string): boolean =>
-    command === 'watch' ? name === 'maxOutage' : command === 'run' || !onlyForRun.includes(name);
-  const own = file.entries.filter(({ section }) => section === command);
-  const inherited = file.entries.filter(
-    ({ name, section }) => section === undefined && names.includes(name) && isInherited(name),
+  const own = file.entries.filter(({ name, section }) => section === command && names.includes(name));
+  const inherited = listInherited(file, command, { ...toValues(own), ...typed }).filter(({ name }) =>
+    names.includes(name),
   );
   const [top, section] = [toValues(inherited), giveWay(toValues(own), typed)];
   const upper = { ...section, ...typed };
@@ -40,7 +37,7 @@ export async function selectValues(
   const fitted = command === 'upgrade' ? fitToUpgrade(remaining, top, upper, file) : remaining;
   let values = omit({ ...fitted, ...section }, ['set']);
   const request = { ...implied, ...values, ...typed };
-  // `explore` cannot measure a pipeline, and `upgrade` can measure nothing else.
+  // `explore` cannot measure a pipeline.
   const canMeasureAll = names.includes('input') && names.includes('appHealth');
   if (!canMeasureAll && !request.input && !request.appHealth && !section.app) values = omit(values, ['app']);
   values = request.cluster === undefined ? omit(values, ['loadImage']) : fitToExistingCluster(values, typed);
@@ -56,12 +53,72 @@ export async function selectValues(
   );
   const isUsed = ({ name, value }: Entry): boolean =>
     name === 'set' || name in values || (['kafka', 'mode'].includes(name) && `${value}` === request.from);
-  const leftOut = [
-    ...entries.filter((entry) => !isUsed(entry)).map(({ key }) => key),
+  const foreign = file.entries.filter(
+    ({ name, key, value, section = command }) =>
+      section === command &&
+      value !== undefined &&
+      !(name in upper) &&
+      [...inherited, ...own].every((each) => each.key !== key),
+  );
+  const unused = [
+    ...[...foreign, ...entries.filter((entry) => !isUsed(entry))]
+      .sort((a, b) => a.line - b.line)
+      .map(({ key }) => key),
+    ...listUnusedObjectives(file, command, names),
     ...written.filter((each) => !set.includes(each)).map((each) => each.split('=')[0]!),
   ];
   const unset = Object.keys(values).filter((name) => values[name] === undefined);
-  return { values: omit(values, unset), set, used: entries.filter(isUsed), leftOut };
+  const { path, suites, limits, accept } = file;
+  return {
+    values: omit(values, unset),
+    used: entries.filter(isUsed),
+    project: { path, set, suites, limits, accept, unused },
+  };
+}
+
+/** They say how the service is judged, and neither start it nor write to its topics. */
+const aboutService = ['record', 'expect', 'anyOrder', 'patience', 'inputRate'];
+
+/** @param upper the values of the command's section and of its typed options */
+function listInherited({ entries }: ProjectFile, command: string, upper: Values): Entry[] {
+  const top = entries.filter(({ section }) => section === undefined);
+  const planned = plannedChanges.includes(command)
+    ? top.find(({ name }) => name === 'maxPlannedOutage')
+    : undefined;
+  const all =
+    planned === undefined
+      ? top
+      : [...top.filter(({ name }) => name !== 'maxOutage'), { ...planned, name: 'maxOutage' }];
+  if (command !== 'watch') return all.filter(({ name }) => command === 'run' || !onlyForRun.includes(name));
+  const isSameService = upper.input !== undefined && upper.input === toValues(top).input;
+  return all.filter(({ name }) => name === 'maxOutage' || (isSameService && aboutService.includes(name)));
+}
+
+function listUnusedObjectives(file: ProjectFile, command: string, names: readonly string[]): string[] {
+  const judges = ['run', ...plannedChanges];
+  const users = {
+    suites: names.includes('suite') ? ['run'] : [],
+    limits: judges,
+    accept: [...judges, ...comparisons],
+  };
+  return (['suites', 'limits', 'accept'] as const).filter(
+    (key) => Object.keys(file[key]).length > 0 && !users[key].includes(command),
+  );
+}
+
+/** What a command says before it starts. */
+export function describeSelection({ project: { path, unused }, used }: Selection, command: string): string[] {
+  const hasLimitOfCrashes =
+    plannedChanges.includes(command) &&
+    used.some(({ key, section }) => key === 'max-outage' && section === undefined);
+  return [
+    `using ${path}${unused.length === 0 ? '' : `, except for ${unused.join(', ')}`}`,
+    ...(hasLimitOfCrashes
+      ? [
+          `max-outage is also your limit for crashes, so a broker that is killed instead of shut down can pass; add a stricter max-planned-outage to ${path}`,
+        ]
+      : []),
+  ];
 }
 
 const toValues = (entries: readonly Entry[]): Values =>

@@ -20,6 +20,7 @@ import {
   withApplications,
   workloadSchema,
 } from '../runner/experiment/workload.ts';
+import type { TeamClients } from './client-config.ts';
 import { readTeamClients } from './client-config.ts';
 import { readLoadFlags } from './load.ts';
 import { readMirrorFlags } from './mirror.ts';
@@ -36,25 +37,46 @@ interface OtherFlags {
   maxOutage?: number | undefined;
 }
 
-/** @throws UsageError for what is no client library, is not installed, or is no record */
+export type WorkloadOptions = WorkloadFlags & SetupFlags & MirrorFlags & OtherFlags;
+
+interface TeamWorkload extends Pick<TeamClients, 'notChecked'> {
+  /** The names of the team's client libraries. */
+  clients: string[];
+  addWorkload(experiment: Experiment): Experiment;
+}
+
+/**
+ * @param options.isWatched `watch` uses no Docker, and the application may be running already
+ * @throws UsageError for what is no client library, is not installed, or is no record
+ */
 export async function readWorkloadFlags(
-  flags: WorkloadFlags & SetupFlags & MirrorFlags & OtherFlags,
+  flags: WorkloadOptions,
   say: Say = () => {},
-): Promise<(experiment: Experiment) => Experiment> {
+  { isWatched = false } = {},
+): Promise<TeamWorkload> {
   if (flags.app !== undefined && (flags.parallel ?? 1) > 1) {
     throw new UsageError(
       'runs with --app cannot be parallel, because all copies of your application would use the same address; remove --parallel',
     );
   }
-  const { client, configure: configureClients } = readTeamClients(flags, say);
-  const applications = readApplications({ client });
+  // Without --client, a watch needs the client configuration only to log in.
+  const {
+    client,
+    configure: configureClients,
+    notChecked,
+  } = readTeamClients(isWatched && flags.client === undefined ? {} : flags, say);
+  const applications = readApplications(client).filter(
+    (choice) => !isWatched || client !== 'all' || findLibrary(choice)!.javaVersion === undefined,
+  );
   const { acks, intervalMs: probeIntervalMs, partitions } = flags;
-  const app = readApp(flags);
-  const changePipeline = readPipelineFlags({ ...flags, client });
+  const app = readApp(flags, { mayRunAlready: isWatched });
+  // An open transaction would stop the readers of a topic that others use.
+  const ofWatch = isWatched && flags.input !== undefined && { abortedInput: false };
+  const changePipeline = readPipelineFlags({ ...flags, client, ...ofWatch }, { mayRunAlready: isWatched });
   if (flags.record !== undefined) await loadRecord(flags.record);
   const changeMirror = readMirrorFlags(flags, say);
   const changeLoad = readLoadFlags(flags);
-  return (experiment) =>
+  const addWorkload = (experiment: Experiment): Experiment =>
     changeLoad({
       ...experiment,
       // A cluster that runs already has its own settings, and so has a team.
@@ -81,31 +103,10 @@ export async function readWorkloadFlags(
         ),
       },
     });
+  return { addWorkload, clients: applications.map((each) => each.client), notChecked };
 }
 
-/** The clients of `watch`, where an application may run already. */
-export function readWatchedClients(
-  flags: WorkloadFlags,
-): Pick<Workload, 'applications' | 'app' | 'pipeline'> {
-  const needsNoDocker = (choice: ClientChoice) =>
-    flags.client !== 'all' || findLibrary(choice)!.javaVersion === undefined;
-  const { applications } = withApplications(
-    workloadSchema.parse({}),
-    readApplications({ client: flags.client }).filter(needsNoDocker),
-  );
-  // An open transaction would stop the readers of a topic that others use.
-  const pipeline = readPipelineFlags(
-    { ...flags, ...(flags.input && { abortedInput: false }) },
-    { mayRunAlready: true },
-  )(undefined);
-  return { applications, app: readApp(flags, { mayRunAlready: true }), ...pipeline };
-}
-
-/** A client configuration without `--client` is for the library whose names it uses. */
-export function readApplications({
-  clientConfig,
-  client = readTeamClients({ clientConfig }).client,
-}: WorkloadFlags & SetupFlags) {
+function readApplications(client: string | undefined): (ClientChoice & { intervalMs?: number })[] {
   const choices = client === 'all' ? listInstalled() : (client?.split(',').map(readClient) ?? []);
   const intervalMs = choices.length > fewClients ? { intervalMs: sharedIntervalMs } : {};
   return choices.map((choice) => ({ ...choice, ...intervalMs }));

@@ -3,7 +3,7 @@
  */
 
 import { renameExperiment } from '../compatibility/names.ts';
-import { isDisturbed } from './checks/availability.ts';
+import { isDisturbed } from './checks/objectives.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
 import { measureHistory } from './measure-history.ts';
@@ -42,7 +42,7 @@ export async function evaluate(historyPath: string): Promise<Run> {
   };
   // The limits of a watch are in its statements, and not in the experiment that carries it.
   const judged = judgeExpectations(run.change === null ? addObjectives(expectations, run) : [], run, {
-    isDisturbed: isDisturbed(run) || !isComplete || run.harness.notes.some(({ disturbs }) => disturbs),
+    isDisturbed: isDisturbed(run) || !isComplete,
   });
   const timeline = run.upgrade && (await buildTimeline(historyPath));
   return decideRun({ ...run, expectations: judged }, timeline);

@@ -12,6 +12,7 @@ import type { Outcome } from '../history/checkers/checker.ts';
 import { boundOf } from '../text/quantity.ts';
 import {
   explainUnknownMeasure,
+  findAvailability,
   getEarliestMs,
   getLowerBound,
   getThresholdMs,
@@ -37,7 +38,10 @@ export const storedExpectation = z.object({
   atLeast: z.number().optional(),
   equals: z.number().optional(),
 });
-export type Expectation = z.output<typeof storedExpectation>;
+export type Expectation = z.output<typeof storedExpectation> & {
+  /** It is a limit of the user for an outage. */
+  isOutageLimit?: boolean;
+};
 
 /** @throws UsageError for an unknown measure, without a bound, or if no value can keep the bounds */
 export function checkExpectation(expectation: Expectation): void {
@@ -75,7 +79,7 @@ export function judgeExpectations(
     const maximum = getMaximum(bounds);
     const traits = getTraits(measure);
     const isProof = (traits.countsRecords || traits.isCertain) && least > maximum;
-    const isCausedByStalls = least > maximum && getLowerBound(run, measure, least) <= maximum;
+    const isCausedByStalls = least > maximum && subtractStalls(run, expectation, least) <= maximum;
     const isCausedByCatchUp = least > maximum && isDuration(measure) && includesLimitedCatchUp(run, measure);
     const isExcusable =
       isDisturbed ||
@@ -97,14 +101,25 @@ export function judgeExpectations(
   });
 }
 
-/** Everything takes longer then, up to twice as long. */
-const isCausedByBusyCpus = (run: MeasuredRun, measure: Measure, least: number, maximum: number) =>
-  isDuration(measure) && isOverloaded(run) && least > maximum && least <= 2 * maximum;
+/** An outage without start and end times may include the longest stall of the test machine. */
+function subtractStalls(run: MeasuredRun, { measure, isOutageLimit }: Expectation, measured: number): number {
+  const stalls = isOutageLimit && !findAvailability(run, measure) ? run.harness.stalls : [];
+  return (
+    getLowerBound(run, measure, measured) - Math.max(0, ...stalls.map(({ fromMs, toMs }) => toMs - fromMs))
+  );
+}
 
-/** Raises `atMost` to the shortest outage that the run can notice. */
+/** Everything takes longer then, up to twice as long. A watched cluster has its own CPUs. */
+const isCausedByBusyCpus = (run: MeasuredRun, measure: Measure, least: number, maximum: number) =>
+  run.change === null && isDuration(measure) && isOverloaded(run) && least > maximum && least <= 2 * maximum;
+
+/**
+ * Raises `atMost` to the shortest outage that the run can notice. But a probe that wrote too rarely for the
+ * user's limit has proved nothing.
+ */
 function widenToThreshold(expectation: Expectation, run: MeasuredRun): Expectation {
-  const { atMost, measure } = expectation;
-  if (atMost === undefined || atMost === 0) return expectation;
+  const { atMost, measure, isOutageLimit } = expectation;
+  if (!atMost || (isOutageLimit && measure === 'produce.longestMs')) return expectation;
   return { ...expectation, atMost: Math.max(atMost, getThresholdMs(run, measure)) };
 }
 

@@ -65,6 +65,7 @@ export async function measureHistory(
       ),
       reads: measureReads(undefined, readableEveryMs, partitions),
       consumption: measureConsumption({ intervalMs: readableEveryMs, partitions }),
+      silence: measureConsumption({ intervalMs: readableEveryMs, partitions, includesWriteOutage: true }),
       redelivered: countRedeliveries(ledger),
       lag,
       admin,
@@ -112,7 +113,11 @@ export async function measureHistory(
     .filter(({ finding }) => consumer || finding !== 'undelivered');
   const counts = Object.fromEntries(checked.map(({ finding, verdict }) => [finding, verdict.count]));
   const { undelivered = null, skipped = null } = counts;
-  const kafkajs = { ...measured.consumption, safety: { undelivered, skipped, redelivered } };
+  const kafkajs = {
+    ...measured.consumption,
+    silence: measured.silence,
+    safety: { undelivered, skipped, redelivered },
+  };
   const { zones, features } = others.result();
   const felt = { ...ofCluster, ...features, groups: { ...(consumer && { kafkajs }), ...features.groups } };
   return {

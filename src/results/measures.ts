@@ -12,6 +12,7 @@ import { type NumberPath, type Traits, traits } from '../history/measures/traits
 import { type Availability, sumOutages, type Window } from '../history/measures/windows.ts';
 import { suggestNames } from '../text/suggest.ts';
 import {
+  boundTopicOutage,
   getOutageMs,
   isMeasuredTopicFragile,
   listFragileTopics,
@@ -233,6 +234,7 @@ export function isOutageOngoing(run: MeasuredRun, measure: Measure): boolean {
  * remained unnoticed during a stall of the test machine, or while a quota throttled the probe.
  */
 export function getUpperBound(run: MeasuredRun, measure: Measure, measured: number): number {
+  if (measure === 'topics.longestOutageMs') return boundTopicOutage(run).mostMs;
   const availability = findAvailability(run, measure);
   if (!availability) return measured;
   if (isOngoing(availability)) return Infinity;
@@ -247,6 +249,7 @@ export function getUpperBound(run: MeasuredRun, measure: Measure, measured: numb
  * prolonged an outage.
  */
 export function getLowerBound(run: MeasuredRun, measure: Measure, measured: number): number {
+  if (measure === 'topics.longestOutageMs') return boundTopicOutage(run).leastMs;
   const windows = listWindows(run, measure);
   const spans = windows.map(toSpan);
   const getStalledMs = ({ fromNs, toNs }: Span) =>
@@ -298,6 +301,6 @@ export function getThresholdMs(run: MeasuredRun, measure: Measure): number {
 }
 
 /** Finds the availability that a measure belongs to, if the measure is the length of outages. */
-function findAvailability(run: MeasuredRun, measure: Measure): Availability | null | undefined {
+export function findAvailability(run: MeasuredRun, measure: Measure): Availability | null | undefined {
   return getTraits(measure).outages && (read(run, measure, 1) as Availability | null | undefined);
 }

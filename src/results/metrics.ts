@@ -15,9 +15,10 @@ export interface Metric extends MetricMeaning {
 
 type Declared = Omit<Metric, 'unit'>;
 
-const outage = (measure: Measure, label: string): Declared => ({ measure, label, role: 'outage' });
-const outageOfKafka = (measure: Measure, label: string): Declared => ({
-  ...outage(measure, label),
+const outage = (measure: Measure, label: string): Declared => ({
+  measure,
+  label,
+  role: 'outage',
   party: 'kafka',
 });
 const guarantee = (measure: Measure, label: string): Declared => ({ measure, label, role: 'guarantee' });
@@ -34,12 +35,12 @@ export function listMetrics(run: MeasuredRun): Metric[] {
 }
 
 const ofCluster = ({ faults, otherTopics }: MeasuredRun): Declared[] => [
-  outageOfKafka('produce.longestMs', 'writes unavailable'),
+  outage('produce.longestMs', 'writes unavailable'),
   { measure: 'produce.unavailableMs', label: 'writes unavailable in total' },
-  outageOfKafka('consume.longestMs', 'reads unavailable'),
+  outage('consume.longestMs', 'reads unavailable'),
   outage('admin.longestMs', 'administration unavailable'),
   outage('newClients.longestMs', 'new clients unavailable'),
-  ...(otherTopics === null ? [] : [outageOfKafka('topics.longestOutageMs', 'your topics unavailable')]),
+  ...(otherTopics === null ? [] : [outage('topics.longestOutageMs', 'your topics unavailable')]),
   // A run without faults has no recovery. It must not count as a recovery that never happened.
   ...(faults.length === 0 ? [] : [{ measure: 'recovery.fullIsrMs', label: 'time to full ISR' } as const]),
   { measure: 'actions.createTopicsMs', label: 'topic creation' },

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { decideRun } from './decide-run.ts';
+import { getValue } from './measures.ts';
 import { listResults, type Result, type Results, suiteSchema, suiteSchemaVersion } from './results.ts';
 import { runFolder } from './run-folder.ts';
 import { type Run, runSchema, runSchemaVersion } from './run-json.ts';
@@ -146,7 +147,13 @@ export function decideEarlierUpgrade(folder: string, run: Run): Run {
   const upgrade = readUpgradeRequest(suite);
   if (upgrade === undefined) return run;
   const stored: Pick<Result, 'folder' | 'run' | 'timeline'> = { folder: '', run };
-  return decideRun({ ...run, upgrade }, addTimeline(folder, stored).timeline);
+  // These versions limited only the outages of the probe and of the load.
+  const limited = ['produce.longestMs', 'consume.longestMs', 'load.producers.outageMs'] as const;
+  const limits = Object.fromEntries(
+    limited.filter((each) => getValue(run, each) !== null).map((each) => [each, upgrade.maxOutageMs]),
+  );
+  const objectives = { limits, clients: [], forcesOutage: false, accepted: [] };
+  return decideRun({ ...run, upgrade, objectives }, addTimeline(folder, stored).timeline);
 }
 
 /**

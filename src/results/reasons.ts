@@ -1,5 +1,6 @@
 /** Why a run has its outcome, for all reports. */
 import type { Outcome } from '../history/checkers/checker.ts';
+import { collectReasons } from './checks/decision.ts';
 import { listExperimentStatements } from './checks/experiment.ts';
 import type { Result } from './results.ts';
 import type { Run } from './run-json.ts';
@@ -10,8 +11,8 @@ export function listReasons(run: Run): { outcome: Outcome; reason: string }[] {
   if (outcome === 'passed') return [];
   if (decision !== undefined) return decision.reasons.map((reason) => ({ outcome, reason }));
   const statements = listExperimentStatements(run);
-  const failures = [...new Set(statements.flatMap(({ failures = [] }) => failures))];
-  const doubts = statements.flatMap(({ doubts = [] }) => doubts);
+  const failures = collectReasons(statements, 'broken');
+  const doubts = collectReasons(statements, 'inconclusive');
   return [
     ...failures.map((reason) => ({ outcome: 'failed' as const, reason })),
     ...doubts.map((reason) => ({ outcome: 'inconclusive' as const, reason })),

@@ -6,6 +6,9 @@ import type { JournalHeader } from '../history/journal.ts';
 import { storedExpectation } from './expectations.ts';
 import { runSchema } from './run-json.ts';
 
+/** Raise it when the same history can get another verdict, so that `check` keeps the stored verdicts. */
+export const rulesVersion = 2;
+
 const run = runSchema.shape;
 
 const runFactsSchema = z.object({
@@ -22,7 +25,7 @@ const runFactsSchema = z.object({
   objectives: run.objectives,
   /** Predicted bounds are stored as numbers. */
   expectations: z.array(storedExpectation),
-  harness: run.harness.pick({ version: true, node: true }),
+  harness: run.harness.pick({ version: true, node: true, rules: true }),
 });
 
 export type RunFacts = z.output<typeof runFactsSchema>;

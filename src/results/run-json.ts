@@ -292,6 +292,10 @@ export const runSchema = z
         ),
       version: z.string().describe('Version of kafka-chaos'),
       node: z.string().describe('Version of Node.js'),
+      rules: z
+        .int()
+        .optional()
+        .describe('Version of the rules that judged the run; missing for the first version'),
     }),
   })
   .describe('The result of one run of kafka-chaos');

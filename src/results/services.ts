@@ -45,11 +45,20 @@ export function listServices(runs: readonly MeasuredServices[], without: readonl
 }
 
 /**
- * Every run has a kafkajs group. For a team that watches its own cluster, it matters only if they have asked
- * for kafkajs.
+ * Every run has a kafkajs group. Unless the team has asked for kafkajs, that group does not matter in a
+ * watch, or in a rehearsal with the team's own consumers.
  */
-export const isKafkajsWanted = ({ change, workload }: Pick<Run, 'change' | 'workload'>): boolean =>
-  change === null || workload.applications.some(({ client }) => client === 'kafkajs');
+export function isKafkajsWanted({
+  change,
+  upgrade,
+  workload,
+}: Pick<Run, 'change' | 'upgrade' | 'workload'>): boolean {
+  const { applications, pipeline } = workload;
+  if (applications.some(({ client }) => client === 'kafkajs') || upgrade?.maxGroupWaitMs !== undefined)
+    return true;
+  const hasOwnConsumers = pipeline !== undefined || applications.some(({ reads }) => reads);
+  return change === null && (upgrade === undefined || !hasOwnConsumers);
+}
 
 type Application = Run['workload']['applications'][number];
 

@@ -1,4 +1,5 @@
 import type { Availability } from '../history/measures/windows.ts';
+import type { RunWithTopics } from './fragile-topics.ts';
 import { listReplicatedTopics } from './fragile-topics.ts';
 import type { Run } from './run-json.ts';
 
@@ -10,7 +11,7 @@ const lastingMs = 10_000;
  * failure.
  */
 export function listUnavailableUntilHealed(
-  run: Pick<Run, 'phases' | 'produce' | 'consume' | 'admin' | 'otherTopics' | 'objectives'>,
+  run: Pick<Run, 'phases' | 'produce' | 'consume' | 'admin'> & RunWithTopics,
 ): string[] {
   const healingMs = run.phases.find(({ name }) => name === 'healing')?.atMs;
   if (healingMs === undefined) return [];

@@ -2,7 +2,7 @@
  * The method of an experiment: its schema, its checks and its execution. The kinds of steps are in steps/.
  */
 import { z } from 'zod';
-import { EnvironmentError } from '../base/errors.ts';
+import { HarnessError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import type { AbilityName } from '../cluster/abilities.ts';
 import { withAbilities } from '../cluster/cluster.ts';
@@ -156,7 +156,7 @@ async function executeStep(step: Step, context: StepContext): Promise<boolean> {
     async start() {
       if (first === undefined) return;
       if (!(await executeStep(first, context)))
-        throw new EnvironmentError('the first step in "meanwhile" failed');
+        throw new HarnessError('the first step in "meanwhile" failed');
       running = executeSteps(others, context);
       // An error is thrown by finish().
       running.catch(() => {});

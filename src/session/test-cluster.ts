@@ -1,10 +1,13 @@
 /** The test cluster of a command: what its options say, on top of the team's setup. */
 import type { Say } from '../base/say.ts';
 import type { Mode } from '../cluster/mode.ts';
+import { chooseKafkaVersion } from '../cluster/mode.ts';
+import { formatSettings } from '../cluster/settings.ts';
 import type { WantedCluster } from '../cluster/wanted-cluster.ts';
 import type { DockerDriver } from '../docker/driver.ts';
 import { prepareEnvironment } from '../docker/environment.ts';
 import { readDocumentedSettings } from '../docker/image-facts.ts';
+import type { Project } from '../project/project.ts';
 import { readClusterFlags } from '../request/cluster.ts';
 import type { ClusterFlags } from '../request/shared-options.ts';
 import { listDifferences } from '../setup/describe-setup.ts';
@@ -15,7 +18,7 @@ import {
   type KnownSettings,
   keepMinIsr,
 } from '../setup/fit-setup.ts';
-import { findMode, readSetup, type SetupFiles, type SetupPaths } from '../setup/read-setup.ts';
+import { findMode, type SetupFiles } from '../setup/read-setup.ts';
 import { wrapParagraph } from '../text/words.ts';
 
 interface Surroundings {
@@ -24,16 +27,21 @@ interface Surroundings {
   dryRun?: boolean | undefined;
 }
 
-/** The mode and the version come from the broker configuration, unless an option sets them. */
+/**
+ * The mode and the version come from the broker configuration, unless an option sets them.
+ * @param surroundings.otherModes further modes that the default version must have
+ */
 export async function chooseTestCluster(
-  flags: ClusterFlags & SetupPaths & Pick<Surroundings, 'dryRun'>,
+  flags: ClusterFlags & Pick<Surroundings, 'dryRun'>,
+  files: SetupFiles,
   defaultModes: readonly Mode[],
-  { say, signal }: Surroundings,
+  { say, signal, otherModes = [] }: Surroundings & { otherModes?: readonly Mode[] },
 ): Promise<WantedCluster> {
-  const files = readSetup(flags, say);
   const mode = files.brokerConfig && findMode(files.brokerConfig);
   const kafka = flags.kafka ?? (flags.image === undefined ? files.brokerConfig?.cluster?.version : undefined);
   const cluster = readClusterFlags({ ...flags, kafka }, mode === undefined ? defaultModes : [mode]);
+  if (cluster.isVersionOpen && otherModes.length > 0)
+    cluster.kafkaVersion = chooseKafkaVersion([...cluster.modes, ...otherModes], cluster.image);
   return await addSetup(cluster, files, { say, signal, dryRun: flags.dryRun });
 }
 
@@ -74,4 +82,15 @@ export async function readKnown(
     nodes: await readDocumentedSettings(docker, image, 'nodes'),
     topics: topics.length === 0 ? new Map() : await readDocumentedSettings(docker, image, 'topics'),
   };
+}
+
+/** The team's own settings and security are the same in all runs, and would only make their names long. */
+export function listNamingSettings(
+  { settings, setup }: WantedCluster,
+  project: Project | undefined,
+): string[] {
+  const isOfTeam = (setting: string): boolean =>
+    project?.set.includes(setting) ||
+    ((project ?? setup) !== undefined && setting.startsWith('cluster:security='));
+  return formatSettings(settings).filter((setting) => !isOfTeam(setting));
 }

@@ -11,18 +11,16 @@ import { mayUseGroup } from '../kafka/group-offsets.ts';
 import { nameResources, watchPrefix } from '../kafka/own-resources.ts';
 import { payloadBytes } from '../kafka/payload.ts';
 import { findVisibility, type Visibility } from '../kafka/visibility.ts';
+import type { Objectives } from '../results/objectives/schema.ts';
 import { intact } from '../runner/experiment/expectation.ts';
 import { type Experiment, parseExperiment } from '../runner/experiment/experiment.ts';
 import { describePipelineLoad } from '../runner/experiment/pipeline.ts';
 import { loadRecord } from '../runner/experiment/pipeline-record.ts';
 import { refuseTokenlessClients } from '../runner/experiment/refuse-tokenless-clients.ts';
-import {
-  countProbedPartitions,
-  hasOwnGroup,
-  listLibraries,
-  type Workload,
-} from '../runner/experiment/workload.ts';
+import { countProbedPartitions, hasOwnGroup, listLibraries } from '../runner/experiment/workload.ts';
 import { chooseSlowInterval } from '../runner/loop/slow-start.ts';
+import type { EquippedExperiment } from '../runner/suite/plan.ts';
+import type { TeamSetup } from '../session/team-setup.ts';
 import { formatDuration, pluralize, shortenList } from '../text/words.ts';
 import { nameGroup } from '../workloads/consumer.ts';
 import { findTarget, type Target, type WantedTarget } from './find-target.ts';
@@ -42,7 +40,7 @@ export interface WatchRequest extends WantedTarget {
   isChangeRequired?: boolean | undefined;
   /** How long the cluster may need to be healthy after the change. */
   recoverWithinMs?: number | undefined;
-  clients?: Partial<Pick<Workload, 'applications' | 'app' | 'pipeline'>>;
+  setup?: TeamSetup;
   out?: string | undefined;
   /** The command that repeats this watch, for the report. */
   repeatCommand?: string | undefined;
@@ -54,6 +52,7 @@ export interface WatchPlan extends Target {
   /** All groups that will read the topic. */
   groups: string[];
   experiment: Experiment;
+  objectives?: Objectives | undefined;
   /**
    * The probe begins with this interval, and shortens it to that of the experiment if the cluster stays fast.
    */
@@ -62,15 +61,24 @@ export interface WatchPlan extends Target {
   visible: Visibility;
 }
 
-/** As `upgrade` has it. */
-export const usualMaxOutageMs = 10_000;
 export const javaNeedsDocker = 'Java clients run in containers, and "watch" does not use Docker';
 /** Brokers with much data need minutes to catch up. */
 const usualRecoveryMs = 300_000;
 
+const watching = {
+  name: 'watch',
+  shows: 'Measures how your own change to the cluster affects clients.',
+  steadyMs: 2_000,
+  method: [],
+  recoveryMs: 2_000,
+  expectations: intact,
+};
+
 /** @throws UsageError or EnvironmentError with one sentence */
 export async function planWatch(request: WatchRequest, say: Say): Promise<WatchPlan> {
-  const { applications = [], app, pipeline } = request.clients ?? {};
+  const bare = parseExperiment(watching, 'watch');
+  const { workload, objectives }: EquippedExperiment = request.setup?.equip(bare) ?? bare;
+  const { applications, pipeline } = workload;
   if (listLibraries({ applications }).some(({ javaVersion }) => javaVersion !== undefined))
     throw new UsageError(`${javaNeedsDocker}; start your Java service with --app`);
   const target = await findTarget(request, say);
@@ -91,10 +99,10 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const intervalMs = chooseInterval(countProbedPartitions(topic.partitions, cluster.topology), request);
   const experiment = parseExperiment(
     {
-      name: 'watch',
-      shows: 'Measures how your own change to the cluster affects clients.',
+      ...watching,
       topic: { partitions: topic.partitions, replicationFactor: topic.replicationFactor },
       workload: {
+        ...workload,
         intervalMs,
         consumer,
         applications: applications.map((each) => ({
@@ -102,14 +110,8 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
           intervalMs: Math.max(each.intervalMs, intervalMs),
           reads: consumer,
         })),
-        ...(app !== undefined && { app }),
-        ...(pipeline !== undefined && { pipeline }),
       },
-      steadyMs: 2_000,
-      method: [],
       healAtMostMs: request.recoverWithinMs ?? usualRecoveryMs,
-      recoveryMs: 2_000,
-      expectations: intact,
     },
     'watch',
   );
@@ -119,7 +121,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const visible = await findVisibility(admin.connections);
   const firstIntervalMs =
     request.rate === undefined ? chooseSlowInterval(intervalMs, request.maxOutageMs) : intervalMs;
-  return { ...target, topic, group, groups, experiment, firstIntervalMs, allowed, visible };
+  return { ...target, topic, group, groups, experiment, objectives, firstIntervalMs, allowed, visible };
 }
 
 /** Records a second. Each partition gets at least one. */

@@ -103,11 +103,12 @@ export async function watchChange(
       }
     },
   };
-  const { experiment, cluster } = plan;
+  const { experiment, objectives, cluster } = plan;
   const run = {
     index: 0,
     n: 1,
     experiment,
+    objectives,
     mode: cluster.topology.mode,
     sizes: defaultSizes,
     settings: experiment.settings,

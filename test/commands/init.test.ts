@@ -44,6 +44,7 @@ test("the project file refers to the team's files", async () => {
     topics: '#topics',
     'client-config': 'client.properties',
     'max-outage': '25s',
+    'max-planned-outage': '5s',
   });
   expect(printed).toMatch(/3\.6\.2 is a guess.*ZooKeeper itself were not read.* run $/);
 });
@@ -65,6 +66,7 @@ test('from a cluster, it copies the client settings without the login', async ()
     'broker-config': 'kafka-chaos/server.properties',
     'client-config': 'kafka-chaos/client.properties',
     'max-outage': '15s',
+    'max-planned-outage': '5s',
   });
   expect(files['kafka-chaos/client.properties']).toBe('request.timeout.ms=5000\n');
   expect(files[parse(files['.gitlab-ci.yml']!).include[0]]).toContain('kafka-chaos run');

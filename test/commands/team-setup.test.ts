@@ -162,7 +162,7 @@ test.each([
   [15_000, 400],
   [1_000, 100],
 ])('to check a limit of %i ms, the essentials write every %i ms', async (maxOutage, intervalMs) => {
-  const change = await readWorkloadFlags({ maxOutage, client: 'java' });
+  const { addWorkload: change } = await readWorkloadFlags({ maxOutage, client: 'java' });
   const { workload } = change(checkExperiment(brokerCrashes, 'broker-crashes'));
   expect(workload).toMatchObject({ intervalMs, applications: [{ intervalMs }] });
 });

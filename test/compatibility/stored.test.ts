@@ -25,6 +25,7 @@ import { listValues } from '../../src/results/measures.ts';
 import { readResults } from '../../src/results/read-results.ts';
 import type { Result } from '../../src/results/results.ts';
 import { readUpgradeRequest, writeUpgradeRequest } from '../../src/results/upgrade/request-file.ts';
+import { execute } from '../commands/execute.ts';
 import { terminalOf } from '../commands/quiet-terminal.ts';
 
 const versions = ['run-1', 'run-2'] as const;
@@ -116,6 +117,13 @@ test('run-3 has a trend database with its run', async () => {
   });
   const [{ experiment, run }] = readResults(join(root, 'run-3/night')).results as [Result];
   expect(points).toEqual([expect.objectContaining({ experiment, value: run!.produce!.longestMs })]);
+});
+
+test("a run keeps its verdict, although today's rules count the whole outage of a consumer", async () => {
+  const { status, stdout } = await execute(['check', join(root, 'run-3-objectives/nights/night-2')]);
+  expect(status).toBe(0);
+  expect(stdout).toContain('java 30.7 s (23.1 s of it after writes had resumed)');
+  expect(stdout).toMatch(/would be "failed"\s+java group waited .* measured 30.7 s, expected ≤ 25.0 s/);
 });
 
 test('nights with objectives are a baseline, and are in their trend database', async () => {

@@ -10,7 +10,7 @@ import { readWorkloadFlags } from '../../src/request/workload.ts';
 import { loadExperiment } from '../../src/runner/experiment/load.ts';
 
 test('the experiment of a client that does not come back waits for it, and expects it', async () => {
-  const addClient = await readWorkloadFlags({ client: 'java' });
+  const { addWorkload: addClient } = await readWorkloadFlags({ client: 'java' });
   const client = { name: 'java can write again', measure: 'clients.java.produce.longestMs' };
   const faults = [{ fault: 'kill', target: { leaderOf: 0 }, with: {}, atMs: 0, forMs: 6_000 }] as const;
   const experiment = giveClientsTime(addClient(createExperiment('found-1', 'x', faults, { client })));

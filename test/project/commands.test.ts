@@ -62,7 +62,13 @@ test.each<[line: string, has: object, lacks: string, yaml?: string]>([
   ['upgrade', { from: '3.9.2', image: 'ours' }, '', 'kafka: 3.9.2\nimage: ours'],
   ['upgrade --from 4.0.2', {}, 'image', 'kafka: 3.9.2\nimage: ours'],
   ['upgrade --to 4.4.0', {}, 'toImage', 'upgrade: { to: 4.3.2, to-image: ours }'],
-  ['upgrade', {}, 'app appHealth', 'app: ./app\napp-health: http://127.0.0.1:3000'],
+  ['upgrade', { maxOutage: 5_000 }, '', 'max-outage: 15s\nmax-planned-outage: 5s'],
+  ['watch a:1', { maxOutage: 5_000 }, '', 'max-planned-outage: 5s\nmax-outage: 15s'],
+  ['run', { maxOutage: 15_000 }, '', 'max-outage: 15s\nmax-planned-outage: 5s'],
+  ['upgrade', { maxOutage: 7_000 }, '', 'max-planned-outage: 5s\nupgrade: { max-outage: 7s }'],
+  ['watch a:1 --input payments --output receipts', { expect: 'at-least-once' }, 'app'],
+  ['watch a:1 --input others --output receipts', {}, 'app expect record'],
+  ['upgrade', { app: './app' }, '', 'app: ./app\napp-health: http://127.0.0.1:3000'],
   ['sweep kill-leader --set broker:a=1,2', { set: ['broker:a=1,2'], security: 'SSL' }, ''],
   ['sweep kill-leader', { set: ['broker:a=1,2'] }, '', 'set: broker:b=1\nsweep:\n  set: broker:a=1,2'],
   ['sweep --study zookeeper-session-timeout', { kafka: '3.9.2' }, 'mode set'],
@@ -102,7 +108,9 @@ test.each([
 
 test('names what it leaves out, and gives a sweep the settings separately', async () => {
   const { said, terminal } = await intercept('sweep --study zookeeper-session-timeout');
-  expect(said).toBe('using kafka-chaos.yaml, except for mode, controller:broker.session.timeout.ms');
+  expect(said).toBe(
+    'using kafka-chaos.yaml, except for mode, max-outage, since, suite, suites, limits, controller:broker.session.timeout.ms',
+  );
   expect(terminal.project?.set).toEqual([ofTopic]);
 });
 
@@ -158,4 +166,17 @@ test("the report's command repeats one run of the team's suite", async () => {
     repeat: 1,
     out: 'tonight-repeated',
   });
+});
+
+test('says when the limit for crashes also applies to a planned change', async () => {
+  expect((await intercept('upgrade')).said).toContain('add a stricter max-planned-outage');
+  expect((await intercept('upgrade', `${teamYaml}max-planned-outage: 5s`)).said).not.toContain('stricter');
+});
+
+test('the project of init judges planned changes more strictly than a killed broker needs', async () => {
+  enterProject({ 'server.properties': 'process.roles=broker\nnum.io.threads=4\n' });
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  await runProgram(['init', '--broker-config', 'server.properties'], terminalOf());
+  await runProgram('upgrade --from 3.9.2 --to 4.4.0 --dry-run'.split(' '), terminalOf());
+  expect(write.mock.lastCall![0]).toContain('no outage is longer than 5.0 s');
 });

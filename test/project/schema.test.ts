@@ -47,11 +47,14 @@ const schema = z
   .strictObject({
     ...top,
     ...Object.fromEntries(sections),
+    'max-planned-outage': value.describe('replaces max-outage in "upgrade" and "watch", such as 5s'),
     suites: z
       .record(z.string(), values)
       .describe('your own suites, each a list of experiment names or files'),
     limits,
-    accept: z.record(z.string(), acceptance).describe('known weaknesses, by experiment name or "all"'),
+    accept: z
+      .record(z.string(), acceptance)
+      .describe('known weaknesses, by experiment name, "upgrade", "watch" or "all"'),
   })
   .partial()
   .meta({ title: 'kafka-chaos.yaml' });

@@ -2,12 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { compareFolders } from '../../src/analysis/compare/compare.ts';
+import { getGateOutcome } from '../../src/analysis/gate/gate.ts';
 import { UsageError } from '../../src/base/errors.ts';
 import { compareBeforeAfter } from '../../src/reports/upgrade/before-after.ts';
 import type { Results } from '../../src/results/results.ts';
+import { judgeUpgrade } from '../../src/results/upgrade/judgement.ts';
 import type { UpgradeRequest } from '../../src/results/upgrade/request.ts';
 import { folder, fourSeconds, nineSeconds, repeats } from '../analysis/compare/literal-runs.ts';
 import { writeResults } from '../analysis/tradeoff/literal-sweep.ts';
+import { literalUpgrade } from '../results/upgrade/literal-upgrade.ts';
 
 let place: string;
 beforeEach(() => {
@@ -53,9 +57,7 @@ test('reports a new failure of an expectation, whatever the numbers are', () => 
     written(folder(after)),
     upgrade,
   );
-  expect(alarms).toEqual([
-    'kill-leader kraft: "the outage is felt" failed in 4 of 4 runs, and in no run before the upgrade.',
-  ]);
+  expect(alarms).toEqual([expect.stringContaining('"the outage is felt" failed in 4 of 4 runs')]);
 });
 
 test('compares only ZooKeeper before and KRaft after a migration', () => {
@@ -79,4 +81,15 @@ test('compares different modes only for a migration', () => {
   });
   expect(() => compareBeforeAfter(before, after, upgrade)).toThrow(UsageError);
   expect(() => compareBeforeAfter(before, after, upgrade)).toThrow(/no experiment in common/);
+});
+
+test.each([
+  [[6_000, 6_100], [17_400, 17_300], 'no-go'],
+  [fourSeconds, nineSeconds, 'no-go'],
+  [nineSeconds, fourSeconds, 'go'],
+])('the verdict on %j before and %j after is that of the gate', (was, is, verdict) => {
+  const [before, after] = [folder(repeats(was)), folder(repeats(is))];
+  const beforeAfter = compareBeforeAfter(written(before), written(after), upgrade);
+  expect(judgeUpgrade({ ...upgrade, beforeAfter }, literalUpgrade()).verdict).toBe(verdict);
+  expect(getGateOutcome(compareFolders(before, after))).toBe(verdict === 'go' ? 'passed' : 'failed');
 });

@@ -14,7 +14,7 @@ test('the clients get the settings of a file, and a setting that none of them ha
   writeFileSync(clientConfig, settings.join('\n'));
   const said: string[] = [];
   const say = (line: string) => said.push(line);
-  const change = await readWorkloadFlags({ client: 'kafkajs', clientConfig }, say);
+  const { addWorkload: change } = await readWorkloadFlags({ client: 'kafkajs', clientConfig }, say);
   const changed = change(await loadExperiment('kill-leader'));
   expect(changed.workload.applications).toMatchObject([{ acks: 'all', idempotent: true }]);
   expect(changed.workload.clientSettings).toMatchObject({ 'request.timeout.ms': '5000' });
@@ -27,7 +27,7 @@ test('a built-in pipeline gets the timeouts of a file, unless --set overrides th
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-clients-'));
   const clientConfig = join(folder.path, 'client.properties');
   writeFileSync(clientConfig, 'transaction.timeout.ms=60000\nsession.timeout.ms=45000');
-  const change = await readWorkloadFlags({ pipeline: 'java-transactions', clientConfig });
+  const { addWorkload: change } = await readWorkloadFlags({ pipeline: 'java-transactions', clientConfig });
   const { workload } = change(await loadExperiment('app-crashes'));
   expect(mergeClientSettings(workload, { consumer: { 'session.timeout.ms': '7000' } })).toMatchObject({
     producer: { 'transaction.timeout.ms': '60000' },

@@ -9,7 +9,7 @@ test('--app replicates topics of new clusters, and demands no settings of one th
   );
   const app = { app: 'node shop.js', appHealth: 'http://127.0.0.1:3000' };
   const settingsWith = async (flags: Parameters<typeof readWorkloadFlags>[0]) =>
-    (await readWorkloadFlags(flags))(experiment).settings;
+    (await readWorkloadFlags(flags)).addWorkload(experiment).settings;
   expect((await settingsWith(app)).broker).toHaveProperty('default.replication.factor', '3');
   expect(await settingsWith({ ...app, cluster: 'cluster.yaml' })).toEqual(experiment.settings);
 });

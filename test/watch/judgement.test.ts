@@ -52,7 +52,7 @@ test('an outage is a go up to the limit, and without a limit', () => {
     /^no-go: writes unavailable for .*11\.0 s at 4 s into the change \(limit 10\.0 s\)$/,
   );
   expect(judge({ produce: outage(11_000) }, { maxOutageMs: null })).toBe('go');
-  expect(judge({ app: outage(11_000) })).toMatch(/^no-go: your application unavailable/);
+  expect(judge({ app: outage(11_000) })).toMatch(/^no-go: application unavailable/);
 });
 
 test('a watch that has lost its token does not call the cluster unhealthy', () => {
@@ -164,9 +164,7 @@ test('kafkajs stays out of the answer of a team that has not asked for it', () =
   expect(answer([], { groups, verdicts }).join()).toMatch(/^Go(?!.*kafkajs)/);
   const applications = [{ client: 'kafkajs', intervalMs: 100, acks: 'all' as const }];
   const workload = { ...base.workload, applications };
-  expect(answer([], { groups, workload }).join()).toContain(
-    'a kafkajs consumer group received no records for 40.0 s',
-  );
+  expect(answer([], { groups, workload }).join()).toContain('No-go: kafkajs group waited for 0 ms to 40.0 s');
 });
 
 test('a stall of this machine is neither a go nor a no-go', () => {
@@ -179,7 +177,12 @@ test('a stall of this machine is neither a go nor a no-go', () => {
 
 test('only duplicates of the probe count against a change', () => {
   const verdicts = [{ name: 'no-duplicates', outcome: 'failed' as const, count: 2, witnesses: [] }];
-  const run = { verdicts, safety: { ...base.safety, duplicates: 2 } };
+  const applications = [{ client: 'kafkajs', intervalMs: 100, acks: 'all' as const }];
+  const run = {
+    workload: { ...base.workload, applications },
+    verdicts,
+    safety: { ...base.safety, duplicates: 2 },
+  };
   const retrying = (duplicates: number) => ({
     kafkajs: { produce: outage(0), safety: { lost: 0, duplicates } } as Run['clients'][string],
   });

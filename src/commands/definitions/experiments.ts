@@ -302,7 +302,7 @@ export const experimentCommands = {
         ),
         maxOutage: option(
           '<duration>',
-          'report No-go if writes are unavailable for longer than this time (default: 10s)',
+          'report No-go if Kafka, a library of --client or your service is unavailable for longer than this time (default: 10s)',
           duration,
         ),
         maxReadOutage: option(
@@ -312,7 +312,7 @@ export const experimentCommands = {
         ),
         maxGroupWait: option(
           '<duration>',
-          'report No-go if a consumer group receives nothing for longer than this time while records are waiting (default: no limit)',
+          'report No-go if a consumer group receives nothing for longer than this time while records are waiting. This replaces --max-outage for the groups of --client, and also limits the built-in kafkajs group',
           duration,
         ),
         setAfter: list(
@@ -349,13 +349,8 @@ export const experimentCommands = {
       [setupHeading]: setup,
       'Clients:': clients,
       'Load:': load,
-      [pipelineHeading]: {
-        app: text(
-          '<command>',
-          'command that starts your pipeline; the command receives the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS',
-        ),
-        ...pipeline,
-      },
+      'Your application:': application,
+      [pipelineHeading]: pipeline,
       'Runs:': {
         retry: no('do not repeat the rehearsal if it is inconclusive'),
         seed: runOptions.seed,

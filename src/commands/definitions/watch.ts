@@ -26,7 +26,7 @@ export const watchCommands = {
         ),
         maxOutage: option(
           '<duration>',
-          'report No-go if writes or reads are unavailable for longer than this time (default: 10s if you specify a command or --wait-for-operator, otherwise no limit)',
+          'report No-go if Kafka, a library of --client or your service is unavailable for longer than this time (default: 10s if you specify a command or --wait-for-operator, otherwise no limit)',
           duration,
         ),
         allow: list(

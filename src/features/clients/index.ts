@@ -73,9 +73,15 @@ export const groups: Feature<Groups> = {
         ]),
     ),
   metrics: (groups) =>
-    Object.keys(groups).flatMap((name) => [
+    Object.entries(groups).flatMap(([name, { silence }]) => [
       // If a fault happens to hit its coordinator, a group can wait for a whole session or rebalance timeout.
-      { field: `${name}.longestMs`, label: `${name} group waited`, ...outage(name), chanceMs: 60_000 },
+      {
+        field: `${name}.longestMs`,
+        label: `${name} group waited`,
+        ...outage(name),
+        chanceMs: 60_000,
+        ...(silence && { wholeOutage: `${name}.silence.longestMs` }),
+      },
       // The guarantees of the test topic cover the kafkajs group.
       ...(name === 'kafkajs'
         ? []
@@ -96,6 +102,19 @@ function describeGroups(groups: Groups): string[] {
       ...(undelivered ? [`${pluralize(undelivered, 'record')} not delivered`] : []),
       ...(redelivered ? [`${pluralize(redelivered, 'record')} redelivered`] : []),
     ];
-    return [`${client} ${formatOutage(group)}`, ...records].join(', ');
+    return [`${client} ${describeWait(group)}`, ...records].join(', ');
   });
+}
+
+/** Smaller differences come from the interval between two writes. */
+const noticeableMs = 1_000;
+
+/** "30.1 s (22.1 s after writes had resumed)". */
+function describeWait({ silence, ...group }: Groups[string]): string {
+  if (!silence?.longestMs || silence.longestMs < (group.longestMs ?? 0) + noticeableMs)
+    return formatOutage(group);
+  const share = group.longestMs
+    ? `${formatOutage(group)} of it after writes had resumed`
+    : 'until writes resumed';
+  return `${formatOutage(silence)} (${share})`;
 }

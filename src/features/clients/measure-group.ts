@@ -17,6 +17,11 @@ const safety = z.object({
 });
 
 export const group = availability.extend({
+  silence: availability
+    .optional()
+    .describe(
+      'The periods in which the group received nothing, including the time in which no record could be written; missing in files from older versions of kafka-chaos',
+    ),
   safety: safety
     .optional()
     .describe(
@@ -24,7 +29,7 @@ export const group = availability.extend({
     ),
 });
 
-type MeasuredGroup = Availability & { safety: z.output<typeof safety> };
+type MeasuredGroup = Availability & { silence: Availability; safety: z.output<typeof safety> };
 
 interface GroupOptions {
   /** The name of its process. */
@@ -38,13 +43,15 @@ interface GroupOptions {
 export function measureGroup({ name, isOrdered, ledger, ...options }: GroupOptions): Fold<MeasuredGroup> {
   const folds = combineFolds({
     service: ignoreWarmUp(measureConsumption(options)),
+    silence: ignoreWarmUp(measureConsumption({ ...options, includesWriteOutage: true })),
     // Records of the warm-up must be delivered, too.
     undelivered: checkers.undelivered(ledger),
     skipped: checkers.skipped(ledger),
     redelivered: countRedeliveries(ledger),
   });
-  return mapResult(viewGroup(name, folds), ({ service, undelivered, skipped, redelivered }) => ({
+  return mapResult(viewGroup(name, folds), ({ service, silence, undelivered, skipped, redelivered }) => ({
     ...service,
+    silence,
     safety: { undelivered: undelivered.count, skipped: isOrdered ? skipped.count : null, redelivered },
   }));
 }

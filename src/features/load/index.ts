@@ -27,7 +27,7 @@ export const load: Feature<Load | null, LoadOverTime> = {
     return { load: nameLoad({ load }), 'replication throttle': throttle ? formatRate(throttle) : undefined };
   },
   setting: (load) => nameLoad({ load })!,
-  statements: (load, run, { maxOutageMs }) => ({ performance: listLoadStatements(load, run, maxOutageMs) }),
+  statements: (load, run, hasLimit) => ({ performance: listLoadStatements(load, run, hasLimit) }),
   strain: getStrain,
   hasOwnRecords: true,
   summary: summarizeLoad,

@@ -32,9 +32,9 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): S
   const title = `Median latency and CPU time at ${rate} have not grown by half`;
   const notChecked = (reason: string, figures = ''): Statement => ({
     title,
-    passed: null,
+    state: 'inconclusive',
     finding: `not checked: ${reason}${figures}`,
-    doubts: [`the speed under load could not be compared, because ${reason}`],
+    reasons: [`the speed under load could not be compared, because ${reason}`],
   });
   if (before === null || after === null || Math.min(before.slices.length, after.slices.length) < leastSlices)
     return notChecked('the load was not steady for long enough');
@@ -53,20 +53,20 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): S
     const failures = [`slower at ${rate}: ${proved.map(describe).join('; ')}`];
     const advice =
       'Compare the settings and the defaults of the two versions, and confirm the difference on your own hardware.';
-    return { title, passed: false, finding, failures, advice };
+    return { title, state: 'broken', finding, reasons: failures, advice };
   }
   if (worse.length > 0)
     return {
       title,
-      passed: null,
+      state: 'inconclusive',
       finding: `not established: ${finding}`,
-      doubts: [
+      reasons: [
         `a slowdown at ${rate} is not established (${worse.map(describe).join('; ')}): the test machine is too noisy to prove a difference of this size. Repeat the rehearsal with a lower --load, or on a machine with more CPUs`,
       ],
     };
   if (compared.some(({ measure }) => couldHideGrowth(before, after, measure)))
     return notChecked('the period before the upgrade was too noisy', ` (${finding})`);
-  return { title, passed: true, finding, claims: [`at ${rate}, ${finding}`] };
+  return { title, state: 'proved', finding, claims: [`at ${rate}, ${finding}`] };
 }
 
 type Compared = (typeof compared)[number]['measure'];

@@ -11,6 +11,10 @@ import { type PipelineOverTime, trackPipeline } from './timeline.ts';
 
 const guarantee = <Field extends string>(field: Field, label: string) =>
   ({ field, label, role: 'guarantee', owner: 'pipeline' }) as const;
+const violation = <Field extends string>(field: Field, label: string) => ({
+  ...guarantee(field, label),
+  total: 'violations',
+});
 
 /** While the records for one broker are stuck, each input partition can still have other output. */
 const slowestInput = {
@@ -24,20 +28,28 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
   events,
   schema: schema.default(null),
   measure: checkPipeline,
-  metrics: ({ state, expect, problems, anyOrder, slowestMs }) => [
-    { field: 'silenceMs', label: 'pipeline without output', role: 'outage', party: 'service' },
+  metrics: ({ state, expect, problems, anyOrder, slowestMs, partitions }, { workload }) => [
+    {
+      field: 'silenceMs',
+      label: 'pipeline without output',
+      role: 'outage',
+      // With less than one input per second, a partition has long gaps although nothing is waiting.
+      ...((slowestMs === undefined || partitions.length <= (workload.pipeline?.rate ?? Infinity)) && {
+        party: 'service' as const,
+      }),
+    },
     ...(slowestMs === undefined ? [] : [slowestInput]),
-    guarantee('lost', 'inputs lost by the pipeline'),
+    violation('lost', 'inputs lost by the pipeline'),
     guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
-    guarantee('malformed', 'inputs with malformed output'),
-    guarantee('aborted', 'aborted inputs in the output'),
-    ...(state === 'behind' ? [] : [guarantee('late', 'inputs stuck in the pipeline')]),
-    ...(expect === 'exactly-once' ? [guarantee('duplicated', 'inputs duplicated by the pipeline')] : []),
+    violation('malformed', 'inputs with malformed output'),
+    violation('aborted', 'aborted inputs in the output'),
+    ...(state === 'behind' ? [] : [violation('late', 'inputs stuck in the pipeline')]),
+    ...(expect === 'exactly-once' ? [violation('duplicated', 'inputs duplicated by the pipeline')] : []),
     ...(problems === null ? [] : [guarantee('violations', 'problems found by your check')]),
-    ...(anyOrder ? [] : [guarantee('reordered', 'inputs reordered by the pipeline')]),
+    ...(anyOrder ? [] : [violation('reordered', 'inputs reordered by the pipeline')]),
   ],
   identity: (_, { pipeline }) => ({ pipeline: pipeline?.known ?? pipeline?.command }),
-  statements: (pipeline, run) => ({ safety: listPipelineStatements(pipeline, run) }),
+  statements: (pipeline, run, hasLimit) => ({ safety: listPipelineStatements(pipeline, run, hasLimit) }),
   explainUnmet(pipeline, { name, field }) {
     if (field !== 'violations') return undefined;
     if (pipeline.violations === null) return `could not check whether ${name}`;

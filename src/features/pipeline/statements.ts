@@ -85,14 +85,19 @@ function describePeriod(
   return from === to ? `sent ${from}` : `all sent between ${from} and ${to}`;
 }
 
-export function listPipelineStatements(pipeline: MeasuredPipeline, { change }: RunContext): Statement[] {
+export function listPipelineStatements(
+  pipeline: MeasuredPipeline,
+  { change }: RunContext,
+  hasLimit: (field: string) => boolean = () => false,
+): Statement[] {
   const { expect, violations, lostByKafka } = pipeline;
-  // A pause has no limit, so a go has to name it.
   const finding = `${describePipeline(pipeline)} (no output for up to ${formatDuration(pipeline.silenceMs)})`;
   const check = { title: `Pipeline: ${expect.replaceAll('-', ' ')}`, finding };
   const reasons = [`pipeline: ${finding}`];
-  if (violations || lostByKafka > 0) return [{ ...check, passed: false, failures: reasons }];
-  if (violations === null) return [{ ...check, passed: null, doubts: reasons }];
+  if ((violations && !hasLimit('violations')) || (lostByKafka > 0 && !hasLimit('lostByKafka')))
+    return [{ ...check, state: 'broken', reasons }];
+  if (violations === null) return [{ ...check, state: 'inconclusive', reasons }];
+  const state = violations + lostByKafka > 0 ? 'noted' : 'proved';
   // The summary of a watch has the same words in a row of their own.
-  return [{ ...check, passed: true, claims: change === null ? reasons : [] }];
+  return [{ ...check, state, claims: change === null ? reasons : [] }];
 }

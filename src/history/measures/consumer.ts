@@ -2,7 +2,7 @@
 import type { Operation } from '../entry.ts';
 import { type Column, createColumn, type ValueIndex } from '../write-ledger.ts';
 import type { Fold } from './fold.ts';
-import { countOperations } from './outcomes.ts';
+import { countOperations, isSent } from './outcomes.ts';
 import { type Stalls, stalls } from './stalls.ts';
 import { getCompletedNs } from './time.ts';
 import { trackWaitingRecords } from './waiting-records.ts';
@@ -13,6 +13,8 @@ interface ConsumptionOptions {
   intervalMs: number;
   /** Partitions that the workload uses. Without any record they are unknown. */
   partitions?: readonly number[];
+  /** Whether a window begins when a record was sent, even if it was acknowledged much later, or never. */
+  includesWriteOutage?: boolean;
 }
 
 /**
@@ -31,13 +33,17 @@ interface ConsumptionOptions {
  * Measuring ends when the final read begins; in an incomplete history, with the last entry. A partition
  * without an acknowledged or delivered record is unknown. Entries must be in order of time.
  */
-export function measureConsumption({ intervalMs, partitions }: ConsumptionOptions): Fold<Availability> {
+export function measureConsumption({
+  intervalMs,
+  partitions,
+  includesWriteOutage = false,
+}: ConsumptionOptions): Fold<Availability> {
   const threshold = getThresholdNs(intervalMs);
   const machine = stalls();
   const counts = countOperations('consume');
   const tracks = new Map<number, Track>();
   const getTrack = (partition: number): Track => {
-    const track = tracks.get(partition) ?? createTrack(threshold, machine);
+    const track = tracks.get(partition) ?? createTrack(threshold, machine, includesWriteOutage);
     tracks.set(partition, track);
     return track;
   };
@@ -74,15 +80,24 @@ interface Track {
   listOutages(endNs: number): Outage[] | null;
 }
 
-function createTrack(threshold: number, machine: Stalls): Track {
+function createTrack(threshold: number, machine: Stalls, includesWriteOutage: boolean): Track {
   const waiting = trackWaitingRecords();
   /** Evaluated for the result, because a stall is recorded a little after the entries that it delayed. */
   const ended: (() => Outage | undefined)[] = [];
   let isUsed = false;
   let lastDeliveryNs = -Infinity;
+  /** When the first write was sent that has failed since the last delivery. */
+  let wantedSinceNs: number | undefined;
+
+  function findLongestWait(ongoing: boolean): { invokedNs: number; acknowledgedNs: number } | undefined {
+    const record = waiting.getLongestWaiting();
+    if (!includesWriteOutage || (ongoing && record === undefined)) return record;
+    const sinceNs = Math.min(wantedSinceNs ?? Infinity, record?.invokedNs ?? Infinity);
+    return { invokedNs: sinceNs, acknowledgedNs: sinceNs };
+  }
 
   function findOutage(nowNs: number, ongoing: boolean): (() => Outage | undefined) | undefined {
-    const [longest, deliveredNs] = [waiting.getLongestWaiting(), lastDeliveryNs];
+    const [longest, deliveredNs] = [findLongestWait(ongoing), lastDeliveryNs];
     if (longest === undefined || nowNs - longest.invokedNs <= threshold) return undefined;
     return () => {
       // A stall may have delayed the delivery and the acknowledgement: both may be older.
@@ -101,7 +116,10 @@ function createTrack(threshold: number, machine: Stalls): Track {
 
   return {
     addWrite(write) {
-      if (write.outcome !== 'ok') return;
+      if (write.outcome !== 'ok') {
+        if (isSent(write)) wantedSinceNs = Math.min(wantedSinceNs ?? Infinity, write.invokedNs);
+        return;
+      }
       isUsed = true;
       waiting.acknowledge(write);
     },
@@ -110,6 +128,7 @@ function createTrack(threshold: number, machine: Stalls): Track {
       const outage = findOutage(delivery.completedNs, false);
       if (outage !== undefined) ended.push(outage);
       lastDeliveryNs = delivery.completedNs;
+      wantedSinceNs = undefined;
       waiting.deliver(delivery);
     },
     listOutages: (endNs) =>

@@ -33,23 +33,34 @@ export function formatWorsened(compared: ComparedFolders): string {
 /** "kill-leader kraft: writes unavailable 28.7 s instead of 11.6 s". The first line is the answer. */
 export function listWorsened(compared: ComparedFolders): string[] {
   const all = [...compared.cells, ...compared.newCells];
-  const judged = all.filter(({ isAccepted }) => !isAccepted);
+
   const accepted = all.filter(({ isAccepted }) => isAccepted);
   const worse = compared.cells.filter((each) => listWorse(each).length > 0);
   return [
     answer(compared),
-    ...describeCells('', judged, listWorsenedOf),
-    ...listOverallWorse(compared).map(
-      ({ measure, difference, cells }) =>
-        `${measure.label}: ${formatMedianDifference(difference, measure, true)} across ${cells} experiments`,
-    ),
+    ...listWorsenings(compared),
     ...describeDifferences(worse.length > 0 ? worse : compared.cells),
     ...describeCells('Accepted: ', accepted, listAccepted),
-    ...describeCells('Undecided: ', judged, listUndecided),
-    ...describeCells('Known problem: ', judged, listKnownFailures),
+    ...listSuspicions(compared).map((each) => `Undecided: ${each}`),
+    ...describeCells('Known problem: ', listJudged(compared), listKnownFailures),
     ...listUnchecked(compared),
   ];
 }
+
+const listJudged = ({ cells, newCells }: ComparedFolders): ComparedCell[] =>
+  [...cells, ...newCells].filter(({ isAccepted }) => !isAccepted);
+
+/** Everything that fails the gate. */
+export const listWorsenings = (compared: ComparedFolders): string[] => [
+  ...describeCells('', listJudged(compared), listWorsenedOf),
+  ...listOverallWorse(compared).map(
+    ({ measure, difference, cells }) =>
+      `${measure.label}: ${formatMedianDifference(difference, measure, true)} across ${cells} experiments`,
+  ),
+];
+
+export const listSuspicions = (compared: ComparedFolders): string[] =>
+  describeCells('', listJudged(compared), listUndecided);
 
 function answer(compared: ComparedFolders): string {
   const { cells, newCells, gaps } = compared;

@@ -5,7 +5,7 @@ import { formatTime } from '../../history/measures/outages.ts';
 import { getThresholdMs, getValue, isOutageOngoing } from '../../results/measures.ts';
 import { listMetrics } from '../../results/metrics.ts';
 import { listUsedAcceptances } from '../../results/objectives/acceptances.ts';
-import { listJudgedOutages } from '../../results/objectives/expectations.ts';
+import { listBlindSpots, listJudgedOutages } from '../../results/objectives/limits.ts';
 import { type AnyOutcome, getFinalResults, getSuiteOutcome, sortWorstFirst } from '../../results/outcomes.ts';
 import { explainOutcome } from '../../results/reasons.ts';
 import { groupRepeats } from '../../results/repeats.ts';
@@ -39,10 +39,11 @@ export interface AnswerRow {
 export function answerObjectives({ results, skipped = [] }: Results): ObjectivesAnswer | undefined {
   const final = getFinalResults(results);
   const runs = final.flatMap(({ run }) => run ?? []);
-  const hasObjectives = runs.length > 0 && runs.every(({ objectives }) => objectives !== undefined);
+  const hasObjectives =
+    runs.length > 0 && runs.every(({ objectives }) => objectives !== undefined && !objectives.isComparison);
   if (!hasObjectives || new Set(final.map(({ experiment }) => experiment)).size < 2) return undefined;
 
-  const measured = new Set(runs.flatMap(listJudgedOutages).map(({ party }) => party));
+  const measured = new Set(runs.flatMap((run) => listJudgedOutages(run)).map(({ party }) => party));
   const parties = (Object.keys(partyNames) as Party[]).filter((party) => measured.has(party));
   const hasVariants = new Set(final.map(nameCluster)).size > 1;
   const rows = groupRepeats(final).map((repeats) => createRow(repeats, parties, hasVariants));
@@ -132,6 +133,9 @@ function createHeadline(rows: readonly AnswerRow[], runs: readonly Run[]): strin
 
 function listUnchecked(runs: readonly Run[], parties: readonly Party[]): string[] {
   const judged = new Set(runs.flatMap(({ expectations }) => expectations.map(({ measure }) => measure)));
+  const gaps = runs
+    .flatMap(listBlindSpots)
+    .map(({ subject, reason }) => `Not checked: ${subject}, because ${reason}.`);
   const hasTopics = runs.some(({ setup }) => setup?.topics.length);
   return [
     ...(parties.length > 1
@@ -146,6 +150,7 @@ function listUnchecked(runs: readonly Run[], parties: readonly Party[]): string[
         ]
       : []),
     ...(hasTopics ? [] : ['Not checked: your topics. Add --topics.']),
+    ...new Set(gaps),
     ...Object.keys(runs[0]!.objectives!.limits)
       .filter((measure) => !judged.has(measure))
       .map((measure) => `Not checked: your limit for ${measure}, which no run measured.`),

@@ -6,9 +6,10 @@ import { explainUnmet } from '../../results/checks/experiment.ts';
 import { askFeatures, splitMeasure } from '../../results/features.ts';
 import { getValue } from '../../results/measures.ts';
 import type { Metric } from '../../results/metrics.ts';
-import { listJudgedOutages, listLimits } from '../../results/objectives/expectations.ts';
+import { listJudgedOutages, listLimits } from '../../results/objectives/limits.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listUnavailableUntilHealed } from '../../results/until-healed.ts';
+import { formatDuration } from '../../text/words.ts';
 import { describeLongestCause } from '../run/delays.ts';
 import { hasSilentLeader } from '../run/probe-timeout.ts';
 
@@ -25,7 +26,7 @@ const silentBroker =
 const unknownCause = 'the cause is unknown; report.html shows the timeline';
 
 export function explainMisses(run: Run): string[] {
-  const limits = listLimits(run, run.objectives);
+  const limits = listLimits(run);
   const failed = run.expectations.filter(({ outcome }) => outcome === 'failed');
   const outages = listJudgedOutages(run).filter(
     ({ measure }) =>
@@ -47,10 +48,12 @@ function listCauses(run: Run, measure: string | undefined): string[] {
   );
 }
 
-function explainOutage({ measure, party, owner }: Metric, run: Run): string {
+function explainOutage({ measure, label, party, owner }: Metric, run: Run): string {
   const kafkaMs = Math.max(run.produce.longestMs ?? 0, run.consume?.longestMs ?? 0);
   const ofKafka = `${partyNames.kafka}: ${explainKafkaOutage(run, kafkaMs)}`;
-  if (party === 'kafka') return ofKafka;
+  const ms = getValue(run, measure)!;
+  if (party === 'kafka')
+    return ms <= kafkaMs + reactionMs ? ofKafka : `${partyNames.kafka}: ${label} for ${formatDuration(ms)}`;
 
   const blame = (causes: readonly string[]): string =>
     `${owner ?? partyNames[party!]}: ${[...new Set(causes)].join('; ')}`;
@@ -58,7 +61,7 @@ function explainOutage({ measure, party, owner }: Metric, run: Run): string {
     .filter(({ client }) => client === (owner ?? splitMeasure(measure).part))
     .flatMap((delay) => describeLongestCause(delay) ?? []);
   if (logged.length > 0) return blame(logged);
-  if (kafkaMs > reactionMs && getValue(run, measure)! <= kafkaMs + reactionMs) return ofKafka;
+  if (kafkaMs > reactionMs && ms <= kafkaMs + reactionMs) return ofKafka;
   if (hasSilentLeader(run)) return blame([silentBroker]);
   const causes = listCauses(run, measure);
   return blame(causes.length > 0 ? causes : [unknownCause]);

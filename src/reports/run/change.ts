@@ -7,7 +7,6 @@ import type { Happening, MeasuredChange } from '../../history/measures/change.ts
 import { describeGaps } from '../../results/checks/decision.ts';
 import { findLongestOutage, measureUnavailability } from '../../results/checks/unavailability.ts';
 import type { Run } from '../../results/run-json.ts';
-import { isKafkajsWanted } from '../../results/services.ts';
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';
 
@@ -24,7 +23,7 @@ export function introduceChange(run: Run, change: MeasuredChange): Row[] {
   return [
     ...describeSuccess(run, change),
     ...labelRows('What to do', advice),
-    ...labelRows('Note', [...notes, ...describeWaitingGroups(run, change)]),
+    ...labelRows('Note', notes),
     ...labelRows('Not checked', gaps),
     command === null
       ? ['Watched', took[0] ?? 'until it was interrupted']
@@ -51,20 +50,6 @@ function describeSuccess({ decision }: Run, { command, maxOutageMs }: MeasuredCh
         [label, `but ${gaps[0]}`],
         ['Proved', proved],
       ];
-}
-
-/**
- * The groups of the libraries that the user has asked for. How long they wait depends on their settings, so
- * it does not decide.
- */
-function describeWaitingGroups(run: Run, { maxOutageMs }: MeasuredChange): string[] {
-  return Object.entries(run.groups)
-    .filter(([client]) => client !== 'kafkajs' || isKafkajsWanted(run))
-    .filter(([, { longestMs }]) => (longestMs ?? 0) > (maxOutageMs ?? Infinity))
-    .map(
-      ([client, { longestMs }]) =>
-        `a ${client} consumer group received no records for ${formatDuration(longestMs!)}; check how your own consumers behave`,
-    );
 }
 
 /** More differences than this are only counted. The report has all of them. */

@@ -1,6 +1,5 @@
 /** What happened to the user's own topics and consumer groups, as text. */
-import { exactResolutionMs } from '../../results/checks/change-outages.ts';
-import { getOutageMs } from '../../results/fragile-topics.ts';
+import { exactResolutionMs, getOutageMs } from '../../results/fragile-topics.ts';
 import type { Run } from '../../results/run-json.ts';
 import { formatCount, formatDuration, pluralize, shortenList } from '../../text/words.ts';
 import { labelRows, type Row } from '../rows.ts';

@@ -5,6 +5,8 @@ import { hasEffect } from '../../history/fault-effects.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../history/measures/outages.ts';
 import { describeThrottling } from '../../results/checks/throttling.ts';
 import { askFeatures, hasLeftCluster } from '../../results/features.ts';
+import { listUsedAcceptances } from '../../results/objectives/acceptances.ts';
+import { listUncheckedObjectives } from '../../results/objectives/limits.ts';
 import { listReasons } from '../../results/reasons.ts';
 import type { Run } from '../../results/run-json.ts';
 import {
@@ -68,6 +70,7 @@ export function listSummaryRows(run: Run): SummaryRow[] {
       row('reason', run.decision !== undefined && i > 0 ? '' : label, text),
     ),
     ...addId('change', change === null ? [] : introduceChange(run, change)),
+    ...(run.decision === undefined ? qualifyOutcome(run) : []),
     ...addId('fault', hasFaultRow ? listFaultRows(run) : []),
     row('notes', 'Note', notes),
     row('actions', 'Actions', actions),
@@ -107,6 +110,20 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     testMachine,
   ];
 }
+
+const qualifyOutcome = (run: Run): SummaryRow[] =>
+  [
+    row(
+      'accepted',
+      'Accepted',
+      listUsedAcceptances(run).map(({ why }) => why),
+    ),
+    row(
+      'not-checked',
+      'Not checked',
+      listUncheckedObjectives(run).map(({ subject, reason }) => `${subject}: ${reason}`),
+    ),
+  ].map((each) => ({ ...each, isEssential: true }));
 
 const addId = (id: string, rows: readonly Row[]): SummaryRow[] =>
   rows.map(([label, text]) => row(id, label, text));

@@ -12,6 +12,7 @@ import type { FailureComparison, UpgradeRequest } from '../../results/upgrade/re
 import { pluralize } from '../../text/words.ts';
 import { countVerdicts } from '../compare/comparison.ts';
 import { explainDiffering, formatDifference, formatMedian, formatNeededRuns } from '../compare/formats.ts';
+import { listSuspicions, listWorsenings } from '../compare/worsened.ts';
 
 /** @throws UsageError if a folder has no results, or the two have no experiment in common */
 export function compareBeforeAfter(
@@ -41,20 +42,13 @@ export function compareBeforeAfter(
       formatDifference(each),
       each.verdict,
     ]);
-  const alarms = cells.flatMap(({ cell, brokenGuarantees, newFailures }) => [
-    ...brokenGuarantees.map(
-      ({ violation }) => `${cellName(cell)}: ${violation}. This did not happen before the upgrade.`,
-    ),
-    ...newFailures.map(
-      ({ name, runs }) =>
-        `${cellName(cell)}: "${name}" failed in ${runs} of ${pluralize(cell.head.length, 'run')}, and in no run before the upgrade.`,
-    ),
-  ]);
   const tooFew = all.some(({ doubt }) => doubt === 'too few runs');
   return {
     before: `${base.what}, ${pluralize(base.runs.conclusive, 'run')}`,
     after: `${head.what}, ${pluralize(head.runs.conclusive, 'run')}`,
-    alarms,
+    alarms: listWorsenings(compared).map((each) => `${each}.`),
+    missing: compared.gaps,
+    undecided: listSuspicions(compared),
     news,
     counts: countVerdicts(all),
     remarks: tooFew ? [`There are too few runs for some comparisons: ${formatNeededRuns(compared)}.`] : [],

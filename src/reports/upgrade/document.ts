@@ -3,10 +3,9 @@
  * kafka-chaos.
  */
 import { modeNames } from '../../cluster/mode.ts';
-import type { Statement } from '../../features/statement.ts';
 import type { Run } from '../../results/run-json.ts';
 import { listApplications } from '../../results/services.ts';
-import type { Rehearsal } from '../../results/upgrade/rehearsal.ts';
+import type { Rehearsal, UpgradeReport } from '../../results/upgrade/rehearsal.ts';
 import { formatRate } from '../../text/bytes.ts';
 import type { Table } from '../../text/table.ts';
 import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
@@ -104,7 +103,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
 }
 
 /** The failed checks first. */
-function writeChecklist(checks: readonly Statement[]): Table {
+function writeChecklist(checks: UpgradeReport['checklist']): Table {
   const markOf = (passed: boolean) => (passed ? '✓' : '✗');
   const rows = checks
     .toSorted((a, b) => Number(b.passed === false) - Number(a.passed === false))

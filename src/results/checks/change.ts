@@ -1,31 +1,41 @@
 /** Judges a change that somebody else made. */
 
 import type { Statement } from '../../features/statement.ts';
+import { weighEvidence } from '../../features/statement.ts';
 import type { StatementName } from '../../history/entry.ts';
 import type { MeasuredChange } from '../../history/measures/change.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
-import { getOutageMs } from '../fragile-topics.ts';
+import { getOutageMs, listAcceptedTopics, listFragileTopics } from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
-import { isKafkajsWanted } from '../services.ts';
+import { getValue } from '../measures.ts';
+import { listJudgedOutages } from '../objectives/limits.ts';
+import { checkServing } from './availability.ts';
+import { checkHealthAfter, checkHealthBefore, checkInventory } from './cluster.ts';
 import {
-  checkProbedOutages,
-  checkResolution,
-  checkStalls,
-  checkTopicOutages,
-  doubtFailures,
-} from './change-outages.ts';
-import { checkHealthAfter, checkHealthBefore, checkInventory, checkRecords } from './cluster.ts';
-import { claiming, type Decision, decide } from './decision.ts';
+  claiming,
+  collectReasons,
+  type Decision,
+  decide,
+  doubtFailure,
+  isObjection,
+  leaveUnchecked,
+} from './decision.ts';
+import { excuseDrainedBrokers } from './drained-brokers.ts';
 import { checkFeatureResults } from './features.ts';
 import { checkStatement } from './findings.ts';
-import { checkThrottling } from './throttling.ts';
+import type { Judged } from './objectives.ts';
+import { checkObjectives, qualifyDecision } from './objectives.ts';
+import { checkWatchedTopics } from './topics.ts';
+import { checkTestRecords, checkUserClients } from './user-clients.ts';
 
-export function judgeChange(run: MeasuredRun, change: MeasuredChange): Decision {
+export function judgeChange(measured: MeasuredRun, change: MeasuredChange): Decision {
+  const run = { ...measured, change };
   const troubles = run.harness.troubles.filter(({ task }) => task !== 'recovery').map(({ what }) => what);
-  const decision = decide(listChecks(run, change), troubles);
+  const decision = qualifyDecision(decide(listChecks(run, change), troubles), run);
   if (decision.verdict === 'no-go') {
     // Other doubts can wait for the next attempt, but lost records have to be sent again.
-    const { doubts = [] } = checkStatement('topic-records', change.findings);
+    const unknown = change.findings.filter(({ state }) => state === 'unknown');
+    const doubts = collectReasons([checkStatement('topic-records', unknown)], 'inconclusive');
     return { ...decision, reasons: [...decision.reasons, ...doubts] };
   }
   if (decision.verdict !== 'go' || hasEffect(run, change)) return decision;
@@ -53,27 +63,32 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
 /** In the order in which their reasons are given. */
 function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
   const check = (name: StatementName) => checkStatement(name, change.findings);
-  const { safety, performance } = checkFeatureResults(run, change.maxOutageMs ?? Infinity);
+  const { safety, performance } = checkFeatureResults(run);
   const topicRecords = check('topic-records');
-  const testRecords = checkRecords(withoutLibraries(run));
+  const testRecords = checkTestRecords(run);
   const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
   // The cluster may have been about to recover.
-  const ifWaited = (each: Statement) => (hasWaited ? each : doubtFailures(each));
+  const ifWaited = (each: Statement) => (hasWaited ? each : doubtFailure(each));
   const health = claiming('cluster healthy at the end', checkHealthAfter(run));
   const isBrokenOff = run.harness.troubles.some(({ task }) => task === 'environment');
   return [
     checkHealthBefore(run),
     topicRecords,
-    topicRecords.claims?.length ? testRecords : claiming('no test records lost', testRecords),
+    topicRecords.claims?.length && !isObjection(topicRecords)
+      ? testRecords
+      : claiming('no test records lost', testRecords),
     check('unread-records'),
     ...safety,
     ...(change.command === null ? [] : [checkCommand(change)]),
     check('new-clients'),
     checkContent(run, change),
     check('permissions-kept'),
-    isBrokenOff && !hasWaited ? leaveUnchecked(health) : ifWaited(health),
+    isBrokenOff && !hasWaited
+      ? { ...leaveUnchecked(health, unseenHealth.reason), gaps: [unseenHealth] }
+      : ifWaited(health),
     check('safe-restarts'),
-    ...checkAllOutages(run, change, ifWaited),
+    ...checkOutages(run, change).map(ifWaited),
+    ...(change.maxOutageMs === null ? [] : [checkWatchedTopics(run)]),
     // Earlier releases did not look at producers.
     ...(change.findings.some(({ statement }) => statement === 'writes-resume')
       ? [check('writes-resume')]
@@ -89,59 +104,37 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
  * A watch that was broken off has not looked at the cluster's health, and must not call the cluster
  * unhealthy.
  */
-const leaveUnchecked = ({ title }: Statement): Statement => ({
-  title,
-  passed: null,
-  finding: 'not checked',
-  gaps: [{ subject: 'the health of the cluster', reason: 'the watch ended before this check' }],
-});
+const unseenHealth = { subject: 'the health of the cluster', reason: 'the watch ended before this check' };
 
 /** The limit is one claim, for which all outages must be within it. */
-function checkAllOutages(
-  run: MeasuredRun,
-  change: MeasuredChange,
-  ifWaited: (check: Statement) => Statement,
-): Statement[] {
-  const { maxOutageMs: limitMs } = change;
-  const probed = checkProbedOutages(run, change).map(ifWaited);
-  if (limitMs === null) return probed;
-  const all = [
-    ...probed,
-    ...checkTopicOutages(run, change, limitMs),
-    ...checkThrottling(run, limitMs),
-    ...checkResolution(run, limitMs),
-  ];
-  const isWithinLimit = all.every(({ failures = [], doubts = [] }) => failures.length + doubts.length === 0);
-  const stalls = checkStalls(run, limitMs);
-  // Within the limit, these can only be topics that the user has allowed to stop.
-  const over = (run.otherTopics?.affected ?? [])
-    .filter((each) => getOutageMs(each) > limitMs)
-    .map(({ topic }) => topic);
-  const except = over.length === 0 ? '' : ` (except in ${shortenList(over.join(', '), 3)}, as allowed)`;
-  return [
-    ...all,
-    isWithinLimit ? claiming(`no outage over ${formatDuration(limitMs)}${except}`, stalls) : stalls,
-  ];
+function checkOutages(measured: MeasuredRun, change: MeasuredChange): Statement[] {
+  const { run, notes } = excuseDrainedBrokers(measured, change);
+  const judged: Judged = {
+    run,
+    locate: ({ fromMs }) =>
+      `at ${Math.round(Math.max(0, fromMs - change.beganAtMs) / 1_000)} s into the change`,
+  };
+  const limits = checkObjectives(judged);
+  const isClaimed =
+    change.maxOutageMs !== null && !limits.some(isObjection) && listFragileTopics(run).length === 0;
+  const claims = isClaimed ? [claimLimit(run, change.maxOutageMs!)] : [];
+  return [...limits, { ...checkServing(run), notes, claims }, ...checkUserClients(judged)];
 }
 
-/** What only a consumer group can violate, by the name of the checker. */
-const ofGroups = { 'no-undelivered': 'undelivered', 'no-skips': 'skipped' } as const;
-
-/**
- * A library that retries without idempotence writes duplicates at any restart; the table of the clients shows
- * them. And the faults of the kafkajs group say nothing to a team that does not use kafkajs.
- */
-function withoutLibraries(run: MeasuredRun): MeasuredRun {
-  const retried = Object.values(run.clients).reduce((sum, { safety }) => sum + (safety.duplicates ?? 0), 0);
-  const { kafkajs: _, ...otherGroups } = run.groups;
-  const ofKafkajs = Object.entries(ofGroups)
-    .filter(([, finding]) => !Object.values(otherGroups).some(({ safety }) => safety?.[finding]))
-    .map(([name]) => name);
-  const ignored = [
-    ...(retried === run.safety.duplicates ? ['no-duplicates'] : []),
-    ...(isKafkajsWanted(run) ? [] : ofKafkajs),
+/** Names the longer outages that the user has allowed. */
+function claimLimit(run: MeasuredRun, limitMs: number): string {
+  const topics = listAcceptedTopics(run)
+    .filter((each) => getOutageMs(each) > limitMs)
+    .map(({ topic }) => topic);
+  const exceptions = [
+    ...(topics.length === 0 ? [] : [`in ${shortenList(topics.join(', '), 3)}`]),
+    ...listJudgedOutages(run).flatMap(({ measure, label }) => {
+      const ms = getValue(run, measure) ?? 0;
+      return ms > limitMs ? `${label} for ${formatDuration(ms)}` : [];
+    }),
   ];
-  return { ...run, verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)) };
+  const except = exceptions.length === 0 ? '' : ` (except ${exceptions.join(', ')}, as allowed)`;
+  return `no outage over ${formatDuration(limitMs)}${except}`;
 }
 
 function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: MeasuredChange): Statement {
@@ -154,8 +147,7 @@ function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: Measu
         ];
   const check = checkInventory(run, 'No topic, setting, permission or offset lost');
   return {
-    ...check,
-    passed: check.passed && (gaps.length === 0 || null),
+    ...(check.state === 'proved' && gaps.length > 0 ? { ...check, state: 'not-checked' } : check),
     gaps,
     advice:
       "Restore the items that are listed. If a difference is intended, pass it to --allow, such as --allow retention.ms or --allow 'ci-*'.",
@@ -168,11 +160,11 @@ function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredCha
     const failures = exitStatus === 0 ? [] : [`the command exited with status ${exitStatus}`];
     const advice =
       'Read the output of your command (printed above), and check which steps the command completed.';
-    return { title, passed: exitStatus === 0, finding: `exit status ${exitStatus}`, failures, advice };
+    return { title, ...weighEvidence(failures), finding: `exit status ${exitStatus}`, advice };
   }
   const doubt =
     endedBy === 'limit'
       ? `the command was stopped after ${formatDuration(endedAtMs! - beganAtMs)} (--for)`
       : 'the command was interrupted';
-  return { title, passed: null, finding: doubt, doubts: endedBy === null ? [] : [doubt] };
+  return { title, ...weighEvidence([], endedBy === null ? [] : [doubt], 'not-checked'), finding: doubt };
 }

@@ -1,9 +1,11 @@
 /** Whether the cluster was healthy, and kept its data. */
 
 import type { Statement } from '../../features/statement.ts';
+import { weighEvidence } from '../../features/statement.ts';
 import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
 import { guarantees } from '../guarantees.ts';
 import type { MeasuredRun } from '../measures.ts';
+import { listLimits } from '../objectives/limits.ts';
 import { addTestTopic } from '../test-records.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
 
@@ -13,13 +15,13 @@ export function checkHealthBefore({ phases, harness }: MeasuredRun): Statement {
   if (noise !== null) {
     const outage = formatWindow(noise);
     const doubt = `there was an outage of ${outage} before the first step, because the test machine was too busy`;
-    return { title, passed: false, finding: `outage of ${outage}`, doubts: [doubt] };
+    return { title, state: 'inconclusive', finding: `outage of ${outage}`, reasons: [doubt] };
   }
   const steady = phases.findIndex(({ name }) => name === 'steady');
   const next = phases[steady + 1];
-  if (steady < 0 || next === undefined) return { title, passed: null, finding: 'not checked' };
+  if (steady < 0 || next === undefined) return { title, state: 'not-checked', finding: 'not checked' };
   const watchedMs = next.atMs - phases[steady]!.atMs;
-  return { title, passed: true, finding: `no outage in ${formatDuration(watchedMs)}` };
+  return { title, state: 'proved', finding: `no outage in ${formatDuration(watchedMs)}` };
 }
 
 /** A lost record, and every other broken guarantee: no busy machine explains them. */
@@ -27,17 +29,25 @@ export function checkRecords(run: MeasuredRun): Statement {
   const { safety, verdicts } = run;
   const { acknowledged, lost } = safety;
   const title = addTestTopic('No acknowledged record lost, duplicated or out of order', run);
-  const failures = verdicts.filter(({ outcome }) => outcome === 'failed').map(describeFinding);
+  const limits = listLimits(run);
+  const violated = verdicts.filter(({ outcome }) => outcome === 'failed');
+  // A limit of the user replaces the guarantee, and has its own statement.
+  const failures = violated
+    .filter(({ name }) => !(name in guarantees && limits.has(`safety.${guarantees[name]!.finding}`)))
+    .map(describeFinding);
   const advice =
     'Do not use this procedure in production. The report lists the affected records and when they were written.';
-  if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures, advice };
+  if (failures.length > 0)
+    return { title, state: 'broken', finding: failures.join('; '), reasons: failures, advice };
   if (lost === null) {
     const doubts = ['could not check whether acknowledged records were lost'];
-    return { title, passed: null, finding: 'unknown', doubts };
+    return { title, state: 'inconclusive', finding: 'unknown', reasons: doubts };
   }
+  if (violated.length > 0)
+    return { title, state: 'noted', finding: violated.map(describeFinding).join('; ') };
   return {
     title,
-    passed: lost === 0,
+    state: 'proved',
     finding: `${formatCount(lost)} of ${pluralize(acknowledged, 'record')} lost`,
   };
 }
@@ -51,9 +61,8 @@ export function checkCrashes({ processes }: MeasuredRun): Statement {
   const failures = processes.exits.map(({ node, exitCode }) => `${node} crashed with exit code ${exitCode}`);
   return {
     title: 'No node crashed',
-    passed: failures.length === 0,
+    ...weighEvidence(failures),
     finding: failures.join('; ') || 'none',
-    failures,
     advice: 'Read the log of the crashed node in the report.',
   };
 }
@@ -62,7 +71,7 @@ export function checkInventory(
   { inventory, harness }: MeasuredRun,
   title = 'Topics, configurations, offsets and ACLs unchanged',
 ): Statement {
-  if (inventory === null) return { title, passed: null, finding: 'not compared' };
+  if (inventory === null) return { title, state: 'not-checked', finding: 'not compared' };
   const { comparisons, compared, differences } = inventory;
   const byFeatures = harness.notes.flatMap(({ inventoryChanges }) =>
     inventoryChanges === undefined ? [] : `; changed by the feature upgrade: ${inventoryChanges.join('; ')}`,
@@ -71,9 +80,8 @@ export function checkInventory(
   return {
     title,
     // The reader has to judge what the new features change.
-    passed: differences === 0 && byFeatures.length > 0 ? null : differences === 0,
+    ...weighEvidence(failures, [], byFeatures.length > 0 ? 'noted' : 'proved'),
     finding: `compared ${pluralize(comparisons, 'time')}: ${failures[0] ?? compared}${byFeatures.join('')}`,
-    failures,
   };
 }
 
@@ -98,7 +106,7 @@ export function checkLatency({ latencyMs }: MeasuredRun): Statement {
   const isSlower = isKnown && after.p50! > Math.max(factor * before.p50!, before.p50! + ms);
   return {
     title: 'Write latency before and after',
-    passed: isKnown && !isSlower ? true : null,
+    state: isKnown && !isSlower ? 'proved' : 'noted',
     finding: isSlower
       ? `${finding}, measured shortly after the restarts; rehearse again, and look for the cause if writes are still slower`
       : finding,
@@ -119,12 +127,12 @@ export function checkHealthAfter({ healed, harness }: MeasuredRun): Statement {
     const failures = [`cluster not healthy at the end${cause === undefined ? '' : `: ${cause}`}`];
     const advice =
       'Read the logs of the nodes that are missing or out of sync, and change nothing else until they are back.';
-    return { title, passed: false, finding: 'not healthy', failures, advice };
+    return { title, state: 'broken', finding: 'not healthy', reasons: failures, advice };
   }
   // The links are those of the test cluster.
   const { 'clean links': _, ...evidence } = healed.evidence;
   const facts = Object.entries(evidence).map(
     ([name, value]) => `${value === true ? '' : `${value} `}${healthWords[name] ?? name}`,
   );
-  return { title, passed: true, finding: facts.join(', ') || 'healthy' };
+  return { title, state: 'proved', finding: facts.join(', ') || 'healthy' };
 }

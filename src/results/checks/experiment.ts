@@ -2,6 +2,7 @@
 
 import { explainReads, explainWrites } from '../../compatibility/names.ts';
 import type { Statement } from '../../features/statement.ts';
+import { weighEvidence } from '../../features/statement.ts';
 import { merge, toSpan } from '../../history/measures/time.ts';
 import type { Window } from '../../history/measures/windows.ts';
 import { pluralize } from '../../text/words.ts';
@@ -9,10 +10,10 @@ import { askFeatures, splitMeasure } from '../features.ts';
 import { formatBound, formatMeasure } from '../format-measure.ts';
 import type { Measure, UndecidedRun } from '../measures.ts';
 import { isDuration } from '../measures.ts';
-import { isOverloaded } from '../outcomes.ts';
 import type { Run } from '../run-json.ts';
-import { explainMachineLimit, isCatchUpLimited } from '../strain.ts';
+import { explainMachineLimit } from '../strain.ts';
 import { nameExpectation } from '../test-records.ts';
+import { explainInexactness } from './inexactness.ts';
 import { weaknesses } from './weaknesses.ts';
 
 export function listExperimentStatements(run: UndecidedRun): Statement[] {
@@ -27,22 +28,22 @@ function checkUndisturbed(run: UndecidedRun): Statement {
     ...(noiseBeforeFault.length === 0 ? [] : [describeNoise(noiseBeforeFault)]),
   ];
   const finding = doubts.join('; ') || 'yes';
-  return { title: 'Nothing disturbed the run', passed: doubts.length === 0 || null, finding, doubts };
+  return { title: 'Nothing disturbed the run', ...weighEvidence([], doubts), finding };
 }
 
 function stateExpectation(expectation: Run['expectations'][number], run: UndecidedRun): Statement {
   const { name: title, outcome, measured } = expectation;
-  if (outcome === 'passed') return { title, passed: true, finding: 'yes' };
+  if (outcome === 'passed') return { title, state: 'proved', finding: 'yes' };
   const finding = explainUnmet(expectation, run);
-  if (outcome === 'failed') return { title, passed: false, finding, failures: [finding] };
+  if (outcome === 'failed') return { title, state: 'broken', finding, reasons: [finding] };
 
   const { troubles, noiseBeforeFault } = run.harness;
   // What broke the run off explains all that was not measured.
   const isBrokenOff =
     troubles.some(({ task }) => task === 'environment') || explainMachineLimit(run).length > 0;
   const isInexact = measured !== null && troubles.length + noiseBeforeFault.length === 0;
-  const doubt = isInexact ? `${finding}, but ${explainInexactness(run)}` : finding;
-  return { title, passed: null, finding, doubts: isBrokenOff ? [] : [doubt] };
+  const doubt = isInexact ? `${finding}, but ${explainInexactness(run, expectation)}` : finding;
+  return { title, state: 'inconclusive', finding, reasons: isBrokenOff ? [] : [doubt] };
 }
 
 /** In the words of the feature that measured it, or else with its number. */
@@ -57,14 +58,6 @@ export function explainUnmet(expectation: Run['expectations'][number], run: Unde
     explanation ??
     describeExpectation({ ...expectation, name: nameExpectation(expectation, run) }, run.errors)
   );
-}
-
-function explainInexactness(run: UndecidedRun): string {
-  const disturbance = run.harness.notes.find(({ disturbs }) => disturbs);
-  if (disturbance !== undefined) return disturbance.what;
-  return isOverloaded(run) || isCatchUpLimited(run)
-    ? 'the CPUs of the test machine were saturated'
-    : 'the measurement is not precise enough to decide whether the limit was met';
 }
 
 /** Outages of several partitions at the same time count once. */

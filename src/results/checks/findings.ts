@@ -4,6 +4,7 @@
  */
 
 import type { Statement } from '../../features/statement.ts';
+import { weighEvidence } from '../../features/statement.ts';
 import type { Finding, StatementName } from '../../history/entry.ts';
 
 interface Wording {
@@ -94,11 +95,9 @@ export function checkStatement(name: StatementName, findings: readonly Finding[]
   ];
   return {
     title,
-    passed: failures.length > 0 ? false : isProved || null,
+    ...weighEvidence(failures, doubts, isProved ? 'proved' : gaps.length > 0 ? 'not-checked' : 'noted'),
     finding: found.join('; ') || (phrase('proved')[0] ?? 'yes'),
-    claims: doubts.length > 0 ? [] : phrase('proved'),
-    failures,
-    doubts,
+    claims: phrase('proved'),
     gaps,
     notes: phrase('noted'),
     ...(advice !== undefined && { advice }),

@@ -1,8 +1,16 @@
 /** Checks that every topic can be written while a single broker restarts. */
 
 import type { Statement } from '../../features/statement.ts';
+import { weighEvidence } from '../../features/statement.ts';
 import { formatDuration, shortenList } from '../../text/words.ts';
-import { getOutageMs, isMeasuredTopicFragile, listFragileTopics, type Topic } from '../fragile-topics.ts';
+import {
+  getOutageMs,
+  isMeasuredTopicFragile,
+  listAcceptedTopics,
+  listFragileTopics,
+  nameTopics,
+  type Topic,
+} from '../fragile-topics.ts';
 import type { MeasuredRun } from '../measures.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
@@ -11,15 +19,18 @@ export function checkTopics(run: MeasuredRun): Statement {
   const { replicationFactor, minIsr } = run.workload;
   const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];
   const advice = 'Give each topic more replicas than its min.insync.replicas, and rehearse again.';
-  if (failures.length > 0) return { title, passed: false, finding: failures.join('; '), failures, advice };
-  if (replicationFactor === undefined) return { title, passed: null, finding: 'unknown' };
+  if (failures.length > 0)
+    return { title, state: 'broken', finding: failures.join('; '), reasons: failures, advice };
+  if (replicationFactor === undefined) return { title, state: 'not-checked', finding: 'unknown' };
+  const accepted = listAcceptedTopics(run);
+  const except = accepted.length === 0 ? '' : `, except for ${nameTopics(accepted, run)}, which you accept`;
   const yours =
     run.otherTopics === null
       ? 'your own topics were not rehearsed (see --topics)'
-      : 'all of your topics were also writable';
+      : `all of your topics were also writable${except}`;
   const finding = `the test topic (${replicationFactor} replicas, min.insync.replicas=${minIsr}); ${yours}`;
   const gaps = run.otherTopics === null ? [{ subject: 'your topics', reason: '--topics was not given' }] : [];
-  return { title, passed: true, finding, gaps };
+  return { title, state: 'proved', finding, gaps };
 }
 
 function findMeasuredTopic(run: MeasuredRun): string[] {
@@ -39,7 +50,7 @@ function findMeasuredTopic(run: MeasuredRun): string[] {
  * One phrase for each cause: "legacy: only 1 replica, so it is offline whenever its broker restarts
  * (measured: up to 15.0 s)".
  */
-export function describeFragileTopics(topics: readonly Topic[]): string[] {
+function describeFragileTopics(topics: readonly Topic[]): string[] {
   const describeCause = ({ replicationFactor, minIsr }: Topic) =>
     replicationFactor === 1
       ? 'only 1 replica, so it is offline whenever its broker restarts'
@@ -49,4 +60,25 @@ export function describeFragileTopics(topics: readonly Topic[]): string[] {
     const names = shortenList(same.map(({ topic }) => topic).join(', '));
     return `${names}: ${cause} (measured: up to ${formatDuration(longestMs)})`;
   });
+}
+
+/** The same for a watched cluster, in which a change need not restart any broker. */
+export function checkWatchedTopics(run: MeasuredRun): Statement {
+  const { replicationFactor, minIsr } = run.workload;
+  const isDefaultFragile = isMeasuredTopicFragile(run) && run.errors.NOT_ENOUGH_REPLICAS !== undefined;
+  const ofDefaults = `min.insync.replicas=${minIsr} requires all ${replicationFactor} replicas, so every broker restart blocks writes`;
+  const failures = [
+    ...(isDefaultFragile ? [ofDefaults] : []),
+    ...describeFragileTopics(listFragileTopics(run)),
+  ];
+  const accepted = listAcceptedTopics(run);
+  return {
+    title: 'No topic unavailable because it requires all of its replicas',
+    ...weighEvidence(failures),
+    finding:
+      failures.join('; ') ||
+      (accepted.length === 0 ? 'none' : `only ${nameTopics(accepted, run)}, as allowed`),
+    advice:
+      'Give each topic more replicas than its min.insync.replicas. If an outage of a topic is acceptable, pass its name to --allow.',
+  };
 }

@@ -1,16 +1,16 @@
-/** Whether the user's client libraries and application still work after an upgrade. */
+/** Whether the user's client libraries and application still work after a planned change. */
 import { isIdempotent } from '../../features/clients/index.ts';
 import type { Statement } from '../../features/statement.ts';
 import type { Availability, Window } from '../../history/measures/windows.ts';
 import { pluralize } from '../../text/words.ts';
 import type { MeasuredRun } from '../measures.ts';
-import type { Judged } from './availability.ts';
+import { isKafkajsWanted } from '../services.ts';
 import { checkRecords } from './cluster.ts';
+import type { Judged } from './objectives.ts';
 
 /** A shorter outage at the very end of a run can be a pause. */
 const stoppedForMs = 5_000;
 
-/** How long a client waits depends on its settings, so it only has to recover. */
 export function checkUserClients({ run, locate }: Judged): Statement[] {
   const clients = listClients(run);
   if (clients.length === 0) return [];
@@ -19,12 +19,13 @@ export function checkUserClients({ run, locate }: Judged): Statement[] {
     const outage = findFinalOutage(availability);
     return outage === undefined ? [] : `${name} stopped working ${locate(outage)}`;
   });
-  if (stopped.length > 0) return [{ title, passed: false, ...explainStop(stopped, run) }];
+  if (stopped.length > 0) return [{ title, state: 'broken', ...explainStop(stopped, run) }];
   const doubts = clients.flatMap(([name, { ok, longestMs }]) =>
     ok === 0 || longestMs === null ? `${name} could not be measured` : [],
   );
-  if (doubts.length > 0) return [{ title, passed: null, finding: doubts.join('; '), doubts }];
-  return [{ title, passed: true, finding: clients.map(([name]) => name).join(', ') }];
+  if (doubts.length > 0)
+    return [{ title, state: 'inconclusive', finding: doubts.join('; '), reasons: doubts }];
+  return [{ title, state: 'proved', finding: clients.map(([name]) => name).join(', ') }];
 }
 
 function listClients({ clients, groups, app, workload }: MeasuredRun): [string, Availability][] {
@@ -45,7 +46,7 @@ const findFinalOutage = ({ partitions }: Availability): Window | undefined =>
 function explainStop(
   stopped: readonly string[],
   { harness }: MeasuredRun,
-): Omit<Statement, 'title' | 'passed'> {
+): { finding: string; reasons: readonly string[]; advice: string } {
   const refused = harness.notes
     .flatMap(({ refusedRequest }) => refusedRequest ?? [])
     .sort()
@@ -55,19 +56,24 @@ function explainStop(
     refused === ''
       ? "Read the client's log in the report."
       : 'Upgrade the client library before the brokers, and remove any setting that pins it to an old protocol version.';
-  return { finding: failures.join('; '), failures, advice };
+  return { finding: failures.join('; '), reasons: failures, advice };
 }
 
-/** A producer that retries without idempotence writes duplicates at any restart, whatever the version. */
-export function checkRecordsBesideRetries(run: MeasuredRun): Statement {
+/** They check the deliveries to the kafkajs group. The other groups have guarantees of their own. */
+const ofKafkajsGroup = ['no-undelivered', 'no-skips'];
+
+/** A producer that retries without idempotence writes duplicates at any restart, whatever the change is. */
+export function checkTestRecords(run: MeasuredRun): Statement {
   const retried = run.workload.applications
     .filter((each) => !isIdempotent(each))
     .reduce((sum, { client }) => sum + (run.clients[client]?.safety.duplicates ?? 0), 0);
-  if (retried === 0 || retried !== run.safety.duplicates) return checkRecords(run);
+  const areRetries = retried > 0 && retried === run.safety.duplicates;
+  const ignored = [...(areRetries ? ['no-duplicates'] : []), ...(isKafkajsWanted(run) ? [] : ofKafkajsGroup)];
   const check = checkRecords({
     ...run,
-    verdicts: run.verdicts.filter(({ name }) => name !== 'no-duplicates'),
+    verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)),
   });
+  if (!areRetries) return check;
   const note = `producers that are not known to be idempotent wrote ${pluralize(retried, 'duplicate')}`;
   return { ...check, finding: `${check.finding}; not counted: ${note}`, notes: [note] };
 }

@@ -1,11 +1,12 @@
 import { getOutageMs } from '../fragile-topics.ts';
 import { getComparableValue, type MeasuredRun } from '../measures.ts';
-import { listJudgedOutages, listLimits } from './expectations.ts';
+import { findObjectives, listJudgedOutages, listLimits } from './limits.ts';
 import { matchAcceptedTopics, type Objectives } from './schema.ts';
 
 /** The accepted weaknesses that showed in the run. */
 export function listUsedAcceptances(run: MeasuredRun): Objectives['accepted'] {
-  const { objectives, otherTopics } = run;
+  const { otherTopics } = run;
+  const objectives = findObjectives(run);
   if (objectives === undefined) return [];
   const outages = listJudgedOutages(run).map(({ measure }) => measure);
   const unavailable = otherTopics?.affected.filter((topic) => getOutageMs(topic) > 0) ?? [];

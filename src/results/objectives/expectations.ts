@@ -4,64 +4,29 @@
  */
 import type { Expectation } from '../expectations.ts';
 import { listFragileTopics } from '../fragile-topics.ts';
-import {
-  getTraits,
-  getValue,
-  isDuration,
-  listNeverReached,
-  type Measure,
-  type MeasuredRun,
-} from '../measures.ts';
-import { listMetrics, type Metric } from '../metrics.ts';
-import type { Objectives } from './schema.ts';
+import { getTraits, getValue, type Measure, type MeasuredRun } from '../measures.ts';
+import { listMetrics } from '../metrics.ts';
+import { findObjectives, listJudgedOutages, listLimits } from './limits.ts';
 
 /** @param own those of the experiment. A limit for the same measure replaces one that demands 0 */
 export function addObjectives(own: readonly Expectation[], run: MeasuredRun): Expectation[] {
-  const limits = listLimits(run, run.objectives);
-  const labels = new Map(listMetrics(run).map(({ measure, label }) => [measure, label]));
-  const general = [...own, ...expectOfTopics(run), ...expectOfClients(own, run)];
+  const limits = listLimits(run);
+  const general = [...own, ...expectOfTopics(run), ...expectGuarantees(own, run)];
   return [
     ...general.filter(({ measure, equals }) => equals !== 0 || !limits.has(measure)),
-    ...Array.from(limits, ([measure, atMost]) => ({
-      name: `${labels.get(measure) ?? measure} (your objective)`,
-      measure,
-      atMost,
-    })),
+    ...expectLimits(run).map((each) => ({ ...each, name: `${each.name} (your objective)` })),
   ];
 }
 
-/** The outages of Kafka, of the team's client libraries, and of its service. */
-export function listJudgedOutages(run: MeasuredRun): Metric[] {
-  const clients = run.objectives?.clients ?? [];
-  return listMetrics(run).filter(({ party, owner = '' }) =>
-    party === 'clients' ? clients.includes(owner) : party,
+/** Each has the label of its metric as its name. */
+export function expectLimits(run: MeasuredRun): (Expectation & { atMost: number })[] {
+  const metrics = new Map(
+    [...listMetrics(run), ...listJudgedOutages(run)].map((each) => [each.measure, each]),
   );
-}
-
-/** The limit of each measure that applies to the run. */
-export function listLimits(run: MeasuredRun, objectives: Objectives | undefined): Map<Measure, number> {
-  if (objectives === undefined) return new Map();
-  const outages = listJudgedOutages(run).map(({ measure }) => measure);
-  const limits = new Map<Measure, number>();
-  const exists = (measure: Measure): boolean =>
-    getValue(run, measure) !== null || outages.includes(measure) || listNeverReached(run).includes(measure);
-  for (const { maxOutageMs, limits: byName } of [objectives, ...objectives.accepted]) {
-    if (maxOutageMs !== undefined)
-      for (const measure of outages) limits.set(measure, Math.max(maxOutageMs, limits.get(measure) ?? 0));
-    for (const [measure, atMost] of Object.entries(byName) as [Measure, number][])
-      if (exists(measure)) limits.set(measure, atMost);
-  }
-  if (objectives.forcesOutage) for (const measure of outages) limits.delete(measure);
-  return limits;
-}
-
-/** The highest limit of any duration. */
-export function getLongestAllowedMs(objectives: Objectives): number {
-  const limitsMs = [objectives, ...objectives.accepted].flatMap(({ maxOutageMs = 0, limits }) => [
-    maxOutageMs,
-    ...Object.entries(limits).flatMap(([measure, limit]) => (isDuration(measure) ? limit : [])),
-  ]);
-  return Math.max(...limitsMs);
+  return Array.from(listLimits(run), ([measure, atMost]) => {
+    const { label = measure, party } = metrics.get(measure) ?? {};
+    return { name: label, measure, atMost, isOutageLimit: party !== undefined };
+  });
 }
 
 /** Each weak topic has its own expectation, so that the gate tells a new one from those that it knows. */
@@ -76,15 +41,19 @@ function expectOfTopics(run: MeasuredRun): Expectation[] {
 }
 
 /** kafkajs reads in the group of the run, whose findings are those of the test topic. */
-const ofRunGroup: readonly Measure[] = ['safety.undelivered', 'safety.skipped'];
-const findClient = ({ measure, owner = '' }: Metric): string =>
-  ofRunGroup.includes(measure) ? 'kafkajs' : owner;
+const ofRunGroup: readonly Measure[] = ['safety.undelivered', 'safety.skipped', 'safety.offsetRewinds'];
 
-function expectOfClients(own: readonly Expectation[], run: MeasuredRun): Expectation[] {
+/** The declared guarantees besides `own`, except for libraries that the team does not use. */
+export function expectGuarantees(own: readonly Expectation[], run: MeasuredRun): Expectation[] {
+  const objectives = findObjectives(run);
   const damagesOnPurpose = own.some(({ measure, atLeast }) => atLeast && getTraits(measure).countsRecords);
-  if (damagesOnPurpose) return [];
+  if (objectives === undefined || objectives.isComparison || damagesOnPurpose) return [];
+  const foreign = ['kafkajs', ...run.workload.applications.map(({ client }) => client)].filter(
+    (client) => !objectives.clients.includes(client),
+  );
   return listMetrics(run)
-    .filter((metric) => metric.role === 'guarantee' && run.objectives?.clients.includes(findClient(metric)))
+    .filter(({ role, total }) => role === 'guarantee' && total === undefined)
+    .filter(({ measure, owner = '' }) => !foreign.includes(ofRunGroup.includes(measure) ? 'kafkajs' : owner))
     .filter(({ measure }) => getValue(run, measure) !== null && own.every((each) => each.measure !== measure))
     .map(({ measure, label }) => ({ name: `no ${label}`, measure, equals: 0 }));
 }

@@ -21,6 +21,14 @@ export const objectives = z
       .boolean()
       .describe('The experiment decides how long its outage lasts, so no outage has a limit'),
     accepted: z.array(acceptance).describe('Known weaknesses. The limits of each replace those before it'),
+    isComparison: z
+      .boolean()
+      .optional()
+      .describe('The command compares runs, so only the accepted weaknesses apply'),
+    notChecked: z
+      .array(z.object({ subject: z.string(), reason: z.string() }))
+      .optional()
+      .describe("The parts of the user's setup that the run could not use"),
   })
   .describe("The user's own limits; missing if there are none");
 export type Objectives = z.output<typeof objectives>;

@@ -5,10 +5,18 @@ import type { MeasuredRun } from '../measures.ts';
 import type { Execution } from './execution.ts';
 import { isMigrationStep } from './step-names.ts';
 
-/** Troubles of steps, which may have ended the method. */
-export function findTroubles({ harness }: MeasuredRun): MeasuredRun['harness']['troubles'] {
-  return harness.troubles.filter(({ task }) => task !== 'recovery');
-}
+type Trouble = MeasuredRun['harness']['troubles'][number];
+
+/** Early versions named the task only at the start of the text. */
+const isOfUpgrade = ({ what, task = what }: Trouble): boolean =>
+  /^(roll|finalize|migrate|revert)\b/.test(task);
+
+/** The steps of the upgrade that Kafka did not complete. */
+export const findTroubles = ({ harness }: MeasuredRun): Trouble[] => harness.troubles.filter(isOfUpgrade);
+
+/** What kafka-chaos itself, its engine or its machine could not do. It says nothing about the upgrade. */
+export const findOwnTroubles = ({ harness }: MeasuredRun): Trouble[] =>
+  harness.troubles.filter((each) => each.task !== 'recovery' && !isOfUpgrade(each));
 
 export interface FailedStep {
   /** Index of its group. */

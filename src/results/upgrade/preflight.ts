@@ -12,9 +12,9 @@ export function checkPreflight({ findings, notChecked: gaps }: Preflight): State
   const required = findings.filter(({ severity }) => severity === 'required');
   if (required.length === 0) {
     const finding = findings.length === 0 ? 'no findings' : pluralize(findings.length, 'optional change');
-    return { title, passed: true, finding, gaps };
+    return { title, state: 'proved', finding, gaps };
   }
   const finding = `${pluralize(required.length, 'required change')} under "Changes to your configuration"`;
   const claims = [`valid only with the ${finding}, and not for your files as they are`];
-  return { title, passed: null, finding, claims, gaps };
+  return { title, state: 'noted', finding, claims, gaps };
 }

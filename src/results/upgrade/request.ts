@@ -39,7 +39,9 @@ export type ConfigurationSummary = z.output<typeof configuration>;
 const failureComparison = z.object({
   before: z.string(),
   after: z.string(),
-  alarms: texts.describe('Guarantees and expectations that failed only after the upgrade, as sentences'),
+  alarms: texts.describe('What got worse after the upgrade, as sentences'),
+  missing: texts.optional().describe('Why the results are too incomplete to compare, as phrases'),
+  undecided: texts.optional().describe('What looks worse, but may be due to chance'),
   news: z
     .array(texts)
     .describe('Significant differences, worst first: experiment, metric, before, after, difference, verdict'),
@@ -51,9 +53,9 @@ export type FailureComparison = z.output<typeof failureComparison>;
 const common = z.object({
   from: z.string().describe('The Kafka version at the start'),
   to: z.string().describe('The Kafka version at the end'),
-  maxOutageMs: ms('The longest accepted outage of writes to a partition'),
-  maxReadOutageMs: ms('The longest accepted outage of reads; by default, the limit of writes').optional(),
-  maxGroupWaitMs: ms('The longest accepted pause of a consumer group; by default, no limit').optional(),
+  maxOutageMs: ms('The longest accepted outage'),
+  maxReadOutageMs: ms('The longest accepted outage of reads; by default, maxOutageMs').optional(),
+  maxGroupWaitMs: ms('The longest time that records may wait for any consumer group').optional(),
   configuration: configuration.optional(),
   beforeAfter: failureComparison.optional().describe('The same experiments before and after the upgrade'),
 });

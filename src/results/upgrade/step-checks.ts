@@ -35,8 +35,8 @@ export function checkSteps(execution: Execution): Statement {
   ];
   const title = 'All steps completed, in the planned order';
   return failures.length === 0
-    ? { title, passed: true, finding: `${steps.length} steps` }
-    : { title, passed: false, finding: failures.join('; '), failures, advice: stepAdvice };
+    ? { title, state: 'proved', finding: `${steps.length} steps` }
+    : { title, state: 'broken', finding: failures.join('; '), reasons: failures, advice: stepAdvice };
 }
 
 /** "broker-2 to 4.3.1", "phase migration-mode on broker-2", "rollback from copied". */
@@ -80,11 +80,11 @@ function findOrderViolation({ groups }: Execution): string[] {
 export function checkMigration(execution: Execution): Statement {
   const title = 'At the end, all brokers use KRaft and ZooKeeper is stopped';
   const state = migrationStateWords[findMigrationState(execution)];
-  if (state !== undefined) return { title, passed: false, finding: state, failures: [state] };
+  if (state !== undefined) return { title, state: 'broken', finding: state, reasons: [state] };
   const isIncomplete = execution.groups.some(({ missing }) => missing.some(isMigrationStep));
   return isIncomplete
-    ? { title, passed: false, finding: 'not all steps completed' }
-    : { title, passed: true, finding: 'all phases completed' };
+    ? { title, state: 'broken', finding: 'not all steps completed', reasons: [] }
+    : { title, state: 'proved', finding: 'all phases completed' };
 }
 
 export function checkVersions(execution: Execution): Statement {
@@ -93,9 +93,8 @@ export function checkVersions(execution: Execution): Statement {
   const problems = [...failures, ...(unknown.length === 0 ? [] : [`unknown version: ${unknown.join(', ')}`])];
   return {
     title: `Every node on Kafka ${getFinalVersion(execution)} at the end`,
-    passed: problems.length === 0,
+    ...(problems.length === 0 ? { state: 'proved' } : { state: 'broken', reasons: failures }),
     finding: problems.join('; ') || 'all nodes restarted',
-    failures,
   };
 }
 
@@ -103,17 +102,17 @@ export function checkFeatures(execution: Execution): Statement {
   const { steps, endsOnOldVersion } = execution;
   const title = 'Features upgraded to the new version';
   const step = steps.find(({ what }) => what === 'finalize');
-  if (step !== undefined) return { title, passed: true, finding: step.detail };
+  if (step !== undefined) return { title, state: 'proved', finding: step.detail };
   if (endsOnOldVersion)
-    return { title, passed: null, finding: 'not rehearsed: the rehearsal ended with the rollback' };
+    return { title, state: 'not-checked', finding: 'not rehearsed: the rehearsal ended with the rollback' };
   // Another check gives the reason already.
   const isExplained =
     isUpgradeMissing(execution) || findFailedStep(execution)?.candidates[0]?.what === 'finalize';
   return {
     title,
-    passed: false,
+    state: 'broken',
     finding: 'not upgraded',
-    failures: isExplained ? [] : ['features not upgraded'],
+    reasons: isExplained ? [] : ['features not upgraded'],
   };
 }
 
@@ -124,14 +123,14 @@ export function checkRollback(execution: Execution, rollbacks: readonly Rollback
   const title = `Rollback to ${isMigration ? 'ZooKeeper' : `Kafka ${from}`}`;
   const rehearsed = rollbacks.find(({ cost }) => cost !== null);
   if (rehearsed?.cost) {
-    return { title, passed: true, finding: `after ${rehearsed.after}: ${formatRollback(rehearsed.cost)}` };
+    return { title, state: 'proved', finding: `after ${rehearsed.after}: ${formatRollback(rehearsed.cost)}` };
   }
   if (isMigration && findMigrationState(execution) === 'ZooKeeper') {
-    return { title, passed: true, finding: 'after a failed phase' };
+    return { title, state: 'proved', finding: 'after a failed phase' };
   }
   return rollbackAfter === undefined
-    ? { title, passed: null, finding: 'not rehearsed' }
-    : { title, passed: false, finding: 'not completed' };
+    ? { title, state: 'not-checked', finding: 'not rehearsed' }
+    : { title, state: 'broken', finding: 'not completed', reasons: [] };
 }
 
 export function checkReplicas({ steps }: Execution): Statement {
@@ -141,12 +140,20 @@ export function checkReplicas({ steps }: Execution): Statement {
     const failures = failed.map((name) => `replicas out of sync after ${name}`);
     const advice =
       'Read the log of the affected broker in the report to see why its replicas did not catch up.';
-    return { title, passed: false, finding: `out of sync after ${failed.join(', ')}`, failures, advice };
+    return {
+      title,
+      state: 'broken',
+      finding: `out of sync after ${failed.join(', ')}`,
+      reasons: failures,
+      advice,
+    };
   }
+  if (steps.length === 0)
+    return { title, state: 'not-checked', finding: 'not checked: no step was completed' };
   const verified = steps.filter(({ inSync }) => inSync === true).length;
   return {
     title,
-    passed: verified > 0 && verified === steps.length ? true : null,
+    state: verified > 0 && verified === steps.length ? 'proved' : 'not-checked',
     finding:
       verified === 0
         ? 'the run waited for the replicas to catch up after each step, but its results contain no timeline to confirm that they were in sync'

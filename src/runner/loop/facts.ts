@@ -16,6 +16,7 @@ import { openAdmin } from '../../kafka/admin.ts';
 import { describeConfig } from '../../kafka/configuration.ts';
 import { ifAvailable } from '../../kafka/request.ts';
 import type { RunFacts } from '../../results/run-facts.ts';
+import { rulesVersion } from '../../results/run-facts.ts';
 import { zoneIntervalMs } from '../../workloads/probes.ts';
 import { isExpected, withBound } from '../experiment/expectation.ts';
 import { type Experiment, listExpectations } from '../experiment/experiment.ts';
@@ -114,7 +115,7 @@ export function runFacts(
     expectations: listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
       .map((each) => withBound(each, predicted?.atMostMs)),
-    harness: { version, node: process.version },
+    harness: { version, node: process.version, rules: rulesVersion },
   };
 }
 

@@ -1,6 +1,6 @@
 /** Gives the steps of a method, and their faults, the parts of the run that they may use. */
 
-import { getLongestAllowedMs } from '../../results/objectives/expectations.ts';
+import { getLongestAllowedMs } from '../../results/objectives/limits.ts';
 import { nameLibraries } from '../experiment/workload.ts';
 import { createRandom } from '../random.ts';
 import type { StepContext } from '../steps/step.ts';
@@ -10,13 +10,15 @@ import type { Scene } from './scene.ts';
 export function createStepContext(
   { cluster, admin, topic, signal, clock, enter, emit, emitQuietly, experiment }: Scene,
   parts: Pick<StepContext, 'view' | 'probe' | 'faults' | 'participants'>,
-  { seed, objectives }: RunPlan,
+  { seed, objectives, topics = [] }: RunPlan,
 ): StepContext {
   return {
     ...{ cluster, admin, topic, signal, clock, enter, emit },
     ...parts,
     libraries: nameLibraries(experiment.workload),
     ...(objectives && { maxOutageMs: getLongestAllowedMs(objectives) }),
+    hasService: (experiment.workload.app ?? experiment.workload.pipeline) !== undefined,
+    teamTopics: topics.map(({ name }) => name),
     random: createRandom(seed),
     onDamage: (links) => emitQuietly({ kind: 'links-damaged', links: links.map(({ name }) => name) }),
   };

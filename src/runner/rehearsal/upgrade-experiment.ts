@@ -19,8 +19,8 @@ export interface UpgradeOptions {
   mode: Mode;
   /** Roll back to the old version when these nodes are upgraded, and then upgrade completely. */
   rollbackAfter?: RollbackPoint | undefined;
-  /** The longest acceptable time without writes. */
-  maxOutageMs: number;
+  /** The longest acceptable time without writes, in addition to the objectives of the run. */
+  maxOutageMs?: number | undefined;
   /** Topics to create before the upgrade, and to compare after it. */
   topics?: TopicSpec[] | undefined;
   /** With a load, a rehearsal with the same version shows the noise, or the effect of new settings. */
@@ -108,13 +108,16 @@ export function prepareComparison(experiment: Experiment): Experiment {
 }
 
 /** What every upgrade and migration has to fulfil. */
-export function upgradeExpectations(maxOutageMs: number, crashes = 0): ExperimentInput['expectations'] {
+export function upgradeExpectations(
+  maxOutageMs: number | undefined,
+  crashes = 0,
+): ExperimentInput['expectations'] {
+  const ofWrites = {
+    name: 'writes are unavailable only for an acceptable time',
+    measure: 'produce.longestMs',
+  } as const;
   return [
-    {
-      name: 'writes are unavailable only for an acceptable time',
-      measure: 'produce.longestMs',
-      atMost: maxOutageMs,
-    },
+    ...(maxOutageMs === undefined ? [] : [{ ...ofWrites, atMost: maxOutageMs }]),
     {
       name: 'every topic can be written while one broker restarts',
       measure: 'topics.fragile',

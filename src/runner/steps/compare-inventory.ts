@@ -5,6 +5,7 @@ import type { Admin } from '../../kafka/admin.ts';
 import { compareInventories, compareItems, countInventory } from '../../kafka/compare-inventory.ts';
 import { type Inventory, type Properties, takeInventory } from '../../kafka/inventory.ts';
 import { tryPermissions } from '../../kafka/permissions.ts';
+import { seededGroup } from '../../kafka/seed.ts';
 import { pluralize } from '../../text/words.ts';
 import { tryNewTopic } from '../../upgrade/new-topic.ts';
 import { adminTopicPrefix } from '../../workloads/admin-probe.ts';
@@ -28,12 +29,15 @@ export const compareInventory = defineStep({
   describe: () =>
     'compare topics, configurations, ACLs, quotas and offsets with their state after the seed step',
   phase: 'fault',
-  async execute({ judged, newTopic }, { admin, cluster, seeded, topicDefaults, emit }) {
+  async execute({ judged, newTopic }, { admin, cluster, seeded, topicDefaults, hasService, emit }) {
     if (seeded === undefined) {
       throw new EnvironmentError('there is nothing to compare with; add a `seed` step before this step');
     }
     const inventory = await takeComparableInventory({ admin, cluster });
-    const differences = compareInventories(seeded, inventory);
+    const differences = compareInventories(
+      seeded,
+      hasService ? ignoreServiceProgress(seeded, inventory) : inventory,
+    );
     let compared = countInventory(inventory);
     if (newTopic && topicDefaults !== undefined) {
       const now = await findTopicDefaults(admin);
@@ -48,6 +52,29 @@ export const compareInventory = defineStep({
     }
   },
 });
+
+/**
+ * A service commits offsets, and can create topics and groups at any time. An offset that moves backwards,
+ * and anything that disappears, remains a difference.
+ */
+export function ignoreServiceProgress(before: Inventory, after: Inventory): Inventory {
+  const listKnown = <T>(now: Record<string, T>, earlier: object): [string, T][] =>
+    Object.entries(now).filter(([name]) => Object.hasOwn(earlier, name));
+  const groups = listKnown(after.groups, before.groups).map(([group, offsets]) => {
+    if (group === seededGroup) return [group, offsets];
+    const earlier = before.groups[group]!;
+    const capped = listKnown(offsets, earlier).map(([name, offset]) => [
+      name,
+      Number(offset) > Number(earlier[name]) ? earlier[name] : offset,
+    ]);
+    return [group, Object.fromEntries(capped)];
+  });
+  return {
+    ...after,
+    topics: Object.fromEntries(listKnown(after.topics, before.topics)),
+    groups: Object.fromEntries(groups),
+  };
+}
 
 /** The prefix keeps the topic out of the inventory. */
 export const findTopicDefaults = (admin: Admin): Promise<Properties> =>

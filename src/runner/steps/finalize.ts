@@ -1,6 +1,6 @@
 /** Raises the feature levels of the cluster. Older versions cannot read what is written after that. */
 import { z } from 'zod';
-import { EnvironmentError } from '../../base/errors.ts';
+import { HarnessError } from '../../base/errors.ts';
 import { type Features, fetchFeatures, upgradeFeatures } from '../../kafka/features.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { defineStep, findActiveController, type StepContext } from './step.ts';
@@ -43,10 +43,10 @@ async function readDefaultLevels(context: StepContext<'java'>): Promise<Features
   return parseDefaultLevels(exitCode, printed);
 }
 
-/** @throws EnvironmentError if the command failed for another reason than its age */
+/** @throws HarnessError if the command failed for another reason than its age */
 export function parseDefaultLevels(exitCode: number | null, printed: string): Features {
   if (exitCode !== 0 && !/version-mapping|find or load main class/.test(printed)) {
-    throw new EnvironmentError(`could not read the default feature levels: ${printed.trim().slice(-200)}`);
+    throw new HarnessError(`could not read the default feature levels: ${printed.trim().slice(-200)}`);
   }
   const levels = exitCode === 0 ? printed.matchAll(/^([\w.]+)=(\d+)/gm) : [];
   return new Map(Array.from(levels, ([, name, level]) => [name!, Number(level)]));

@@ -25,7 +25,7 @@ export const seed = defineStep({
   async execute({ topics }, context) {
     const { admin, cluster } = context;
     const hasUsers = (cluster.acls?.tried.size ?? 0) > 0;
-    const contents = await seedCluster(admin, topics, { hasUsers });
+    const contents = await seedCluster(admin, topics, { hasUsers, existing: new Set(context.teamTopics) });
     context.seeded = await takeComparableInventory(context);
     if (cluster.topology.mode === 'zk-to-kraft') context.topicDefaults = await findTopicDefaults(admin);
     context.emit({ kind: 'note', what: `seeded the cluster with ${contents}` });

@@ -2,7 +2,7 @@
  * What a kind of step consists of: its schema, a line for a dry run, a check before boot, and its execution.
  */
 import type { z } from 'zod';
-import { EnvironmentError, UsageError } from '../../base/errors.ts';
+import { EnvironmentError, HarnessError, isDiskFull, UsageError } from '../../base/errors.ts';
 import type { AbilityName } from '../../cluster/abilities.ts';
 import type { MigrationPhase } from '../../cluster/migration.ts';
 import type { Mode } from '../../cluster/mode.ts';
@@ -30,6 +30,10 @@ export interface StepContext<Needs extends AbilityName = never> extends FaultCon
   };
   /** The longest outage that the user's objectives allow. */
   maxOutageMs?: number;
+  /** Whether the user's application or a pipeline runs. */
+  hasService?: boolean;
+  /** The topics of the team's setup, which were created before any client started. */
+  teamTopics?: readonly string[];
   /** The content of the cluster after the step `seed`. */
   seeded?: Inventory;
   /** The defaults that a new topic got at that time. Only a migration has them. */
@@ -147,10 +151,14 @@ export async function attempt(
     signal.throwIfAborted();
     if (error instanceof UsageError) throw error;
     const trouble = createTrouble(task, (error as Error).message);
-    emit(isFailureExpected ? { kind: 'note', what: trouble.what } : trouble);
+    if (isOwnFailure(error as Error)) emit({ ...trouble, task: 'environment' });
+    else emit(isFailureExpected ? { kind: 'note', what: trouble.what } : trouble);
     return false;
   }
 }
+
+const isOwnFailure = (error: Error): boolean =>
+  [HarnessError, TypeError, RangeError].some((type) => error instanceof type) || isDiskFull(error);
 
 /** @throws EnvironmentError if the cluster has no active controller */
 export async function findActiveController({ view }: Pick<StepContext, 'view'>): Promise<Node> {

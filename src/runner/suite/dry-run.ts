@@ -90,7 +90,7 @@ function describeSetup({ topics = [] }: Planned, { setup }: WantedCluster): stri
   ];
 }
 
-function describeObjectives({ objectives, topics }: Planned): string[] {
+export function describeObjectives(objectives: Objectives | undefined, topics?: Planned['topics']): string[] {
   const describeLimits = ({ maxOutageMs, limits }: Pick<Objectives, 'maxOutageMs' | 'limits'>): string[] => [
     ...(maxOutageMs === undefined || objectives?.forcesOutage
       ? []
@@ -104,7 +104,7 @@ function describeObjectives({ objectives, topics }: Planned): string[] {
       const ofTopics = each.topics.map((name) => `${name} may be unavailable`);
       return `accepted instead: ${[...describeLimits(each), ...ofTopics].join(', ')} (${each.why})`;
     }),
-  ].map(indent);
+  ];
 }
 
 function findRefusal(planned: Planned): UsageError | undefined {
@@ -149,7 +149,7 @@ function describeRun(
     ...listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
       .map((each) => `  ${each.name} (${describeBound(each)})${describeObstacle(each, workload)}`),
-    ...describeObjectives(planned),
+    ...describeObjectives(planned.objectives, planned.topics).map(indent),
     ...[describeUnchecked(planned, kafkaVersion) ?? []].flat(),
   ];
 }

@@ -20,6 +20,9 @@ import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
 import { leaveOutUnfitClients } from './unfit-clients.ts';
 
+/** An experiment with the team's clients and objectives. */
+export type EquippedExperiment = Experiment & Pick<RunPlan, 'objectives'>;
+
 export interface Planned extends Pick<RunPlan, 'topics' | 'objectives'> {
   /** Position in the whole plan, from 0, also in a shard: so the results of all shards can be combined. */
   index: number;
@@ -52,7 +55,6 @@ interface PlanOptions {
   keepSetup?: boolean;
   /** Gets the experiments that are skipped, except those for other modes. By default, `say` names them. */
   onSkip?(experiment: string, reason: string): void;
-  addObjectives?(experiment: Experiment): Pick<Planned, 'experiment' | 'objectives'>;
   /** Reports the clients that are skipped, and the team's settings that are overridden. */
   say?: Say | undefined;
 }
@@ -63,7 +65,7 @@ interface PlanOptions {
  * @throws UsageError if an experiment cannot run as requested
  */
 export function plan(
-  experiments: readonly Experiment[],
+  experiments: readonly EquippedExperiment[],
   cluster: WantedCluster,
   { repeat = 1, set = [], say = () => {}, ...options }: PlanOptions = {},
 ): Planned[] {
@@ -73,7 +75,7 @@ export function plan(
   const name = set.length > 0 && maskData({ set });
   const { onSkip = (experiment, reason) => say(`skipping ${experiment}, because ${reason}`) } = options;
   const refusals: string[] = [];
-  const planned = experiments.flatMap((experiment) => {
+  const planned = experiments.flatMap(({ objectives, ...experiment }) => {
     const modes = chooseModes(experiment, cluster, options);
     if (!hasOtherTopics(experiment) && !cluster.setup) rejectUnusedDefaults(experiment.topic, requested);
     const overrides = cluster.setup ? listOverrides(experiment, cluster.setup, requested).join(', ') : '';
@@ -85,7 +87,8 @@ export function plan(
       say(`${experiment.name} overrides your setup with ${overrides}`);
     }
     const common = {
-      ...(options.addObjectives?.(experiment) ?? { experiment }),
+      experiment,
+      ...(objectives && { objectives }),
       sizes: chooseSizes(experiment, cluster.sizes),
       settings: mergeSettings(experiment.settings, requested),
     };

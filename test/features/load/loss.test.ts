@@ -50,8 +50,8 @@ test('a partition that falls silent long after the fault is not checked either',
 });
 
 test('a load that ended before the fault proves nothing to an upgrade', () => {
-  const [carried] = listLoadStatements(after('kill').measure(), literalRun(), 5_000);
-  expect(carried).toMatchObject({ passed: null, doubts: [expect.stringContaining('may be lost')] });
+  const [carried] = listLoadStatements(after('kill').measure(), literalRun());
+  expect(carried).toMatchObject({ state: 'inconclusive', reasons: [expect.stringContaining('may be lost')] });
 });
 
 test('partitions that answer slowly have proved that they lost nothing', () => {

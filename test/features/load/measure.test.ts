@@ -3,6 +3,7 @@ import { getSpareCapacity } from '../../../src/features/load/measure/catch-up.ts
 import { measureLoad } from '../../../src/features/load/measure/index.ts';
 import { checkSpeed } from '../../../src/features/load/speed.ts';
 import { listLoadStatements } from '../../../src/features/load/statements.ts';
+import { collectReasons } from '../../../src/results/checks/decision.ts';
 import { judgeExpectations } from '../../../src/results/expectations.ts';
 import { literalRun } from '../../results/literal-results.ts';
 import { shape, writeHistory } from './load-history.ts';
@@ -44,16 +45,13 @@ test('the period after a fault begins when everything has caught up', () => {
   expect(load).toMatchObject({ stillBehind: 0, overload: null, machineLimit: null });
 });
 
-test('an upgrade is judged by an outage of the load that the probe did not have', () => {
+test('a go names an outage of the load that the probe did not have', () => {
   const check = (seconds: number, probeMs: number) => {
     const load = untilFault().pass(seconds, outage).enter('recovery').pass(21).measure();
-    return listLoadStatements(load, literalRun({}, probeMs), 5_000)[1]!;
+    return listLoadStatements(load, literalRun({}, probeMs))[0]!;
   };
-  expect(check(19, 1_000).failures).toEqual([
-    'a partition of the load accepted no writes for at least 19.0 s (limit 5.0 s)',
-  ]);
-  expect(check(4, 1_000)).toMatchObject({ passed: true, claims: [expect.stringContaining('4.0 s')] });
-  expect(check(4, 3_500).claims).toBeUndefined();
+  expect(check(4, 1_000)).toMatchObject({ claims: [expect.stringContaining('4.0 s')] });
+  expect(check(4, 3_500).claims).toEqual([]);
 });
 
 describe('a broker', () => {
@@ -169,7 +167,7 @@ describe('the speed after an upgrade', () => {
   };
 
   test('passes with a small difference', () => {
-    expect(compare(() => took(13)).passed).toBe(true);
+    expect(compare(() => took(13)).state).toBe('proved');
   });
 
   test('is unknown if noise before the upgrade hides a slower cluster', () => {
@@ -180,16 +178,16 @@ describe('the speed after an upgrade', () => {
       .enter('recovery')
       .pass(21, () => took(86))
       .measure();
-    expect(checkSpeed(before, after, '5 MB/s').doubts).toEqual([
+    expect(collectReasons([checkSpeed(before, after, '5 MB/s')], 'inconclusive')).toEqual([
       expect.stringContaining('before the upgrade was too noisy'),
     ]);
   });
 
   test('is slower with three times the latency, or twice the CPU time', () => {
-    expect(compare(() => took(30)).failures).toEqual([
+    expect(collectReasons([compare(() => took(30))], 'broken')).toEqual([
       'slower at 5 MB/s: median latency 10 ms before, 30 ms after',
     ]);
-    expect(compare(() => ({ brokerCpus: 1, machineBusy: 0.75 })).failures?.[0]).toContain(
+    expect(collectReasons([compare(() => ({ brokerCpus: 1, machineBusy: 0.75 }))], 'broken')[0]).toContain(
       '100 ms before, 200 ms after',
     );
   });
@@ -208,13 +206,13 @@ describe('the speed after an upgrade', () => {
     ['brokers that compete for the CPUs', () => ({ ...took(50), ...busierBrokers })],
     ['busier programs beside the brokers', () => ({ ...took(110), machineBusy: 0.65 })],
   ])('is no reason for a no-go with %s', (_, describeAfter) => {
-    const { failures, doubts } = compare(describeAfter);
-    expect(failures).toBeUndefined();
-    expect(doubts).toEqual([expect.stringContaining('is not established')]);
+    expect(collectReasons([compare(describeAfter)], 'inconclusive')).toEqual([
+      expect.stringContaining('is not established'),
+    ]);
   });
 
   test('is slower with ten times the latency, even if the brokers are busier', () => {
-    expect(compare(() => ({ ...took(100), ...busierBrokers })).passed).toBe(false);
+    expect(compare(() => ({ ...took(100), ...busierBrokers })).state).toBe('broken');
   });
 
   test.each([
@@ -222,6 +220,6 @@ describe('the speed after an upgrade', () => {
     ['other programs', () => compare(() => ({ ...took(30), machineBusy: 0.9 }))],
     ['not steady for long enough', () => compare(() => took(30), 7)],
   ])('is unknown if the reason is "%s"', (reason, check) => {
-    expect(check()).toMatchObject({ passed: null, doubts: [expect.stringContaining(reason)] });
+    expect(check()).toMatchObject({ state: 'inconclusive', reasons: [expect.stringContaining(reason)] });
   });
 });

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import { describePipeline, listPipelineStatements } from '../../../src/features/pipeline/statements.ts';
 import type { EventBody } from '../../../src/history/entry.ts';
+import { decide } from '../../../src/results/checks/decision.ts';
 import { explainUnmet } from '../../../src/results/checks/experiment.ts';
 import { literalRun } from '../../results/literal-results.ts';
 
@@ -43,7 +44,7 @@ function judge(
   return {
     ...pipeline,
     answer: describePipeline(pipeline, 1_500),
-    passed: listPipelineStatements(pipeline, literalRun())[0]!.passed,
+    passed: decide(listPipelineStatements(pipeline, literalRun())).checklist[0]!.passed,
   };
 }
 

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { failures } from '../../../src/analysis/timeouts/estimates.ts';
 import { getValue } from '../../../src/results/measures.ts';
-import { listJudgedOutages } from '../../../src/results/objectives/expectations.ts';
+import { listJudgedOutages } from '../../../src/results/objectives/limits.ts';
 import type { Run } from '../../../src/results/run-json.ts';
 import {
   cells,

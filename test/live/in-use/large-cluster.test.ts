@@ -10,8 +10,9 @@ import { combineFolds } from '../../../src/history/measures/fold.ts';
 import { measureOtherTopics } from '../../../src/history/measures/other-topics.ts';
 import { formatRows } from '../../../src/reports/rows.ts';
 import { describeOtherTopics } from '../../../src/reports/run/other-topics.ts';
-import { checkTopicOutages } from '../../../src/results/checks/change-outages.ts';
 import { decide } from '../../../src/results/checks/decision.ts';
+import { checkObjectives } from '../../../src/results/checks/objectives.ts';
+import { checkWatchedTopics } from '../../../src/results/checks/topics.ts';
 import { collectEvidence } from '../../../src/watch/evidence/index.ts';
 import type { WatchPlan } from '../../../src/watch/plan.ts';
 import { literalRun } from '../../results/literal-results.ts';
@@ -42,7 +43,11 @@ test('A12: one topic of 500 has no leaders for 15 s, and no broker leaves', asyn
   await witness.conclude(true, () => {});
 
   const { change, otherTopics } = measures.result();
-  const { verdict, reasons } = decide(checkTopicOutages(literalRun({ otherTopics }), change!, 10_000));
+  const run = literalRun({ otherTopics, change: { ...change!, maxOutageMs: 10_000 } }, 0);
+  const { verdict, reasons } = decide([
+    ...checkObjectives({ run, locate: () => '' }),
+    checkWatchedTopics(run),
+  ]);
   const rows = formatRows(describeOtherTopics({ change, otherTopics }));
   console.log(`${verdict}: ${reasons}\n${rows}`);
   const [affected, ...others] = otherTopics!.affected;

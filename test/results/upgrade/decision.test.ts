@@ -55,10 +55,10 @@ describe('go', () => {
   it('however long a consumer group waited, which the headline says, unless the user has set a limit', () => {
     const run = literalUpgrade({ groups: { kafkajs: availability([window(41_000, 66_000, 65_600)], []) } });
     expect(headlineOf(request, run)).toBe(
-      'Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes always available; a kafkajs consumer group received no records for up to 66.0 s',
+      'Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes always available; a kafkajs consumer group received no records for up to 66.0 s (not judged without --client kafkajs)',
     );
     expect(headlineOf({ ...request, maxGroupWaitMs: 30_000 }, run)).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: a kafkajs consumer group received no records for 65.6 to 66.0 s during broker-1 to 4.3.1 (limit 30.0 s)',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: kafkajs group waited for 65.6 to 66.0 s during broker-1 to 4.3.1 (limit 30.0 s)',
     );
   });
 
@@ -105,17 +105,17 @@ describe('a long outage of reads', () => {
   it('fails its check, by default above the limit of writes', () => {
     const findCheck = (run: Run, limits = {}) =>
       evaluateRehearsal({ ...request, ...limits }, run).report!.checklist.find(({ title }) =>
-        title.startsWith('Reads'),
+        title.endsWith('reads unavailable'),
       );
     expect(findCheck(literalUpgrade())).toMatchObject({ passed: true });
     expect(findCheck(literalUpgrade({ consume }))).toMatchObject({
       passed: false,
-      finding: '4,812 reads succeeded; unavailable for 65.6 to 66.0 s',
+      finding: '65.6 to 66.0 s during broker-1 to 4.3.1 (limit 10.0 s)',
     });
     expect(findCheck(literalUpgrade({ consume }), { maxReadOutageMs: 70_000 })).toMatchObject({
       passed: true,
     });
-    expect(findCheck(literalUpgrade({ consume: null }))).toMatchObject({ passed: null });
+    expect(findCheck(literalUpgrade({ consume: null }))).toBeUndefined();
   });
 });
 
@@ -232,8 +232,13 @@ describe('no-go', () => {
 
   it('if a step failed, with all candidates if the error names no node', () => {
     const actions = actionsOf([controllers, '4.3.1'], [['broker-1'], '4.3.1']);
-    expect(headlineOf(request, literalUpgrade({ actions, harness: withTrouble('the engine is gone') }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: one of broker-2 to 4.3.1, broker-3 to 4.3.1 failed: the engine is gone; features not upgraded',
+    expect(
+      headlineOf(
+        request,
+        literalUpgrade({ actions, harness: withTrouble('no leader', 60_000, { task: 'roll' }) }),
+      ),
+    ).toBe(
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: one of broker-2 to 4.3.1, broker-3 to 4.3.1 failed: no leader; features not upgraded',
     );
   });
 
@@ -279,6 +284,32 @@ describe('no-go', () => {
 
 describe('inconclusive', () => {
   const harness = { ...literalUpgrade().harness, noiseBeforeFault: [window(6_000, 1_200)] };
+
+  it('if kafka-chaos failed before the first step, and then nothing about the upgrade has a tick', () => {
+    const harness = withTrouble('TOPIC_ALREADY_EXISTS', 10_000, { task: 'seed' });
+    const { verdict, reasons, advice, report } = evaluateRehearsal(
+      request,
+      literalUpgrade({ actions: [], harness }),
+    );
+    expect([verdict, ...reasons, ...advice]).toEqual([
+      'inconclusive',
+      'the test itself failed, which says nothing about the upgrade: seed: TOPIC_ALREADY_EXISTS',
+    ]);
+    expect(report!.checklist.filter(({ passed }) => passed !== null).map(({ title }) => title)).toEqual([
+      'Cluster healthy before the first step',
+      'Cluster healthy at the end',
+    ]);
+  });
+
+  it('if the engine died, however broken the cluster looked', () => {
+    const run = literalUpgrade({
+      actions: fullUpgrade.slice(0, 4),
+      harness: withTrouble('the engine is gone', 60_000, { task: 'environment' }),
+      healed: null,
+      produce: availability([{ ...window(45_000, 15_000), toMs: null, ongoing: true }], []),
+    });
+    expect(headlineOf(request, run)).toMatch(/^Inconclusive.*the engine is gone$/);
+  });
 
   it('if there was no run', () => {
     expect(headlineOf(request, undefined, undefined, 'the image could not be built')).toBe(

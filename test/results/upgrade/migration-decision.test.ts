@@ -206,9 +206,9 @@ describe('a migration is a no-go', () => {
       ...['broker-2 into migration mode', 'broker-3 into migration mode', 'all brokers in migration mode'],
       ...['metadata copied', 'dual write active', 'all brokers on KRaft', 'ZooKeeper shut down'],
     ]);
-    const unnamed = withTrouble('the engine is gone', 40_000);
+    const unnamed = withTrouble('no leader', 40_000, { task: 'migrate', phase: 'migration-mode' });
     expect(reasonsOf(request, literalMigration({ actions, harness: unnamed }))[0]).toBe(
-      'phase migration-mode on one of broker-2, broker-3 failed: the engine is gone',
+      'phase migration-mode on one of broker-2, broker-3 failed: no leader',
     );
   });
 

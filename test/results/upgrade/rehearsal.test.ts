@@ -50,8 +50,8 @@ test.each([
 test('reads get no tick beside a wait above the limit if only a consumer group was measured', () => {
   const run = literalUpgrade({ consume: null, groups: { kafkajs: outage } });
   const withoutLimit = renderMarkdown(evaluateRehearsal(request, run));
-  expect(withoutLimit).toContain('| – | Reads available throughout | not measured |');
-  expect(withoutLimit).not.toContain('limit 10.0 s');
+  expect(withoutLimit).not.toMatch(/✓ .*reads/i);
+  expect(withoutLimit).not.toMatch(/(reads|group).*limit 10.0 s/i);
   const withLimit = renderMarkdown(evaluateRehearsal({ ...request, maxReadOutageMs: 5_000 }, run));
-  expect(withLimit).toContain('| ✗ | Reads available throughout |');
+  expect(withLimit).toContain('| ✗ | Within the limit: reads unavailable |');
 });

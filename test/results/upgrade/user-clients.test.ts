@@ -26,12 +26,12 @@ test.each([
   ['produce', 'the old producer'],
   ['group', 'the old consumer group'],
   ['app', 'your application'],
-])('%s has to work at the end, however long it has waited', (part, name) => {
+])('%s has to work at the end', (part, name) => {
   expect(headline({ [part]: untilEnd(70_000) })).toMatch(
     new RegExp(`^No-go.*: ${name} stopped working during`),
   );
-  expect(headline({ [part]: untilEnd(600) })).toMatch(/^Go/);
-  expect(headline({ [part]: availability([window(41_000, 60_000)], []) })).toMatch(/^Go/);
+  expect(headline({ [part]: untilEnd(600) })).toMatch(/^Inconclusive/);
+  expect(headline({ [part]: availability([window(41_000, 6_000)], []) })).toMatch(/^Go/);
 });
 
 test('the verdict names the versions that the brokers refused during the run', () => {
@@ -47,7 +47,7 @@ test('the verdict names the versions that the brokers refused during the run', (
     read('broker-1', `Received request for api with key 0 (Produce) and unsupported version ${version}`);
   }
   expect(headline({ produce: untilEnd(70_000), harness: { ...usual.harness, notes } })).toMatch(
-    /; the brokers do not support Produce v2$/,
+    /; the brokers do not support Produce v2;/,
   );
 });
 

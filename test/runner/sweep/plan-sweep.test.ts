@@ -90,7 +90,7 @@ describe('a resumed sweep', async () => {
   });
 
   const changed = async (flags: WorkloadFlags) => {
-    const change = await readWorkloadFlags(flags);
+    const { addWorkload: change } = await readWorkloadFlags(flags);
     return planned.map((each) => ({ ...each, experiment: change(each.experiment) }));
   };
 

@@ -6,7 +6,14 @@ import { formatOutage as formatLongestOutage } from '../../../history/measures/o
 import type { Window } from '../../../history/measures/windows.ts';
 import { getJudgedReads } from '../../../results/checks/availability.ts';
 import { findLongestOutage, formatWindow } from '../../../results/checks/unavailability.ts';
-import { isMeasuredTopicFragile, listFragileTopics, type Topic } from '../../../results/fragile-topics.ts';
+import {
+  getOutageMs,
+  isMeasuredTopicFragile,
+  listAcceptedTopics,
+  listFragileTopics,
+  type Topic,
+} from '../../../results/fragile-topics.ts';
+import { listLimits } from '../../../results/objectives/limits.ts';
 import type { listApplications } from '../../../results/services.ts';
 import { listGroupWaits } from '../../../results/upgrade/judgement.ts';
 import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
@@ -17,31 +24,43 @@ import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } fro
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {
-  const { maxOutageMs, maxReadOutageMs = maxOutageMs, beforeAfter } = request;
+  const { maxOutageMs, beforeAfter } = request;
+  const limits = listLimits({ ...run, consume: getJudgedReads(run) });
   const { produce, safety } = run;
   const where = (outage: Window) => findStep(outage, steps, run)?.name ?? 'between or after steps';
-  const describe = (outage: Window, limitMs: number) =>
+  const describe = (outage: Window, limitMs = maxOutageMs) =>
     `unavailable for ${formatWindow(outage)} (${where(outage)}; limit ${formatDuration(limitMs)})`;
   const writes = findLongestOutage(produce);
-  const consume = getJudgedReads(run, request);
+  const consume = getJudgedReads(run);
   const reads = consume && findLongestOutage(consume);
   const ofProducers =
     writes === null
       ? 'Writes were always available.'
-      : `Writes to the test topic were ${describe(writes, maxOutageMs)}. A client that keeps retrying until the outage ends sees a delay instead of an error.`;
+      : `Writes to the test topic were ${describe(writes, limits.get('produce.longestMs'))}. A client that keeps retrying until the outage ends sees a delay instead of an error.`;
   const ofConsumers =
     reads === null
       ? 'Reads were always available.'
-      : `Reads from the test topic were ${describe(reads, maxReadOutageMs)}.`;
+      : `Reads from the test topic were ${describe(reads, limits.get('consume.longestMs'))}.`;
   const ofData = `${formatKnown(safety.lost, formatCount)} of ${pluralize(safety.acknowledged, 'acknowledged record')} lost, ${formatKnown(safety.duplicates, formatCount)} duplicated.`;
   const rows = [
-    ...(run.pipeline === null ? [] : [['Pipeline', describePipeline(run.pipeline)]]),
+    ...(run.pipeline === null
+      ? []
+      : [
+          [
+            'Pipeline',
+            `${describePipeline(run.pipeline)}; no output for up to ${formatDuration(run.pipeline.silenceMs)}`,
+          ],
+        ]),
     ['Producers', ofProducers],
     ...(consume === null ? [] : [['Consumers', ofConsumers]]),
     ...(isMeasuredTopicFragile(run)
       ? [['New topics', describeNewTopics(run.workload.replicationFactor!)]]
       : []),
     ...listFragileTopics(run).map((topic) => ['Your topics', describeTopic(topic)]),
+    ...listAcceptedTopics(run).map((each) => [
+      'Your topics',
+      `Topic ${each.topic} was unavailable for up to ${formatDuration(getOutageMs(each))}. Your project file accepts that.`,
+    ]),
     ...listGroupWaits(run).map(({ client, longest }) => [
       'Consumer groups',
       `A ${client} consumer group received no records for ${formatWindow(longest)} (${where(longest)}). How long a group waits depends on its client library and its settings.`,
@@ -67,7 +86,7 @@ export function adviseOnTopic(replicationFactor: number, minIsr: number): string
 
 function describeTopic({ topic, replicationFactor, minIsr, offlineMs, refusedMs }: Topic): string {
   return replicationFactor === 1
-    ? `Partitions of ${topic} were offline for up to ${formatDuration(offlineMs)}, because they have only one replica. ${adviseOnTopic(replicationFactor, minIsr)} If this downtime is acceptable, remove the topic from the --topics file.`
+    ? `Partitions of ${topic} were offline for up to ${formatDuration(offlineMs)}, because they have only one replica. ${adviseOnTopic(replicationFactor, minIsr)} If this downtime is acceptable, add the topic to "accept" in the project file.`
     : `Topic ${topic} rejected writes for up to ${formatDuration(refusedMs)}, because it needs ${minIsr} of its ${replicationFactor} replicas in sync. ${adviseOnTopic(replicationFactor, minIsr)}`;
 }
 
@@ -95,6 +114,6 @@ export function writeApplications(
     ...['lost', 'duplicates', 'errors'],
   ];
   const intervals = [...new Set(applications.map(({ intervalMs }) => intervalMs))].join(' or ');
-  const about = `Each application writes to every partition every ${intervals} ms, with the default retries and timeouts of its client library.`;
+  const about = `Each application writes to every partition every ${intervals} ms, with the retries and timeouts of --client-config, or else the defaults of its client library.`;
   return [{ title: 'Applications', heads, rows, notes: [about] }];
 }

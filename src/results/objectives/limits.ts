@@ -1,0 +1,138 @@
+/** Which limit applies to which measure, in every command. */
+
+import type { Gap } from '../../features/statement.ts';
+import { formatDuration } from '../../text/words.ts';
+import { splitMeasure } from '../features.ts';
+import { getPollingErrorMs } from '../fragile-topics.ts';
+import type { Measure, MeasuredRun } from '../measures.ts';
+import {
+  findAvailability,
+  getThresholdMs,
+  getTraits,
+  getValue,
+  isDuration,
+  listNeverReached,
+} from '../measures.ts';
+import type { Metric } from '../metrics.ts';
+import { listMetrics } from '../metrics.ts';
+import type { Objectives } from './schema.ts';
+
+/** The objectives of a run, with the options of `upgrade` and `watch`. */
+export function findObjectives({
+  objectives,
+  upgrade,
+  change,
+  workload,
+  groups,
+}: MeasuredRun): Objectives | undefined {
+  const planned = upgrade ?? change;
+  if (planned === null) return objectives;
+  const { maxReadOutageMs, maxGroupWaitMs } = upgrade ?? {};
+  const ofOptions = [
+    ['consume.longestMs', maxReadOutageMs],
+    ...Object.keys(groups).map((client) => [`groups.${client}.longestMs`, maxGroupWaitMs]),
+  ].filter(([, limitMs]) => limitMs !== undefined);
+  // Earlier versions stored only the limit.
+  const own = objectives ?? {
+    maxOutageMs: planned.maxOutageMs ?? undefined,
+    limits: {},
+    clients: workload.applications.map(({ client }) => client),
+    forcesOutage: false,
+    accepted: [],
+  };
+  return { ...own, limits: { ...own.limits, ...Object.fromEntries(ofOptions) } };
+}
+
+const findSibling = (measure: Measure, field: string): Measure =>
+  `${splitMeasure(measure).part}.${field}` as Measure;
+
+/** Kafka's procedure leaves the cluster without a controller, for as long as the operator takes. */
+const rollsBackToZooKeeper = ({ actions }: MeasuredRun): boolean =>
+  actions.some(({ what }) => what === 'revert');
+
+/** The outages of Kafka, of the team's client libraries, and of its service. */
+export function listJudgedOutages(run: MeasuredRun, objectives = findObjectives(run)): Metric[] {
+  const isNamed = (measure: Measure): boolean =>
+    objectives !== undefined && [objectives, ...objectives.accepted].some(({ limits }) => measure in limits);
+  return listMetrics(run)
+    .filter(({ party, owner = '' }) => (party === 'clients' ? objectives?.clients.includes(owner) : party))
+    .filter(({ measure }) => findAvailability(run, measure) !== null)
+    .filter(({ measure }) => measure !== 'admin.longestMs' || !rollsBackToZooKeeper(run))
+    .map(({ wholeOutage, ...metric }) =>
+      wholeOutage === undefined || isNamed(metric.measure)
+        ? metric
+        : { ...metric, measure: findSibling(metric.measure, wholeOutage) },
+    );
+}
+
+/** The limit of each measure that applies to the run. */
+export function listLimits(run: MeasuredRun, objectives = findObjectives(run)): Map<Measure, number> {
+  const limits = new Map<Measure, number>();
+  if (objectives === undefined) return limits;
+  const outages = listJudgedOutages(run, objectives).map(({ measure }) => measure);
+  for (const { maxOutageMs, limits: byName } of [objectives, ...objectives.accepted]) {
+    if (maxOutageMs !== undefined)
+      for (const measure of outages) limits.set(measure, Math.max(maxOutageMs, limits.get(measure) ?? 0));
+    for (const [measure, atMost] of Object.entries(byName) as [Measure, number][])
+      if (outages.includes(measure) || isMeasured(run, measure)) limits.set(measure, atMost);
+  }
+  if (objectives.forcesOutage) for (const measure of outages) limits.delete(measure);
+  return new Map([...raiseTotals(run, limits), ...limits]);
+}
+
+function isMeasured(run: MeasuredRun, measure: Measure): boolean {
+  // The time since a fault would include all later steps of a planned change.
+  if ((run.upgrade ?? run.change) !== null && getTraits(measure).needsFault) return false;
+  return getValue(run, measure) !== null || listNeverReached(run).includes(measure);
+}
+
+/** Violations that have a limit of their own must not fail the run through their total. */
+function raiseTotals(run: MeasuredRun, limits: ReadonlyMap<Measure, number>): Map<Measure, number> {
+  const totals = new Map<Measure, number>();
+  for (const { measure, total } of listMetrics(run)) {
+    const count = getValue(run, measure);
+    if (total === undefined || !count || !limits.has(measure)) continue;
+    const sum = findSibling(measure, total);
+    totals.set(sum, (totals.get(sum) ?? 0) + count);
+  }
+  return totals;
+}
+
+/** The highest limit of any duration. */
+export function getLongestAllowedMs(objectives: Objectives): number {
+  const limitsMs = [objectives, ...objectives.accepted].flatMap(({ maxOutageMs = 0, limits }) => [
+    maxOutageMs,
+    ...Object.entries(limits).flatMap(([measure, limit]) => (isDuration(measure) ? limit : [])),
+  ]);
+  return Math.max(...limitsMs);
+}
+
+/** What the objectives ask for, and the run could not check. */
+export function listUncheckedObjectives(run: MeasuredRun): Gap[] {
+  const limits = listLimits(run);
+  const unmeasured = Object.keys(run.objectives?.limits ?? {})
+    .filter((measure) => !limits.has(measure as Measure))
+    .map((measure) => ({ subject: `your limit for ${measure}`, reason: 'this run does not measure it' }));
+  return [...listBlindSpots(run), ...unmeasured];
+}
+
+/** The same without limits by name, which another run of a suite may measure. */
+export function listBlindSpots(run: MeasuredRun): Gap[] {
+  const limits = listLimits(run);
+  const tooShort = listJudgedOutages(run).flatMap(({ measure, label }) => {
+    const noticedMs =
+      measure === 'topics.longestOutageMs' ? getPollingErrorMs(run) : getThresholdMs(run, measure);
+    if (noticedMs <= (limits.get(measure) ?? Infinity)) return [];
+    return {
+      subject: `outages under ${formatDuration(noticedMs)} (${label})`,
+      reason: 'the requests of kafka-chaos were too far apart to notice them',
+    };
+  });
+  const ofRollback = {
+    subject: 'outages of admin requests',
+    reason: 'the cluster has no controller during a rollback to ZooKeeper',
+  };
+  const isAdminUnjudged =
+    run.objectives !== undefined && rollsBackToZooKeeper(run) && !limits.has('admin.longestMs');
+  return [...(run.objectives?.notChecked ?? []), ...tooShort, ...(isAdminUnjudged ? [ofRollback] : [])];
+}

@@ -1,0 +1,93 @@
+/**
+ * Resolves a team's setup: its files, its clients, its service and its objectives. Every command and the
+ * library get theirs here, so that they all test and judge the same system.
+ */
+
+import type { Say } from '../base/say.ts';
+import type { Gap } from '../features/statement.ts';
+import type { Acceptance, Project } from '../project/project.ts';
+import { comparisons, plannedChanges } from '../project/project.ts';
+import type { WorkloadOptions } from '../request/workload.ts';
+import { readWorkloadFlags } from '../request/workload.ts';
+import { isDuration } from '../results/measures.ts';
+import type { Objectives } from '../results/objectives/schema.ts';
+import { appOutage } from '../runner/experiment/expectation.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import type { EquippedExperiment } from '../runner/suite/plan.ts';
+import type { SetupFiles } from '../setup/read-setup.ts';
+import { readSetup } from '../setup/read-setup.ts';
+
+/** Longer than any leader election, shorter than the retries of most clients. */
+export const defaultPlannedOutageMs = 10_000;
+
+/** The options of a command, with the values of the project file. */
+export type SetupOptions = WorkloadOptions & { suite?: string | undefined };
+
+export interface TeamSetup {
+  /** The broker configuration and the topics. */
+  files: SetupFiles;
+  /** Gives an experiment the team's clients, service, load, mirror and objectives. */
+  equip(experiment: Experiment): EquippedExperiment;
+}
+
+/** @throws UsageError if a file cannot be read, or options contradict each other */
+export async function resolveSetup(
+  command: string,
+  options: SetupOptions,
+  { project, say }: { project?: Project | undefined; say: Say },
+): Promise<TeamSetup> {
+  const files = readSetup(options, say);
+  const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
+    isWatched: command === 'watch',
+  });
+  const { maxOutage: maxOutageMs, suite, brokerConfig, topics, clientConfig } = options;
+  const isPlanned = plannedChanges.includes(command);
+  const isOfTeam =
+    isPlanned ||
+    suite === 'essentials' ||
+    suite === 'timeout-advice' ||
+    (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
+  const accept = new Map(Object.entries(project?.accept ?? {}));
+  const gaps = [...listUnusedParts(command, options, project), ...notChecked];
+
+  const addObjectives = (experiment: Experiment): EquippedExperiment => {
+    const { name, workload, expectations, forcesOutage } = experiment;
+    const accepted = ['all', isPlanned ? command : name].flatMap((key) => accept.get(key) ?? []);
+    if (comparisons.includes(command)) return { ...experiment, ...acceptInComparison(accepted) };
+    if (!isOfTeam && maxOutageMs === undefined) return experiment;
+    // Scripts rely on --max-outage with a health check to limit only the application.
+    if (!isOfTeam && workload.app !== undefined)
+      return { ...experiment, expectations: [...expectations, { ...appOutage, atMost: maxOutageMs }] };
+    const objectives = { maxOutageMs, limits: project?.limits ?? {}, clients, forcesOutage, accepted };
+    return { ...experiment, objectives: { ...objectives, ...(gaps.length > 0 && { notChecked: gaps }) } };
+  };
+  return { files, equip: (experiment) => addObjectives(addWorkload(experiment)) };
+}
+
+/** A comparison limits no duration, so an accepted duration must not become a limit either. */
+function acceptInComparison(all: readonly Acceptance[]): { objectives?: Objectives } {
+  const accepted = all
+    .map(({ why, topics, limits }) => ({
+      why,
+      topics,
+      limits: Object.fromEntries(Object.entries(limits).filter(([measure]) => !isDuration(measure))),
+    }))
+    .filter(({ topics, limits }) => topics.length + Object.keys(limits).length > 0);
+  if (accepted.length === 0) return {};
+  return { objectives: { limits: {}, clients: [], forcesOutage: false, accepted, isComparison: true } };
+}
+
+/** The parts of the project that a verdict would seem to cover. */
+function listUnusedParts(command: string, options: SetupOptions, project: Project | undefined): Gap[] {
+  const isUnused = (key: string): boolean => project?.unused.includes(key) ?? false;
+  const reason =
+    command === 'watch'
+      ? 'only the section "watch" of the project file applies to an existing cluster'
+      : 'the project file does not start it with these options';
+  const lacksService = isUnused('app') && (options.input ?? options.appHealth) === undefined;
+  const lacksClients = (isUnused('client') || isUnused('client-config')) && options.client === undefined;
+  return [
+    ...(lacksService ? [{ subject: 'your service', reason }] : []),
+    ...(lacksClients ? [{ subject: 'your client settings', reason }] : []),
+  ];
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { compareInventories } from '../../src/kafka/compare-inventory.ts';
+import type { Inventory } from '../../src/kafka/inventory.ts';
+import { seededGroup } from '../../src/kafka/seed.ts';
+import { ignoreServiceProgress } from '../../src/runner/steps/compare-inventory.ts';
+
+const before: Inventory = {
+  topics: { orders: { 'partition 0': '1,2,3' } },
+  groups: { billing: { 'offset of orders-0': 100 }, [seededGroup]: { 'offset of orders-0': 10 } },
+  ...{ brokerConfigs: {}, acls: null, quotas: {}, scramUsers: {} },
+};
+const compare = (groups: Inventory['groups'], topics = before.topics) =>
+  compareInventories(
+    before,
+    ignoreServiceProgress(before, { ...before, topics, groups: { ...before.groups, ...groups } }),
+  );
+
+test('a service may commit offsets, and create groups and topics, during a rehearsal', () => {
+  const offsets = { 'offset of orders-0': 3_586, 'offset of orders-1': 7 };
+  expect(compare({ billing: offsets, retries: offsets }, { ...before.topics, changelog: {} })).toEqual([]);
+});
+
+test('what the upgrade loses or changes beside a service is still found', () => {
+  expect(compare({ billing: { 'offset of orders-0': 0 } })).toEqual([
+    'group billing: offset of orders-0 is 0, was 100',
+  ]);
+  expect(compare({ billing: {} })).toEqual(['group billing: offset of orders-0 is missing, was 100']);
+  expect(compare({ [seededGroup]: { 'offset of orders-0': 11 } })).toHaveLength(1);
+  expect(compare({}, {})).toEqual(['topic orders is missing']);
+});
