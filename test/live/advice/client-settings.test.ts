@@ -16,6 +16,14 @@ consumer.metadata.recovery.rebootstrap.trigger.ms=200000
 linger.ms=13
 `;
 
+const experiment = {
+  name: 'one-broker',
+  shows: 'The clients write and read without a fault.',
+  topic: { partitions: 1, replicationFactor: 1, config: { 'min.insync.replicas': '1' } },
+  method: [{ do: 'wait', durationMs: 1_000 }],
+  expectations: [{ name: 'nothing is lost', measure: 'safety.lost', atMost: 0 }],
+};
+
 test.each([
   { kafka: newestKafkaVersion, protocol: 'consumer', logged: /group\.protocol = consumer/i, differences: [] },
   {
@@ -30,8 +38,10 @@ test.each([
     using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-settings-'));
     const path = join(folder.path, 'client.properties');
     writeFileSync(path, `${common}group.protocol=${protocol}`);
+    const experimentPath = join(folder.path, 'one-broker.ts');
+    writeFileSync(experimentPath, `export default ${JSON.stringify(experiment)};`);
     const { status, stdout, stderr } = await execute([
-      ...['run', 'none', '--mode', 'kraft-combined', '--brokers', '1', '--kafka', kafka],
+      ...['run', experimentPath, '--mode', 'kraft-combined', '--brokers', '1', '--kafka', kafka],
       ...['--client-config', path, '--out', join(folder.path, 'out')],
     ]);
     console.log(stderr, stdout);
