@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
-import { waitUntil } from '../base/promises.ts';
 import type { AppInstance, PipelineControl } from '../cluster/pipeline-control.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
@@ -18,7 +17,6 @@ const parameters = z.strictObject({
 /** Outputs that were on their way. */
 const lastOutputsMs = 500;
 const silenceMs = 1_500;
-const timeoutMs = 10_000;
 const advice = 'start the application directly, not through Docker, ssh, Gradle or another daemon';
 
 /** Whether new inputs have stopped coming out. */
@@ -49,9 +47,7 @@ export function appFault<const Kind extends string>(options: {
         throw new UsageError(
           `the fault ${kind} targets instance ${number} of the pipeline, but kafka-chaos has not started that instance`,
         );
-      if (
-        !(await waitUntil(() => pipeline.canSignal(instance), { atMostMs: timeoutMs, pollMs: 500, signal }))
-      )
+      if (!(await pipeline.canSignal(instance)))
         throw new EnvironmentError(
           `signals would not reach your application, because the connections to Kafka were not found in the process group of instance ${number}; ${advice}`,
         );
@@ -62,7 +58,7 @@ export function appFault<const Kind extends string>(options: {
           pid = instance.pid();
           if (!(await apply(instance))) pid = undefined;
         },
-        timeoutMs,
+        timeoutMs: 10_000,
         async proveEffect() {
           if (pid === undefined) return undefined;
           // Silence proves nothing, because another fault can cause it. But output from the only instance

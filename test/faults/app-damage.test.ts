@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { launch } from '../../src/base/launch.ts';
-import type { waitUntil } from '../../src/base/promises.ts';
 import type { readIfExists } from '../../src/base/read-files.ts';
 import { findProgram } from '../../src/base/run-command.ts';
 import { killApp } from '../../src/faults/kill-app.ts';
@@ -18,14 +17,6 @@ vi.mock('../../src/base/read-files.ts', async (original) => {
   const real = await original<{ readIfExists: typeof readIfExists }>();
   const isHidden = (path: string) => path.startsWith('/proc/') && !system.hasProc;
   return { ...real, readIfExists: (path: string) => (isHidden(path) ? undefined : real.readIfExists(path)) };
-});
-// All processes are connected before a fault, so there is nothing to wait for.
-vi.mock('../../src/base/promises.ts', async (original) => {
-  const real = await original<{ waitUntil: typeof waitUntil }>();
-  return {
-    ...real,
-    waitUntil: (attempt: () => Promise<unknown>) => real.waitUntil(attempt, { atMostMs: 0 }),
-  };
 });
 
 /** It exits when the broker closes its connection. */
