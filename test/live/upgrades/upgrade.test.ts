@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readResults } from '../../src/results/read-results.ts';
-import { listResources } from './engine.ts';
-import { execute, resultsFolder } from './program.ts';
+import { readResults } from '../../../src/results/read-results.ts';
+import { listResources } from '../engine.ts';
+import { execute, resultsFolder } from '../program.ts';
 
 test('upgrades 3.9.2 to 4.4.0 without losing a record, while writes continue', async () => {
   const out = resultsFolder();

@@ -1,12 +1,12 @@
 /** A sweep on real clusters, with a setting that no broker accepts, and an interruption. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { readResults } from '../../src/results/read-results.ts';
-import type { Result } from '../../src/results/results.ts';
-import { listResources } from './engine.ts';
-import { execute, resultsFolder, start } from './program.ts';
+import { readResults } from '../../../src/results/read-results.ts';
+import type { Result } from '../../../src/results/results.ts';
+import { listResources } from '../engine.ts';
+import { execute, resultsFolder, start } from '../program.ts';
 
-const experiment = fileURLToPath(new URL('fixtures/quick-kill.ts', import.meta.url));
+const experiment = fileURLToPath(new URL('../fixtures/quick-kill.ts', import.meta.url));
 /** A broker without a network thread does not start. */
 const good = 'broker:num.network.threads=2';
 const refused = 'broker:num.network.threads=0';

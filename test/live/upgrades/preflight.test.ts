@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { execute, resultsFolder } from './program.ts';
+import { execute, resultsFolder } from '../program.ts';
 
 const upgrade = ['--from', '3.9.2', '--to', '4.4.0'];
 
