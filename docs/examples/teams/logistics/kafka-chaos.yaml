@@ -1,0 +1,37 @@
+kafka: 3.9.2
+mode: zk
+broker-config: server.properties
+topics: topics.yaml
+
+client: java
+client-config: src/main/resources/application.yml
+
+app: java @jvm.options -cp 'target/classes:target/dependency/*' logistics.Tracking
+input: parcel-scans
+output: tracking-events
+record: '{"parcel":"{id}","depot":"Leeds"}'
+expect: at-least-once
+# The service has no retry queue, so this only has to outlast the session of a crashed consumer.
+patience: 50s
+
+max-outage: 30s
+max-planned-outage: 10s
+longest-pause: 2s
+
+accept:
+  service-crashes:
+    max-outage: 50s
+    why: the depots have unreliable links, so the service keeps a session timeout of 35 s
+
+upgrade:
+  to: kraft
+
+# In a watch, the test scans go to the real topic.
+watch:
+  app: java @jvm.options -cp 'target/classes:target/dependency/*' logistics.Tracking
+  input: parcel-scans
+  output: tracking-events
+  record: '{"parcel":"{id}","depot":"Leeds"}'
+  expect: at-least-once
+  input-rate: 20
+  patience: 50s

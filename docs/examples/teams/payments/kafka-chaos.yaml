@@ -1,0 +1,38 @@
+kafka: 3.9.2
+mode: kraft-combined
+broker-config: kafka.yaml
+topics: topics.yaml
+
+client: java
+client-config: client.properties
+
+app: java @jvm.options -cp 'target/classes:target/dependency/*' payments.Ledger
+input: payments
+output: ledger-entries
+record: '{"payment":"{id}","cents":2500}'
+expect: exactly-once
+# The service has no retry queue, so there is no need to wait long for late records.
+patience: 50s
+
+# A transaction can wait for the same silent broker as a leader, and again as a coordinator.
+max-outage: 40s
+max-planned-outage: 10s
+longest-pause: 2s
+
+accept:
+  all:
+    topics: [settlements]
+    why: a settlement must be on all three brokers, and the nightly export can wait for that
+
+upgrade:
+  to: 4.4.0
+
+# In a watch, the test payments go to the real topic.
+watch:
+  app: java @jvm.options -cp 'target/classes:target/dependency/*' payments.Ledger
+  input: payments
+  output: ledger-entries
+  record: '{"payment":"{id}","cents":2500}'
+  expect: exactly-once
+  input-rate: 20
+  patience: 50s

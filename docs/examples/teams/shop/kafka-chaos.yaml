@@ -1,0 +1,39 @@
+kafka: 3.9.2
+mode: kraft
+zones: 3
+security: SASL_SSL:SCRAM-SHA-512
+broker-config: server.properties
+topics: topics.txt
+
+client: librdkafka
+client-config: client.properties
+
+app: .venv/bin/python invoices.py
+input: orders
+output: invoices
+record: '{"id":"{id}","cents":1990}'
+expect: at-least-once
+# The service has no retry queue, so there is no need to wait long for late records.
+patience: 45s
+
+max-outage: 30s
+max-planned-outage: 10s
+longest-pause: 2s
+
+accept:
+  all:
+    topics: [page-views]
+    why: page views only feed statistics, and are not worth a second replica
+
+upgrade:
+  to: 4.4.0
+
+# In a watch, the test orders go to the real topic.
+watch:
+  app: .venv/bin/python invoices.py
+  input: orders
+  output: invoices
+  record: '{"id":"{id}","cents":1990}'
+  expect: at-least-once
+  input-rate: 20
+  patience: 45s
