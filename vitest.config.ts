@@ -68,8 +68,16 @@ export default defineConfig({
       live('live', ['test/live/*.test.ts'], ['test/live/kill-leader.test.ts']),
       // What each fault does to Kafka: longer than all other live tests together.
       live('faults', ['test/live/faults/*.test.ts']),
-      // Printed advice, followed to the letter.
+      // Printed advice, followed to the letter, and the sweeps and objectives that it is based on.
       live('advice', ['test/live/advice/*.test.ts']),
+      // The example teams, with every main command of the installed package. One test runs all of `essentials`.
+      {
+        test: {
+          ...live('teams', ['test/live/teams/*.test.ts']).test,
+          globalSetup: ['test/live/before.ts', 'test/live/teams/before.ts'],
+          testTimeout: 4 * liveTimeout,
+        },
+      },
       // Runs with a background load, which need the whole machine.
       live('load', ['test/live/load/*.test.ts']),
       // Two clusters and MirrorMaker.

@@ -8,7 +8,7 @@ on:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
@@ -17,6 +17,7 @@ jobs:
             live,
             faults,
             advice,
+            teams,
             load,
             regions,
             upgrades,

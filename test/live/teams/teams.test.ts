@@ -1,0 +1,131 @@
+/** Each example team gets the answers of docs/examples/teams/README.md. Select tests with -t 'shop/watch'. */
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, test as base, expect, inject } from 'vitest';
+import { parse } from 'yaml';
+import { listUsedAcceptances } from '../../../src/results/objectives/acceptances.ts';
+import { readResults } from '../../../src/results/read-results.ts';
+import { listReasons } from '../../../src/results/reasons.ts';
+import type { Run } from '../../../src/results/run-json.ts';
+import { listResources } from '../engine.ts';
+import type { Running } from '../follow.ts';
+import { expectStatus, openProject, type Project, startProduction } from './project.ts';
+import { prepareStall } from './stall.ts';
+
+/** `advice` has the settings that `recommend` changes, and `weakIn` is an experiment that needs `accept`. */
+const teams = [
+  {
+    name: 'shop',
+    cluster: { mode: 'kraft', zones: 3, security: 'SASL_SSL:SCRAM-SHA-512' },
+    topics: ['orders', 'invoices', 'products', 'page-views'],
+    weakIn: 'broker-crashes',
+    advice: ['producer.transaction.timeout.ms'],
+  },
+  {
+    name: 'logistics',
+    cluster: { mode: 'zk' },
+    topics: ['parcel-scans', 'tracking-events', 'depots'],
+    weakIn: 'service-crashes',
+    advice: [
+      'spring.kafka.producer.properties.transaction.timeout.ms',
+      'spring.kafka.consumer.properties.session.timeout.ms',
+    ],
+  },
+  {
+    name: 'payments',
+    cluster: { mode: 'kraft-combined' },
+    resources: ['--broker-config', 'kafka.yaml', '--topics', 'topics.yaml'],
+    topics: ['payments', 'ledger-entries', 'settlements'],
+    weakIn: 'broker-crashes',
+    advice: [],
+  },
+];
+
+afterAll(async () => expect(await listResources()).toEqual([]));
+
+for (const { name, cluster, resources, topics, weakIn, advice } of teams) {
+  const test = (step: string, check: (project: Project) => Promise<void>) =>
+    base(`${name}/${step}`, async () => check(await openProject(name, step)));
+
+  test('init', async (project) => {
+    const source = resources ?? (await connectToProduction(project)).access;
+    rmSync(project.file);
+    await expectStatus(project.start('init', ...source), 0);
+    expect(parse(readFileSync(project.file, 'utf8'))).toMatchObject({ kafka: '3.9.2', ...cluster });
+    const plan = await expectStatus(project.start('run', '--dry-run'), 0);
+    expect(plan).toContain('replica.lag.time.max.ms=7000');
+    for (const topic of topics) expect(plan).toContain(`topic ${topic}:`);
+  });
+
+  test('run', async ({ start, out }) => {
+    await expectStatus(start('run', '--out', out), 0);
+    const { run } = readResults(out).results.findLast(({ experiment }) => experiment === weakIn)!;
+    expect(listUsedAcceptances(run!)).toHaveLength(1);
+    expect(run!.pipeline).toMatchObject({ violations: 0 });
+  });
+
+  test('recommend', async ({ start }) => {
+    const text = await expectStatus(start('recommend'), 0);
+    expect(text).toContain(`--mode ${cluster.mode},`);
+    expect(text.match(/(?<=^ {2})[\w.]+(?==)/gm) ?? []).toEqual(advice);
+  });
+
+  test('upgrade', (project) => expectGo(project, project.start('upgrade', '--out', project.out)));
+
+  test('watch', async (project) => expectGo(project, await watchRollingRestart(project)));
+
+  // The service stalls only once, so a retry would pass.
+  test('stalled-run', (project) =>
+    // With the team's patience, the service could count as stuck.
+    expectStallToFail(project, 'max-outage', () =>
+      project.start('run', 'broker-crashes', '--patience', '80s', '--no-retry', '--out', project.out),
+    ));
+
+  test('stalled-upgrade', (project) =>
+    expectStallToFail(project, 'max-planned-outage', () =>
+      project.start('upgrade', '--no-retry', '--out', project.out),
+    ));
+
+  test('stalled-watch', (project) =>
+    expectStallToFail(project, 'max-planned-outage', () => watchRollingRestart(project)));
+}
+
+/** @returns the name of the cluster, and the arguments with its address and login */
+async function connectToProduction(project: Project): Promise<{ cluster: string; access: string[] }> {
+  const { cluster, bootstrapServers, clientProperties } = await startProduction(project);
+  const login = clientProperties === null ? [] : ['--client-config', clientProperties];
+  return { cluster, access: [bootstrapServers[0]!, ...login] };
+}
+
+async function watchRollingRestart(project: Project): Promise<Running> {
+  const { cluster, access } = await connectToProduction(project);
+  const restart = [
+    process.execPath,
+    join(import.meta.dirname, 'rolling-restart.ts'),
+    inject('installedProgram'),
+    cluster,
+  ];
+  return project.start('watch', ...access, '--out', project.out, '--', ...restart);
+}
+
+function readLastRun({ out }: Project): Run {
+  return readResults(out).results.at(-1)!.run!;
+}
+
+async function expectGo(project: Project, command: Running): Promise<void> {
+  await expectStatus(command, 0);
+  expect(readLastRun(project)).toMatchObject({ decision: { verdict: 'go' }, pipeline: { violations: 0 } });
+}
+
+async function expectStallToFail(
+  project: Project,
+  limit: string,
+  start: () => Running | Promise<Running>,
+): Promise<void> {
+  const stall = prepareStall(project, limit);
+  const command = await start();
+  await Promise.all([stall(command), expectStatus(command, 1)]);
+  const failures = listReasons(readLastRun(project)).filter(({ outcome }) => outcome === 'failed');
+  expect(failures).not.toEqual([]);
+  for (const { reason } of failures) expect(reason).toMatch(/pipeline (without output|output delayed)/);
+}
