@@ -25,6 +25,9 @@ spec:
       broker.heartbeat.interval.ms: 500
       controller.quorum.fetch.timeout.ms: 3000
       replica.lag.time.max.ms: 7000
+      # A transaction coordinator waits this long for a silent broker before it sends the commit marker to the new leader.
+      request.timeout.ms: 10000
+      socket.connection.setup.timeout.ms: 3000
       transaction.abort.timed.out.transaction.cleanup.interval.ms: 1000
   entityOperator:
     topicOperator: {}
