@@ -50,10 +50,12 @@ for (const { name, cluster, resources, topics, weakIn, advice } of teams) {
   test('init', async (project) => {
     const source = resources ?? (await connectToProduction(project)).access;
     rmSync(project.file);
-    await expectStatus(project.start('init', ...source), 0);
+    const notes = await expectStatus(project.start('init', ...source), 0);
     expect(parse(readFileSync(project.file, 'utf8'))).toMatchObject({ kafka: '3.9.2', ...cluster });
     const plan = await expectStatus(project.start('run', '--dry-run'), 0);
-    expect(plan).toContain('replica.lag.time.max.ms=7000');
+    // The login of `up` is that of an application, which may not describe brokers.
+    if (cluster.security) expect(notes).toContain('The broker settings could not be read');
+    else expect(plan).toContain('replica.lag.time.max.ms=7000');
     for (const topic of topics) expect(plan).toContain(`topic ${topic}:`);
   });
 
