@@ -13,7 +13,7 @@ import { waitUntil } from './promises.ts';
 export interface LaunchOptions extends Pick<SpawnOptions, 'cwd' | 'env' | 'stdio' | 'serialization'> {
   /**
    * Starts a process group: Ctrl-C does not reach it, and `signal` and `end` reach everything in it. A
-   * `dependent` group is killed when this process ends, even by kill -9. An `independent` group keeps running.
+   * `dependent` group is killed when this process ends, even by kill -9. An `independent` one survives.
    */
   group?: 'dependent' | 'independent';
 }

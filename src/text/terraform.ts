@@ -3,8 +3,8 @@ import { UsageError } from '../base/errors.ts';
 const terraformBlock = /^((resource|data|provider|module|variable)( +"[^"\n]+"){1,2}|terraform|locals) *\{/m;
 
 /**
- * Replaces the error of a parser that has failed on Terraform's language. Some such files can be read, because
- * they embed properties.
+ * Replaces the error of a parser that has failed on Terraform's language. Some such files can be read,
+ * because they embed properties.
  * @param wanted what the user should pass instead
  */
 export function explainTerraformInErrors<T>(text: string, wanted: string, parse: () => T): T {

@@ -1,4 +1,4 @@
-/** Whether signals to the user's command reach the application. With `docker run`, they reach only a client. */
+/** Whether signals to the user's command reach the application. With `docker run`, they do not. */
 import { basename } from 'node:path';
 import { listProcesses, listTree } from '../base/process-table.ts';
 import { listRemotePorts } from '../base/tcp-connections.ts';
