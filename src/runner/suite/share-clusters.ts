@@ -19,6 +19,7 @@ import {
   findTopics,
   waitUntilForgotten,
 } from '../../kafka/own-resources.ts';
+import { explainRefusedTopic } from '../../kafka/topics.ts';
 import { changeFaults } from '../experiment/fault-parameters.ts';
 import { requestCluster } from '../loop/cluster-request.ts';
 import type { Planned } from './plan.ts';
@@ -156,8 +157,19 @@ async function tidyUp(cluster: Cluster, { leavesUserData }: ClusterRequest): Pro
 async function emptyCluster(admin: Admin): Promise<boolean> {
   await deleteGroups(admin, await findGroups(admin));
   if ((await findGroups(admin)).length > 0) return false;
-  await deleteTopics(admin, await findTopics(admin));
-  return await waitUntil(async () => (await findTopics(admin)).length === 0, { atMostMs: readyWithinMs });
+  const topics = await findTopics(admin);
+  await deleteTopics(admin, topics);
+  // With ZooKeeper, a topic disappears from the metadata before its name can be used again.
+  const isFree = async (name: string): Promise<boolean> =>
+    (await explainRefusedTopic(admin.connections, {
+      name,
+      partitions: 1,
+      replicationFactor: 1,
+      config: {},
+    })) === undefined;
+  const areGone = async (): Promise<boolean> =>
+    (await findTopics(admin)).length === 0 && (await Promise.all(topics.map(isFree))).every(Boolean);
+  return await waitUntil(areGone, { atMostMs: readyWithinMs });
 }
 
 /** false also after an abort, so that the cluster is removed. */

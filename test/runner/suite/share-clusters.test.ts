@@ -12,6 +12,7 @@ import {
   findTopics,
   waitUntilForgotten,
 } from '../../../src/kafka/own-resources.ts';
+import { explainRefusedTopic } from '../../../src/kafka/topics.ts';
 import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
 import { planSharing, shareClusters } from '../../../src/runner/suite/share-clusters.ts';
@@ -19,6 +20,7 @@ import { planSharing, shareClusters } from '../../../src/runner/suite/share-clus
 vi.mock('../../../src/kafka/admin.ts');
 vi.mock('../../../src/kafka/administration.ts');
 vi.mock('../../../src/kafka/own-resources.ts');
+vi.mock('../../../src/kafka/topics.ts');
 
 const topology = createTopology('kraft', defaultSizes);
 const requestOf = (sharedAs: string, changes: Partial<ClusterRequest> = {}): ClusterRequest => ({
@@ -81,6 +83,17 @@ describe('runs that need the same cluster', () => {
     expect(deleteTopics).toHaveBeenCalledWith(expect.anything(), ['orders']);
     vi.mocked(findGroups).mockResolvedValue(['cannot-be-deleted']);
     expect([await run('b', pipeline), await run('c', pipeline)]).toEqual(['1', '2']);
+  });
+
+  test('wait until ZooKeeper has freed the names of the deleted topics', async () => {
+    vi.useRealTimers();
+    const { run } = setUp();
+    vi.mocked(findTopics).mockResolvedValueOnce(['orders']).mockResolvedValue([]);
+    vi.mocked(findGroups).mockResolvedValue([]);
+    vi.mocked(explainRefusedTopic).mockResolvedValueOnce('orders is marked for deletion');
+    await run('a', { leavesUserData: true });
+    expect(explainRefusedTopic).toHaveBeenCalledTimes(2);
+    expect(await run('b')).toBe('1');
   });
 
   test('know which experiments used it before', async () => {
