@@ -1,6 +1,6 @@
 /** `init`: starts a project in the current folder, from a running cluster or from the team's files. */
 import { existsSync } from 'node:fs';
-import { readClientSettings } from '../access/client-settings.ts';
+import { readClientFile } from '../access/client-settings.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import type { Say } from '../base/say.ts';
@@ -56,6 +56,9 @@ async function readSources(sources: Omit<Request<'init'>, 'ci'>, say: Say): Prom
     );
   refuseExisting(Object.values(copiedPaths));
   // Reading the login prints the remarks about this file.
-  const clientSettings = clientConfig === undefined ? {} : readClientSettings(clientConfig);
-  return draftProject(copyCluster(await readCluster(sources, say), clientSettings));
+  const { settings = {}, library } = clientConfig === undefined ? {} : readClientFile(clientConfig);
+  // The login is not copied, and may be the only sign of the library.
+  const client =
+    library?.name === 'librdkafka' && Object.keys(settings).length > 0 ? library.name : undefined;
+  return draftProject({ ...copyCluster(await readCluster(sources, say), settings), client });
 }

@@ -36,7 +36,7 @@ export async function planRuns(
   const { suite, repeat, longestPause } = request;
   const { running, modes } = cluster;
   const skipped =
-    suite === undefined ? [] : listSkipped(selected, (each) => explainUnsuitable(each, request));
+    suite === undefined ? [] : listSkipped(selected, (each) => explainUnsuitable(each, request, setup));
   const changed = selected
     .filter(({ name }) => skipped.every(({ experiment }) => experiment !== name))
     .map((each) => (longestPause ? { ...each, method: changePauses(each.method, longestPause) } : each))

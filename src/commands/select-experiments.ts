@@ -5,7 +5,6 @@ import { programName } from '../base/program-name.ts';
 import { loadKnownExperiments } from '../project/known-experiments.ts';
 import type { Project } from '../project/project.ts';
 import { loadExperiments } from '../request/arguments.ts';
-import { readTeamClients } from '../request/client-config.ts';
 import { oneOf } from '../request/values.ts';
 import { findFaultDurationMs } from '../results/fault-duration.ts';
 import { missedApplication, missesApplication } from '../runner/experiment/application-reach.ts';
@@ -15,6 +14,7 @@ import { removeDuplicates } from '../runner/experiment/load.ts';
 import { maxPartitions } from '../runner/experiment/pipeline.ts';
 import { suites } from '../runner/experiment/suites.ts';
 import { listFaults } from '../runner/method.ts';
+import type { TeamSetup } from '../session/team-setup.ts';
 import type { Request } from './definitions/index.ts';
 
 export interface Selection {
@@ -67,14 +67,16 @@ const breaksService = ({ suites, workload }: Experiment): boolean =>
   suites.includes('essentials') && workload.pipeline !== undefined;
 
 /** @returns why a suite skips the experiment with these options; undefined if it can run */
-export function explainUnsuitable(experiment: Experiment, request: Request<'run'>): string | undefined {
+export function explainUnsuitable(
+  experiment: Experiment,
+  request: Request<'run'>,
+  { clients }: TeamSetup,
+): string | undefined {
   const { suite, app, pipeline, input, partitions = 0 } = request;
   const { workload, method } = experiment;
   if (breaksService(experiment) && (input ?? pipeline) === undefined)
     return 'there is no service with --app, --input and --output';
-  const hasGroup =
-    workload.consumer !== false ||
-    (workload.pipeline ?? input ?? pipeline ?? readTeamClients(request).client);
+  const hasGroup = workload.consumer !== false || (workload.pipeline ?? input ?? pipeline ?? clients[0]);
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
     return 'kafka-chaos knows no consumer group of yours without --client or --input';
   if (workload.pipeline !== undefined && suite !== 'pipelines' && suite !== 'applications') {

@@ -25,6 +25,8 @@ export interface Original {
 /** A team's setup, with the files that hold copies of it. */
 export interface FoundSetup extends Draft {
   original: Original;
+  /** The client library, if the project file has to name it. */
+  client?: string | undefined;
   /** Relative to the project file. */
   paths: { [Option in 'brokerConfig' | 'topics' | 'clientConfig']?: string | undefined };
 }

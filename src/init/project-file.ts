@@ -9,13 +9,13 @@ import { type Choice, chooseTestCluster, type TestCluster } from './test-cluster
 
 export const projectPath = 'kafka-chaos.yaml';
 
-export function draftProject({ original, paths, files, notes }: FoundSetup): Draft {
+export function draftProject({ original, client, paths, files, notes }: FoundSetup): Draft {
   const cluster = chooseTestCluster(original);
   const { kafka, mode, brokers, security } = cluster;
   const summary = `Kafka ${kafka.value}, ${modeNames[mode.value]}, ${pluralize(brokers.value, 'broker')}, ${security.value ?? 'PLAINTEXT'}`;
   const unread = `The settings of ${mode.value === 'zk' ? 'ZooKeeper itself' : 'the controllers themselves'} were not read. If you have changed any, add them to "set" in ${projectPath}.`;
   return {
-    files: [{ path: projectPath, text: formatProjectFile(cluster, paths), summary }, ...files],
+    files: [{ path: projectPath, text: formatProjectFile(cluster, paths, client), summary }, ...files],
     notes: [
       ...Object.values(cluster).flatMap(({ note }) => note ?? []),
       ...notes,
@@ -27,6 +27,7 @@ export function draftProject({ original, paths, files, notes }: FoundSetup): Dra
 /** A key without a value is a comment with its example. */
 const examples: Readonly<Record<string, string>> = {
   zones: '3',
+  client: 'librdkafka',
   security: 'SASL_SSL:SCRAM-SHA-512',
   'broker-config': 'server.properties',
   topics: 'topics.txt',
@@ -54,7 +55,11 @@ const withKRaft = {
   },
 };
 
-function formatProjectFile(cluster: TestCluster, paths: FoundSetup['paths']): string {
+function formatProjectFile(
+  cluster: TestCluster,
+  paths: FoundSetup['paths'],
+  client: string | undefined,
+): string {
   const { setting, maxOutage } = cluster.mode.value === 'zk' ? withZooKeeper : withKRaft;
   const entries = Object.entries(cluster).map(([key, choice]) => formatEntry(key, choice));
   return `# yaml-language-server: $schema=${docsPath('kafka-chaos.schema.json')}
@@ -68,9 +73,9 @@ ${formatEntry('broker-config', { value: paths.brokerConfig })}
 ${formatEntry('topics', { value: paths.topics })}
 # set: [${setting}]
 
-# Your producer and consumer settings. The Java client uses them, unless "client" names another library.
+# Your producer and consumer settings. Without "client", their names decide which library is tested.
 ${formatEntry('client-config', { value: paths.clientConfig })}
-# client: librdkafka
+${formatEntry('client', { value: client })}
 
 # Your service, the topics that it reads and writes, and its guarantee.
 # app: python invoices.py
@@ -80,7 +85,7 @@ ${formatEntry('client-config', { value: paths.clientConfig })}
 
 # Your objectives: the longest outage that you accept, and limits for other metrics.
 ${formatEntry('max-outage', maxOutage)}
-# The limit of "upgrade" and "watch". A broker that shuts down cleanly hands its partitions over at once.
+# The limit for rolling restarts, "upgrade" and "watch". A clean shutdown moves the leaders at once.
 max-planned-outage: 5s
 # limits: { recovery.fullIsrMs: 60s }
 

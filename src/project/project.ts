@@ -9,6 +9,8 @@ export interface Project {
   limits: Limits;
   /** By the name of an experiment, or `all`, `upgrade` or `watch`. */
   accept: Readonly<Record<string, Acceptance>>;
+  /** Missing if it does not apply to this command. */
+  maxPlannedOutageMs?: number | undefined;
   /** The keys and settings of the file that have no effect on this command. */
   unused: readonly string[];
 }

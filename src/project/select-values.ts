@@ -27,9 +27,9 @@ export async function selectValues(
   typed: Values,
 ): Promise<Selection> {
   const own = file.entries.filter(({ name, section }) => section === command && names.includes(name));
-  const inherited = listInherited(file, command, { ...toValues(own), ...typed }).filter(({ name }) =>
-    names.includes(name),
-  );
+  const given = { ...toValues(own), ...typed };
+  const planned = findPlannedLimit(file, command, given);
+  const inherited = listInherited(file, command, given, planned).filter(({ name }) => names.includes(name));
   const [top, section] = [toValues(inherited), giveWay(toValues(own), typed)];
   const upper = { ...section, ...typed };
   const implied = await findImplied(command, upper);
@@ -58,6 +58,7 @@ export async function selectValues(
       section === command &&
       value !== undefined &&
       !(name in upper) &&
+      key !== planned?.key &&
       [...inherited, ...own].every((each) => each.key !== key),
   );
   const unused = [
@@ -72,21 +73,38 @@ export async function selectValues(
   return {
     values: omit(values, unset),
     used: entries.filter(isUsed),
-    project: { path, set, suites, limits, accept, unused },
+    project: {
+      path,
+      set,
+      suites,
+      limits,
+      accept,
+      maxPlannedOutageMs: planned?.value as number | undefined,
+      unused,
+    },
   };
 }
 
 /** They say how the service is judged, and neither start it nor write to its topics. */
 const aboutService = ['record', 'expect', 'anyOrder', 'patience', 'inputRate'];
 
+/** A rehearsal with a fault is no planned change, and has the limit for failures. */
+function findPlannedLimit({ entries }: ProjectFile, command: string, upper: Values): Entry | undefined {
+  const applies =
+    ['run', ...plannedChanges].includes(command) && (upper.maxOutage ?? upper.faultIn) === undefined;
+  return applies ? entries.find(({ name }) => name === 'maxPlannedOutage') : undefined;
+}
+
 /** @param upper the values of the command's section and of its typed options */
-function listInherited({ entries }: ProjectFile, command: string, upper: Values): Entry[] {
+function listInherited(
+  { entries }: ProjectFile,
+  command: string,
+  upper: Values,
+  planned: Entry | undefined,
+): Entry[] {
   const top = entries.filter(({ section }) => section === undefined);
-  const planned = plannedChanges.includes(command)
-    ? top.find(({ name }) => name === 'maxPlannedOutage')
-    : undefined;
   const all =
-    planned === undefined
+    planned === undefined || command === 'run'
       ? top
       : [...top.filter(({ name }) => name !== 'maxOutage'), { ...planned, name: 'maxOutage' }];
   if (command !== 'watch') return all.filter(({ name }) => command === 'run' || !onlyForRun.includes(name));
@@ -101,15 +119,20 @@ function listUnusedObjectives(file: ProjectFile, command: string, names: readonl
     limits: judges,
     accept: [...judges, ...comparisons],
   };
-  return (['suites', 'limits', 'accept'] as const).filter(
+  const ofOthers = plannedChanges.includes(command)
+    ? Object.keys(file.accept).filter((name) => name !== 'all' && name !== command)
+    : [];
+  const keys = (['suites', 'limits', 'accept'] as const).filter(
     (key) => Object.keys(file[key]).length > 0 && !users[key].includes(command),
   );
+  return [...keys, ...ofOthers.map((name) => `accept.${name}`)];
 }
 
 /** What a command says before it starts. */
 export function describeSelection({ project: { path, unused }, used }: Selection, command: string): string[] {
   const hasLimitOfCrashes =
     plannedChanges.includes(command) &&
+    !unused.includes('max-planned-outage') &&
     used.some(({ key, section }) => key === 'max-outage' && section === undefined);
   return [
     `using ${path}${unused.length === 0 ? '' : `, except for ${unused.join(', ')}`}`,

@@ -21,11 +21,13 @@ import { readSetup } from '../setup/read-setup.ts';
 export const defaultPlannedOutageMs = 10_000;
 
 /** The options of a command, with the values of the project file. */
-export type SetupOptions = WorkloadOptions & { suite?: string | undefined };
+export type SetupOptions = WorkloadOptions & { suite?: string | undefined; faultIn?: string[] | undefined };
 
 export interface TeamSetup {
   /** The broker configuration and the topics. */
   files: SetupFiles;
+  /** The names of its client libraries. */
+  clients: readonly string[];
   /** Gives an experiment the team's clients, service, load, mirror and objectives. */
   equip(experiment: Experiment): EquippedExperiment;
 }
@@ -40,10 +42,10 @@ export async function resolveSetup(
   const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
     isWatched: command === 'watch',
   });
-  const { maxOutage: maxOutageMs, suite, brokerConfig, topics, clientConfig } = options;
-  const isPlanned = plannedChanges.includes(command);
+  const { suite, brokerConfig, topics, clientConfig } = options;
+  const isChange = plannedChanges.includes(command);
   const isOfTeam =
-    isPlanned ||
+    isChange ||
     suite === 'essentials' ||
     suite === 'timeout-advice' ||
     (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
@@ -52,17 +54,38 @@ export async function resolveSetup(
 
   const addObjectives = (experiment: Experiment): EquippedExperiment => {
     const { name, workload, expectations, forcesOutage } = experiment;
-    const accepted = ['all', isPlanned ? command : name].flatMap((key) => accept.get(key) ?? []);
+    const plannedMs = isRollingRestart(experiment) ? project?.maxPlannedOutageMs : undefined;
+    const maxOutageMs = plannedMs ?? options.maxOutage;
+    const isPlanned = isChange ? options.faultIn === undefined : plannedMs !== undefined;
+    const general = [accept.get('all') ?? []]
+      .flat()
+      .map((each) => (isPlanned ? { ...each, isGeneral: true } : each));
+    const accepted = [...general, accept.get(isChange ? command : name) ?? []].flat();
     if (comparisons.includes(command)) return { ...experiment, ...acceptInComparison(accepted) };
     if (!isOfTeam && maxOutageMs === undefined) return experiment;
     // Scripts rely on --max-outage with a health check to limit only the application.
     if (!isOfTeam && workload.app !== undefined)
       return { ...experiment, expectations: [...expectations, { ...appOutage, atMost: maxOutageMs }] };
     const objectives = { maxOutageMs, limits: project?.limits ?? {}, clients, forcesOutage, accepted };
-    return { ...experiment, objectives: { ...objectives, ...(gaps.length > 0 && { notChecked: gaps }) } };
+    return {
+      ...experiment,
+      objectives: {
+        ...objectives,
+        ...(isPlanned && { isPlanned }),
+        ...(gaps.length > 0 && { notChecked: gaps }),
+      },
+    };
   };
-  return { files, equip: (experiment) => addObjectives(addWorkload(experiment)) };
+  const acceptedTopics = ['all', command].flatMap((key) => accept.get(key)?.topics ?? []);
+  return {
+    files: { ...files, acceptedTopics },
+    clients,
+    equip: (experiment) => addObjectives(addWorkload(experiment)),
+  };
 }
+
+const isRollingRestart = ({ method }: Experiment): boolean =>
+  method.length > 0 && method.every((step) => step.do === 'restart-brokers');
 
 /** A comparison limits no duration, so an accepted duration must not become a limit either. */
 function acceptInComparison(all: readonly Acceptance[]): { objectives?: Objectives } {
@@ -82,10 +105,10 @@ function listUnusedParts(command: string, options: SetupOptions, project: Projec
   const isUnused = (key: string): boolean => project?.unused.includes(key) ?? false;
   const reason =
     command === 'watch'
-      ? 'only the section "watch" of the project file applies to an existing cluster'
+      ? 'not named in the section "watch" of the project file'
       : 'the project file does not start it with these options';
   const lacksService = isUnused('app') && (options.input ?? options.appHealth) === undefined;
-  const lacksClients = (isUnused('client') || isUnused('client-config')) && options.client === undefined;
+  const lacksClients = isUnused('client-config') || (isUnused('client') && options.client === undefined);
   return [
     ...(lacksService ? [{ subject: 'your service', reason }] : []),
     ...(lacksClients ? [{ subject: 'your client settings', reason }] : []),

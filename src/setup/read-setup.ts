@@ -26,6 +26,8 @@ export interface SetupFiles {
   /** Kafka's own topics, if the file lists them. */
   internalTopics?: TopicSpec[];
   partitions?: DescribedPartition[];
+  /** Names or patterns of the topics that may be unavailable, according to the project file. */
+  acceptedTopics?: readonly string[];
 }
 
 /** @throws UsageError that names the option, the file and the cause */

@@ -65,6 +65,7 @@ test('from a cluster, it copies the client settings without the login', async ()
     brokers: 1,
     'broker-config': 'kafka-chaos/server.properties',
     'client-config': 'kafka-chaos/client.properties',
+    client: 'librdkafka',
     'max-outage': '15s',
     'max-planned-outage': '5s',
   });

@@ -5,7 +5,9 @@ import type { CommandName, Request } from '../../src/commands/definitions/index.
 import { loadCommand } from '../../src/commands/load-command.ts';
 import { runProgram } from '../../src/commands/program.ts';
 import { addRepeatCommands } from '../../src/commands/repeat-command.ts';
+import { loadExperiment } from '../../src/runner/experiment/load.ts';
 import type { Planned } from '../../src/runner/suite/plan.ts';
+import { resolveSetup } from '../../src/session/team-setup.ts';
 import { terminalOf } from '../commands/quiet-terminal.ts';
 import { enterProject, teamFiles, teamYaml } from './in-project.ts';
 
@@ -65,6 +67,12 @@ test.each<[line: string, has: object, lacks: string, yaml?: string]>([
   ['upgrade', { maxOutage: 5_000 }, '', 'max-outage: 15s\nmax-planned-outage: 5s'],
   ['watch a:1', { maxOutage: 5_000 }, '', 'max-planned-outage: 5s\nmax-outage: 15s'],
   ['run', { maxOutage: 15_000 }, '', 'max-outage: 15s\nmax-planned-outage: 5s'],
+  [
+    'upgrade --fault-in brokers=kill:broker-1',
+    { maxOutage: 15_000 },
+    '',
+    'max-outage: 15s\nmax-planned-outage: 5s',
+  ],
   ['upgrade', { maxOutage: 7_000 }, '', 'max-planned-outage: 5s\nupgrade: { max-outage: 7s }'],
   ['watch a:1 --input payments --output receipts', { expect: 'at-least-once' }, 'app'],
   ['watch a:1 --input others --output receipts', {}, 'app expect record'],
@@ -179,4 +187,24 @@ test('the project of init judges planned changes more strictly than a killed bro
   await runProgram(['init', '--broker-config', 'server.properties'], terminalOf());
   await runProgram('upgrade --from 3.9.2 --to 4.4.0 --dry-run'.split(' '), terminalOf());
   expect(write.mock.lastCall![0]).toContain('no outage is longer than 5.0 s');
+});
+
+test('upgrade names the accepted weaknesses of other runs, so that a misspelt name shows', async () => {
+  const { said } = await intercept('upgrade', 'accept: { upgrades: { max-outage: 1m, why: slow } }');
+  expect(said).toContain('except for accept.upgrades');
+});
+
+test('a watch lists the parts of the project that it does not check', async () => {
+  const { request, terminal } = await intercept('watch a:1 --client kafkajs');
+  const { equip } = await resolveSetup('watch', request, terminal);
+  const { notChecked } = equip(await loadExperiment('none')).objectives!;
+  expect(notChecked!.map(({ subject }) => subject)).toEqual(['your service', 'your client settings']);
+});
+
+test('an accepted internal topic does not block an upgrade', async () => {
+  const files = { 'server.properties': 'offsets.topic.replication.factor=2\nmin.insync.replicas=2' };
+  const yaml = 'kafka: 3.9.2\nbroker-config: server.properties\n';
+  const accepted = `${yaml}accept: { all: { topics: __consumer_offsets, why: we commit rarely } }`;
+  expect((await execute('upgrade --to 4.4.0 --dry-run', yaml, files)).status).toBe(1);
+  expect((await execute('upgrade --to 4.4.0 --dry-run', accepted, files)).status).toBe(0);
 });

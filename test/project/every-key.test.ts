@@ -103,7 +103,8 @@ const argumentsOf: Record<string, (key: string) => string> = {
   watch: () => '127.0.0.1:1',
   recommend: (key) => (key === 'max-outage' ? '' : '--max-outage 15s'),
 };
-const chooseExperiment = (key: string) => (key.startsWith('mirror') ? 'region-lost' : 'kill-leader');
+const chooseExperiment = (key: string) =>
+  key.startsWith('mirror') ? 'region-lost' : key === 'max-planned-outage' ? 'brokers-restart' : 'kill-leader';
 
 /** Stops each command where it would need Docker or a cluster, and collects what it would have done. */
 function interceptPlans() {

@@ -47,7 +47,9 @@ const schema = z
   .strictObject({
     ...top,
     ...Object.fromEntries(sections),
-    'max-planned-outage': value.describe('replaces max-outage in "upgrade" and "watch", such as 5s'),
+    'max-planned-outage': value.describe(
+      'replaces max-outage in brokers-restart, "upgrade" and "watch", such as 5s',
+    ),
     suites: z
       .record(z.string(), values)
       .describe('your own suites, each a list of experiment names or files'),

@@ -173,6 +173,18 @@ test('the built-in kafkajs group does not decide for a team with other consumers
   expectEverywhere('passed', withValue({ ...sound, groups }, undelivered, 3));
 });
 
+test('limits that leave room for a crash do not let a killed broker pass in a planned change', () => {
+  const run = { ...sound, produce: availability([window(41_000, 11_000)]) };
+  expectEverywhere('failed', run, { isPlanned: true, limits: { 'produce.longestMs': 12_000 } });
+  expectEverywhere('failed', run, { isPlanned: true, ...accept({ maxOutageMs: 70_000, isGeneral: true }) });
+  expectEverywhere('passed', run, { isPlanned: true, ...accept({ maxOutageMs: 70_000 }) });
+});
+
+test("a limit for a group's own wait does not hide its whole outage", () => {
+  const java = { ...availability([window(49_000, 8_000)]), silence: availability([window(41_000, 16_000)]) };
+  expectEverywhere('failed', { ...sound, groups: { java } }, { limits: { 'groups.java.longestMs': 9_000 } });
+});
+
 test('accepted duplicates do not excuse a loss', () => {
   const pipeline = { ...sound.pipeline!, duplicated: 3, lost: 1, violations: 4 };
   expectEverywhere('failed', { ...sound, pipeline }, accept({ limits: { 'pipeline.duplicated': 100 } }));

@@ -86,7 +86,8 @@ export function compareFolders(base: Results, head: Results, threshold = default
 
 /** A new entry under `accept` in the project file has the effect of `--accept-worse`, once. */
 function isNewlyAccepted({ base, head }: Cell): boolean {
-  const describe = ({ why: _, ...limits }: Objectives['accepted'][number]): string => JSON.stringify(limits);
+  const describe = ({ maxOutageMs, limits, topics }: Objectives['accepted'][number]): string =>
+    JSON.stringify([maxOutageMs, limits, topics]);
   const known = base.at(-1)?.objectives?.accepted.map(describe);
   if (known === undefined || head.some(({ outcome }) => outcome !== 'passed')) return false;
   return head.flatMap(listUsedAcceptances).some((each) => !known.includes(describe(each)));

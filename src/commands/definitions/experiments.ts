@@ -312,7 +312,7 @@ export const experimentCommands = {
         ),
         maxGroupWait: option(
           '<duration>',
-          'report No-go if a consumer group receives nothing for longer than this time while records are waiting. This replaces --max-outage for the groups of --client, and also limits the built-in kafkajs group',
+          'report No-go if a consumer group receives nothing for longer than this time while records are waiting. A value above --max-outage replaces it for the groups of --client. It also limits the built-in kafkajs group',
           duration,
         ),
         setAfter: list(

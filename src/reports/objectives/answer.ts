@@ -112,7 +112,9 @@ function formatLongestOutage(runs: readonly Run[], party: Party): string {
 }
 
 function createHeadline(rows: readonly AnswerRow[], runs: readonly Run[]): string {
-  const { maxOutageMs, limits } = runs[0]!.objectives!;
+  const all = runs.map((run) => run.objectives!);
+  const { maxOutageMs, limits } = all.find(({ isPlanned }) => !isPlanned) ?? all[0]!;
+  const plannedMs = all.find(({ isPlanned }) => isPlanned)?.maxOutageMs;
   const accepted = rows.filter(({ isAccepted }) => isAccepted).length;
   const within = rows.filter(({ outcome }) => outcome === 'passed').length - accepted;
   const { length: further } = Object.keys(limits);
@@ -123,6 +125,7 @@ function createHeadline(rows: readonly AnswerRow[], runs: readonly Run[]): strin
   );
   const objectives = [
     maxOutageMs === undefined ? 'no limit for outages' : `no outage over ${formatDuration(maxOutageMs)}`,
+    ...(plannedMs === undefined ? [] : [`none over ${formatDuration(plannedMs)} in a rolling restart`]),
     ...(mayLose ? [] : ['nothing lost']),
     ...(further === 0 ? [] : [pluralize(further, 'further limit')]),
   ];

@@ -29,8 +29,6 @@ export interface Judged {
   locate(outage: Window): string;
 }
 
-const howToAccept =
-  'To accept such outages, raise --max-outage, or add them to "accept" in the project file.';
 const advice: Record<Party, string> = {
   kafka:
     'Find out which node stopped when the outage began. If a broker is killed instead of shut down cleanly, clients wait until its session times out.',
@@ -59,9 +57,6 @@ export function qualifyDecision(decision: Decision, run: MeasuredRun): Decision 
     ...decision,
     notes: [...decision.notes, ...listUsedAcceptances(run).map(({ why }) => `accepted: ${why}`)],
     notChecked: [...listUncheckedObjectives(run), ...decision.notChecked],
-    advice: Object.values(advice).some((each) => decision.advice.includes(each))
-      ? [...decision.advice, howToAccept]
-      : decision.advice,
   };
 }
 
@@ -102,8 +97,15 @@ function checkOutage(expectation: Expectation & { atMost: number }, judged: Judg
     finding,
     ...judge(expectation, run, reason),
     // An outage that has not ended is no question of the limit.
-    ...(!isOutageOngoing(run, measure) && { advice: advice[party] }),
+    ...(!isOutageOngoing(run, measure) && { advice: `${advice[party]} ${explainAcceptance(run, party)}` }),
   };
+}
+
+/** One stall of a service shows in several measures, and an acceptance by name needs all of them. */
+function explainAcceptance(run: MeasuredRun, party: Party): string {
+  const measures = listJudgedOutages(run).flatMap((each) => (each.party === party ? each.measure : []));
+  const what = party === 'service' ? `limits for ${measures.join(' and ')}` : 'it';
+  return `To accept the outage, raise --max-outage, or add ${what} under accept.${run.change ? 'watch' : 'upgrade'} in the project file.`;
 }
 
 /** "9.6 to 10.0 s during broker-1 to 4.3.1". */

@@ -17,30 +17,32 @@ import type { Metric } from '../metrics.ts';
 import { listMetrics } from '../metrics.ts';
 import type { Objectives } from './schema.ts';
 
-/** The objectives of a run, with the options of `upgrade` and `watch`. */
+/** Earlier versions of `upgrade` and `watch` stored only their limit. */
 export function findObjectives({
   objectives,
   upgrade,
   change,
   workload,
-  groups,
 }: MeasuredRun): Objectives | undefined {
   const planned = upgrade ?? change;
-  if (planned === null) return objectives;
-  const { maxReadOutageMs, maxGroupWaitMs } = upgrade ?? {};
-  const ofOptions = [
-    ['consume.longestMs', maxReadOutageMs],
-    ...Object.keys(groups).map((client) => [`groups.${client}.longestMs`, maxGroupWaitMs]),
-  ].filter(([, limitMs]) => limitMs !== undefined);
-  // Earlier versions stored only the limit.
-  const own = objectives ?? {
+  if (objectives !== undefined || planned === null) return objectives;
+  const clients = workload.applications.map(({ client }) => client);
+  return {
     maxOutageMs: planned.maxOutageMs ?? undefined,
     limits: {},
-    clients: workload.applications.map(({ client }) => client),
+    clients,
     forcesOutage: false,
     accepted: [],
   };
-  return { ...own, limits: { ...own.limits, ...Object.fromEntries(ofOptions) } };
+}
+
+/** `--max-read-outage` and `--max-group-wait`. */
+function readOptionLimits({ upgrade, groups }: MeasuredRun): Record<string, number> {
+  const all = [
+    ['consume.longestMs', upgrade?.maxReadOutageMs],
+    ...Object.keys(groups).map((client) => [`groups.${client}.longestMs`, upgrade?.maxGroupWaitMs]),
+  ];
+  return Object.fromEntries(all.filter(([, limitMs]) => limitMs !== undefined));
 }
 
 const findSibling = (measure: Measure, field: string): Measure =>
@@ -52,16 +54,12 @@ const rollsBackToZooKeeper = ({ actions }: MeasuredRun): boolean =>
 
 /** The outages of Kafka, of the team's client libraries, and of its service. */
 export function listJudgedOutages(run: MeasuredRun, objectives = findObjectives(run)): Metric[] {
-  const isNamed = (measure: Measure): boolean =>
-    objectives !== undefined && [objectives, ...objectives.accepted].some(({ limits }) => measure in limits);
   return listMetrics(run)
     .filter(({ party, owner = '' }) => (party === 'clients' ? objectives?.clients.includes(owner) : party))
     .filter(({ measure }) => findAvailability(run, measure) !== null)
     .filter(({ measure }) => measure !== 'admin.longestMs' || !rollsBackToZooKeeper(run))
     .map(({ wholeOutage, ...metric }) =>
-      wholeOutage === undefined || isNamed(metric.measure)
-        ? metric
-        : { ...metric, measure: findSibling(metric.measure, wholeOutage) },
+      wholeOutage === undefined ? metric : { ...metric, measure: findSibling(metric.measure, wholeOutage) },
     );
 }
 
@@ -69,15 +67,39 @@ export function listJudgedOutages(run: MeasuredRun, objectives = findObjectives(
 export function listLimits(run: MeasuredRun, objectives = findObjectives(run)): Map<Measure, number> {
   const limits = new Map<Measure, number>();
   if (objectives === undefined) return limits;
-  const outages = listJudgedOutages(run, objectives).map(({ measure }) => measure);
-  for (const { maxOutageMs, limits: byName } of [objectives, ...objectives.accepted]) {
+  const parties = new Map(listJudgedOutages(run, objectives).map(({ measure, party }) => [measure, party]));
+  // Each layer replaces the limits of those before it.
+  const layers: Pick<Objectives['accepted'][number], 'maxOutageMs' | 'limits' | 'isGeneral'>[] = [
+    { ...objectives, isGeneral: objectives.isPlanned },
+    ...objectives.accepted,
+    { limits: readOptionLimits(run) },
+  ];
+  for (const { maxOutageMs, limits: byName, isGeneral } of layers) {
+    // A limit that leaves room for a crash must not let a killed broker pass for a clean shutdown.
+    const setLimit = (measure: Measure, limit: number): void => {
+      const ceiling = isGeneral && parties.get(measure) === 'kafka' ? limits.get(measure) : undefined;
+      limits.set(measure, Math.min(limit, ceiling ?? Infinity));
+    };
     if (maxOutageMs !== undefined)
-      for (const measure of outages) limits.set(measure, Math.max(maxOutageMs, limits.get(measure) ?? 0));
+      for (const measure of parties.keys())
+        setLimit(measure, Math.max(maxOutageMs, limits.get(measure) ?? 0));
     for (const [measure, atMost] of Object.entries(byName) as [Measure, number][])
-      if (outages.includes(measure) || isMeasured(run, measure)) limits.set(measure, atMost);
+      if (parties.has(measure) || isMeasured(run, measure)) setLimit(measure, atMost);
   }
-  if (objectives.forcesOutage) for (const measure of outages) limits.delete(measure);
+  raiseWholeOutages(run, limits);
+  if (objectives.forcesOutage)
+    for (const { measure, party } of [...listMetrics(run), ...listJudgedOutages(run, objectives)])
+      if (party) limits.delete(measure);
   return new Map([...raiseTotals(run, limits), ...limits]);
+}
+
+/** A whole outage may last at least as long as its part may. */
+function raiseWholeOutages(run: MeasuredRun, limits: Map<Measure, number>): void {
+  for (const { measure, wholeOutage } of listMetrics(run)) {
+    if (wholeOutage === undefined) continue;
+    const whole = findSibling(measure, wholeOutage);
+    if (limits.has(whole)) limits.set(whole, Math.max(limits.get(whole)!, limits.get(measure) ?? 0));
+  }
 }
 
 function isMeasured(run: MeasuredRun, measure: Measure): boolean {

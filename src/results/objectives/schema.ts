@@ -11,6 +11,10 @@ const acceptance = z.object({
   ...limits,
   topics: z.array(z.string()).readonly().describe('Names or patterns of topics that may be unavailable'),
   why: z.string().describe('Why the team accepts the weakness'),
+  isGeneral: z
+    .boolean()
+    .optional()
+    .describe('It was written for all runs, so it does not raise the limits of Kafka in this planned change'),
 });
 
 export const objectives = z
@@ -21,6 +25,12 @@ export const objectives = z
       .boolean()
       .describe('The experiment decides how long its outage lasts, so no outage has a limit'),
     accepted: z.array(acceptance).describe('Known weaknesses. The limits of each replace those before it'),
+    isPlanned: z
+      .boolean()
+      .optional()
+      .describe(
+        'maxOutageMs is a separate limit for planned changes, which other limits do not raise for Kafka',
+      ),
     isComparison: z
       .boolean()
       .optional()

@@ -102,7 +102,9 @@ export function describeObjectives(objectives: Objectives | undefined, topics?: 
     ...(objectives === undefined ? [] : describeLimits(objectives)),
     ...(objectives?.accepted ?? []).map((each) => {
       const ofTopics = each.topics.map((name) => `${name} may be unavailable`);
-      return `accepted instead: ${[...describeLimits(each), ...ofTopics].join(', ')} (${each.why})`;
+      const limits = describeLimits(each);
+      const scope = each.isGeneral && limits.length > 0 ? ', but not for outages of Kafka itself' : '';
+      return `accepted instead${scope}: ${[...limits, ...ofTopics].join(', ')} (${each.why})`;
     }),
   ];
 }

@@ -1,4 +1,6 @@
 /** Finds the internal topics that cannot be written while one broker restarts. */
+
+import { matchPatterns } from '../../text/patterns.ts';
 import type { SetupFiles } from '../read-setup.ts';
 import type { Finding } from './finding.ts';
 
@@ -28,7 +30,11 @@ const internal: readonly InternalTopic[] = [
 
 const defaultReplicas = 3;
 
-export function checkInternalTopics({ brokerConfig, internalTopics = [] }: SetupFiles): Finding[] {
+export function checkInternalTopics({
+  brokerConfig,
+  internalTopics = [],
+  acceptedTopics = [],
+}: SetupFiles): Finding[] {
   const settings = brokerConfig?.settings ?? {};
   return internal.flatMap(({ name, consequence, replicasKey, minIsrKey }): Finding | [] => {
     const listed = internalTopics.find((topic) => topic.name === name);
@@ -37,7 +43,7 @@ export function checkInternalTopics({ brokerConfig, internalTopics = [] }: Setup
     const ofBrokers = minIsrKey && !listed ? (settings[minIsrKey] ?? 2) : settings['min.insync.replicas'];
     const minIsr = Number(listed?.config['min.insync.replicas'] ?? ofBrokers ?? 1);
     const isFragile = replicas === 1 || minIsr >= replicas;
-    if (!isFragile) return [];
+    if (!isFragile || matchPatterns(acceptedTopics)(name)) return [];
     const cause = replicas === 1 ? 'has only 1 replica' : `requires ${minIsr} of ${replicas} replicas`;
     const problem = `${name} ${cause}, so ${consequence} while a broker restarts`;
     const remedy = `give ${name} more replicas than its min.insync.replicas`;
