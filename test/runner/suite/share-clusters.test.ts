@@ -93,7 +93,7 @@ describe('runs that need the same cluster', () => {
     vi.mocked(explainRefusedTopic).mockResolvedValueOnce('orders is marked for deletion');
     await run('a', { leavesUserData: true });
     expect(explainRefusedTopic).toHaveBeenCalledTimes(2);
-    expect(await run('b')).toBe('1');
+    expect(await run('b', { leavesUserData: true })).toBe('1');
   });
 
   test('know which experiments used it before', async () => {
