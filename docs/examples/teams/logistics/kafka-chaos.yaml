@@ -15,7 +15,7 @@ expect: at-least-once
 patience: 50s
 
 max-outage: 30s
-max-planned-outage: 10s
+max-planned-outage: 5s
 longest-pause: 2s
 
 accept:
@@ -31,7 +31,4 @@ watch:
   app: java @jvm.options -cp 'target/classes:target/dependency/*' logistics.Tracking
   input: parcel-scans
   output: tracking-events
-  record: '{"parcel":"{id}","depot":"Leeds"}'
-  expect: at-least-once
   input-rate: 20
-  patience: 50s

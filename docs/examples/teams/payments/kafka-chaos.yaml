@@ -16,6 +16,7 @@ patience: 50s
 
 # A transaction can wait for the same silent broker as a leader, and again as a coordinator.
 max-outage: 40s
+# A transaction also waits for its coordinators to move, so the limit of 5 s that init writes is too short.
 max-planned-outage: 10s
 longest-pause: 2s
 
@@ -32,7 +33,4 @@ watch:
   app: java @jvm.options -cp 'target/classes:target/dependency/*' payments.Ledger
   input: payments
   output: ledger-entries
-  record: '{"payment":"{id}","cents":2500}'
-  expect: exactly-once
   input-rate: 20
-  patience: 50s

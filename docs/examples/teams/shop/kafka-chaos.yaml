@@ -17,7 +17,7 @@ expect: at-least-once
 patience: 45s
 
 max-outage: 30s
-max-planned-outage: 10s
+max-planned-outage: 5s
 longest-pause: 2s
 
 accept:
@@ -33,7 +33,4 @@ watch:
   app: .venv/bin/python invoices.py
   input: orders
   output: invoices
-  record: '{"id":"{id}","cents":1990}'
-  expect: at-least-once
   input-rate: 20
-  patience: 45s
