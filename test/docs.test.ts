@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { formatResults } from '../src/reports/terminal.ts';
 import { readResults } from '../src/results/read-results.ts';
-import { checkExperiment } from '../src/runner/experiment/experiment.ts';
 import { loadAllExperiments, loadExperiment } from '../src/runner/experiment/load.ts';
+import { checkExperiment } from '../src/runner/experiment/validate-mode.ts';
 import { pages, read, root } from './docs/pages.ts';
 
 const experiments = (await loadAllExperiments()).map(({ name }) => name);

@@ -71,7 +71,7 @@ export async function runExperiment(
   // 1. Boot the cluster, or attach to an existing one.
   const lease = cleanUp.use(await leaseCluster(driver, request, plan, reporter, interruption));
   const { cluster, disturbed, signal } = lease;
-  refuseTokenlessClients(experiment.workload, cluster.access);
+  refuseTokenlessClients(experiment, cluster.access);
 
   // 2. Create the topics, and read the configuration that the brokers really use.
   const admin = cleanUp.use(openAdmin(cluster.access, 'kafka-chaos'));

@@ -83,7 +83,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
     throw new UsageError(`${javaNeedsDocker}; start your Java service with --app`);
   const target = await findTarget(request, say);
   const { cluster } = target;
-  refuseTokenlessClients({ applications, pipeline }, cluster.access);
+  refuseTokenlessClients({ ...bare, workload }, cluster.access);
   await using admin = openAdmin(cluster.access, 'kafka-chaos');
   const { topic: name, group } = nameResources(watchPrefix);
   const topic = await (request.topic === undefined

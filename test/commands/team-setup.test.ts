@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import brokerCrashes from '../../experiments/essentials/broker-crashes.ts';
 import { readWorkloadFlags } from '../../src/request/workload.ts';
-import { checkExperiment } from '../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../src/runner/experiment/validate-mode.ts';
 import { execute } from './execute.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-team-'));

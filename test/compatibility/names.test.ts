@@ -8,8 +8,8 @@ import { readMeasure } from '../../src/analysis/trend/series.ts';
 import { runProgram } from '../../src/commands/program.ts';
 import { measureHistory, migration } from '../../src/index.ts';
 import { describeExpectation } from '../../src/results/checks/experiment.ts';
-import { checkExperiment } from '../../src/runner/experiment/experiment.ts';
 import { loadExperiment } from '../../src/runner/experiment/load.ts';
+import { checkExperiment } from '../../src/runner/experiment/validate-mode.ts';
 import { terminalOf } from '../commands/quiet-terminal.ts';
 import { operation } from '../history/literals.ts';
 

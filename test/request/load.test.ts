@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLoadFlags } from '../../src/request/load.ts';
-import { listExpectations } from '../../src/runner/experiment/experiment.ts';
 import { loadExperiment } from '../../src/runner/experiment/load.ts';
+import { listExpectations } from '../../src/runner/participants/index.ts';
 
 const killLeader = await loadExperiment('kill-leader');
 

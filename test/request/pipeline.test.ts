@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { readPipelineFlags } from '../../src/request/pipeline.ts';
 import { pipeline as options } from '../../src/request/shared-options.ts';
 import { intact } from '../../src/runner/experiment/expectation.ts';
-import { checkExperiment } from '../../src/runner/experiment/experiment.ts';
 import { pipelineSchema } from '../../src/runner/experiment/pipeline.ts';
+import { checkExperiment } from '../../src/runner/experiment/validate-mode.ts';
 
 const own = { app: './billing', input: 'orders', output: 'invoices' };
 const ofExperiment = pipelineSchema.parse({ known: 'streams', instances: 2 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readWorkloadFlags } from '../../src/request/workload.ts';
-import { checkExperiment } from '../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../src/runner/experiment/validate-mode.ts';
 
 test('--app replicates topics of new clusters, and demands no settings of one that runs already', async () => {
   const experiment = checkExperiment(

@@ -3,7 +3,7 @@ import { UsageError } from '../../src/base/errors.ts';
 import { migrationPhases } from '../../src/cluster/migration.ts';
 import { defaultSizes, modes, standingModes } from '../../src/cluster/mode.ts';
 import { createTopology } from '../../src/cluster/topology.ts';
-import { checkExperiment } from '../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../src/runner/experiment/validate-mode.ts';
 import {
   describeStep,
   expandMethod,

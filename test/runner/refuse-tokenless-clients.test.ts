@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
 import type { TokenLogin } from '../../src/cluster/token-login.ts';
+import { intact } from '../../src/runner/experiment/expectation.ts';
+import { parseExperiment } from '../../src/runner/experiment/experiment.ts';
 import { refuseTokenlessClients } from '../../src/runner/experiment/refuse-tokenless-clients.ts';
-import { workloadSchema } from '../../src/runner/experiment/workload.ts';
 
 const check =
   (workload: object, login: object = { tokenLogin: {} as TokenLogin }) =>
   () =>
-    refuseTokenlessClients(workloadSchema.parse(workload), { bootstrapServers: [], ...login });
+    refuseTokenlessClients(
+      parseExperiment({ name: 'a', shows: 'a', method: [], expectations: intact, workload }, 'a'),
+      { bootstrapServers: [], ...login },
+    );
 
 test.each([
   [{ applications: [{ client: 'librdkafka' }] }, 'client librdkafka'],

@@ -3,26 +3,14 @@
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import { checkClusterSettings } from '../../cluster/cluster-settings.ts';
-import {
-  type Mode,
-  mergeSizes,
-  modes,
-  type RequestedSizes,
-  type Sizes,
-  spareRoles,
-  standingModes,
-} from '../../cluster/mode.ts';
-import { createTopology, listZones, type Topology } from '../../cluster/topology.ts';
+import { modes, spareRoles, standingModes } from '../../cluster/mode.ts';
 import { zonesSchema } from '../../cluster/zones.ts';
-import { expectOfLoad, explainOverCapacity } from '../../features/load/run/options.ts';
 import { checkExpectation } from '../../results/expectations.ts';
 import { parseData } from '../../text/parse-data.ts';
-import { listFaultNeeds, listVersions, stepSchema, validateMethod } from '../method.ts';
+import { listVersions, stepSchema } from '../method.ts';
 import { kebabCase, milliseconds } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';
-import { expectGuarantee } from './pipeline.ts';
-import { validatePipelineUse } from './pipeline-use.ts';
-import { describeTopic, topicSchema } from './topic.ts';
+import { topicSchema } from './topic.ts';
 import { listLibraries, workloadSchema } from './workload.ts';
 
 const size = z.int().positive().optional();
@@ -128,52 +116,6 @@ export function parseExperiment(data: unknown, source: string): Experiment {
   return experiment;
 }
 
-/** The same for an experiment that must run without any option, in at least one of its modes. */
-export function checkExperiment(data: unknown, source: string): Experiment {
-  const experiment = parseExperiment(data, source);
-  const problems = experiment.modes.map((mode) => validateMode(mode, experiment, {}));
-  if (!problems.includes(undefined)) throw new UsageError(`${source}: ${problems[0]}`);
-  return experiment;
-}
-
-/** @param requested overrides the sizes of the experiment */
-export const chooseSizes = ({ sizes, workload }: Experiment, requested: RequestedSizes): Sizes =>
-  mergeSizes(sizes, requested, workload.mirror === undefined ? {} : { hasStandby: true });
-
-/**
- * @param requested sizes that override those of the experiment
- * @param running the topology of a cluster that runs already
- * @returns why the experiment cannot run in a mode, as a sentence; undefined if it can
- */
-export function validateMode(
-  mode: Mode,
-  experiment: Experiment,
-  requested: RequestedSizes,
-  running?: Topology,
-): string | undefined {
-  const { method, topic, workload, settings } = experiment;
-  const sizes = chooseSizes(experiment, requested);
-  const { replicationFactor } = describeTopic(topic, settings);
-  if (replicationFactor > sizes.brokers) {
-    const advice = running === undefined ? `; use --brokers ${replicationFactor}` : '';
-    return `it needs ${replicationFactor} brokers for its replicas, but the cluster has ${sizes.brokers}${advice}`;
-  }
-  const topology = running ?? createTopology(mode, sizes);
-  const lost = workload.applications.find(
-    ({ zone }) => zone !== undefined && !listZones(topology).includes(zone),
-  );
-  if (lost !== undefined) {
-    return `the client ${lost.client} runs in zone ${lost.zone}, which the cluster does not have; use --zones 3`;
-  }
-  if (workload.load !== undefined && listFaultNeeds(method).includes('disks'))
-    return 'it fills a small disk, which has no room for a load; remove --load';
-  return (
-    (workload.load && explainOverCapacity(workload.load, sizes.brokers, replicationFactor)) ??
-    validatePipelineUse(method, workload.pipeline) ??
-    validateMethod(method, topology, topic.partitions)
-  );
-}
-
 /**
  * The versions of Kafka besides that of the cluster that the experiment needs, for upgrades and for Java
  * clients.
@@ -181,16 +123,4 @@ export function validateMode(
 export function listOtherVersions({ method, workload }: Experiment, ofCluster: string): string[] {
   const ofClients = listLibraries(workload).flatMap(({ javaVersion }) => javaVersion?.(ofCluster) ?? []);
   return [...listVersions(method), ...ofClients];
-}
-
-/** Those that are written, and those of its pipeline and its load. */
-export function listExpectations({
-  expectations,
-  workload: { pipeline, load },
-}: Experiment): Experiment['expectations'] {
-  return [
-    ...expectations,
-    ...(pipeline === undefined ? [] : [expectGuarantee(pipeline)]),
-    ...(load === undefined ? [] : expectOfLoad(expectations)),
-  ];
 }

@@ -6,8 +6,10 @@ import { findNodes } from '../../cluster/topology.ts';
 import { findFault } from '../../faults/index.ts';
 import { pluralize } from '../../text/words.ts';
 import { allSteps, findStepKind, listFaultNeeds, listFaults } from '../method.ts';
-import { type Experiment, validateMode } from './experiment.ts';
+import { findRefusal } from '../participants/index.ts';
+import type { Experiment } from './experiment.ts';
 import { describeTopic } from './topic.ts';
+import { validateMode } from './validate-mode.ts';
 import { listLibraries } from './workload.ts';
 
 /** @returns why it cannot, as the end of a sentence; undefined if it can */
@@ -34,18 +36,15 @@ export function explainFewBrokers(experiments: readonly Experiment[], cluster: C
 const countBrokers = ({ topology }: Cluster) => findNodes(topology, 'broker').length;
 
 /** The same, whatever the number of nodes is. */
-function explainIncapable(
-  { modes, settings, method, workload }: Experiment,
-  cluster: Cluster,
-): string | undefined {
+function explainIncapable(experiment: Experiment, cluster: Cluster): string | undefined {
+  const { modes, settings, method, workload } = experiment;
   const { topology } = cluster;
   if (!modes.includes(topology.mode)) return `it runs only in ${modes.join(', ')} mode`;
-  if (workload.mirror) return 'it needs a test cluster, because it starts a standby cluster and MirrorMaker';
+  const refusal = findRefusal(experiment, 'attached');
+  if (refusal !== undefined) return refusal;
   const [setting] = formatSettings(settings);
   if (setting !== undefined) return `it needs nodes with the setting ${setting}`;
   if (workload.requestLog) return 'it changes the logging configuration of all brokers';
-  if (workload.load?.replicationThrottle !== undefined)
-    return 'it sets a replication throttle on all brokers';
   const changesBrokers = listFaults(method).some(({ fault, with: parameters }) =>
     findFault(fault).reconfiguresBrokers?.(parameters),
   );

@@ -2,37 +2,28 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { checkClientSettings } from '../../clients/check-settings.ts';
-import { findLibrary } from '../../clients/index.ts';
 import { kafkajs } from '../../clients/kafkajs.ts';
 import type { ClientLibrary } from '../../clients/library.ts';
 import { hasSetting } from '../../clients/library-settings.ts';
-import { programLibrary } from '../../clients/program.ts';
 import type { Driver } from '../../cluster/driver.ts';
 import type { Settings } from '../../cluster/settings.ts';
-import { findPipeline } from '../../pipelines/index.ts';
+import { listDeclarations } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';
-import { listLibraries, type Workload } from './workload.ts';
 
 interface Request {
   experiment: Experiment;
   settings: Settings;
 }
 
-/** The libraries of the applications, and that of the pipeline. */
-function listSettingUsers(workload: Workload): ClientLibrary[] {
-  const { known, command } = workload.pipeline ?? {};
-  const libraries = listLibraries(workload);
-  if (known !== undefined) return [...new Set([...libraries, findLibrary(findPipeline(known))!])];
-  if (command === undefined) return libraries;
-  // Like a client program, the user's application decides itself which settings it uses.
-  const { requireInstalled: _, ...application } = programLibrary('pipeline', command);
-  return [...libraries, application];
-}
+const listSettingUsers = (experiment: Experiment): ClientLibrary[] => [
+  ...new Set(listDeclarations(experiment).flatMap(({ libraries = [] }) => libraries)),
+];
 
-/** The groups of a mirrored topic take `auto.offset.reset`, whichever libraries the run has. */
+/** Leaves out the settings that a participant reads itself, whichever libraries the run has. */
 function selectForLibraries({ experiment, settings }: Request): Settings {
-  const { 'auto.offset.reset': _, ...consumer } = settings.consumer ?? {};
-  return experiment.workload.mirror === undefined ? settings : { ...settings, consumer };
+  const taken = listDeclarations(experiment).flatMap(({ consumerSettings = [] }) => consumerSettings);
+  const others = Object.entries(settings.consumer ?? {}).filter(([name]) => !taken.includes(name));
+  return { ...settings, consumer: Object.fromEntries(others) };
 }
 
 /**
@@ -40,7 +31,7 @@ function selectForLibraries({ experiment, settings }: Request): Settings {
  * @throws UsageError if a client library is not installed, or none knows a setting
  */
 export function refuseWrongClients(request: Request): void {
-  const libraries = listSettingUsers(request.experiment.workload);
+  const libraries = listSettingUsers(request.experiment);
   for (const { requireInstalled } of libraries) requireInstalled?.();
   checkClientSettings(selectForLibraries(request), libraries, kafkajs);
 }
@@ -58,7 +49,7 @@ export async function refuseUnknownClientSettings(
   const { experiment } = request;
   const settings = selectForLibraries(request);
   const { kafkaVersion } = driver;
-  const libraries = listSettingUsers(experiment.workload);
+  const libraries = listSettingUsers(experiment);
   for (const role of ['producer', 'consumer'] as const) {
     const does = role === 'producer' ? 'write' : 'read';
     const users = role === 'producer' ? libraries : [kafkajs, ...libraries];

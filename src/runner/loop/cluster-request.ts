@@ -14,12 +14,14 @@ import {
   needsProxies,
   replacesProcesses,
 } from '../method.ts';
+import { listDeclarations } from '../participants/index.ts';
 
 export function requestCluster(
-  { name, method, workload }: Experiment,
+  experiment: Experiment,
   topology: Topology,
   settings: Settings,
 ): ClusterRequest {
+  const { name, method, workload } = experiment;
   const faults = listFaults(method);
   const fillsDisks = listFaultNeeds(method).includes('disks');
   const slow = faults.flatMap(({ fault, target }) =>
@@ -28,13 +30,8 @@ export function requestCluster(
   const leavesTraces =
     faults.some(({ fault }) => findFault(fault).leavesTraces) ||
     allSteps(method).some((step) => findStepKind(step).leavesTraces);
-  // The user's application can leave anything in the cluster, and a load leaves gigabytes.
-  const canShare =
-    !leavesTraces &&
-    !workload.app &&
-    !workload.load &&
-    !workload.mirror &&
-    (!workload.pipeline || workload.isLight);
+  const leftovers = listDeclarations(experiment).flatMap(({ leaves }) => leaves ?? []);
+  const canShare = !leavesTraces && !leftovers.includes('anything');
   return {
     topology,
     settings,
@@ -45,6 +42,6 @@ export function requestCluster(
     ...(needsProxies(method) && { needsProxies: true }),
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     ...(canShare && { sharedAs: name }),
-    ...(canShare && workload.pipeline && { leavesUserData: true }),
+    ...(canShare && leftovers.length > 0 && { leavesUserData: true }),
   };
 }

@@ -19,7 +19,7 @@ import type { RunFacts } from '../../results/run-facts.ts';
 import { rulesVersion } from '../../results/run-facts.ts';
 import { zoneIntervalMs } from '../../workloads/probes.ts';
 import { isExpected, withBound } from '../experiment/expectation.ts';
-import { type Experiment, listExpectations } from '../experiment/experiment.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import {
   type Application,
   countProbedPartitions,
@@ -28,6 +28,7 @@ import {
   mergeClientSettings,
   type Workload,
 } from '../experiment/workload.ts';
+import { listExpectations } from '../participants/index.ts';
 import type { RunPlan } from './plan.ts';
 
 /**

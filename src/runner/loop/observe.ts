@@ -3,6 +3,7 @@
 import { takeUsage } from '../../kafka/budget/broker-budget.ts';
 import { startObservers } from '../../workloads/observers/index.ts';
 import { listSeededTopics } from '../method.ts';
+import { hasService } from '../participants/index.ts';
 import type { RunPlan } from './plan.ts';
 import type { Scene } from './scene.ts';
 
@@ -18,7 +19,7 @@ export function observeCluster(scene: Scene, { topics }: RunPlan): AsyncDisposab
     group: workload.consumer === false ? undefined : group,
     requests: workload.requestLog === true,
     seeded: [...listSeededTopics(method), ...ofSetup],
-    followsNew: topics !== undefined && (workload.app ?? workload.pipeline) !== undefined,
+    followsNew: topics !== undefined && hasService(scene.experiment),
   };
   return startObservers(cluster, observed, logFolder, clock, record);
 }

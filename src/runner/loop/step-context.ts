@@ -2,6 +2,7 @@
 
 import { getLongestAllowedMs } from '../../results/objectives/limits.ts';
 import { nameLibraries } from '../experiment/workload.ts';
+import { hasService } from '../participants/index.ts';
 import { createRandom } from '../random.ts';
 import type { StepContext } from '../steps/step.ts';
 import type { RunPlan } from './plan.ts';
@@ -17,7 +18,7 @@ export function createStepContext(
     ...parts,
     libraries: nameLibraries(experiment.workload),
     ...(objectives && { maxOutageMs: getLongestAllowedMs(objectives) }),
-    hasService: (experiment.workload.app ?? experiment.workload.pipeline) !== undefined,
+    hasService: hasService(experiment),
     teamTopics: topics.map(({ name }) => name),
     random: createRandom(seed),
     onDamage: (links) => emitQuietly({ kind: 'links-damaged', links: links.map(({ name }) => name) }),

@@ -4,6 +4,9 @@ import { startAdminProbe } from '../../workloads/admin-probe.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 
 export const adminProbe: ParticipantKind = {
+  measures: { part: 'admin', addedBy: 'workload.administer' },
+  declare: ({ workload: { administer } }) =>
+    administer && { describe: () => [`create and delete a topic every ${administer.intervalMs} ms`] },
   async start({ experiment, cluster, clock, record }, join) {
     const wanted = experiment.workload.administer;
     if (wanted === undefined) return;

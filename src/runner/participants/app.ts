@@ -6,6 +6,15 @@ import { asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
 
 export const app: ParticipantKind = {
+  measures: { part: 'app', addedBy: '--app' },
+  declare: ({ workload: { app } }) =>
+    app && {
+      describe: () => [
+        `${app.command === undefined ? '' : `run ${app.command}, and `}send a health request to ${app.health} every ${app.intervalMs} ms`,
+      ],
+      leaves: 'anything',
+      isService: true,
+    },
   async start(scene, join) {
     const { experiment, cluster, clock, emit, signal } = scene;
     const wanted = experiment.workload.app;

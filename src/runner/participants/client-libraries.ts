@@ -6,6 +6,7 @@ import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { describeIgnored } from '../../clients/ignored-settings.ts';
 import { findLibrary } from '../../clients/index.ts';
+import { librdkafka } from '../../clients/librdkafka.ts';
 import { type ApplicationOptions, startReader, startWriter } from '../../features/clients/run/application.ts';
 import { javaProgram } from '../../pipelines/java-program.ts';
 import {
@@ -21,6 +22,24 @@ import { trackServed } from './served.ts';
 import { describeTarget, listPartitions, onTheWire } from './targets.ts';
 
 export const clientLibraries: ParticipantKind<Map<string, string[]>> = {
+  declare({ workload }) {
+    const libraries = listLibraries(workload);
+    // They run in a process of their own, which cannot use the tokens of kafka-chaos.
+    const separate = libraries.find((each) => each === librdkafka || each.javaVersion !== undefined);
+    return {
+      describe: () =>
+        workload.applications.map(
+          (each) => `run an application with ${each.client}, which ${describeTasks(each).join(' and ')}`,
+        ),
+      extraMs: 4_000 * libraries.length,
+      libraries,
+      refusals: {
+        tokens:
+          separate &&
+          `the built-in client ${separate.name} cannot log in with tokens; use kafkajs or platformatic, or start your own service with --app`,
+      },
+    };
+  },
   /** @returns the commands of the libraries that have to be built, by name */
   async prepare(workload, say) {
     const commands = new Map<string, string[]>();
@@ -78,4 +97,14 @@ function findPlace(
   if (access === undefined)
     throw new UsageError(`${client} cannot run in zone ${zone}: the cluster has no such zone`);
   return { access, settings: { ...settings, consumer: { ...settings.consumer, 'client.rack': zone } } };
+}
+
+function describeTasks({ intervalMs, acks, reads, ...choice }: Application): string[] {
+  const { write, read } = findLibrary(choice)!;
+  return [
+    ...(write === undefined
+      ? []
+      : [`sends a record to each partition every ${intervalMs} ms with acks=${acks}`]),
+    ...(reads !== false && read !== undefined ? ['reads in a consumer group'] : []),
+  ];
 }

@@ -3,6 +3,8 @@
  * this folder and an entry here.
  */
 
+import type { WrittenExpectation } from '../experiment/expectation.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import { adminProbe } from './admin-probe.ts';
 import { app } from './app.ts';
 import { clientLibraries } from './client-libraries.ts';
@@ -10,9 +12,9 @@ import { load } from './load.ts';
 import { mirror } from './mirror.ts';
 import { monitoring } from './monitoring.ts';
 import { newClients } from './new-clients.ts';
-import type { ParticipantKind } from './participant.ts';
+import type { Declaration, ParticipantKind } from './participant.ts';
 import { pipeline } from './pipeline.ts';
-import { sparedApplication } from './spared-application.ts';
+
 import { transactions } from './transactions.ts';
 import { zoneProbes } from './zone-probes.ts';
 
@@ -28,5 +30,20 @@ export const participantKinds: readonly ParticipantKind[] = [
   adminProbe,
   newClients,
   app,
-  sparedApplication,
 ];
+
+export const listDeclarations = (experiment: Experiment): Declaration[] =>
+  participantKinds.flatMap(({ declare }) => declare?.(experiment) ?? []);
+
+export const hasService = (experiment: Experiment): boolean =>
+  listDeclarations(experiment).some(({ isService }) => isService);
+
+/** @returns why a participant cannot run on such a cluster */
+export const findRefusal = (experiment: Experiment, cluster: 'attached' | 'tokens'): string | undefined =>
+  listDeclarations(experiment)
+    .map(({ refusals }) => refusals?.[cluster] || undefined)
+    .find(Boolean);
+
+/** Those that are written, and those of the participants. */
+export const listExpectations = (experiment: Experiment): WrittenExpectation[] =>
+  [experiment, ...listDeclarations(experiment)].flatMap(({ expectations = [] }) => expectations);

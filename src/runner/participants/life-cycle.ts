@@ -1,9 +1,10 @@
 /** Takes all participants of a run through their life cycle together. */
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
+import { missedApplication, missesApplication } from '../experiment/application-reach.ts';
 import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import { participantKinds } from './index.ts';
+import { hasService, participantKinds } from './index.ts';
 import type { Join, Participant, ParticipantKind } from './participant.ts';
 import { startClients } from './start-clients.ts';
 
@@ -29,6 +30,9 @@ export async function prepareParticipants(workload: Workload, say: Say, cleanUp:
       const startProbeAndOthers = async () => {
         const clients = await startClients(scene, join);
         await startInTurn(undefined);
+        // A run says nothing about a service that none of its faults can reach.
+        if (hasService(scene.experiment) && missesApplication(scene.experiment.method))
+          scene.emit({ kind: 'trouble', what: missedApplication });
         return clients;
       };
       const first = startInTurn('before-probe');

@@ -6,14 +6,28 @@ import type { Settings } from '../../cluster/settings.ts';
 import { findNodes } from '../../cluster/topology.ts';
 import { usualTimeoutMs } from '../../features/load/run/leader-client.ts';
 import { startLoad } from '../../features/load/run/load.ts';
-import { toShape } from '../../features/load/run/options.ts';
+import { describeLoad, expectOfLoad, explainOverCapacity, toShape } from '../../features/load/run/options.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { describeTopic } from '../experiment/topic.ts';
 import { listLibraries, mergeClientSettings, type Workload } from '../experiment/workload.ts';
-import { allSteps } from '../method.ts';
+import { allSteps, listFaultNeeds } from '../method.ts';
 import type { ParticipantKind } from './participant.ts';
 
 export const load: ParticipantKind = {
+  measures: { part: 'load', addedBy: '--load' },
+  declare: ({ workload: { load }, method, expectations }) =>
+    load && {
+      describe: () => describeLoad(load),
+      expectations: expectOfLoad(expectations),
+      leaves: 'anything',
+      refusals: {
+        attached: load.replicationThrottle !== undefined && 'it sets a replication throttle on all brokers',
+      },
+      explainUnfit: (brokers, replicationFactor) =>
+        listFaultNeeds(method).includes('disks')
+          ? 'it fills a small disk, which has no room for a load; remove --load'
+          : explainOverCapacity(load, brokers, replicationFactor),
+    },
   // The probe has to find its interval in a cluster that is already busy.
   starts: 'before-probe',
   async start(scene, join) {

@@ -2,15 +2,32 @@
 import { UsageError } from '../../base/errors.ts';
 import type { OffsetReset } from '../../features/mirror/model.ts';
 import { conclude, failOver, waitForCopy } from '../../features/mirror/run/endings.ts';
+import { describeMirror } from '../../features/mirror/run/options.ts';
 import { mergeMirrorSettings } from '../../features/mirror/run/properties.ts';
 import { startRegions } from '../../features/mirror/run/regions.ts';
 import { findMirrorMaker } from '../../pipelines/java-program.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import { describeTopic } from '../experiment/topic.ts';
 import { mergeClientSettings } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import type { ParticipantKind } from './participant.ts';
 
 export const mirror: ParticipantKind<string[]> = {
+  measures: { part: 'mirror', addedBy: 'workload.mirror' },
+  declare: ({ workload: { mirror } }) =>
+    mirror && {
+      describe: () => describeMirror(mirror),
+      sizes: { hasStandby: true },
+      // With MirrorMaker's default intervals.
+      extraMs: 160_000,
+      leaves: 'anything',
+      consumerSettings: ['auto.offset.reset'],
+      refusals: { attached: 'it needs a test cluster, because it starts a standby cluster and MirrorMaker' },
+      checkSettings: (settings) => mergeMirrorSettings(mirror, settings.mirror),
+    },
+  refuseUnused(set, experiments) {
+    if (set.some((each) => each.startsWith('mirror:'))) requireMirror(experiments, '--set mirror:…');
+  },
   // The boot of a second cluster would look like an outage to the probe.
   starts: 'before-probe',
   prepare: async ({ mirror }, say) =>
@@ -61,4 +78,10 @@ export const mirror: ParticipantKind<string[]> = {
 function findOffsetReset({ experiment, settings }: Scene): OffsetReset {
   const value = mergeClientSettings(experiment.workload, settings).consumer['auto.offset.reset'] ?? '';
   return /^(earliest|smallest|beginning)$/i.test(value) ? 'earliest' : 'latest';
+}
+
+/** @throws UsageError if an option about MirrorMaker would change none of the experiments */
+export function requireMirror(experiments: readonly Experiment[], option: string): void {
+  if (experiments.every(({ workload }) => workload.mirror === undefined))
+    throw new UsageError(`${option} needs an experiment with a standby cluster, such as region-lost`);
 }

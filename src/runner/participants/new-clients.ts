@@ -6,6 +6,9 @@ import { startNewClients } from '../../workloads/new-clients.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 
 export const newClients: ParticipantKind = {
+  measures: { part: 'newClients', addedBy: 'workload.newClients' },
+  declare: ({ workload: { newClients } }) =>
+    newClients && { describe: () => [`start a new client every ${newClients.intervalMs} ms`] },
   async start({ experiment, cluster, topic, clock, record }, join) {
     const wanted = experiment.workload.newClients;
     if (wanted === undefined) return;

@@ -1,19 +1,60 @@
 /** The life cycle of everything that takes part in a run. The numbers are those of the steps in run.ts. */
 import type { Say } from '../../base/say.ts';
+import type { ClientLibrary } from '../../clients/library.ts';
+import type { RequestedSizes } from '../../cluster/mode.ts';
+import type { Settings } from '../../cluster/settings.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { RunningGroup } from '../../workloads/consumer.ts';
 import type { RunningWorkload } from '../../workloads/open-loop.ts';
+import type { WrittenExpectation } from '../experiment/expectation.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 
 /** An entry of the list in index.ts. */
 export interface ParticipantKind<Prepared = unknown> {
+  /** Its part of run.json, and the option or the field of the workload that adds it to a run. */
+  measures?: { part: string; addedBy: string };
+  /** @returns what the plan has to know; undefined if the experiment has not asked for it */
+  declare?(experiment: Experiment): Declaration | undefined;
+  /** @returns what the steps and faults need of it and do not get. It is called for every experiment */
+  validate?(experiment: Experiment): string | undefined;
+  /** @throws UsageError if one of these `role:key=value` is for it, and no experiment has asked for it */
+  refuseUnused?(set: readonly string[], experiments: readonly Experiment[]): void;
   /** By default it starts when the probe and the entries before it are running. */
   starts?: 'before-probe' | 'beside-probe';
   /** Before 1: does what takes long or can fail, so that no cluster boots in vain. */
   prepare?(workload: Workload, say: Say): Promise<Prepared>;
   /** 4: starts it, if the run has asked for it. */
   start(scene: Scene, join: Join, prepared: Prepared): Promise<void>;
+}
+
+/** What a participant needs and refuses. The rest of the runner plans a run only by these members. */
+export interface Declaration {
+  /** Its lines of the dry run. */
+  describe(): string[];
+  /** Every run with it has them. */
+  expectations?: readonly WrittenExpectation[];
+  /** The nodes that it adds to the cluster. */
+  sizes?: RequestedSizes;
+  /** How much longer it makes a run on two CPUs. */
+  extraMs?: number;
+  /** What it leaves in the cluster. Topics and groups can be deleted, so that the next run reuses it. */
+  leaves?: 'topics and groups' | 'anything';
+  /** It is an application, which can create topics, and which the faults have to reach. */
+  isService?: boolean;
+  /** The team's topics that it uses by name. */
+  topics?: readonly string[];
+  /** The client libraries that get the producer and consumer settings. */
+  libraries?: readonly ClientLibrary[];
+  /** The consumer settings that it reads itself. */
+  consumerSettings?: readonly string[];
+  /** Why it cannot run on an attached cluster, and on one that requires tokens. */
+  refusals?: { attached?: string | false; tokens?: string | undefined };
+  /** @returns why it cannot run with the method, or in a cluster of this size */
+  explainUnfit?(brokers: number, replicationFactor: number): string | undefined;
+  /** @throws UsageError if it cannot run with these settings */
+  checkSettings?(settings: Settings): void;
 }
 
 /**

@@ -1,13 +1,39 @@
 /** An application that reads one topic and writes another. */
 import { join as joinPath } from 'node:path';
+import { findLibrary } from '../../clients/index.ts';
+import type { ClientLibrary } from '../../clients/library.ts';
 import { toOwnNames } from '../../clients/library-settings.ts';
 import { programLibrary } from '../../clients/program.ts';
 import { type PipelineOptions, startPipeline } from '../../features/pipeline/run/pipeline.ts';
-import { preparePipeline } from '../experiment/pipeline.ts';
+import { findPipeline } from '../../pipelines/index.ts';
+import {
+  describePipelineLoad,
+  expectGuarantee,
+  type Pipeline,
+  preparePipeline,
+} from '../experiment/pipeline.ts';
+import { validatePipelineUse } from '../experiment/pipeline-use.ts';
 import { lightRates, mergeClientSettings } from '../experiment/workload.ts';
 import type { ParticipantKind } from './participant.ts';
 
 export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
+  measures: { part: 'pipeline', addedBy: '--pipeline or --input' },
+  validate: ({ method, workload }) => validatePipelineUse(method, workload.pipeline),
+  declare: ({ workload: { pipeline, isLight } }) =>
+    pipeline && {
+      describe: () => [describePipelineLoad(pipeline)],
+      expectations: [expectGuarantee(pipeline)],
+      extraMs: 25_000,
+      leaves: isLight ? 'topics and groups' : 'anything',
+      isService: true,
+      topics: [pipeline.input ?? [], pipeline.output ?? []].flat(),
+      libraries: listOwnLibrary(pipeline),
+      refusals: {
+        tokens:
+          pipeline.known &&
+          `the built-in pipeline ${pipeline.known} cannot log in with tokens; test your own application instead`,
+      },
+    },
   // An application that starts slows the machine down.
   starts: 'before-probe',
   prepare: async (workload, say) => workload.pipeline && (await preparePipeline(workload.pipeline, say)),
@@ -44,3 +70,11 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
     });
   },
 };
+
+function listOwnLibrary({ known, command }: Pipeline): ClientLibrary[] {
+  if (known !== undefined) return [findLibrary(findPipeline(known))!];
+  if (command === undefined) return [];
+  // Like a client program, the user's application decides itself which settings it uses.
+  const { requireInstalled: _, ...application } = programLibrary('pipeline', command);
+  return [application];
+}

@@ -9,6 +9,8 @@ import { asWriter, type ParticipantKind } from './participant.ts';
 import { describeTarget } from './targets.ts';
 
 export const transactions: ParticipantKind = {
+  declare: ({ workload: { transactions } }) =>
+    transactions && { describe: () => [`begin a transaction every ${transactions.intervalMs} ms`] },
   async start(scene, join) {
     const wanted = scene.experiment.workload.transactions;
     if (wanted === undefined) return;

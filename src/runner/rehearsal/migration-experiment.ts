@@ -6,7 +6,7 @@ import { explainUnsupported } from '../../cluster/mode.ts';
 import { planMigration } from '../../cluster/upgrade-plan.ts';
 import { renameFields } from '../../compatibility/names.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
-import { checkExperiment, type Experiment, type ExperimentInput } from '../experiment/experiment.ts';
+import { type Experiment, type ExperimentInput, parseExperiment } from '../experiment/experiment.ts';
 import type { StepInput } from '../method.ts';
 import { createMethod } from './rehearsal-method.ts';
 import { unchangedInventory, upgradeExpectations, usualTopic } from './upgrade-experiment.ts';
@@ -42,7 +42,7 @@ export function migrationExperiment({ kafka, ...request }: MigrationOptions): Ex
   refuseUnsupported(kafka, request.thenUpgradeTo);
   const shows =
     'Migrates a cluster under load from ZooKeeper to KRaft, as an operator would, and checks that no data is lost.';
-  return checkExperiment(
+  return parseExperiment(
     migration({ name: 'rehearsed-migration', shows, suites: [], ...request }),
     'upgrade',
   );

@@ -6,7 +6,7 @@ import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../../cl
 import { comparedMs } from '../../features/load/measure/phase.ts';
 import type { TopicSpec } from '../../kafka/topics.ts';
 import { intact, type WrittenExpectation } from '../experiment/expectation.ts';
-import { checkExperiment, type Experiment, type ExperimentInput } from '../experiment/experiment.ts';
+import { type Experiment, type ExperimentInput, parseExperiment } from '../experiment/experiment.ts';
 import type { Step, StepInput } from '../method.ts';
 import { createMethod } from './rehearsal-method.ts';
 
@@ -32,7 +32,7 @@ export interface UpgradeOptions {
 /** @throws UsageError if Kafka does not support the upgrade */
 export function upgradeExperiment(request: UpgradeOptions): Experiment {
   refuseUnsupported(request);
-  return checkExperiment(rollingUpgrade(request), 'upgrade');
+  return parseExperiment(rollingUpgrade(request), 'upgrade');
 }
 
 /** The same for the default export of an experiment file. */

@@ -30,7 +30,7 @@ export interface StepContext<Needs extends AbilityName = never> extends FaultCon
   };
   /** The longest outage that the user's objectives allow. */
   maxOutageMs?: number;
-  /** Whether the user's application or a pipeline runs. */
+  /** Whether a participant is a service. */
   hasService?: boolean;
   /** The topics of the team's setup, which were created before any client started. */
   teamTopics?: readonly string[];

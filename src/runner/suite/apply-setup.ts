@@ -9,6 +9,7 @@ import {
 } from '../../setup/representative-topics.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { RunPlan } from '../loop/plan.ts';
+import { listDeclarations } from '../participants/index.ts';
 
 type Unapplied = Pick<RunPlan, 'experiment' | 'sizes' | 'settings' | 'objectives' | 'mode'>;
 
@@ -17,11 +18,10 @@ export function applySetup(run: Unapplied, setup: Setup | undefined): Unapplied 
   if (setup === undefined) return run;
   const { experiment, mode, sizes, objectives } = run;
   const settings = mergeSettings(spreadOverRoles(setup.brokerSettings, mode), run.settings);
-  const { input = [], output = [] } = experiment.workload.pipeline ?? {};
   const context: TopicContext = {
     brokers: sizes.brokers,
     brokerSettings: settings.broker ?? {},
-    needed: [input, output].flat(),
+    needed: listDeclarations(experiment).flatMap(({ topics = [] }) => topics),
     isAccepted: matchAcceptedTopics(objectives),
   };
   const topic = { ...shapeTestTopic(setup, context, run.settings), ...experiment.topic };

@@ -2,15 +2,12 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { describeIgnored, formatSettingName } from '../../clients/ignored-settings.ts';
-import { findLibrary } from '../../clients/index.ts';
 import { kafkajs } from '../../clients/kafkajs.ts';
 import { isInitialNode } from '../../cluster/migration.ts';
 import { formatSettings, type Settings } from '../../cluster/settings.ts';
 import { createTopology, type Topology } from '../../cluster/topology.ts';
 import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
 import { explainReads } from '../../compatibility/names.ts';
-import { describeLoad } from '../../features/load/run/options.ts';
-import { describeMirror } from '../../features/mirror/run/options.ts';
 import { formatBound, formatMeasure } from '../../results/format-measure.ts';
 import type { Objectives } from '../../results/objectives/schema.ts';
 import { maskData } from '../../secrets/mask-data.ts';
@@ -21,20 +18,15 @@ import { spreadOverRoles } from '../../setup/fit-setup.ts';
 import { boundOf } from '../../text/quantity.ts';
 import { formatDuration, indent, pluralize, wrapText } from '../../text/words.ts';
 import { isExpected, type WrittenExpectation } from '../experiment/expectation.ts';
-import { listExpectations } from '../experiment/experiment.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import { changeFaultDuration, describeUnchecked } from '../experiment/fault-duration.ts';
 import { changeFaults } from '../experiment/fault-parameters.ts';
-import { describePipelineLoad } from '../experiment/pipeline.ts';
 import { refuseWrongClients } from '../experiment/refuse-client-settings.ts';
 import { findMissingClient } from '../experiment/unmeasured.ts';
-import {
-  countProbedPartitions,
-  listIgnoredSettings,
-  listLibraries,
-  type Workload,
-} from '../experiment/workload.ts';
+import { countProbedPartitions, listIgnoredSettings, listLibraries } from '../experiment/workload.ts';
 import { firstIntervalMs } from '../loop/warm-up.ts';
 import { describeStep, expandMethod } from '../method.ts';
+import { listDeclarations, listExpectations } from '../participants/index.ts';
 import { estimateMs } from './estimate.ts';
 import type { Planned } from './plan.ts';
 
@@ -144,13 +136,14 @@ function describeRun(
   return [
     `${running === undefined ? 'boot' : 'attach to'} ${describeTopology(topology)}, Kafka ${kafkaVersion}`,
     ...(settings.length === 0 ? [] : [`with ${settings.join(', ')}`]),
-    ...describeClients(workload, planned.settings),
+    ...listDeclarations(experiment).flatMap(({ describe }) => describe()),
+    ...describeClientSettings(experiment, planned.settings),
     `probe ${probed === topic.partitions ? '' : `${probed} of `}${pluralize(topic.partitions, 'partition')} every ${workload.intervalMs ?? firstIntervalMs(probed)} ms, for ${steadyMs / 1000} s`,
     ...expandMethod(method, seed).flatMap((step) => describeStep(step, topology).split('\n')),
     'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:',
     ...listExpectations(experiment)
       .filter((each) => isExpected(each, { mode, kafkaVersion }))
-      .map((each) => `  ${each.name} (${describeBound(each)})${describeObstacle(each, workload)}`),
+      .map((each) => `  ${each.name} (${describeBound(each)})${describeObstacle(each, experiment)}`),
     ...describeObjectives(planned.objectives, planned.topics).map(indent),
     ...[describeUnchecked(planned, kafkaVersion) ?? []].flat(),
   ];
@@ -162,39 +155,22 @@ function describeBound({ measure, atMost, ...others }: WrittenExpectation): stri
   return `${measure} ${formatBound(measure, bound)}${explainReads(measure, bound)}`;
 }
 
-function describeObstacle({ measure }: WrittenExpectation, workload: Workload): string {
-  const missing = findMissingClient(measure, workload);
+function describeObstacle({ measure }: WrittenExpectation, experiment: Experiment): string {
+  const missing = findMissingClient(measure, experiment);
   return missing === undefined ? '' : `: cannot be measured without ${missing}`;
 }
 
-/** The clients besides the probe and its consumer. */
-function describeClients(workload: Workload, settings: Settings): string[] {
-  const { applications, transactions, administer, newClients, app, pipeline, load, mirror } = workload;
-  return [
-    ...(mirror === undefined ? [] : describeMirror(mirror)),
-    ...(load === undefined ? [] : describeLoad(load)),
-    ...applications.map(
-      (choice) => `run an application with ${choice.client}, which ${describeTasks(choice).join(' and ')}`,
-    ),
-    ...describeClientSettings(workload, settings),
-    ...(transactions === undefined ? [] : [`begin a transaction every ${transactions.intervalMs} ms`]),
-    ...(administer === undefined ? [] : [`create and delete a topic every ${administer.intervalMs} ms`]),
-    ...(newClients === undefined ? [] : [`start a new client every ${newClients.intervalMs} ms`]),
-    ...(pipeline === undefined ? [] : [describePipelineLoad(pipeline)]),
-    ...(app === undefined
-      ? []
-      : [
-          `${app.command === undefined ? '' : `run ${app.command}, and `}send a health request to ${app.health} every ${app.intervalMs} ms`,
-        ]),
-  ];
-}
-
-function describeClientSettings(workload: Workload, settings: Settings): string[] {
-  const { applications, pipeline, consumer, mirror } = workload;
-  const hasOnlyGroup = applications.length === 0 && (pipeline ?? mirror) === undefined;
+function describeClientSettings(experiment: Experiment, settings: Settings): string[] {
+  const { workload } = experiment;
+  const { applications, consumer } = workload;
+  const readers = listDeclarations(experiment).filter(
+    (each) => each.libraries?.length || each.consumerSettings,
+  );
+  const hasOnlyGroup = readers.length === 0;
   if (hasOnlyGroup && consumer === false) return [];
   const libraries = hasOnlyGroup ? [kafkajs] : listLibraries(workload);
-  const users = applications.length === 0 && pipeline !== undefined ? 'pipeline' : 'clients';
+  const users =
+    applications.length === 0 && readers.some(({ isService }) => isService) ? 'service' : 'clients';
   const ignored = listIgnoredSettings(libraries, workload, settings);
   const isUsed = (name: string): boolean =>
     libraries.length === 0 || ignored.filter(({ names }) => names.includes(name)).length < libraries.length;
@@ -204,16 +180,6 @@ function describeClientSettings(workload: Workload, settings: Settings): string[
   return [
     ...(used.length === 0 ? [] : [`configure the ${users} with ${used.join(', ')}`]),
     ...ignored.map(describeIgnored),
-  ];
-}
-
-function describeTasks({ intervalMs, acks, reads, ...choice }: Workload['applications'][number]): string[] {
-  const { write, read } = findLibrary(choice)!;
-  return [
-    ...(write === undefined
-      ? []
-      : [`sends a record to each partition every ${intervalMs} ms with acks=${acks}`]),
-    ...(reads !== false && read !== undefined ? ['reads in a consumer group'] : []),
   ];
 }
 

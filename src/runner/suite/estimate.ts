@@ -1,14 +1,11 @@
 /** Estimates how long runs take. The constants are typical for a machine with two CPUs. */
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { expandMethod, type Step } from '../method.ts';
+import { listDeclarations } from '../participants/index.ts';
 import type { Planned } from './plan.ts';
 
 /** For the boot, the warm-up, the recovery and the final read. */
 const overheadMs = 42_000;
-const pipelineMs = 25_000;
-/** With MirrorMaker's default intervals. */
-const mirrorMs = 160_000;
-const clientMs = 4_000;
 /** Light workloads share their clusters, and start all clients at once. */
 const lightShare = 0.6;
 const stepMs = 3_000;
@@ -28,10 +25,6 @@ export function estimateMs({ experiment: written, settings }: Planned, seed: num
   const stepsMs = expandMethod(method, seed).map((step) =>
     step.do === 'wait' ? step.durationMs : (slowStepsMs[step.do] ?? stepMs),
   );
-  const startMs =
-    overheadMs +
-    (workload.pipeline ? pipelineMs : 0) +
-    (workload.mirror ? mirrorMs : 0) +
-    workload.applications.length * clientMs;
+  const startMs = listDeclarations(written).reduce((sum, { extraMs = 0 }) => sum + extraMs, overheadMs);
   return stepsMs.reduce((sum, ms) => sum + ms, workload.isLight ? lightShare * startMs : startMs);
 }

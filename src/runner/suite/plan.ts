@@ -6,16 +6,16 @@ import { rejectUnsupportedCluster } from '../../cluster/cluster-settings.ts';
 import { explainUnsupported, type Mode, type Sizes } from '../../cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
 import { explainUnbootable, type WantedCluster } from '../../cluster/wanted-cluster.ts';
-import { mergeMirrorSettings } from '../../features/mirror/run/properties.ts';
 import type { UpgradeRequest } from '../../results/upgrade/request.ts';
 import { maskData, rememberSecrets } from '../../secrets/mask-data.ts';
 import { maskText } from '../../secrets/mask-text.ts';
-import { chooseSizes, type Experiment, validateMode } from '../experiment/experiment.ts';
+import type { Experiment } from '../experiment/experiment.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
-import { requireMirror } from '../experiment/region.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
+import { chooseSizes, validateMode } from '../experiment/validate-mode.ts';
 import type { RunPlan } from '../loop/plan.ts';
 import { listFaultNeeds, listSeededTopics } from '../method.ts';
+import { hasService, listDeclarations, participantKinds } from '../participants/index.ts';
 import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
 import { leaveOutUnfitClients } from './unfit-clients.ts';
@@ -71,7 +71,7 @@ export function plan(
 ): Planned[] {
   const requested = mergeSettings(cluster.settings, parseSettings(set));
   rememberSecrets({ experiments, settings: requested });
-  if (set.some((each) => each.startsWith('mirror:'))) requireMirror(experiments, '--set mirror:…');
+  for (const { refuseUnused } of participantKinds) refuseUnused?.(set, experiments);
   const name = set.length > 0 && maskData({ set });
   const { onSkip = (experiment, reason) => say(`skipping ${experiment}, because ${reason}`) } = options;
   const refusals: string[] = [];
@@ -103,8 +103,7 @@ export function plan(
     for (const { mode, settings } of runs) {
       if (!cluster.running) rejectUnsupportedCluster(mode, cluster.kafkaVersion, requested);
       refuseMissingGroupProtocol(experiment.workload, settings, mode, cluster);
-      // Throws if MirrorMaker cannot run with its settings.
-      if (experiment.workload.mirror) mergeMirrorSettings(experiment.workload.mirror, settings.mirror);
+      for (const { checkSettings } of listDeclarations(experiment)) checkSettings?.(settings);
       // Throws if the duration of the fault is fixed.
       changeFaultDuration(experiment, settings);
     }
@@ -148,8 +147,8 @@ function chooseModes(
  * The user's application may create topics, and some methods create those of the user. They have the defaults
  * of the brokers.
  */
-const hasOtherTopics = ({ workload, method }: Experiment) =>
-  (workload.app ?? workload.pipeline) !== undefined || listSeededTopics(method).length > 0;
+const hasOtherTopics = (experiment: Experiment): boolean =>
+  hasService(experiment) || listSeededTopics(experiment.method).length > 0;
 
 type Named = { set?: readonly string[] | undefined };
 

@@ -7,7 +7,7 @@ import { defaultSizes } from '../../../src/cluster/mode.ts';
 import { report } from '../../../src/commands/report.ts';
 import { listWorsened } from '../../../src/reports/compare/worsened.ts';
 import { type Run, serializeRun } from '../../../src/results/run-json.ts';
-import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { runExperiment } from '../../../src/runner/run.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
 import { readGate } from '../../../src/session/gate-options.ts';

@@ -6,8 +6,9 @@ import {
   type WrittenExpectation,
   withBound,
 } from '../../../src/runner/experiment/expectation.ts';
-import { checkExperiment, type Experiment } from '../../../src/runner/experiment/experiment.ts';
+import type { Experiment } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { firstIntervalMs } from '../../../src/runner/loop/warm-up.ts';
 
 const lost = { name: 'x', measure: 'safety.lost', equals: 0 } as const;

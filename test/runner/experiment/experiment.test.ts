@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import { checkExperiment, type ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
+import type { ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments, loadExperiment, removeDuplicates } from '../../../src/runner/experiment/load.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 
 const good: ExperimentInput = {
   name: 'kill-something',

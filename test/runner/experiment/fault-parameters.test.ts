@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { changeFaults } from '../../../src/runner/experiment/fault-parameters.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 
 const experiment = checkExperiment(
   {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Settings } from '../../../src/cluster/settings.ts';
-import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { refuseUnknownClientSettings } from '../../../src/runner/experiment/refuse-client-settings.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 
 const driver = {
   kafkaVersion: '4.4.0',

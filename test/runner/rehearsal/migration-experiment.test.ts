@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { isReversible, migrationPhases } from '../../../src/cluster/migration.ts';
-import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import type { StepInput } from '../../../src/runner/method.ts';
 import {
   type MigrationInput,

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
-import { checkExperiment, type ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
+import type { ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments, loadExperiment } from '../../../src/runner/experiment/load.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan, readShard, selectShard } from '../../../src/runner/suite/plan.ts';
 
 const experiment = (name: string, changes: Partial<ExperimentInput> = {}) =>

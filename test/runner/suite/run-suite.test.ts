@@ -6,7 +6,7 @@ import { EnvironmentError, StartError, UsageError } from '../../../src/base/erro
 import { defaultSizes } from '../../../src/cluster/mode.ts';
 import type { Result } from '../../../src/results/results.ts';
 import type { Run } from '../../../src/results/run-json.ts';
-import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { runExperiment } from '../../../src/runner/run.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
 import { runSuite, type Suite } from '../../../src/runner/suite/run-suite.ts';

@@ -13,7 +13,7 @@ import {
   waitUntilForgotten,
 } from '../../../src/kafka/own-resources.ts';
 import { explainRefusedTopic } from '../../../src/kafka/topics.ts';
-import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
 import { planSharing, shareClusters } from '../../../src/runner/suite/share-clusters.ts';
 

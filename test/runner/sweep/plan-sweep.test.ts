@@ -5,7 +5,7 @@ import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
 import type { WorkloadFlags } from '../../../src/request/shared-options.ts';
 import { readWorkloadFlags } from '../../../src/request/workload.ts';
 import type { Result } from '../../../src/results/results.ts';
-import { checkExperiment } from '../../../src/runner/experiment/experiment.ts';
+import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
 import { grid, readAxes } from '../../../src/runner/sweep/grid.ts';
 import { findSkipReason, planSweep } from '../../../src/runner/sweep/plan-sweep.ts';
