@@ -148,6 +148,13 @@ module.exports = {
       to: { dependencyTypes: ['npm-no-pkg', 'unknown'] },
     },
     {
+      name: 'experiments-use-the-public-api',
+      comment: 'import from "kafka-chaos", so that a team can copy the experiment',
+      severity: 'error',
+      from: { path: '^experiments/' },
+      to: { pathNot: '^(experiments/|src/index\\.ts$)', dependencyTypesNot: ['core'] },
+    },
+    {
       name: 'one-launcher',
       comment: 'start processes with src/base/launch.ts; start.mjs cannot, because it also runs on old Node',
       severity: 'error',

@@ -3,9 +3,13 @@ import { defineConfig } from 'vitest/config';
 /** How long one live test may take, with everything it boots, in ms. */
 const liveTimeout = 600_000;
 
+/** Built-in experiments import the package by its name. */
+const alias = { 'kafka-chaos': `${import.meta.dirname}/src/index.ts` };
+
 const live = (name: string, include: string[], exclude: string[] = []) => ({
   test: {
     name,
+    alias,
     include,
     exclude,
     globalSetup: 'test/live/before.ts',
@@ -38,6 +42,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
+          alias,
           include: ['test/**/*.test.ts'],
           exclude: ['test/live/**', 'test/browser/**'],
           // The results do not depend on the machine: nothing listens there, and the output is that of a
@@ -54,6 +59,7 @@ export default defineConfig({
       {
         test: {
           name: 'browser',
+          alias,
           include: ['test/browser/*.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 300_000,

@@ -39,8 +39,10 @@ export type {
 } from './library/watch-cluster.ts';
 export { readHistory } from './results/read-history.ts';
 export { type Run, runSchema } from './results/run-json.ts';
+export { defineEssential, type EssentialInput, untilClientsResume } from './runner/experiment/essential.ts';
 export { intact } from './runner/experiment/expectation.ts';
 export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
+export { allCopied, defineRegionExperiment, groupsResume, regionLink } from './runner/experiment/region.ts';
 export {
   /** The options of `migration`. */
   type MigrationInput,
@@ -55,6 +57,7 @@ export {
   /** The earlier name of `UpgradeOptions`. */
   type UpgradeOptions as UpgradeAsked,
 } from './runner/rehearsal/upgrade-experiment.ts';
+export { defaultPauseMs } from './runner/steps/wait.ts';
 export { defineStudy, type StudyInput } from './runner/sweep/study.ts';
 
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */

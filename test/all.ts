@@ -40,7 +40,7 @@ const groups: Record<string, Step[]> = {
   quick: [
     ['format and lint', ['biome', 'ci', '--reporter=summary', '.']],
     ['types', ['node', 'node_modules/typescript-native/bin/tsc']],
-    ['import rules', ['depcruise', '--config', '.dependency-cruiser.cjs', 'src']],
+    ['import rules', ['depcruise', '--config', '.dependency-cruiser.cjs', 'src', 'experiments']],
     ['gofmt', go('format')],
     ['go vet', go('vet')],
     ['unit tests', vitest('unit', 'dot'), besideUnitTests],

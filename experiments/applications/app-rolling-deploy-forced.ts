@@ -1,4 +1,4 @@
-import { defineExperiment } from '../../src/index.ts';
+import { defineExperiment } from 'kafka-chaos';
 import rollingDeploy from './app-rolling-deploy.ts';
 
 export default defineExperiment({

@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 
 /** Waits until the restarted broker is in sync again, some seconds after it serves. */
 const intoTheIsr = [

@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 
 /** They have no connections.max.idle.ms, so the expectations also hold in a run with that setting. */
 const withoutIdleLimit = ['kafkajs', 'platformatic'] as const;

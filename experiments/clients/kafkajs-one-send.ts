@@ -1,4 +1,4 @@
-import { defineExperiment } from '../../src/index.ts';
+import { defineExperiment } from 'kafka-chaos';
 
 /** Shuts down the leader of a partition and restarts it. It comes back as a follower. */
 const stopLeaderOf = (partition: number) =>

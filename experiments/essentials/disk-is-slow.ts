@@ -1,4 +1,4 @@
-import { defineEssential } from '../../src/runner/experiment/essential.ts';
+import { defineEssential } from 'kafka-chaos';
 
 export default defineEssential({
   name: 'disk-is-slow',

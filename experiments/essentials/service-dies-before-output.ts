@@ -1,4 +1,4 @@
-import { defineEssential } from '../../src/runner/experiment/essential.ts';
+import { defineEssential } from 'kafka-chaos';
 import original from '../pipelines/app-dies-before-output.ts';
 
 export default defineEssential({

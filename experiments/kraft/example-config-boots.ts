@@ -1,4 +1,4 @@
-import { defineExperiment } from '../../src/index.ts';
+import { defineExperiment } from 'kafka-chaos';
 
 /**
  * The example from articles, but with localhost, because unknown host names would only cause DNS timeouts.

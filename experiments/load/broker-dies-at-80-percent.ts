@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 import halfLoaded from './broker-dies-at-50-percent.ts';
 
 export default defineExperiment({

@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 import waitingForIsr from './roll-waits-for-isr.ts';
 
 export default defineExperiment({

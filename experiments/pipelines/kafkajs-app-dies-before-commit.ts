@@ -1,4 +1,4 @@
-import { defineExperiment } from '../../src/index.ts';
+import { defineExperiment } from 'kafka-chaos';
 import appDiesBeforeCommit from './app-dies-before-commit.ts';
 
 export default defineExperiment({

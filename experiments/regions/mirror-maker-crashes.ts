@@ -1,4 +1,4 @@
-import { defineRegionExperiment, nothingLost } from '../../src/runner/experiment/region.ts';
+import { allCopied, defineRegionExperiment } from 'kafka-chaos';
 
 export default defineRegionExperiment({
   name: 'mirror-maker-crashes',
@@ -8,5 +8,5 @@ export default defineRegionExperiment({
     { do: 'inject', fault: 'kill-mirror' },
     { do: 'wait', durationMs: 2_000 },
   ],
-  expectations: [nothingLost],
+  expectations: [allCopied],
 });

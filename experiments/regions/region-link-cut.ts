@@ -1,4 +1,4 @@
-import { defineRegionExperiment, nothingLost, regionLink } from '../../src/runner/experiment/region.ts';
+import { allCopied, defineRegionExperiment, regionLink } from 'kafka-chaos';
 
 export default defineRegionExperiment({
   name: 'region-link-cut',
@@ -8,5 +8,5 @@ export default defineRegionExperiment({
     { do: 'inject', fault: 'blackhole', target: regionLink, with: { direction: 'both' } },
     { do: 'wait', durationMs: 30_000 },
   ],
-  expectations: [nothingLost],
+  expectations: [allCopied],
 });

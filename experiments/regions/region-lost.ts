@@ -1,4 +1,4 @@
-import { defineRegionExperiment, groupsResume, regionLink } from '../../src/runner/experiment/region.ts';
+import { defineRegionExperiment, groupsResume, regionLink } from 'kafka-chaos';
 
 export default defineRegionExperiment({
   name: 'region-lost',

@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 
 /** Waits until all replicas are in sync again, so that the next election has several candidates. */
 const untilAllAreInSync = [

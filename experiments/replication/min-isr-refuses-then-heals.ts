@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 
 export default defineExperiment({
   name: 'min-isr-refuses-then-heals',

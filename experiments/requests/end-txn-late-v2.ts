@@ -1,4 +1,4 @@
-import { defineExperiment } from '../../src/index.ts';
+import { defineExperiment } from 'kafka-chaos';
 import endTxnLate from './end-txn-late.ts';
 
 export default defineExperiment({

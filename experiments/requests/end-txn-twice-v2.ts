@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 import endTxnTwice from './end-txn-twice.ts';
 
 export default defineExperiment({

@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 
 const elect = { do: 'inject', fault: 'elect-preferred', target: { partition: 0 } } as const;
 

@@ -1,4 +1,4 @@
-import { defineStudy } from '../../src/index.ts';
+import { defineStudy } from 'kafka-chaos';
 
 export default defineStudy({
   name: 'controller-quorum-timeouts',

@@ -1,6 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
-import { defineEssential, untilClientsResume } from '../../src/runner/experiment/essential.ts';
-import { defaultPauseMs } from '../../src/runner/steps/wait.ts';
+import { defaultPauseMs, defineEssential, defineExperiment, intact, untilClientsResume } from 'kafka-chaos';
 
 const base = defineEssential({
   name: 'broker-pauses',

@@ -1,4 +1,4 @@
-import { defineEssential, untilClientsResume } from '../../src/runner/experiment/essential.ts';
+import { defineEssential, untilClientsResume } from 'kafka-chaos';
 
 export default defineEssential({
   name: 'consumer-crashes',

@@ -1,4 +1,4 @@
-import { migration } from '../../src/index.ts';
+import { migration } from 'kafka-chaos';
 
 const withClients = migration({
   name: 'migration-clients',

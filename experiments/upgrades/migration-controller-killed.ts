@@ -1,4 +1,4 @@
-import { migration, migrationPhases } from '../../src/index.ts';
+import { migration, migrationPhases } from 'kafka-chaos';
 
 export default migration({
   name: 'migration-controller-killed',

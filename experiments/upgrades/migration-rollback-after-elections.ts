@@ -1,4 +1,4 @@
-import { migration } from '../../src/index.ts';
+import { migration } from 'kafka-chaos';
 
 // Before Kafka 4, an isolated controller requests votes again and again, and each time raises the epoch of
 // the quorum. ZooKeeper's controller epoch only counts elected controllers (KAFKA-20488).

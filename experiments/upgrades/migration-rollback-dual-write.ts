@@ -1,4 +1,4 @@
-import { migration } from '../../src/index.ts';
+import { migration } from 'kafka-chaos';
 
 export default migration({
   name: 'migration-rollback-dual-write',

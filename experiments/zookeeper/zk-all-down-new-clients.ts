@@ -1,4 +1,4 @@
-import { defineExperiment, intact } from '../../src/index.ts';
+import { defineExperiment, intact } from 'kafka-chaos';
 
 /*
   New clients should not notice the outage. Brokers answer their requests (metadata, log end offsets) from memory, and need

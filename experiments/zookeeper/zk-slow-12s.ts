@@ -1,4 +1,4 @@
-import { defineExperiment } from '../../src/index.ts';
+import { defineExperiment } from 'kafka-chaos';
 import slow from './zk-slow-6s.ts';
 
 export default defineExperiment({

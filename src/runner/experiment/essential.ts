@@ -8,25 +8,29 @@ import { intact } from './expectation.ts';
 import type { ExperimentInput } from './experiment.ts';
 import { lightRates } from './workload.ts';
 
-/** Longer than the default request timeout of every client library. */
+/** A step that waits until all clients work again, for longer than the default timeout of any library. */
 export const untilClientsResume: StepInput = { do: 'await-clients', atMostMs: 90_000 };
 
-type Essential = Omit<ExperimentInput, 'expectations' | 'settings' | 'topic'> &
+/** An experiment without `settings` and `topic`. Its `expectations` are optional. */
+export type EssentialInput = Omit<ExperimentInput, 'expectations' | 'settings' | 'topic'> &
   Partial<Pick<ExperimentInput, 'expectations'>>;
 
-export const defineEssential = ({
-  workload,
-  expectations = [],
-  ...experiment
-}: Essential): ExperimentInput => ({
-  suites: ['essentials'],
-  ...experiment,
-  // Objectives are in seconds, so a slow probe is enough. It leaves the CPUs to the team's own software.
-  workload: { intervalMs: lightRates.intervalMs, consumer: false, isLight: true, ...workload },
-  warmUpAtMostMs: 45_000,
-  expectations: [
-    { name: 'Kafka recovers while the fault lasts', measure: 'outages.untilHealed', equals: 0 },
-    ...expectations,
-    ...intact,
-  ],
-});
+/**
+ * Returns an experiment like those of the suite `essentials`: it keeps your settings, uses a slow probe, and
+ * expects that Kafka recovers by itself and loses nothing.
+ */
+export function defineEssential(essential: EssentialInput): ExperimentInput {
+  const { workload, expectations = [], ...experiment } = essential;
+  return {
+    suites: ['essentials'],
+    ...experiment,
+    // Objectives are in seconds, so a slow probe is enough. It leaves the CPUs to the team's own software.
+    workload: { intervalMs: lightRates.intervalMs, consumer: false, isLight: true, ...workload },
+    warmUpAtMostMs: 45_000,
+    expectations: [
+      { name: 'Kafka recovers while the fault lasts', measure: 'outages.untilHealed', equals: 0 },
+      ...expectations,
+      ...intact,
+    ],
+  };
+}
