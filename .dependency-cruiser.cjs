@@ -1,16 +1,63 @@
-/**
- * Which folder may import which, part of `npm test`. Every folder may import `base` and `secrets`.
- *
- *   needs a cluster:         cluster ← docker, kafka ← clients ← workloads ← features/NAME/run, faults ← upgrade ← runner ← commands
- *   needs only a history:    cluster ← history ← features ← results ← analysis ← reports ← commands
- */
+/** Which folder may import which, part of `npm test`. ARCHITECTURE.md explains the rules. */
+
+/** The top folders of src/. Each may import only those before it. */
+const layers = [
+  'base',
+  'model',
+  'kafka',
+  'drivers',
+  'features',
+  'faults',
+  'judge',
+  'reports',
+  'runner',
+  'jobs',
+  'entry',
+];
+
+/** The parts of the top folders, by the names that the finer rules use. */
+const parts = {
+  base: 'base(?!/(?:compatibility|text)/)',
+  text: 'base/text',
+  compatibility: 'base/compatibility',
+  cluster: 'model/cluster',
+  history: 'model/history',
+  kafka: 'kafka/requests',
+  access: 'kafka/access',
+  clients: 'kafka/clients',
+  workloads: 'kafka/workloads',
+  setup: 'kafka/setup',
+  docker: 'drivers/docker',
+  attached: 'drivers/attached',
+  features: 'features(?!/pipeline/run/built-in/)',
+  pipelines: '(?:drivers/java|features/pipeline/run/built-in)',
+  results: 'judge/results',
+  analysis: 'judge/analysis',
+  runner: 'runner(?!/procedures/)',
+  procedures: 'runner/procedures',
+  options: 'jobs/config/options',
+  project: 'jobs/config/project',
+  session: 'jobs/session',
+  init: 'jobs/init',
+  watch: 'jobs/watch',
+  explore: 'jobs/explore',
+  sweep: 'jobs/sweep',
+  upgrade: 'jobs/upgrade',
+  commands: 'entry/commands',
+  library: 'entry/library',
+};
+
+/** @param names of parts, or else paths below src/ */
+const within = (...names) => `^src/(?:${names.map((name) => parts[name] ?? name).join('|')})/`;
+
 const history = ['cluster', 'history', 'text'];
 const running = ['cluster', 'kafka', 'history'];
 const results = [...history, 'features', 'results', 'compatibility'];
 
+/** Every part may also import `base`. */
 const mayImport = {
   base: [],
-  secrets: [],
+
   cluster: [],
   text: [],
   access: ['cluster', 'text'],
@@ -19,7 +66,7 @@ const mayImport = {
   features: [...running, 'access', 'clients', 'setup', 'text', 'workloads'],
   results: [...history, 'features', 'compatibility'],
   analysis: results,
-  reports: [...results, 'analysis', 'upgrade'],
+  reports: [...results, 'analysis'],
   docker: ['access', 'cluster', 'kafka'],
   attached: ['access', 'cluster', 'docker', 'kafka', 'text'],
   kafka: ['cluster', 'history', 'text'],
@@ -28,7 +75,7 @@ const mayImport = {
   pipelines: [...running, 'features', 'access', 'clients', 'docker'],
   setup: [...running, 'access', 'text'],
   faults: running,
-  upgrade: [...running, 'faults', 'results', 'text'],
+  procedures: [...running, 'faults', 'results', 'text'],
   runner: [
     'setup',
     ...running,
@@ -39,12 +86,14 @@ const mayImport = {
     'results',
     'workloads',
     'faults',
-    'upgrade',
+    'procedures',
     'pipelines',
     'compatibility',
   ],
-  request: [...running, 'features', 'clients', 'runner', 'pipelines', 'setup', 'access', 'text'],
-  project: [...results, 'request', 'runner'],
+  options: [...running, 'features', 'clients', 'runner', 'pipelines', 'setup', 'access', 'text'],
+  sweep: [...results, 'clients', 'runner'],
+  upgrade: [...results, 'kafka', 'access', 'setup', 'docker', 'faults', 'runner', 'session'],
+  project: [...results, 'sweep', 'options', 'runner'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
   session: [
     'project',
@@ -54,11 +103,10 @@ const mayImport = {
     'docker',
     'attached',
     'text',
-    'request',
+    'options',
     'workloads',
     'results',
     'runner',
-    'upgrade',
     'explore',
     'analysis',
     'reports',
@@ -75,11 +123,11 @@ const mayImport = {
     'reports',
     'session',
   ],
-  init: ['access', 'attached', 'cluster', 'kafka', 'request', 'setup', 'text', 'watch'],
+  init: ['access', 'attached', 'cluster', 'kafka', 'options', 'setup', 'text', 'watch'],
   library: [
     'project',
-    'commands/definitions',
-    'request',
+    'entry/commands/definitions',
+    'options',
     'setup',
     ...running,
     'features',
@@ -103,7 +151,7 @@ const mayImport = {
     'watch',
     'init',
     'pipelines',
-    'request',
+    'options',
     'session',
     'clients',
     'access',
@@ -115,6 +163,7 @@ const mayImport = {
     'workloads',
     'faults',
     'upgrade',
+    'sweep',
     'runner',
     'explore',
     'analysis',
@@ -135,7 +184,7 @@ const onlyIn = {
   'aws-msk-iam-sasl-signer-js': ['access'],
   uplot: ['reports'],
   'd3-scale': ['reports'],
-  '@duckdb/node-api': ['analysis/trend'],
+  '@duckdb/node-api': ['judge/analysis/trend'],
 };
 
 module.exports = {
@@ -165,8 +214,8 @@ module.exports = {
       name: 'measuring-runs-nothing',
       comment: 'only the folder run/ of a feature may need a cluster, so that check and report need none',
       severity: 'error',
-      from: { path: '^src/(features|results|analysis|reports)/', pathNot: '^src/features/[^/]+/run/' },
-      to: { path: '^src/(features/[^/]+/run|access|clients|kafka|setup|workloads)/' },
+      from: { path: '^src/(features|judge|reports)/', pathNot: '^src/features/[^/]+/run/' },
+      to: { path: '^src/(features/[^/]+/run|kafka|drivers|faults)/' },
     },
     {
       name: 'features-stay-apart',
@@ -179,29 +228,34 @@ module.exports = {
       comment: 'a command gets its driver from a session, unless it is about clusters or this machine',
       severity: 'error',
       from: {
-        path: '^src/commands/',
+        path: within('commands'),
         pathNot: '/(attach|attach-jobs|clusters|compose|control|doctor|list|program|setup)\\.ts',
       },
-      to: { path: '^src/(docker|attached)/' },
+      to: { path: within('docker', 'attached') },
     },
-    {
-      name: 'reports-upgrade-nothing',
-      comment: 'src/reports may import of src/upgrade only the texts of commands',
+    ...layers.map((layer, index) => ({
+      name: `${layer}-imports-only-earlier-folders`,
       severity: 'error',
-      from: { path: '^src/reports/' },
-      to: { path: '^src/upgrade/', pathNot: '^src/upgrade/commands\\.ts' },
+      from: { path: `^src/${layer}/` },
+      to: { path: '^src/', pathNot: `^src/(${layers.slice(0, index + 1).join('|')})/` },
+    })),
+    {
+      name: 'no-further-top-folder',
+      severity: 'error',
+      from: {},
+      to: { path: `^src/(?!(?:${layers.join('|')})/)[^/]+/` },
     },
     ...Object.entries(mayImport).map(([folder, allowed]) => ({
       name: `${folder}-imports`,
-      comment: `src/${folder} may import of src only: ${['base', 'secrets', folder, ...allowed].join(', ')}`,
+      comment: `${folder} may import only: ${['base', ...allowed].join(', ')}`,
       severity: 'error',
-      from: { path: `^src/${folder}/` },
-      to: { path: '^src/[^/]+/', pathNot: `^src/(${['base', 'secrets', folder, ...allowed].join('|')})/` },
+      from: { path: within(folder) },
+      to: { path: '^src/[^/]+/', pathNot: within('base', folder, ...allowed) },
     })),
     ...Object.entries(onlyIn).map(([name, folders]) => ({
       name: `only-${folders.join('-')}-imports-${name.replace(/[^a-z]+/g, '-')}`,
       severity: 'error',
-      from: { path: '^src/', pathNot: `^src/(${folders.join('|')})/` },
+      from: { path: '^src/', pathNot: within(...folders) },
       to: { path: `node_modules/${name}/` },
     })),
   ],

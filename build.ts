@@ -8,7 +8,7 @@ import { basename, join, relative } from 'node:path';
 import { buildSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
-import { isGoTest } from './src/docker/images/definition.ts';
+import { isGoTest } from './src/drivers/docker/images/definition.ts';
 import { bundlePage } from './src/reports/html/bundle-page.ts';
 
 const root = import.meta.dirname;
@@ -78,8 +78,8 @@ function inlineFeatureEvents(): void {
     const [whole, feature, type] = addition.exec(code)!;
     writeFileSync(path, code.replace(whole, ''));
     appendFileSync(
-      join(dist, 'src/history/entry.d.ts'),
-      `import type { ${type} } from '../${file}';\nexport interface FeatureEvents { ${feature}: ${type} }\n`,
+      join(dist, 'src/model/history/entry.d.ts'),
+      `import type { ${type} } from '../../${file}';\nexport interface FeatureEvents { ${feature}: ${type} }\n`,
     );
   }
 }

@@ -28,10 +28,10 @@ const escapedRoot = import.meta.dirname.replaceAll(/\W/g, '\\$&');
  * so all that it imports must be listed here too, or have no state and no classes.
  */
 const loadedOnce = [
-  '(analysis|cluster|compatibility|history|results|secrets|text)/',
+  '(judge|model)/',
   'features/(?![^/]+/run/)',
   'reports/(?!write-reports)',
-  'base/errors',
+  'base/(compatibility/|errors|secrets/|text/)',
 ].map((path) => new RegExp(`${escapedRoot}/src/${path}`));
 
 export default defineConfig({

@@ -1,7 +1,7 @@
 /** The process: its signals, its streams and its exit status. `commands/program.ts` has the commands. */
 import { explainError } from './base/defect.ts';
 import { Interruption } from './base/errors.ts';
-import { runProgram } from './commands/program.ts';
+import { runProgram } from './entry/commands/program.ts';
 
 const say = (line: string) => process.stderr.write(`${line}\n`);
 

@@ -1,54 +1,44 @@
 /** What experiments, and programs that build on kafka-chaos, import. */
-import { addEarlierFields, type EarlierOptions, renameMeasureOptions } from './compatibility/measuring.ts';
+import {
+  addEarlierFields,
+  type EarlierOptions,
+  renameMeasureOptions,
+} from './base/compatibility/measuring.ts';
+import { guardCall } from './base/secrets/guard-call.ts';
+import type { AttachOptions } from './entry/library/attach-cluster.ts';
+import type { ChaosCluster } from './entry/library/cluster.ts';
+import type { ExperimentResult, RunOptions } from './entry/library/run-experiments.ts';
+import type { ClusterOptions } from './entry/library/start-cluster.ts';
+import type { WatchClusterOptions, WatchedChange, WatchTarget } from './entry/library/watch-cluster.ts';
 import type { MeasureOptions } from './features/measure-options.ts';
-import type { Entry } from './history/entry.ts';
-import type { AttachOptions } from './library/attach-cluster.ts';
-import type { ChaosCluster } from './library/cluster.ts';
-import type { ExperimentResult, RunOptions } from './library/run-experiments.ts';
-import type { ClusterOptions } from './library/start-cluster.ts';
-import type { WatchClusterOptions, WatchedChange, WatchTarget } from './library/watch-cluster.ts';
-import { measureHistory as measure } from './results/measure-history.ts';
+import { measureHistory as measure } from './judge/results/measure-history.ts';
+import type { Entry } from './model/history/entry.ts';
 import type { ExperimentInput } from './runner/experiment/experiment.ts';
-import { guardCall } from './secrets/guard-call.ts';
 
-export { migrationPhases } from './cluster/migration.ts';
-export type { FaultKind } from './faults/index.ts';
-export type { MeasureOptions } from './features/measure-options.ts';
-export type { NumberedInput, PipelineRecord, RecordFunctions } from './features/pipeline/run/records.ts';
-export type {
-  /** One line of a history: an operation or an event. */
-  Entry,
-  /** Something that happened in a run, such as a fault. Its fields depend on `kind`. */
-  Event,
-  /** A request of a client in a history, with its times and its result. */
-  Operation,
-} from './history/entry.ts';
-export type { AttachOptions } from './library/attach-cluster.ts';
-export type { ChaosCluster, TopicOptions, TopicRecord } from './library/cluster.ts';
-export type { InjectedFault } from './library/inject.ts';
-export type { PipelineResult, PipelineTest, PipelineTestOptions } from './library/pipeline.ts';
-export type { ExperimentResult, RunOptions } from './library/run-experiments.ts';
-export type { ClusterOptions } from './library/start-cluster.ts';
-export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './library/target.ts';
-export type { Watch, WatchOptions, WatchResult } from './library/watch.ts';
+export type { AttachOptions } from './entry/library/attach-cluster.ts';
+export type { ChaosCluster, TopicOptions, TopicRecord } from './entry/library/cluster.ts';
+export type { InjectedFault } from './entry/library/inject.ts';
+export type { PipelineResult, PipelineTest, PipelineTestOptions } from './entry/library/pipeline.ts';
+export type { ExperimentResult, RunOptions } from './entry/library/run-experiments.ts';
+export type { ClusterOptions } from './entry/library/start-cluster.ts';
+export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './entry/library/target.ts';
+export type { Watch, WatchOptions, WatchResult } from './entry/library/watch.ts';
 export type {
   ChangeResult,
   WatchClusterOptions,
   WatchedChange,
   WatchTarget,
-} from './library/watch-cluster.ts';
-export { readHistory } from './results/read-history.ts';
-export { type Run, runSchema } from './results/run-json.ts';
-export { defineEssential, type EssentialInput, untilClientsResume } from './runner/experiment/essential.ts';
-export { intact } from './runner/experiment/expectation.ts';
-export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
-export { allCopied, defineRegionExperiment, groupsResume, regionLink } from './runner/experiment/region.ts';
+} from './entry/library/watch-cluster.ts';
+export type { FaultKind } from './faults/index.ts';
+export type { MeasureOptions } from './features/measure-options.ts';
+export type { NumberedInput, PipelineRecord, RecordFunctions } from './features/pipeline/run/records.ts';
+export { defineStudy, type StudyInput } from './jobs/sweep/study.ts';
 export {
   /** The options of `migration`. */
   type MigrationInput,
   /** Returns an experiment that migrates a cluster from ZooKeeper to KRaft. */
   migration,
-} from './runner/rehearsal/migration-experiment.ts';
+} from './jobs/upgrade/rehearsal/migration-experiment.ts';
 export {
   /** Returns an experiment that upgrades a cluster, one node at a time. */
   rollingUpgrade,
@@ -56,9 +46,23 @@ export {
   type UpgradeOptions,
   /** The earlier name of `UpgradeOptions`. */
   type UpgradeOptions as UpgradeAsked,
-} from './runner/rehearsal/upgrade-experiment.ts';
+} from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
+export { readHistory } from './judge/results/read-history.ts';
+export { type Run, runSchema } from './judge/results/run-json.ts';
+export { migrationPhases } from './model/cluster/migration.ts';
+export type {
+  /** One line of a history: an operation or an event. */
+  Entry,
+  /** Something that happened in a run, such as a fault. Its fields depend on `kind`. */
+  Event,
+  /** A request of a client in a history, with its times and its result. */
+  Operation,
+} from './model/history/entry.ts';
+export { defineEssential, type EssentialInput, untilClientsResume } from './runner/experiment/essential.ts';
+export { intact } from './runner/experiment/expectation.ts';
+export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
+export { allCopied, defineRegionExperiment, groupsResume, regionLink } from './runner/experiment/region.ts';
 export { defaultPauseMs } from './runner/steps/wait.ts';
-export { defineStudy, type StudyInput } from './runner/sweep/study.ts';
 
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(
@@ -80,7 +84,7 @@ export type Measured = Awaited<ReturnType<typeof measureHistory>>;
  */
 export async function startCluster(options?: ClusterOptions): Promise<ChaosCluster> {
   // Experiments import this file too, and need neither Docker nor Kafka clients.
-  const library = await import('./library/start-cluster.ts');
+  const library = await import('./entry/library/start-cluster.ts');
   return await guardCall({ settings: options?.settings }, () => library.startCluster(options));
 }
 
@@ -99,7 +103,7 @@ export async function attachCluster(
   where: string | AttachOptions,
   options?: AttachOptions,
 ): Promise<ChaosCluster> {
-  const library = await import('./library/attach-cluster.ts');
+  const library = await import('./entry/library/attach-cluster.ts');
   return await guardCall(where, () =>
     typeof where === 'string'
       ? library.attachCluster(where, options)
@@ -122,7 +126,7 @@ export async function runExperiments(
   experiments: readonly (string | ExperimentInput)[],
   options?: RunOptions,
 ): Promise<ExperimentResult[]> {
-  const library = await import('./library/run-experiments.ts');
+  const library = await import('./entry/library/run-experiments.ts');
   return await guardCall({ settings: options?.settings }, () => library.runExperiments(experiments, options));
 }
 
@@ -140,6 +144,6 @@ export async function watchCluster(
   target: string | WatchTarget,
   options?: WatchClusterOptions,
 ): Promise<WatchedChange> {
-  const library = await import('./library/watch-cluster.ts');
+  const library = await import('./entry/library/watch-cluster.ts');
   return await guardCall(target, () => library.watchCluster(target, options));
 }

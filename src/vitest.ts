@@ -5,11 +5,11 @@
  */
 
 import { test as base, expect, vi } from 'vitest';
-import type { ChaosCluster, TopicRecord } from './library/cluster.ts';
-import { describeAvailability, describeGuarantee, describeLosses } from './library/matchers.ts';
-import type { PipelineTest } from './library/pipeline.ts';
-import { type ClusterOptions, startCluster } from './library/start-cluster.ts';
-import type { Watch } from './library/watch.ts';
+import type { ChaosCluster, TopicRecord } from './entry/library/cluster.ts';
+import { describeAvailability, describeGuarantee, describeLosses } from './entry/library/matchers.ts';
+import type { PipelineTest } from './entry/library/pipeline.ts';
+import { type ClusterOptions, startCluster } from './entry/library/start-cluster.ts';
+import type { Watch } from './entry/library/watch.ts';
 
 // Booting a cluster takes longer than vitest's five seconds. This applies to the file that imports the
 // fixture.

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defaultKafkaVersion } from '../src/cluster/mode.ts';
+import { defaultKafkaVersion } from '../src/model/cluster/mode.ts';
 
 /** The steps `beside` a step run one after the other, while that step runs. */
 type Step = [name: string, command: string[], beside?: Step[]];

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { readResults } from '../src/judge/results/read-results.ts';
 import { formatResults } from '../src/reports/terminal.ts';
-import { readResults } from '../src/results/read-results.ts';
 import { loadAllExperiments, loadExperiment } from '../src/runner/experiment/load.ts';
 import { checkExperiment } from '../src/runner/experiment/validate-mode.ts';
 import { pages, read, root } from './docs/pages.ts';
@@ -61,7 +61,7 @@ test('the experiments of docs/reference/coverage.md exist', () => {
 });
 
 test.each(pages)('the output of commands in %s is up to date', (page) => {
-  const current = read('test/commands/terminal.txt').replaceAll('npm run chaos --', 'kafka-chaos');
+  const current = read('test/entry/commands/terminal.txt').replaceAll('npm run chaos --', 'kafka-chaos');
   for (const [, shown] of read(page).matchAll(/^```\n(\$ kafka-chaos .*?)\n```$/gms)) {
     expect(current).toContain(`${shown}\n[exit status`);
   }

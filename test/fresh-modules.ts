@@ -3,7 +3,7 @@
  * packages are loaded once for each worker.
  */
 import { vi } from 'vitest';
-import { listSecrets } from '../src/secrets/known-secrets.ts';
+import { listSecrets } from '../src/base/secrets/known-secrets.ts';
 
 vi.resetModules();
 // Otherwise, a secret that an earlier file has taught the process could hide a leak.

@@ -4,9 +4,9 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { EnvironmentError } from '../src/base/errors.ts';
-import { ensurePrograms } from '../src/docker/engine/install.ts';
-import { goModules } from '../src/docker/images/compile-go.ts';
-import { definitionFolder } from '../src/docker/images/definition.ts';
+import { ensurePrograms } from '../src/drivers/docker/engine/install.ts';
+import { goModules } from '../src/drivers/docker/images/compile-go.ts';
+import { definitionFolder } from '../src/drivers/docker/images/definition.ts';
 
 const tools = definitionFolder('fault-tools');
 /** A fixture of the live tests: one file, without a module. */

@@ -6,8 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { explainUnsupported, kafkaReleases, type Mode, modeNames } from '../src/cluster/mode.ts';
-import { readResults } from '../src/results/read-results.ts';
+import { readResults } from '../src/judge/results/read-results.ts';
+import { explainUnsupported, kafkaReleases, type Mode, modeNames } from '../src/model/cluster/mode.ts';
 
 const root = join(import.meta.dirname, '..');
 const named = process.argv.slice(2) as Mode[];

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import config from '../vitest.config.ts';
-import { createFolder, readFolder } from './init/folder.ts';
+import { createFolder, readFolder } from './jobs/init/folder.ts';
 
 const root = join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');

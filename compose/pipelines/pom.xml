@@ -1,4 +1,4 @@
-<!-- The known pipelines in Java. src/pipelines/java-program.ts builds them. -->
+<!-- The known pipelines in Java. src/drivers/java/java-program.ts builds them. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>kafka-chaos</groupId>

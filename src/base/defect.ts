@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { maskText } from '../secrets/mask-text.ts';
 import { EnvironmentError, findClientError, isDefect, UsageError } from './errors.ts';
+import { maskText } from './secrets/mask-text.ts';
 import { version } from './version.ts';
 
 /** The message of an error, as a sentence for people. */

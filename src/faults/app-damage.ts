@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
-import type { AppInstance, PipelineControl } from '../cluster/pipeline-control.ts';
+import type { AppInstance, PipelineControl } from '../model/cluster/pipeline-control.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
 

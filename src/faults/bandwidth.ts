@@ -1,6 +1,6 @@
 /** Limits the bandwidth of links: followers fall behind, and fetches and large batches become slow. */
 import { z } from 'zod';
-import { bulkRequest, type PingResult } from '../cluster/ping.ts';
+import { bulkRequest, type PingResult } from '../model/cluster/ping.ts';
 import { direction, linkFault } from './link-damage.ts';
 
 /** A ping requests the data of half a second at the limit, but not more than a broker sends in one answer. */

@@ -2,11 +2,11 @@
 
 import { UsageError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
-import type { Listener } from '../cluster/abilities.ts';
-import type { ClusterWith } from '../cluster/cluster.ts';
-import { proveServing, requireRunning, shutDown } from '../cluster/process-life.ts';
-import type { Node } from '../cluster/topology.ts';
-import { errorNamesOf } from '../kafka/request.ts';
+import { errorNamesOf } from '../kafka/requests/request.ts';
+import type { Listener } from '../model/cluster/abilities.ts';
+import type { ClusterWith } from '../model/cluster/cluster.ts';
+import { proveServing, requireRunning, shutDown } from '../model/cluster/process-life.ts';
+import type { Node } from '../model/cluster/topology.ts';
 import type { Damage } from './damage.ts';
 
 /** Kafka reads a new certificate within a second. */

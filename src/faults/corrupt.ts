@@ -9,22 +9,22 @@
  */
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
-import type { DiskFile } from '../cluster/abilities.ts';
+import type { DiskFile } from '../model/cluster/abilities.ts';
 import {
   type ByteRange,
   findCheckpointedOffset,
   findLastRecords,
   findLastTransaction,
   metadataFolder,
-} from '../cluster/log-files.ts';
+} from '../model/cluster/log-files.ts';
 import {
   isServing,
   killProcess,
   proveServing,
   requireRunning,
   sigkillExitCode,
-} from '../cluster/process-life.ts';
-import type { Node } from '../cluster/topology.ts';
+} from '../model/cluster/process-life.ts';
+import type { Node } from '../model/cluster/topology.ts';
 import { nodeFault } from './damage.ts';
 import type { FaultContext } from './fault.ts';
 import { type FileDamage, flipBytes, truncate } from './file-damage.ts';

@@ -3,8 +3,8 @@
  * is alive, but it answers late and misses some heartbeats.
  */
 import { z } from 'zod';
-import { bulkRequest } from '../cluster/ping.ts';
-import { proveServing, requireRunning } from '../cluster/process-life.ts';
+import { bulkRequest } from '../model/cluster/ping.ts';
+import { proveServing, requireRunning } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 const loadMs = 500;

@@ -6,9 +6,9 @@ import pRetry from 'p-retry';
 import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import { allSettledOrThrow, waitUntil } from '../base/promises.ts';
-import type { AbilityName } from '../cluster/abilities.ts';
-import type { Node, Topology } from '../cluster/topology.ts';
-import type { Evidence } from '../history/entry.ts';
+import type { AbilityName } from '../model/cluster/abilities.ts';
+import type { Node, Topology } from '../model/cluster/topology.ts';
+import type { Evidence } from '../model/history/entry.ts';
 import { type ActiveFault, defineFault, type Fault, type FaultContext } from './fault.ts';
 
 /** Evidence, in which facts that the cluster cannot tell are undefined. */

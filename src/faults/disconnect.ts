@@ -4,9 +4,9 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import type { ClusterWith } from '../cluster/cluster.ts';
-import { proveServing } from '../cluster/process-life.ts';
-import type { Node } from '../cluster/topology.ts';
+import type { ClusterWith } from '../model/cluster/cluster.ts';
+import { proveServing } from '../model/cluster/process-life.ts';
+import type { Node } from '../model/cluster/topology.ts';
 import { nodeFault } from './damage.ts';
 
 export const disconnect = nodeFault({

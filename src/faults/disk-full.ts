@@ -6,7 +6,7 @@
  * repeatedly. It exits if it becomes the leader, because a leader must write a snapshot.
  */
 import { z } from 'zod';
-import { proveServing } from '../cluster/process-life.ts';
+import { proveServing } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const diskFull = nodeFault({

@@ -3,7 +3,7 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import { type DnsDamage, dnsFailures, type Lookup, type Resolver } from '../cluster/abilities.ts';
+import { type DnsDamage, dnsFailures, type Lookup, type Resolver } from '../model/cluster/abilities.ts';
 import { applyDamage } from './damage.ts';
 import { type ActiveFault, NoEffectError } from './fault.ts';
 

@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import { partitionState, electPreferred as requestElection } from '../kafka/administration.ts';
-import { ifPossible } from '../kafka/request.ts';
+import { partitionState, electPreferred as requestElection } from '../kafka/requests/administration.ts';
+import { ifPossible } from '../kafka/requests/request.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault } from './fault.ts';
 

@@ -4,11 +4,11 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { compareVersions } from '../cluster/mode.ts';
-import { proveServing, requireRunning, shutDown } from '../cluster/process-life.ts';
-import type { Node } from '../cluster/topology.ts';
-import { describeLogDirectories, type LogDirectory } from '../kafka/log-dirs.ts';
+import { describeLogDirectories, type LogDirectory } from '../kafka/requests/log-dirs.ts';
+import type { Cluster } from '../model/cluster/cluster.ts';
+import { compareVersions } from '../model/cluster/mode.ts';
+import { proveServing, requireRunning, shutDown } from '../model/cluster/process-life.ts';
+import type { Node } from '../model/cluster/topology.ts';
 import { nodeFault } from './damage.ts';
 
 /** By default, the metadata log is in the first of `log.dirs`. */

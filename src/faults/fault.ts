@@ -5,16 +5,16 @@
 
 import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import type { AbilityName } from '../cluster/abilities.ts';
-import { type ClusterWith, withAbilities } from '../cluster/cluster.ts';
-import type { LinkTarget } from '../cluster/link-targets.ts';
-import type { LoadControl } from '../cluster/load-control.ts';
-import type { MirrorControl } from '../cluster/mirror-control.ts';
-import type { PipelineControl } from '../cluster/pipeline-control.ts';
-import type { Link, Node, Topology } from '../cluster/topology.ts';
-import type { Evidence } from '../history/entry.ts';
-import type { Admin } from '../kafka/admin.ts';
-import type { Gate } from '../kafka/gate.ts';
+import type { Admin } from '../kafka/requests/admin.ts';
+import type { Gate } from '../kafka/requests/gate.ts';
+import type { AbilityName } from '../model/cluster/abilities.ts';
+import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
+import type { LinkTarget } from '../model/cluster/link-targets.ts';
+import type { LoadControl } from '../model/cluster/load-control.ts';
+import type { MirrorControl } from '../model/cluster/mirror-control.ts';
+import type { PipelineControl } from '../model/cluster/pipeline-control.ts';
+import type { Link, Node, Topology } from '../model/cluster/topology.ts';
+import type { Evidence } from '../model/history/entry.ts';
 
 /** The targets of faults. A fault has one kind of target. */
 export interface FaultTargets {

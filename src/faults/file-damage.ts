@@ -1,8 +1,8 @@
 /** Damages the content of a file, and repairs what has been written since. */
 import { createHash } from 'node:crypto';
-import type { DiskFile } from '../cluster/abilities.ts';
-import type { ByteRange } from '../cluster/log-files.ts';
-import type { Evidence } from '../history/entry.ts';
+import type { DiskFile } from '../model/cluster/abilities.ts';
+import type { ByteRange } from '../model/cluster/log-files.ts';
+import type { Evidence } from '../model/history/entry.ts';
 
 export interface FileDamage {
   path: string;

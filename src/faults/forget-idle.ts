@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import type { PingResult } from '../cluster/ping.ts';
+import type { PingResult } from '../model/cluster/ping.ts';
 import { applyDamage, type Facts } from './damage.ts';
 import { defineFault } from './fault.ts';
 import { defaultPing, hasBytes, isDead } from './link-damage.ts';

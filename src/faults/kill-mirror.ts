@@ -1,6 +1,6 @@
 /** Kills MirrorMaker, like a crash or the loss of its machine: it saves neither its position nor offsets. */
 import { z } from 'zod';
-import { hasStandby } from '../cluster/topology.ts';
+import { hasStandby } from '../model/cluster/topology.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault } from './fault.ts';
 

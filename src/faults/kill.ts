@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import { proveServing, requireRunning, sigkillExitCode } from '../cluster/process-life.ts';
+import { proveServing, requireRunning, sigkillExitCode } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const kill = nodeFault({

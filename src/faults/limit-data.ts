@@ -1,6 +1,6 @@
 /** Closes each connection after a number of bytes, so that requests and answers are cut off in the middle. */
 import { z } from 'zod';
-import { bulkRequest } from '../cluster/ping.ts';
+import { bulkRequest } from '../model/cluster/ping.ts';
 import { linkFault } from './link-damage.ts';
 
 export const limitData = linkFault({

@@ -3,11 +3,11 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import type { Direction, Switches, Toxic } from '../cluster/abilities.ts';
-import { type Cluster, withAbilities } from '../cluster/cluster.ts';
-import { type PingOptions, type PingResult, pingRequest } from '../cluster/ping.ts';
-import { findNode, type Link } from '../cluster/topology.ts';
-import type { Evidence } from '../history/entry.ts';
+import type { Direction, Switches, Toxic } from '../model/cluster/abilities.ts';
+import { type Cluster, withAbilities } from '../model/cluster/cluster.ts';
+import { type PingOptions, type PingResult, pingRequest } from '../model/cluster/ping.ts';
+import { findNode, type Link } from '../model/cluster/topology.ts';
+import type { Evidence } from '../model/history/entry.ts';
 import { applyDamage } from './damage.ts';
 import { type ActiveFault, defineFault, type Fault, type FaultContext } from './fault.ts';
 

@@ -9,10 +9,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { allSettledOrThrow } from '../base/promises.ts';
-import type { FileEntry } from '../cluster/abilities.ts';
-import { getMetadataEndOffset, metadataFolder, readMetadataLog } from '../cluster/log-files.ts';
-import { killProcess, proveServing, requireRunning } from '../cluster/process-life.ts';
-import { findNodes, type Node } from '../cluster/topology.ts';
+import type { FileEntry } from '../model/cluster/abilities.ts';
+import { getMetadataEndOffset, metadataFolder, readMetadataLog } from '../model/cluster/log-files.ts';
+import { killProcess, proveServing, requireRunning } from '../model/cluster/process-life.ts';
+import { findNodes, type Node } from '../model/cluster/topology.ts';
 import { applyDamage, injectEach } from './damage.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 

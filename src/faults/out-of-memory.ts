@@ -4,7 +4,7 @@
  * the largest process in the container.
  */
 import { z } from 'zod';
-import { proveServing, requireRunning } from '../cluster/process-life.ts';
+import { proveServing, requireRunning } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 /** The free memory below the limit. Much smaller than a JVM, so that the JVM stays the largest process. */

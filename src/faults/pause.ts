@@ -3,7 +3,7 @@
  * host that swaps. Connections stay open, and the kernel accepts new ones, but the node does not answer.
  */
 import { z } from 'zod';
-import { proveServing, requireRunning } from '../cluster/process-life.ts';
+import { proveServing, requireRunning } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 /** The node must not answer a ping for this long. */

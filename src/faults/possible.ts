@@ -1,4 +1,4 @@
-import { type Cluster, explainMissing } from '../cluster/cluster.ts';
+import { type Cluster, explainMissing } from '../model/cluster/cluster.ts';
 import { faults } from './index.ts';
 
 /** Which faults work in a cluster, and why the others do not, by the reason. */

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import { probeWorkload } from '../history/measures/workload.ts';
+import { probeWorkload } from '../model/history/measures/workload.ts';
 import { applyDamage, type Damage, injectEach } from './damage.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 

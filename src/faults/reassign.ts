@@ -6,8 +6,12 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import { isReassigning, partitionState, reassign as requestReassignment } from '../kafka/administration.ts';
-import { ifPossible } from '../kafka/request.ts';
+import {
+  isReassigning,
+  partitionState,
+  reassign as requestReassignment,
+} from '../kafka/requests/administration.ts';
+import { ifPossible } from '../kafka/requests/request.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 import { storedChange } from './stored-change.ts';

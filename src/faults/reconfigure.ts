@@ -9,12 +9,12 @@
  */
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
-import type { Evidence } from '../history/entry.ts';
-import type { Admin } from '../kafka/admin.ts';
-import { registeredBrokers } from '../kafka/administration.ts';
-import { alterConfig, type ConfigResource, describeConfig } from '../kafka/configuration.ts';
-import { ifPossible } from '../kafka/request.ts';
-import { maskSetting } from '../secrets/mask-settings.ts';
+import { maskSetting } from '../base/secrets/mask-settings.ts';
+import type { Admin } from '../kafka/requests/admin.ts';
+import { registeredBrokers } from '../kafka/requests/administration.ts';
+import { alterConfig, type ConfigResource, describeConfig } from '../kafka/requests/configuration.ts';
+import { ifPossible } from '../kafka/requests/request.ts';
+import type { Evidence } from '../model/history/entry.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault } from './fault.ts';
 import { storedChange } from './stored-change.ts';

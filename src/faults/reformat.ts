@@ -5,9 +5,9 @@
  */
 import { z } from 'zod';
 import { allSettledOrThrow } from '../base/promises.ts';
-import { killProcess, proveServing, requireRunning } from '../cluster/process-life.ts';
-import type { Node } from '../cluster/topology.ts';
-import { randomUuid } from '../cluster/uuid.ts';
+import { killProcess, proveServing, requireRunning } from '../model/cluster/process-life.ts';
+import type { Node } from '../model/cluster/topology.ts';
+import { randomUuid } from '../model/cluster/uuid.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault } from './fault.ts';
 

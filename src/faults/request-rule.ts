@@ -1,6 +1,8 @@
 /** The parameters of the fault `request`, and the rule that a proxy makes of them. */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
+import { fetchMetadata } from '../kafka/requests/request.ts';
+import { encodeMetadata } from '../kafka/requests/stored-metadata.ts';
 import {
   type Api,
   apiKeys,
@@ -8,9 +10,7 @@ import {
   type RequestRule,
   refusableApis,
   requestActions,
-} from '../cluster/requests.ts';
-import { fetchMetadata } from '../kafka/request.ts';
-import { encodeMetadata } from '../kafka/stored-metadata.ts';
+} from '../model/cluster/requests.ts';
 import type { FaultContext } from './fault.ts';
 
 const namesOf = <Name extends string>(byName: Record<Name, number>) =>

@@ -3,7 +3,7 @@
  * one lost answer at the wrong moment.
  */
 import { UsageError } from '../base/errors.ts';
-import { nameApi, type RequestReport } from '../cluster/requests.ts';
+import { nameApi, type RequestReport } from '../model/cluster/requests.ts';
 import { applyDamage, type Facts } from './damage.ts';
 import { defineFault, NoEffectError } from './fault.ts';
 import { createRule, isClientOfRun, requestParameters } from './request-rule.ts';

@@ -3,8 +3,8 @@
  * nothing to heal.
  */
 import { z } from 'zod';
-import { RefusedError } from '../cluster/abilities.ts';
-import { forceRestart, proveServing, requireRunning } from '../cluster/process-life.ts';
+import { RefusedError } from '../model/cluster/abilities.ts';
+import { forceRestart, proveServing, requireRunning } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const restart = nodeFault({

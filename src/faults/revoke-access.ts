@@ -4,10 +4,10 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import { accessThrough } from '../cluster/access.ts';
-import type { KafkaRepair } from '../cluster/repairs.ts';
-import { createAcls, isAclKnown, listAllowed } from '../kafka/acls.ts';
-import { denial } from '../kafka/repair.ts';
+import { createAcls, isAclKnown, listAllowed } from '../kafka/requests/acls.ts';
+import { denial } from '../kafka/requests/repair.ts';
+import { accessThrough } from '../model/cluster/access.ts';
+import type { KafkaRepair } from '../model/cluster/repairs.ts';
 import { hasFallenSilent } from './app-damage.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type FaultContext, NoEffectError } from './fault.ts';

@@ -4,8 +4,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { accessThrough } from '../cluster/access.ts';
-import { tryLogin } from '../kafka/scram.ts';
+import { tryLogin } from '../kafka/requests/scram.ts';
+import { accessThrough } from '../model/cluster/access.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault } from './fault.ts';
 

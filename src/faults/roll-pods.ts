@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
-import { findNodes, type Node } from '../cluster/topology.ts';
+import { findNodes, type Node } from '../model/cluster/topology.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault } from './fault.ts';
 import { proveReturned, requirePod } from './pod-replacement.ts';

@@ -4,7 +4,7 @@
  */
 
 import { waitUntil } from '../base/promises.ts';
-import type { Node } from '../cluster/topology.ts';
+import type { Node } from '../model/cluster/topology.ts';
 import type { FaultContext } from './fault.ts';
 
 /** Kafka's default session timeout is 18 s, but the settings can change it. */

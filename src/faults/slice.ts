@@ -1,6 +1,6 @@
 /** Delivers the data of links in small pieces. This finds readers that expect a whole message at once. */
 import { z } from 'zod';
-import { bulkRequest } from '../cluster/ping.ts';
+import { bulkRequest } from '../model/cluster/ping.ts';
 import { defaultPing, direction, hasBytes, linkFault } from './link-damage.ts';
 
 /** The number of pieces in the answer to a ping. With fewer pieces, the effect would be hard to measure. */

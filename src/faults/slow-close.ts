@@ -3,7 +3,7 @@
  * it for a while.
  */
 import { z } from 'zod';
-import { closingRequest } from '../cluster/ping.ts';
+import { closingRequest } from '../model/cluster/ping.ts';
 import { defaultPing, linkFault } from './link-damage.ts';
 
 export const slowClose = linkFault({

@@ -5,8 +5,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { diskOperations } from '../cluster/abilities.ts';
-import { proveServing, requireRunning } from '../cluster/process-life.ts';
+import { diskOperations } from '../model/cluster/abilities.ts';
+import { proveServing, requireRunning } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 /** A disk that writes nothing for this long is stalled. */

@@ -4,8 +4,13 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import { RefusedError } from '../cluster/abilities.ts';
-import { forceRestart, proveServing, requireRunning, sigkillExitCode } from '../cluster/process-life.ts';
+import { RefusedError } from '../model/cluster/abilities.ts';
+import {
+  forceRestart,
+  proveServing,
+  requireRunning,
+  sigkillExitCode,
+} from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const stop = nodeFault({

@@ -1,5 +1,5 @@
-import type { KafkaRepair } from '../cluster/repairs.ts';
-import { repairKafka } from '../kafka/repair.ts';
+import { repairKafka } from '../kafka/requests/repair.ts';
+import type { KafkaRepair } from '../model/cluster/repairs.ts';
 import type { FaultContext } from './fault.ts';
 
 /**

@@ -9,9 +9,9 @@
  */
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
-import { forceRestart, proveServing } from '../cluster/process-life.ts';
-import { registeredBrokers, unregisterBroker } from '../kafka/administration.ts';
-import { ifPossible } from '../kafka/request.ts';
+import { registeredBrokers, unregisterBroker } from '../kafka/requests/administration.ts';
+import { ifPossible } from '../kafka/requests/request.ts';
+import { forceRestart, proveServing } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const unregister = nodeFault({

@@ -6,7 +6,7 @@
  * leader. The healing starts it again.
  */
 import { z } from 'zod';
-import { ignoreDead, proveServing } from '../cluster/process-life.ts';
+import { ignoreDead, proveServing } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 import { waitForSessionEnd } from './session-end.ts';
 

@@ -1,7 +1,7 @@
 /** What features know about the rest of a run. They cannot import `Run`, which consists of their results. */
-import type { NamedNode } from '../history/measures/recovery.ts';
-import type { Availability, Window } from '../history/measures/windows.ts';
-import type { WriteLedger } from '../history/write-ledger.ts';
+import type { NamedNode } from '../model/history/measures/recovery.ts';
+import type { Availability, Window } from '../model/history/measures/windows.ts';
+import type { WriteLedger } from '../model/history/write-ledger.ts';
 import type { MeasureOptions } from './measure-options.ts';
 
 export interface MeasureContext extends MeasureOptions {

@@ -3,9 +3,9 @@
  * declaration. Functions that get the result are called only for runs that had the feature.
  */
 import type { z } from 'zod';
-import type { Fold } from '../history/measures/fold.ts';
-import type { NumberPath } from '../history/measures/traits.ts';
-import type { EventFields } from '../history/validate.ts';
+import type { Fold } from '../model/history/measures/fold.ts';
+import type { NumberPath } from '../model/history/measures/traits.ts';
+import type { EventFields } from '../model/history/validate.ts';
 import type { JudgedContext, MeasureContext, RunContext, Workload } from './context.ts';
 import type { Statement } from './statement.ts';
 import type { Answer, Drawing, FigureTable, SummaryParts } from './view.ts';

@@ -1,7 +1,7 @@
 /** What a measurement needs to know of a run besides its history. */
-import type { AvailabilityOptions } from '../history/measures/availability.ts';
-import type { TimeoutsByClient } from '../history/measures/delays/outage.ts';
-import type { NamedNode } from '../history/measures/recovery.ts';
+import type { AvailabilityOptions } from '../model/history/measures/availability.ts';
+import type { TimeoutsByClient } from '../model/history/measures/delays/outage.ts';
+import type { NamedNode } from '../model/history/measures/recovery.ts';
 
 /** The options of `measureHistory`: what it needs to know about a run besides its history. */
 export interface MeasureOptions {

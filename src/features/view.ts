@@ -1,5 +1,5 @@
 /** How a feature appears in reports, as plain data. The terminal, Markdown and the HTML page lay it out. */
-import type { Unit } from '../text/quantity.ts';
+import type { Unit } from '../base/text/quantity.ts';
 
 /** A row in the summary of a run. It is left out if it has no texts. */
 export interface SummaryRow {

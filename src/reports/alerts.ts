@@ -1,10 +1,11 @@
 /** What alerts noticed in a suite: a matrix of failures and alerts, and the alerts that nobody can trust. */
+
+import type { Table } from '../base/text/table.ts';
+import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../base/text/words.ts';
 import type { Alert } from '../features/alerts/measure.ts';
-import { getFinalResults } from '../results/outcomes.ts';
-import type { Result } from '../results/results.ts';
-import type { Run } from '../results/run-json.ts';
-import type { Table } from '../text/table.ts';
-import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../text/words.ts';
+import { getFinalResults } from '../judge/results/outcomes.ts';
+import type { Result } from '../judge/results/results.ts';
+import type { Run } from '../judge/results/run-json.ts';
 import { formatRows } from './rows.ts';
 import { formatOutages } from './tables.ts';
 

@@ -1,11 +1,11 @@
 /** The claims with their verdicts: in short for a terminal, and with their measurements as Markdown. */
 import { styleText } from 'node:util';
-import type { ClaimEvidence } from '../analysis/claims/claim.ts';
-import type { ClaimResult, ClaimVerdict, DecidedClaim } from '../analysis/claims/decide.ts';
-import { minRuns } from '../analysis/run-counts.ts';
-import { formatMeasure } from '../results/format-measure.ts';
-import { layOutRows, markdownTable } from '../text/table.ts';
-import { formatInterval, pluralize } from '../text/words.ts';
+import { layOutRows, markdownTable } from '../base/text/table.ts';
+import { formatInterval, pluralize } from '../base/text/words.ts';
+import type { ClaimEvidence } from '../judge/analysis/claims/claim.ts';
+import type { ClaimResult, ClaimVerdict, DecidedClaim } from '../judge/analysis/claims/decide.ts';
+import { minRuns } from '../judge/analysis/run-counts.ts';
+import { formatMeasure } from '../judge/results/format-measure.ts';
 
 const signs: Record<ClaimVerdict, string> = {
   confirmed: '✅',

@@ -2,15 +2,16 @@
  * A matrix of failures and client libraries: how long each one could not write or read, and what happened to
  * its records.
  */
-import { hasEffect } from '../history/fault-effects.ts';
-import { getLongestOutage } from '../history/measures/outages.ts';
-import type { Availability } from '../history/measures/windows.ts';
-import { filterConclusive, getFinalResults } from '../results/outcomes.ts';
-import { computeSpread, formatSpreadParts } from '../results/repeats.ts';
-import type { Result } from '../results/results.ts';
-import type { Run } from '../results/run-json.ts';
-import { dividedTable, type Table } from '../text/table.ts';
-import { formatCount, formatDuration, wrapParagraph } from '../text/words.ts';
+
+import { dividedTable, type Table } from '../base/text/table.ts';
+import { formatCount, formatDuration, wrapParagraph } from '../base/text/words.ts';
+import { filterConclusive, getFinalResults } from '../judge/results/outcomes.ts';
+import { computeSpread, formatSpreadParts } from '../judge/results/repeats.ts';
+import type { Result } from '../judge/results/results.ts';
+import type { Run } from '../judge/results/run-json.ts';
+import { hasEffect } from '../model/history/fault-effects.ts';
+import { getLongestOutage } from '../model/history/measures/outages.ts';
+import type { Availability } from '../model/history/measures/windows.ts';
 import { describeDelays } from './run/delays.ts';
 import { nameCluster } from './run/names.ts';
 

@@ -1,11 +1,12 @@
 /** The figures of features in tables of several runs. */
+
+import { formatBytes, formatRate } from '../base/text/bytes.ts';
+import { formatCount } from '../base/text/words.ts';
 import type { Figure } from '../features/view.ts';
-import { allFeatures } from '../results/features.ts';
-import { computeMedianInterval } from '../results/median.ts';
-import { computeSpread } from '../results/repeats.ts';
-import type { Run } from '../results/run-json.ts';
-import { formatBytes, formatRate } from '../text/bytes.ts';
-import { formatCount } from '../text/words.ts';
+import { allFeatures } from '../judge/results/features.ts';
+import { computeMedianInterval } from '../judge/results/median.ts';
+import { computeSpread } from '../judge/results/repeats.ts';
+import type { Run } from '../judge/results/run-json.ts';
 import { formatSpread, selectMeasured } from './tables.ts';
 
 type Column = readonly [head: string, format: (runs: readonly Run[]) => string];

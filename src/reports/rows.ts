@@ -1,5 +1,5 @@
 /** Labelled lines of plain text. */
-import { wrapText } from '../text/words.ts';
+import { wrapText } from '../base/text/words.ts';
 
 export type Row = readonly [label: string, text: string];
 

@@ -1,20 +1,20 @@
 /** The cells of tables about runs, and the clients of one run side by side. */
 
-import { formatNoOutage, formatOutage, getLongestOutage } from '../history/measures/outages.ts';
-import { hasLeftCluster } from '../results/features.ts';
-import { countOutcomes, filterConclusive } from '../results/outcomes.ts';
+import { dividedTable } from '../base/text/table.ts';
+import { formatCount, formatDuration, formatKnown } from '../base/text/words.ts';
+import { hasLeftCluster } from '../judge/results/features.ts';
+import { countOutcomes, filterConclusive } from '../judge/results/outcomes.ts';
 import {
   computeSpread,
   formatSpreadParts,
   getRecoveryTime,
   type Spread,
   sumFindings,
-} from '../results/repeats.ts';
-import type { Result } from '../results/results.ts';
-import type { Run } from '../results/run-json.ts';
-import { getServiceAvailability, type Service } from '../results/services.ts';
-import { dividedTable } from '../text/table.ts';
-import { formatCount, formatDuration, formatKnown } from '../text/words.ts';
+} from '../judge/results/repeats.ts';
+import type { Result } from '../judge/results/results.ts';
+import type { Run } from '../judge/results/run-json.ts';
+import { getServiceAvailability, type Service } from '../judge/results/services.ts';
+import { formatNoOutage, formatOutage, getLongestOutage } from '../model/history/measures/outages.ts';
 import { type ClientRow, listClients, tabulateClients } from './run/clients.ts';
 import { isLossExpected } from './run/expected-findings.ts';
 

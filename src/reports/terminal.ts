@@ -4,11 +4,11 @@
  */
 
 import { stripVTControlCharacters, styleText } from 'node:util';
-import type { Event } from '../history/entry.ts';
-import { groupRepeats } from '../results/repeats.ts';
-import type { Result } from '../results/results.ts';
-import type { Run } from '../results/run-json.ts';
-import { formatCount, formatDuration, formatLongDuration } from '../text/words.ts';
+import { formatCount, formatDuration, formatLongDuration } from '../base/text/words.ts';
+import { groupRepeats } from '../judge/results/repeats.ts';
+import type { Result } from '../judge/results/results.ts';
+import type { Run } from '../judge/results/run-json.ts';
+import type { Event } from '../model/history/entry.ts';
 import { formatRows, labelRows, type Row } from './rows.ts';
 import { describeHappening, formatHappenings } from './run/change.ts';
 import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';

@@ -1,9 +1,9 @@
 /** Writes the reports of a suite: report.html, summary.md and junit.xml. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type ComparedFolders, compareFolders } from '../analysis/compare/compare.ts';
-import { addTimeline } from '../results/read-results.ts';
-import type { Results } from '../results/results.ts';
+import { type ComparedFolders, compareFolders } from '../judge/analysis/compare/compare.ts';
+import { addTimeline } from '../judge/results/read-results.ts';
+import type { Results } from '../judge/results/results.ts';
 import { logExcerpt, type NodeLogExcerpt } from './html/log-excerpts.ts';
 import type { PageOptions, PageResult } from './html/page-data.ts';
 import { reportHtml } from './html/report-html.ts';

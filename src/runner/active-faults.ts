@@ -1,8 +1,9 @@
 /** The faults of a run that are not healed yet. */
-import type { Node } from '../cluster/topology.ts';
+
 import { type ActiveFault, type FaultContext, NoEffectError } from '../faults/fault.ts';
 import { findFault } from '../faults/index.ts';
-import type { EventBody } from '../history/entry.ts';
+import type { Node } from '../model/cluster/topology.ts';
+import type { EventBody } from '../model/history/entry.ts';
 import type { CheckedUse } from './fault-use.ts';
 import { type Damaged, getNames, type Resolved } from './targets/resolve.ts';
 

@@ -3,8 +3,8 @@
  * method.
  */
 import type { Say } from '../base/say.ts';
-import type { Entry, EventBody } from '../history/entry.ts';
-import type { Observation } from '../workloads/observers/observation.ts';
+import type { Observation } from '../kafka/workloads/observers/observation.ts';
+import type { Entry, EventBody } from '../model/history/entry.ts';
 import type { StepContext } from './steps/step.ts';
 
 export interface Change {

@@ -2,16 +2,16 @@
 
 import { unlessAborted, waitUntil } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
-import { findDownNodes } from '../cluster/process-life.ts';
-import { findBroker, findNodes, type Topology } from '../cluster/topology.ts';
-import type { Watched } from '../cluster/watched.ts';
+import { pluralize } from '../base/text/words.ts';
 import type { FaultContext } from '../faults/fault.ts';
-import type { RunClock } from '../history/clock.ts';
-import type { BodyOf, Evidence } from '../history/entry.ts';
-import { getThresholdNs } from '../history/measures/windows.ts';
-import type { Admin, PartitionState, TopicState } from '../kafka/admin.ts';
-import { pluralize } from '../text/words.ts';
-import type { PartitionStatus } from '../workloads/probe.ts';
+import type { Admin, PartitionState, TopicState } from '../kafka/requests/admin.ts';
+import type { PartitionStatus } from '../kafka/workloads/probe.ts';
+import { findDownNodes } from '../model/cluster/process-life.ts';
+import { findBroker, findNodes, type Topology } from '../model/cluster/topology.ts';
+import type { Watched } from '../model/cluster/watched.ts';
+import type { RunClock } from '../model/history/clock.ts';
+import type { BodyOf, Evidence } from '../model/history/entry.ts';
+import { getThresholdNs } from '../model/history/measures/windows.ts';
 
 /** An outage may seem to be over for a moment, so writes have to work for this time. */
 const writableForMs = 3_000;

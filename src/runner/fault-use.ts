@@ -2,23 +2,23 @@
 
 import { z } from 'zod';
 import { programName } from '../base/program-name.ts';
+import { suggestNames } from '../base/text/suggest.ts';
+import { type Catalogue, type FaultKind, faults, findFault, type ParametersOf } from '../faults/index.ts';
 import {
   describeLinkSelection,
   describeLinkTarget,
   type LinkTarget,
   linkTarget,
   validateLinkTarget,
-} from '../cluster/link-targets.ts';
+} from '../model/cluster/link-targets.ts';
 import {
   describeNodeSelection,
   describeNodeTarget,
   type NodeTarget,
   nodeTarget,
   validateNodeTarget,
-} from '../cluster/targets.ts';
-import type { Topology } from '../cluster/topology.ts';
-import { type Catalogue, type FaultKind, faults, findFault, type ParametersOf } from '../faults/index.ts';
-import { suggestNames } from '../text/suggest.ts';
+} from '../model/cluster/targets.ts';
+import type { Topology } from '../model/cluster/topology.ts';
 
 /** How an experiment writes the target of a fault. It depends on what the fault damages. */
 interface TargetForms {

@@ -4,11 +4,11 @@
 import { z } from 'zod';
 import { HarnessError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import type { AbilityName } from '../cluster/abilities.ts';
-import { withAbilities } from '../cluster/cluster.ts';
-import type { Topology } from '../cluster/topology.ts';
+import { suggestNames } from '../base/text/suggest.ts';
 import { findFault } from '../faults/index.ts';
-import { suggestNames } from '../text/suggest.ts';
+import type { AbilityName } from '../model/cluster/abilities.ts';
+import { withAbilities } from '../model/cluster/cluster.ts';
+import type { Topology } from '../model/cluster/topology.ts';
 import type { CheckedUse } from './fault-use.ts';
 import { createRandom } from './random.ts';
 import * as registry from './steps/index.ts';

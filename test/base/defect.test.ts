@@ -3,7 +3,7 @@ import kafkajs from 'kafkajs';
 import { expect, test } from 'vitest';
 import { explainError } from '../../src/base/defect.ts';
 import { EnvironmentError, isDefect } from '../../src/base/errors.ts';
-import { NoTurnError } from '../../src/kafka/budget/broker-budget.ts';
+import { NoTurnError } from '../../src/kafka/requests/budget/broker-budget.ts';
 
 const ofKafkajs = new kafkajs.KafkaJSConnectionError('Connection timeout');
 

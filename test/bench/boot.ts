@@ -4,16 +4,16 @@
  * node.
  */
 
-import { defaultSizes, type Mode } from '../../src/cluster/mode.ts';
-import { createTopology } from '../../src/cluster/topology.ts';
-import { bootCluster, newClusterId } from '../../src/docker/boot.ts';
-import type { BootTimes } from '../../src/docker/boot-clock.ts';
-import { startContainer } from '../../src/docker/container.ts';
-import { removeCluster } from '../../src/docker/engine/leftovers.ts';
-import { prepareEnvironment } from '../../src/docker/environment.ts';
-import { loggingFor } from '../../src/docker/logs.ts';
-import { nodeCommand, propertiesFile, propertiesPath } from '../../src/docker/node-command.ts';
-import type { startNodeProcess } from '../../src/docker/node-process.ts';
+import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
+import type { BootTimes } from '../../src/drivers/docker/boot-clock.ts';
+import { startContainer } from '../../src/drivers/docker/container.ts';
+import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
+import { prepareEnvironment } from '../../src/drivers/docker/environment.ts';
+import { loggingFor } from '../../src/drivers/docker/logs.ts';
+import { nodeCommand, propertiesFile, propertiesPath } from '../../src/drivers/docker/node-command.ts';
+import type { startNodeProcess } from '../../src/drivers/docker/node-process.ts';
+import { defaultSizes, type Mode } from '../../src/model/cluster/mode.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
 
 /** What is demanded of each: how many times as fast as plainly. */
 const cases: { mode: Mode; kafkaVersion: string; atLeast: number }[] = [

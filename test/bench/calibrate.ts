@@ -4,23 +4,23 @@
  * as long.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Switches } from '../../src/cluster/abilities.ts';
-import type { Cluster } from '../../src/cluster/cluster.ts';
-import { defaultSizes } from '../../src/cluster/mode.ts';
-import { createTopology, findBroker, type Node } from '../../src/cluster/topology.ts';
-import { bootCluster, newClusterId } from '../../src/docker/boot.ts';
-import { removeCluster } from '../../src/docker/engine/leftovers.ts';
-import { prepareEnvironment } from '../../src/docker/environment.ts';
-import { startClock } from '../../src/history/clock.ts';
-import type { Entry } from '../../src/history/entry.ts';
-import { sortByTime } from '../../src/history/in-order.ts';
-import { measureAvailability } from '../../src/history/measures/availability.ts';
-import type { Window } from '../../src/history/measures/windows.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
-import { rawProducer } from '../../src/kafka/raw-producer.ts';
+import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
+import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
+import { prepareEnvironment } from '../../src/drivers/docker/environment.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
+import { observeTestMachine } from '../../src/kafka/workloads/observers/test-machine.ts';
+import { startProbe } from '../../src/kafka/workloads/probe.ts';
+import type { Switches } from '../../src/model/cluster/abilities.ts';
+import type { Cluster } from '../../src/model/cluster/cluster.ts';
+import { defaultSizes } from '../../src/model/cluster/mode.ts';
+import { createTopology, findBroker, type Node } from '../../src/model/cluster/topology.ts';
+import { startClock } from '../../src/model/history/clock.ts';
+import type { Entry } from '../../src/model/history/entry.ts';
+import { sortByTime } from '../../src/model/history/in-order.ts';
+import { measureAvailability } from '../../src/model/history/measures/availability.ts';
+import type { Window } from '../../src/model/history/measures/windows.ts';
 import { waitForFullIsr, waitUntilWritable } from '../../src/runner/conditions.ts';
-import { observeTestMachine } from '../../src/workloads/observers/test-machine.ts';
-import { startProbe } from '../../src/workloads/probe.ts';
 
 const topic = 'calibration';
 const outageMs = 2_000;

@@ -4,8 +4,8 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Entry, Operation } from '../../src/history/entry.ts';
-import { measureHistory } from '../../src/results/measure-history.ts';
+import { measureHistory } from '../../src/judge/results/measure-history.ts';
+import type { Entry, Operation } from '../../src/model/history/entry.ts';
 
 const sizes = [1_000_000, 10_000_000];
 const mostMebibytes = 512;

@@ -5,20 +5,20 @@
  */
 
 import { join } from 'node:path';
-import { compareFolders, defaultThreshold, listWorse } from '../../src/analysis/compare/compare.ts';
-import { listOutages } from '../../src/analysis/compare/measures.ts';
-import { findLongerOutage } from '../../src/analysis/compare/usual-range.ts';
-import { needsRepetition } from '../../src/analysis/gate/gate.ts';
-import { emptyBaseline } from '../../src/analysis/gate/read-baseline.ts';
-import { variedByChance } from '../../src/compatibility/names.ts';
+import { variedByChance } from '../../src/base/compatibility/names.ts';
+import { compareFolders, defaultThreshold, listWorse } from '../../src/judge/analysis/compare/compare.ts';
+import { listOutages } from '../../src/judge/analysis/compare/measures.ts';
+import { findLongerOutage } from '../../src/judge/analysis/compare/usual-range.ts';
+import { needsRepetition } from '../../src/judge/analysis/gate/gate.ts';
+import { emptyBaseline } from '../../src/judge/analysis/gate/read-baseline.ts';
+import { getIdentity } from '../../src/judge/results/identity.ts';
+import { getValue } from '../../src/judge/results/measures.ts';
+import { filterConclusive, isTooSlowForBaseline } from '../../src/judge/results/outcomes.ts';
+import { findSuites, readResults, removeCopies } from '../../src/judge/results/read-results.ts';
+import { getRepeatKey } from '../../src/judge/results/repeats.ts';
+import type { Result, Results } from '../../src/judge/results/results.ts';
 import { listWorsenedOf } from '../../src/reports/compare/worsened.ts';
-import { getIdentity } from '../../src/results/identity.ts';
-import { getValue } from '../../src/results/measures.ts';
-import { filterConclusive, isTooSlowForBaseline } from '../../src/results/outcomes.ts';
-import { findSuites, readResults, removeCopies } from '../../src/results/read-results.ts';
-import { getRepeatKey } from '../../src/results/repeats.ts';
-import type { Result, Results } from '../../src/results/results.ts';
-import { withValue } from '../analysis/gate/worsen.ts';
+import { withValue } from '../judge/analysis/gate/worsen.ts';
 
 const reference = join(import.meta.dirname, '../../results/reference');
 /**

@@ -5,15 +5,15 @@
  */
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { acl, createAcls, deleteAcls } from '../../src/kafka/acls.ts';
-import { type Admin, openAdmin } from '../../src/kafka/admin.ts';
-import { sendRequest } from '../../src/kafka/apis.ts';
-import { requestCoordinator } from '../../src/kafka/inventory.ts';
-import { rawProducer } from '../../src/kafka/raw-producer.ts';
-import { commitOffsets } from '../../src/kafka/seed.ts';
-import { surveyCluster } from '../../src/kafka/survey.ts';
-import { computeMedianInterval } from '../../src/results/median.ts';
-import { compareSurveys } from '../../src/watch/differences.ts';
+import { compareSurveys } from '../../src/jobs/watch/differences.ts';
+import { computeMedianInterval } from '../../src/judge/results/median.ts';
+import { acl, createAcls, deleteAcls } from '../../src/kafka/requests/acls.ts';
+import { type Admin, openAdmin } from '../../src/kafka/requests/admin.ts';
+import { sendRequest } from '../../src/kafka/requests/apis.ts';
+import { requestCoordinator } from '../../src/kafka/requests/inventory.ts';
+import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
+import { commitOffsets } from '../../src/kafka/requests/seed.ts';
+import { surveyCluster } from '../../src/kafka/requests/survey.ts';
 import { findFreePort, host, startKafka } from '../live/real-world/kafka-process.ts';
 import { runWatch } from '../live/real-world/run-cli.ts';
 import { startDelayingProxy } from './delaying-proxy.ts';

@@ -5,16 +5,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build } from 'hdr-histogram-js';
 import { waitUntil } from '../../src/base/promises.ts';
-import { defaultSizes } from '../../src/cluster/mode.ts';
-import { createTopology } from '../../src/cluster/topology.ts';
-import { bootCluster, newClusterId } from '../../src/docker/boot.ts';
-import { removeCluster } from '../../src/docker/engine/leftovers.ts';
-import { prepareEnvironment } from '../../src/docker/environment.ts';
-import { startClock } from '../../src/history/clock.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
-import { rawProducer } from '../../src/kafka/raw-producer.ts';
+import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
+import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
+import { prepareEnvironment } from '../../src/drivers/docker/environment.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
+import { startProbe } from '../../src/kafka/workloads/probe.ts';
+import { defaultSizes } from '../../src/model/cluster/mode.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
+import { startClock } from '../../src/model/history/clock.ts';
 import { waitForFullIsr } from '../../src/runner/conditions.ts';
-import { startProbe } from '../../src/workloads/probe.ts';
 
 const topic = 'probed';
 const partitions = 30;

@@ -12,9 +12,9 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntil } from '../../src/base/promises.ts';
 import { startCluster } from '../../src/index.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
-import { commitOffsets } from '../../src/kafka/seed.ts';
-import { createTopics, openBulkConnections } from '../../src/kafka/topics.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { commitOffsets } from '../../src/kafka/requests/seed.ts';
+import { createTopics, openBulkConnections } from '../../src/kafka/requests/topics.ts';
 
 const measuredMs = 60_000;
 /** New partitions keep the brokers busy for a while, and a watch lowers its rate if writes are slow. */

@@ -8,7 +8,7 @@ import axe from 'axe-core';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { findProgram } from '../../src/base/run-command.ts';
-import { ensurePrograms } from '../../src/docker/engine/install.ts';
+import { ensurePrograms } from '../../src/drivers/docker/engine/install.ts';
 
 export const desktop = { width: 1440, height: 900 };
 export const phone = { width: 390, height: 844 };

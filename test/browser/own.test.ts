@@ -1,12 +1,12 @@
 /** The user's own application, pipeline and verdict in report.html. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
+import type { Result } from '../../src/judge/results/results.ts';
 import { reportHtml } from '../../src/reports/html/report-html.ts';
-import type { Result } from '../../src/results/results.ts';
+import { literalResults } from '../judge/results/literal-results.ts';
 import { played, resultOf, type Scene } from '../reports/html/night.ts';
 import { appScene, pipelineScene } from '../reports/html/own-scenes.ts';
 import { watchResult } from '../reports/html/watch-result.ts';
-import { literalResults } from '../results/literal-results.ts';
 import { expectReadable, pages, phone, plain } from './browser.ts';
 
 const command = "run kill-leader --app 'TOKEN=*** node app.js' --seed 7";

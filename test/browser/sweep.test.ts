@@ -1,8 +1,8 @@
 /** report.html of a sweep in Chromium. */
 import { describe, expect, it } from 'vitest';
+import type { Results } from '../../src/judge/results/results.ts';
 import { reportHtml } from '../../src/reports/html/report-html.ts';
-import type { Results } from '../../src/results/results.ts';
-import { at, pointOf, speedRun, sweepOf, timeoutStudy } from '../analysis/tradeoff/literal-sweep.ts';
+import { at, pointOf, speedRun, sweepOf, timeoutStudy } from '../judge/analysis/tradeoff/literal-sweep.ts';
 import { hostileName } from '../reports/html/night.ts';
 import { expectReadable, pages, phone, plain } from './browser.ts';
 

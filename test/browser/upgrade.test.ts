@@ -1,12 +1,12 @@
 /** The report of an upgrade in Chromium. */
 import { describe, expect, it } from 'vitest';
+import { readResults } from '../../src/judge/results/read-results.ts';
+import { readUpgradeRequest } from '../../src/judge/results/upgrade/request-file.ts';
 import { readRehearsal } from '../../src/reports/upgrade/files.ts';
 import { renderHtml } from '../../src/reports/upgrade/render.ts';
-import { readResults } from '../../src/results/read-results.ts';
-import { readUpgradeRequest } from '../../src/results/upgrade/request-file.ts';
+import { evaluateRehearsal } from '../judge/results/upgrade/evaluate-rehearsal.ts';
+import { availability, literalUpgrade, request, window } from '../judge/results/upgrade/literal-upgrade.ts';
 import { hostileName } from '../reports/html/night.ts';
-import { evaluateRehearsal } from '../results/upgrade/evaluate-rehearsal.ts';
-import { availability, literalUpgrade, request, window } from '../results/upgrade/literal-upgrade.ts';
 import { desktop, expectReadable, pages, phone } from './browser.ts';
 
 /** Real rehearsals, which have more steps and longer texts. */

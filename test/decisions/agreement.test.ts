@@ -5,15 +5,15 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
-import { check } from '../../src/commands/check.ts';
-import { report } from '../../src/commands/report.ts';
-import { getFinalResults } from '../../src/results/outcomes.ts';
-import { findSuites, readResults } from '../../src/results/read-results.ts';
-import type { Result } from '../../src/results/results.ts';
-import { writeUpgradeRequest } from '../../src/results/upgrade/request-file.ts';
-import { writeResults } from '../../src/results/write-results.ts';
-import { terminalOf } from '../commands/quiet-terminal.ts';
-import { request } from '../results/upgrade/literal-upgrade.ts';
+import { check } from '../../src/entry/commands/check.ts';
+import { report } from '../../src/entry/commands/report.ts';
+import { getFinalResults } from '../../src/judge/results/outcomes.ts';
+import { findSuites, readResults } from '../../src/judge/results/read-results.ts';
+import type { Result } from '../../src/judge/results/results.ts';
+import { writeUpgradeRequest } from '../../src/judge/results/upgrade/request-file.ts';
+import { writeResults } from '../../src/judge/results/write-results.ts';
+import { terminalOf } from '../entry/commands/quiet-terminal.ts';
+import { request } from '../judge/results/upgrade/literal-upgrade.ts';
 
 vi.mock('../../src/runner/experiment/load.ts', () => ({ loadAbout: async () => new Map() }));
 

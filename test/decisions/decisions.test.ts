@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { runProgram } from '../../src/commands/program.ts';
+import { runProgram } from '../../src/entry/commands/program.ts';
 
 const schema = z.strictObject({
   question: z.string(),

@@ -10,10 +10,10 @@ import { join } from 'node:path';
 // esbuild keeps using the folder in which it was loaded, so that must not be a temporary one.
 import 'esbuild';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { librdkafka } from '../../src/clients/librdkafka.ts';
-import { createProgram } from '../../src/commands/program.ts';
-import { loadExperiments } from '../../src/request/arguments.ts';
-import { execute } from '../commands/execute.ts';
+import { createProgram } from '../../src/entry/commands/program.ts';
+import { loadExperiments } from '../../src/jobs/config/options/arguments.ts';
+import { librdkafka } from '../../src/kafka/clients/librdkafka.ts';
+import { execute } from '../entry/commands/execute.ts';
 import { placeholders, writeInputs } from './example-inputs.ts';
 import { findCommandLines, pages, read, root, splitWords } from './pages.ts';
 

@@ -3,7 +3,7 @@ import { cpSync, createReadStream, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createGunzip } from 'node:zlib';
-import { readArchive } from '../../src/docker/tar.ts';
+import { readArchive } from '../../src/drivers/docker/tar.ts';
 import { read, root } from './pages.ts';
 
 /** Values for the placeholders, and for paths outside the current folder. */

@@ -9,7 +9,7 @@ import { killApp } from '../../src/faults/kill-app.ts';
 import { pauseApp } from '../../src/faults/pause-app.ts';
 import { stopApp } from '../../src/faults/stop-app.ts';
 import { startInstances } from '../../src/features/pipeline/run/instances.ts';
-import { findRemoteControl } from '../../src/workloads/signal-reach.ts';
+import { findRemoteControl } from '../../src/kafka/workloads/signal-reach.ts';
 import { createPidFile } from '../processes.ts';
 
 const system = vi.hoisted(() => ({ hasProc: true }));

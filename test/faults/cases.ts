@@ -1,8 +1,8 @@
 /** A test case for each fault: its parameters, its target, and its effect on a simulated cluster. */
 
-import type { Node } from '../../src/cluster/topology.ts';
 import type { ActiveFault } from '../../src/faults/fault.ts';
 import { type FaultKind, findFault } from '../../src/faults/index.ts';
+import type { Node } from '../../src/model/cluster/topology.ts';
 import { type NodeState, type SimulatedCluster, usedBytes } from './simulated-cluster.ts';
 import { createContext } from './simulated-driver.ts';
 

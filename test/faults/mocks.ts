@@ -1,11 +1,11 @@
 /** Mocks the modules that administer Kafka, so that they use a simulated cluster. Import this file first. */
 import { vi } from 'vitest';
 import { EnvironmentError } from '../../src/base/errors.ts';
-import type { Access } from '../../src/cluster/access.ts';
-import type * as acls from '../../src/kafka/acls.ts';
-import type * as administration from '../../src/kafka/administration.ts';
-import type * as configuration from '../../src/kafka/configuration.ts';
-import type * as logDirs from '../../src/kafka/log-dirs.ts';
+import type * as acls from '../../src/kafka/requests/acls.ts';
+import type * as administration from '../../src/kafka/requests/administration.ts';
+import type * as configuration from '../../src/kafka/requests/configuration.ts';
+import type * as logDirs from '../../src/kafka/requests/log-dirs.ts';
+import type { Access } from '../../src/model/cluster/access.ts';
 import { getSimulation } from './simulated-driver.ts';
 
 /** Kafka's defaults. */
@@ -15,7 +15,7 @@ const defaults: Record<string, string> = {
   'unclean.leader.election.enable': 'false',
 };
 
-vi.mock('../../src/kafka/administration.ts', async (importActual) => {
+vi.mock('../../src/kafka/requests/administration.ts', async (importActual) => {
   const mock: Partial<typeof administration> = {
     partitionState: async (admin, name, partition) => (await admin.topicState(name)).partitions[partition]!,
     registeredBrokers: async (admin) => (await admin.topicState('')).brokers.map(({ id }) => id),
@@ -49,7 +49,7 @@ vi.mock('../../src/kafka/administration.ts', async (importActual) => {
   return { ...(await importActual<typeof administration>()), ...mock };
 });
 
-vi.mock('../../src/kafka/configuration.ts', async (importActual) => {
+vi.mock('../../src/kafka/requests/configuration.ts', async (importActual) => {
   const mock: Partial<typeof configuration> = {
     async describeConfig(admin, resource) {
       const { topicConfig, brokersConfig } = getSimulation(admin).observed;
@@ -70,7 +70,7 @@ vi.mock('../../src/kafka/configuration.ts', async (importActual) => {
   return { ...(await importActual<typeof configuration>()), ...mock };
 });
 
-vi.mock('../../src/kafka/acls.ts', async (importActual) => {
+vi.mock('../../src/kafka/requests/acls.ts', async (importActual) => {
   const actual = await importActual<typeof acls>();
   const mock: Partial<typeof acls> = {
     async createAcls(admin, [rule]) {
@@ -98,7 +98,7 @@ vi.mock('../../src/kafka/acls.ts', async (importActual) => {
   return { ...actual, ...mock };
 });
 
-vi.mock('../../src/kafka/log-dirs.ts', async (importActual) => {
+vi.mock('../../src/kafka/requests/log-dirs.ts', async (importActual) => {
   const mock: Partial<typeof logDirs> = {
     async describeLogDirectories(admin, id) {
       const isOnline = getSimulation(admin).observed.nodes[`broker-${id}`]!.logDirectory === 'online';
@@ -111,7 +111,7 @@ vi.mock('../../src/kafka/log-dirs.ts', async (importActual) => {
   return { ...(await importActual<typeof logDirs>()), ...mock };
 });
 
-vi.mock('../../src/kafka/scram.ts', () => ({
+vi.mock('../../src/kafka/requests/scram.ts', () => ({
   tryLogin: async (access: Access) =>
     access.login!.password === getSimulation(access).observed.password ? 'OK' : 'SASL_AUTHENTICATION_FAILED',
 }));

@@ -3,10 +3,10 @@
  * Kafka.
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { PodState } from '../../src/cluster/abilities.ts';
-import { defaultSizes } from '../../src/cluster/mode.ts';
-import { createTopology, type Node } from '../../src/cluster/topology.ts';
 import { type FaultKind, findFault } from '../../src/faults/index.ts';
+import type { PodState } from '../../src/model/cluster/abilities.ts';
+import { defaultSizes } from '../../src/model/cluster/mode.ts';
+import { createTopology, type Node } from '../../src/model/cluster/topology.ts';
 import { useSimulatedTime } from './simulated-cluster.ts';
 
 beforeEach(useSimulatedTime);

@@ -1,9 +1,9 @@
 import { metadataV9, metadataV12, protocolAPIsByName, protocolErrors, Reader } from '@platformatic/kafka';
 import { expect, expectTypeOf, test } from 'vitest';
-import { apiKeys, errorCodes } from '../../src/cluster/requests.ts';
 import type { ParametersOf } from '../../src/faults/index.ts';
 import { matchClient, requestParameters } from '../../src/faults/request-rule.ts';
-import { encodeMetadata } from '../../src/kafka/stored-metadata.ts';
+import { encodeMetadata } from '../../src/kafka/requests/stored-metadata.ts';
+import { apiKeys, errorCodes } from '../../src/model/cluster/requests.ts';
 import { useSchema } from '../../src/runner/fault-use.ts';
 
 test("the numbers of APIs and errors are Kafka's", () => {

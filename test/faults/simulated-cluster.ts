@@ -4,11 +4,21 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
-import type { DnsDamage } from '../../src/cluster/abilities.ts';
-import { type Coordination, getInitialCoordination, isInitialNode } from '../../src/cluster/migration.ts';
-import { defaultSizes, type Mode } from '../../src/cluster/mode.ts';
-import type { Repair } from '../../src/cluster/repairs.ts';
-import { createTopology, findNode, findNodes, type Node, type Topology } from '../../src/cluster/topology.ts';
+import type { DnsDamage } from '../../src/model/cluster/abilities.ts';
+import {
+  type Coordination,
+  getInitialCoordination,
+  isInitialNode,
+} from '../../src/model/cluster/migration.ts';
+import { defaultSizes, type Mode } from '../../src/model/cluster/mode.ts';
+import type { Repair } from '../../src/model/cluster/repairs.ts';
+import {
+  createTopology,
+  findNode,
+  findNodes,
+  type Node,
+  type Topology,
+} from '../../src/model/cluster/topology.ts';
 import { filesOf } from './simulated-files.ts';
 
 export const topic = 'effects';

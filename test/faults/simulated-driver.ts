@@ -2,20 +2,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../src/base/errors.ts';
 import { allSettledOrThrow } from '../../src/base/promises.ts';
+import { controlIdleConnections, controlLinks } from '../../src/drivers/docker/link-control.ts';
+import type { FaultContext } from '../../src/faults/fault.ts';
+import type { Admin } from '../../src/kafka/requests/admin.ts';
 import {
   type FileEntry,
   type NodeChange,
   NotRunningError,
   RefusedError,
   type Resolver,
-} from '../../src/cluster/abilities.ts';
-import type { Access, Login } from '../../src/cluster/access.ts';
-import type { Cluster } from '../../src/cluster/cluster.ts';
-import { getInitialCoordination } from '../../src/cluster/migration.ts';
-import { getMainService, pingRequest } from '../../src/cluster/ping.ts';
-import { controlIdleConnections, controlLinks } from '../../src/docker/link-control.ts';
-import type { FaultContext } from '../../src/faults/fault.ts';
-import type { Admin } from '../../src/kafka/admin.ts';
+} from '../../src/model/cluster/abilities.ts';
+import type { Access, Login } from '../../src/model/cluster/access.ts';
+import type { Cluster } from '../../src/model/cluster/cluster.ts';
+import { getInitialCoordination } from '../../src/model/cluster/migration.ts';
+import { getMainService, pingRequest } from '../../src/model/cluster/ping.ts';
 import {
   type LinkState,
   type NodeState,

@@ -1,6 +1,6 @@
 /** The files that faults read: logs with one record batch each, and checkpoints. */
-import type { Mode } from '../../src/cluster/mode.ts';
-import type { Node } from '../../src/cluster/topology.ts';
+import type { Mode } from '../../src/model/cluster/mode.ts';
+import type { Node } from '../../src/model/cluster/topology.ts';
 
 /** Returns the files of a node by path. The content is hexadecimal. */
 export function filesOf({ name, roles }: Node, mode: Mode, topic: string): Record<string, string> {

@@ -1,7 +1,7 @@
 /** The results of pings in a simulated cluster, on a node's own host or over a link with toxics. */
 
-import type { PingResult } from '../../src/cluster/ping.ts';
-import { clients, type Link, type Service } from '../../src/cluster/topology.ts';
+import type { PingResult } from '../../src/model/cluster/ping.ts';
+import { clients, type Link, type Service } from '../../src/model/cluster/topology.ts';
 import type { LinkState, SimulatedCluster } from './simulated-cluster.ts';
 
 const nothing = { firstMs: null, lastMs: null, closedMs: null, reset: false, bytes: 0, reads: 0, text: '' };

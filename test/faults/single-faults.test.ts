@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import { rotateReplicas } from '../../src/faults/reassign.ts';
 import { unregister } from '../../src/faults/unregister.ts';
-import { repairKafka } from '../../src/kafka/repair.ts';
+import { repairKafka } from '../../src/kafka/requests/repair.ts';
 import { cases, inject, targetLinks } from './cases.ts';
 import { SimulatedCluster, useSimulatedTime } from './simulated-cluster.ts';
 import { createContext } from './simulated-driver.ts';

@@ -1,13 +1,13 @@
 /** Selects runs of results/reference, and writes their figures and their method as the findings do. */
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Mode } from '../../src/cluster/mode.ts';
-import { isOngoing } from '../../src/history/measures/outages.ts';
-import { computeMedianInterval } from '../../src/results/median.ts';
-import { readResults } from '../../src/results/read-results.ts';
-import type { Result } from '../../src/results/results.ts';
-import type { Run } from '../../src/results/run-json.ts';
-import { formatCount, formatDuration, formatRange, pluralize } from '../../src/text/words.ts';
+import { formatCount, formatDuration, formatRange, pluralize } from '../../src/base/text/words.ts';
+import { computeMedianInterval } from '../../src/judge/results/median.ts';
+import { readResults } from '../../src/judge/results/read-results.ts';
+import type { Result } from '../../src/judge/results/results.ts';
+import type { Run } from '../../src/judge/results/run-json.ts';
+import type { Mode } from '../../src/model/cluster/mode.ts';
+import { isOngoing } from '../../src/model/history/measures/outages.ts';
 
 export const reference = join(import.meta.dirname, '../../results/reference');
 

@@ -3,7 +3,7 @@
  * stay.
  */
 import type { TestProject } from 'vitest/node';
-import { findLeftovers, removeClusterResources } from '../../src/docker/engine/leftovers.ts';
+import { findLeftovers, removeClusterResources } from '../../src/drivers/docker/engine/leftovers.ts';
 import { docker, findProject, listAllResources } from './engine.ts';
 
 declare module 'vitest' {

@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { newestKafkaVersion } from '../../src/cluster/mode.ts';
-import { runSchema } from '../../src/results/run-json.ts';
+import { runSchema } from '../../src/judge/results/run-json.ts';
+import { newestKafkaVersion } from '../../src/model/cluster/mode.ts';
 import { listResources } from './engine.ts';
 import { resultsFolder, start } from './program.ts';
 

@@ -1,17 +1,17 @@
 /** Clusters with other images, versions and settings than those of experiments. */
 import { Kafka } from 'kafkajs';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { Cluster } from '../../src/cluster/cluster.ts';
-import { defaultSizes, type Mode, type Sizes } from '../../src/cluster/mode.ts';
-import { parseSettings, type Settings } from '../../src/cluster/settings.ts';
-import { createTopology } from '../../src/cluster/topology.ts';
-import { bootCluster, newClusterId } from '../../src/docker/boot.ts';
-import { removeCluster } from '../../src/docker/engine/leftovers.ts';
-import { findKafkaImage, type KafkaImage } from '../../src/docker/images/kafka-image.ts';
-import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
+import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
+import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
+import { findKafkaImage, type KafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
+import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
 import { startCluster } from '../../src/index.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
-import { describeConfig } from '../../src/kafka/configuration.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { describeConfig } from '../../src/kafka/requests/configuration.ts';
+import type { Cluster } from '../../src/model/cluster/cluster.ts';
+import { defaultSizes, type Mode, type Sizes } from '../../src/model/cluster/mode.ts';
+import { parseSettings, type Settings } from '../../src/model/cluster/settings.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
 import { docker, listResources } from './engine.ts';
 import { buildOfficialLike } from './official-like.ts';
 

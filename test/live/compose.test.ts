@@ -3,10 +3,10 @@ import { Kafka, logLevel } from 'kafkajs';
 import pRetry from 'p-retry';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '../../src/base/run-command.ts';
-import { defaultSizes, type Mode } from '../../src/cluster/mode.ts';
-import { createTopology } from '../../src/cluster/topology.ts';
-import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
-import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
+import { findKafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
+import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
+import { defaultSizes, type Mode } from '../../src/model/cluster/mode.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
 import { composeProject, docker, findProject } from './engine.ts';
 import { findCompose } from './find-compose.ts';
 

@@ -3,9 +3,9 @@
  * in faults/ check what each fault does to Kafka, in every mode.
  */
 import { expect, test } from 'vitest';
-import { podAbilities } from '../../src/cluster/cluster.ts';
 import { type FaultKind, faults } from '../../src/faults/index.ts';
 import { intact, runExperiments } from '../../src/index.ts';
+import { podAbilities } from '../../src/model/cluster/cluster.ts';
 import type { ExperimentInput } from '../../src/runner/experiment/experiment.ts';
 import { listResources } from './engine.ts';
 import { resultsFolder } from './program.ts';

@@ -1,7 +1,7 @@
 /** Containers, networks and volumes in the engine, found independently of the program. */
 import type Docker from 'dockerode';
 import { inject } from 'vitest';
-import { connectEngine } from '../../src/docker/engine/engine.ts';
+import { connectEngine } from '../../src/drivers/docker/engine/engine.ts';
 
 /** What the user chose. connectEngine sets the variable for Testcontainers. */
 export const userDockerHost = process.env.KAFKA_CHAOS_TEST_DOCKER_HOST ?? process.env.DOCKER_HOST ?? '';

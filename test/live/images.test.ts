@@ -6,13 +6,13 @@ import { PassThrough } from 'node:stream';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import { findProgram } from '../../src/base/run-command.ts';
-import { usualKafkaVersions } from '../../src/commands/setup.ts';
-import { connectEngine } from '../../src/docker/engine/engine.ts';
-import { removeCluster } from '../../src/docker/engine/leftovers.ts';
-import { ownerLabels } from '../../src/docker/engine/ownership.ts';
-import { buildImage } from '../../src/docker/images/build.ts';
-import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
-import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
+import { connectEngine } from '../../src/drivers/docker/engine/engine.ts';
+import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
+import { ownerLabels } from '../../src/drivers/docker/engine/ownership.ts';
+import { buildImage } from '../../src/drivers/docker/images/build.ts';
+import { findKafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
+import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
+import { usualKafkaVersions } from '../../src/entry/commands/setup.ts';
 import { buildOfficialLike } from './official-like.ts';
 
 afterEach(() => {

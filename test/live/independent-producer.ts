@@ -3,9 +3,9 @@
  * own clock.
  */
 
-import { ownerLabels } from '../../src/docker/engine/ownership.ts';
-import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
+import { ownerLabels } from '../../src/drivers/docker/engine/ownership.ts';
+import { findKafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
 import { docker } from './engine.ts';
 
 const topic = 'independent';

@@ -11,8 +11,15 @@ import { pack } from 'tar-stream';
 import { Toxiproxy } from 'toxiproxy-node-client';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runCommand } from '../../src/base/run-command.ts';
-import type { Cluster } from '../../src/cluster/cluster.ts';
-import { defaultSizes } from '../../src/cluster/mode.ts';
+import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
+import { ensurePrograms } from '../../src/drivers/docker/engine/install.ts';
+import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
+import { ownerLabels } from '../../src/drivers/docker/engine/ownership.ts';
+import { findKafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
+import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
+import { followLog } from '../../src/drivers/docker/logs.ts';
+import type { Cluster } from '../../src/model/cluster/cluster.ts';
+import { defaultSizes } from '../../src/model/cluster/mode.ts';
 import {
   clients,
   createTopology,
@@ -20,14 +27,7 @@ import {
   type Link,
   type Node,
   services,
-} from '../../src/cluster/topology.ts';
-import { bootCluster, newClusterId } from '../../src/docker/boot.ts';
-import { ensurePrograms } from '../../src/docker/engine/install.ts';
-import { removeCluster } from '../../src/docker/engine/leftovers.ts';
-import { ownerLabels } from '../../src/docker/engine/ownership.ts';
-import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
-import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
-import { followLog } from '../../src/docker/logs.ts';
+} from '../../src/model/cluster/topology.ts';
 import { docker, listResources } from './engine.ts';
 
 const say = () => {};

@@ -1,8 +1,8 @@
 /** A test image that imitates the official one, for machines that cannot pull it. */
 import { basename, join } from 'node:path';
 import type Docker from 'dockerode';
-import { buildImage } from '../../src/docker/images/build.ts';
-import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
+import { buildImage } from '../../src/drivers/docker/images/build.ts';
+import { findKafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
 
 /** @returns the name of the image; give it as `--image` */
 export const buildOfficialLike = (docker: Docker, kafkaVersion: string): Promise<string> =>

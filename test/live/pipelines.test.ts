@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { findPipeline } from '../../src/features/pipeline/run/built-in/index.ts';
 import { type PipelineTestOptions, type RecordFunctions, startCluster } from '../../src/index.ts';
-import { findPipeline } from '../../src/pipelines/index.ts';
 
 const flawed = fileURLToPath(new URL('fixtures/flawed-pipeline.ts', import.meta.url));
 

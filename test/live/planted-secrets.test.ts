@@ -1,11 +1,11 @@
-/** Real programs print the secrets that they were given. test/secrets has the places that need no cluster. */
+/** Real programs print the secrets that they were given. test/base/secrets has the places that need no cluster. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { writeClientFiles } from '../../src/access/client-files.ts';
 import { type ExperimentInput, startCluster } from '../../src/index.ts';
+import { writeClientFiles } from '../../src/kafka/access/client-files.ts';
+import { findFilesWith, findLeaks, plant, unpackFolder } from '../base/secrets/planted.ts';
 import { choosePort } from '../choose-port.ts';
-import { findFilesWith, findLeaks, plant, unpackFolder } from '../secrets/planted.ts';
 import { stateEnv } from './attached/watching.ts';
 import { execute, resultsFolder } from './program.ts';
 

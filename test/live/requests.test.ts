@@ -5,11 +5,11 @@
 import * as kafka from '@platformatic/kafka';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { waitUntil } from '../../src/base/promises.ts';
-import type { Api } from '../../src/cluster/requests.ts';
 import type { ParametersOf } from '../../src/faults/index.ts';
 import { type ChaosCluster, startCluster } from '../../src/index.ts';
-import { brokerConnections } from '../../src/kafka/broker-connections.ts';
-import { errorNamesOf, fetchMetadata, type Request } from '../../src/kafka/request.ts';
+import { brokerConnections } from '../../src/kafka/requests/broker-connections.ts';
+import { errorNamesOf, fetchMetadata, type Request } from '../../src/kafka/requests/request.ts';
+import type { Api } from '../../src/model/cluster/requests.ts';
 
 let cluster: ChaosCluster;
 let connections: ReturnType<typeof brokerConnections>;

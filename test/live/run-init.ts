@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { parse } from 'yaml';
-import { createFolder, readFolder } from '../init/folder.ts';
+import { createFolder, readFolder } from '../jobs/init/folder.ts';
 
 /** @returns the content of the project file, and everything that was printed or written */
 export async function runInit(

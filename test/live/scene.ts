@@ -1,19 +1,19 @@
 /** A cluster with a topic, for tests of faults. */
 import { expect } from 'vitest';
 import { waitUntil } from '../../src/base/promises.ts';
-import type { AbilityName } from '../../src/cluster/abilities.ts';
-import type { ClusterWith } from '../../src/cluster/cluster.ts';
-import { defaultSizes, type Mode, type Sizes } from '../../src/cluster/mode.ts';
-import type { Settings } from '../../src/cluster/settings.ts';
-import { createTopology, findBroker, type Node } from '../../src/cluster/topology.ts';
-import { bootCluster, newClusterId } from '../../src/docker/boot.ts';
-import type { BootOptions } from '../../src/docker/boot-options.ts';
-import { removeCluster } from '../../src/docker/engine/leftovers.ts';
-import { findKafkaImage } from '../../src/docker/images/kafka-image.ts';
-import { findToxiproxyImage } from '../../src/docker/images/toxiproxy-image.ts';
+import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
+import type { BootOptions } from '../../src/drivers/docker/boot-options.ts';
+import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
+import { findKafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
+import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
 import type { ActiveFault, FaultContext } from '../../src/faults/fault.ts';
-import type { Evidence } from '../../src/history/entry.ts';
-import { type Admin, openAdmin } from '../../src/kafka/admin.ts';
+import { type Admin, openAdmin } from '../../src/kafka/requests/admin.ts';
+import type { AbilityName } from '../../src/model/cluster/abilities.ts';
+import type { ClusterWith } from '../../src/model/cluster/cluster.ts';
+import { defaultSizes, type Mode, type Sizes } from '../../src/model/cluster/mode.ts';
+import type { Settings } from '../../src/model/cluster/settings.ts';
+import { createTopology, findBroker, type Node } from '../../src/model/cluster/topology.ts';
+import type { Evidence } from '../../src/model/history/entry.ts';
 import { waitForFullIsr, waitForHealth } from '../../src/runner/conditions.ts';
 import { docker } from './engine.ts';
 

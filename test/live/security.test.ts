@@ -1,13 +1,13 @@
 /** A cluster with TLS, a login and permissions lets in who belongs in, and nobody else. */
 import { expect, onTestFinished, test } from 'vitest';
-import { writeClientFiles } from '../../src/access/client-files.ts';
-import type { Access } from '../../src/cluster/access.ts';
 import { startCluster } from '../../src/index.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
-import { platformaticError } from '../../src/kafka/client-errors.ts';
-import { alterConfig } from '../../src/kafka/configuration.ts';
-import { errorNamesOf } from '../../src/kafka/request.ts';
-import { tryLogin } from '../../src/kafka/scram.ts';
+import { writeClientFiles } from '../../src/kafka/access/client-files.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { platformaticError } from '../../src/kafka/requests/client-errors.ts';
+import { alterConfig } from '../../src/kafka/requests/configuration.ts';
+import { errorNamesOf } from '../../src/kafka/requests/request.ts';
+import { tryLogin } from '../../src/kafka/requests/scram.ts';
+import type { Access } from '../../src/model/cluster/access.ts';
 import { runInit } from './run-init.ts';
 
 test('a secure cluster refuses strangers, each with its own error', async () => {

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { programName } from '../../src/base/program-name.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
 import { listResources } from './engine.ts';
 import { execute } from './program.ts';
 

@@ -1,8 +1,8 @@
 /** `watchCluster` around a change that it does not make itself. test/live/attached has the command. */
 import { expect, test, vi } from 'vitest';
 import { startCluster, watchCluster } from '../../src/index.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
-import { alterConfig } from '../../src/kafka/configuration.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { alterConfig } from '../../src/kafka/requests/configuration.ts';
 import { listWatchTopics, stateEnv } from './attached/watching.ts';
 import { resultsFolder } from './program.ts';
 

@@ -1,7 +1,8 @@
 /** The reference of the suites, experiments and studies that come with kafka-chaos. */
+
+import { loadStudies } from '../../src/jobs/sweep/study.ts';
 import { loadAbout, loadAllExperiments } from '../../src/runner/experiment/load.ts';
 import { suitePurposes, suites } from '../../src/runner/experiment/suites.ts';
-import { loadStudies } from '../../src/runner/sweep/study.ts';
 import { formatNames, formatPlainText, formatTable } from './markdown.ts';
 
 export async function describeBuiltInExperiments(): Promise<string[]> {

@@ -1,10 +1,10 @@
 /** The reference of experiments. Types, limits and defaults come from the schemas that validate them. */
 import type ts from 'typescript';
 import { z } from 'zod';
+import { studySchema } from '../../src/jobs/sweep/study.ts';
 import { experimentSchema } from '../../src/runner/experiment/experiment.ts';
 import { stepKinds } from '../../src/runner/method.ts';
 import type { StepKind } from '../../src/runner/steps/step.ts';
-import { studySchema } from '../../src/runner/sweep/study.ts';
 import { checker, listExports, readComment } from './declarations.ts';
 import { type Field, formatFieldTable } from './field-table.ts';
 import { describeField, type Schema, toJson, toSentence } from './schema-field.ts';

@@ -1,8 +1,9 @@
 /** The reference of faults and their targets. */
-import { linkTargetForms } from '../../src/cluster/link-targets.ts';
-import { nodeTargetForms } from '../../src/cluster/targets.ts';
+
 import type { Fault } from '../../src/faults/fault.ts';
 import { faults } from '../../src/faults/index.ts';
+import { linkTargetForms } from '../../src/model/cluster/link-targets.ts';
+import { nodeTargetForms } from '../../src/model/cluster/targets.ts';
 import { formatFieldTable } from './field-table.ts';
 import { formatPlainText, formatTable } from './markdown.ts';
 import { describeField, formatValue, type Schema, toJson, toSentence } from './schema-field.ts';

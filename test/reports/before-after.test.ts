@@ -2,16 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { compareFolders } from '../../src/analysis/compare/compare.ts';
-import { getGateOutcome } from '../../src/analysis/gate/gate.ts';
 import { UsageError } from '../../src/base/errors.ts';
+import { compareFolders } from '../../src/judge/analysis/compare/compare.ts';
+import { getGateOutcome } from '../../src/judge/analysis/gate/gate.ts';
+import type { Results } from '../../src/judge/results/results.ts';
+import { judgeUpgrade } from '../../src/judge/results/upgrade/judgement.ts';
+import type { UpgradeRequest } from '../../src/judge/results/upgrade/request.ts';
 import { compareBeforeAfter } from '../../src/reports/upgrade/before-after.ts';
-import type { Results } from '../../src/results/results.ts';
-import { judgeUpgrade } from '../../src/results/upgrade/judgement.ts';
-import type { UpgradeRequest } from '../../src/results/upgrade/request.ts';
-import { folder, fourSeconds, nineSeconds, repeats } from '../analysis/compare/literal-runs.ts';
-import { writeResults } from '../analysis/tradeoff/literal-sweep.ts';
-import { literalUpgrade } from '../results/upgrade/literal-upgrade.ts';
+import { folder, fourSeconds, nineSeconds, repeats } from '../judge/analysis/compare/literal-runs.ts';
+import { writeResults } from '../judge/analysis/tradeoff/literal-sweep.ts';
+import { literalUpgrade } from '../judge/results/upgrade/literal-upgrade.ts';
 
 let place: string;
 beforeEach(() => {

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { defaultSizes } from '../../src/cluster/mode.ts';
-import { createTopology } from '../../src/cluster/topology.ts';
 import type { FaultContext } from '../../src/faults/fault.ts';
 import { findFault } from '../../src/faults/index.ts';
-import type { EventBody } from '../../src/history/entry.ts';
+import { defaultSizes } from '../../src/model/cluster/mode.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
+import type { EventBody } from '../../src/model/history/entry.ts';
 import { activeFaults } from '../../src/runner/active-faults.ts';
 import type { CheckedUse } from '../../src/runner/fault-use.ts';
 import type { Resolved } from '../../src/runner/targets/resolve.ts';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { expect, test, vi } from 'vitest';
-import { measureOffset } from '../../src/cluster/clock-offset.ts';
-import type { Cluster } from '../../src/cluster/cluster.ts';
-import { withLocalTimes } from '../../src/cluster/local-times.ts';
+import { measureOffset } from '../../src/model/cluster/clock-offset.ts';
+import type { Cluster } from '../../src/model/cluster/cluster.ts';
+import { withLocalTimes } from '../../src/model/cluster/local-times.ts';
 import { observeEngineClock } from '../../src/runner/disturbances/engine-clock.ts';
 
 test.each([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { migrationPhases } from '../../src/cluster/migration.ts';
-import { defaultSizes, modes, standingModes } from '../../src/cluster/mode.ts';
-import { createTopology } from '../../src/cluster/topology.ts';
+import { migrationPhases } from '../../src/model/cluster/migration.ts';
+import { defaultSizes, modes, standingModes } from '../../src/model/cluster/mode.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
 import { checkExperiment } from '../../src/runner/experiment/validate-mode.ts';
 import {
   describeStep,

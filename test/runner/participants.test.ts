@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { startWriter } from '../../src/features/clients/run/application.ts';
 import { startPipeline } from '../../src/features/pipeline/run/pipeline.ts';
-import { rawProducer } from '../../src/kafka/raw-producer.ts';
+import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
 import { everybody, fail, stageRun } from './staged-run.ts';
 
 const { applications, app, pipeline } = everybody;

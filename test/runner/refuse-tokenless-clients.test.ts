@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TokenLogin } from '../../src/cluster/token-login.ts';
+import type { TokenLogin } from '../../src/model/cluster/token-login.ts';
 import { intact } from '../../src/runner/experiment/expectation.ts';
 import { parseExperiment } from '../../src/runner/experiment/experiment.ts';
 import { refuseTokenlessClients } from '../../src/runner/experiment/refuse-tokenless-clients.ts';

@@ -3,8 +3,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
+import { startObservers } from '../../src/kafka/workloads/observers/index.ts';
 import { intact } from '../../src/runner/experiment/expectation.ts';
-import { startObservers } from '../../src/workloads/observers/index.ts';
 import { everybody, fail, type Stage, stageRun } from './staged-run.ts';
 
 function stageEverybody() {

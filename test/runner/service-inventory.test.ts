@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { compareInventories } from '../../src/kafka/compare-inventory.ts';
-import type { Inventory } from '../../src/kafka/inventory.ts';
-import { seededGroup } from '../../src/kafka/seed.ts';
+import { compareInventories } from '../../src/kafka/requests/compare-inventory.ts';
+import type { Inventory } from '../../src/kafka/requests/inventory.ts';
+import { seededGroup } from '../../src/kafka/requests/seed.ts';
 import { ignoreServiceProgress } from '../../src/runner/steps/compare-inventory.ts';
 
 const before: Inventory = {

@@ -2,9 +2,9 @@
  * A simulated cluster for the steps of a method. For faults that administer Kafka, import faults/mocks.ts
  * first.
  */
-import type { Mode } from '../../src/cluster/mode.ts';
-import type { Node } from '../../src/cluster/topology.ts';
-import type { Event, EventBody } from '../../src/history/entry.ts';
+import type { Mode } from '../../src/model/cluster/mode.ts';
+import type { Node } from '../../src/model/cluster/topology.ts';
+import type { Event, EventBody } from '../../src/model/history/entry.ts';
 import { activeFaults } from '../../src/runner/active-faults.ts';
 import { executeSteps, type StepInput, stepSchema } from '../../src/runner/method.ts';
 import { createRandom } from '../../src/runner/random.ts';

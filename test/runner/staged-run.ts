@@ -8,62 +8,62 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
-import { removeClientFiles } from '../../src/access/client-files.ts';
-import type { Prometheus } from '../../src/cluster/abilities.ts';
-import type { Cluster } from '../../src/cluster/cluster.ts';
-import type { Driver } from '../../src/cluster/driver.ts';
-import { defaultSizes } from '../../src/cluster/mode.ts';
 import { pushExporterMetrics } from '../../src/features/alerts/run/exporter-metrics.ts';
 import { readAlerts } from '../../src/features/alerts/run/read-alerts.ts';
 import { readMetrics } from '../../src/features/alerts/run/read-metrics.ts';
 import { startApp } from '../../src/features/app/run/app.ts';
 import { startReader, startWriter } from '../../src/features/clients/run/application.ts';
 import { startPipeline } from '../../src/features/pipeline/run/pipeline.ts';
-import type { RunClock } from '../../src/history/clock.ts';
-import type { Entry, Event } from '../../src/history/entry.ts';
-import { openJournal } from '../../src/history/journal.ts';
-import { openAdmin } from '../../src/kafka/admin.ts';
-import { activeController, coordinator, reassign } from '../../src/kafka/administration.ts';
-import type { Producer } from '../../src/kafka/attempt.ts';
-import { describeConfig } from '../../src/kafka/configuration.ts';
-import { endOffsets, readAll, readReplicas } from '../../src/kafka/final-reader.ts';
-import { isCoordinated } from '../../src/kafka/group-offsets.ts';
-import { rawProducer } from '../../src/kafka/raw-producer.ts';
-import { rawReader } from '../../src/kafka/raw-reader.ts';
-import { fetchMinIsr } from '../../src/kafka/topic-limits.ts';
+import { removeClientFiles } from '../../src/kafka/access/client-files.ts';
+import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { activeController, coordinator, reassign } from '../../src/kafka/requests/administration.ts';
+import type { Producer } from '../../src/kafka/requests/attempt.ts';
+import { describeConfig } from '../../src/kafka/requests/configuration.ts';
+import { endOffsets, readAll, readReplicas } from '../../src/kafka/requests/final-reader.ts';
+import { isCoordinated } from '../../src/kafka/requests/group-offsets.ts';
+import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
+import { rawReader } from '../../src/kafka/requests/raw-reader.ts';
+import { fetchMinIsr } from '../../src/kafka/requests/topic-limits.ts';
+import { startAdminProbe } from '../../src/kafka/workloads/admin-probe.ts';
+import { type RunningConsumer, startConsumer } from '../../src/kafka/workloads/consumer.ts';
+import { startNewClients } from '../../src/kafka/workloads/new-clients.ts';
+import { startObservers } from '../../src/kafka/workloads/observers/index.ts';
+import { startTransactions } from '../../src/kafka/workloads/transactions.ts';
+import type { Prometheus } from '../../src/model/cluster/abilities.ts';
+import type { Cluster } from '../../src/model/cluster/cluster.ts';
+import type { Driver } from '../../src/model/cluster/driver.ts';
+import { defaultSizes } from '../../src/model/cluster/mode.ts';
+import type { RunClock } from '../../src/model/history/clock.ts';
+import type { Entry, Event } from '../../src/model/history/entry.ts';
+import { openJournal } from '../../src/model/history/journal.ts';
 import { type ExperimentInput, parseExperiment } from '../../src/runner/experiment/experiment.ts';
 import { type RunPlan, type RunReporter, runExperiment } from '../../src/runner/run.ts';
-import { startAdminProbe } from '../../src/workloads/admin-probe.ts';
-import { type RunningConsumer, startConsumer } from '../../src/workloads/consumer.ts';
-import { startNewClients } from '../../src/workloads/new-clients.ts';
-import { startObservers } from '../../src/workloads/observers/index.ts';
-import { startTransactions } from '../../src/workloads/transactions.ts';
 import { SimulatedCluster, topic } from '../faults/simulated-cluster.ts';
 import { adminOf, clusterOf } from '../faults/simulated-driver.ts';
 
-vi.mock('../../src/history/journal.ts', async (importActual) => ({
+vi.mock('../../src/model/history/journal.ts', async (importActual) => ({
   ...(await importActual<object>()),
   openJournal: vi.fn(),
 }));
-vi.mock('../../src/kafka/admin.ts');
-vi.mock('../../src/kafka/administration.ts');
-vi.mock('../../src/kafka/configuration.ts');
-vi.mock('../../src/kafka/final-reader.ts');
-vi.mock('../../src/kafka/group-offsets.ts');
-vi.mock('../../src/kafka/raw-producer.ts');
-vi.mock('../../src/kafka/raw-reader.ts');
-vi.mock('../../src/kafka/topic-limits.ts');
+vi.mock('../../src/kafka/requests/admin.ts');
+vi.mock('../../src/kafka/requests/administration.ts');
+vi.mock('../../src/kafka/requests/configuration.ts');
+vi.mock('../../src/kafka/requests/final-reader.ts');
+vi.mock('../../src/kafka/requests/group-offsets.ts');
+vi.mock('../../src/kafka/requests/raw-producer.ts');
+vi.mock('../../src/kafka/requests/raw-reader.ts');
+vi.mock('../../src/kafka/requests/topic-limits.ts');
 vi.mock('../../src/features/alerts/run/exporter-metrics.ts');
 vi.mock('../../src/features/alerts/run/read-alerts.ts');
 vi.mock('../../src/features/alerts/run/read-metrics.ts');
-vi.mock('../../src/workloads/admin-probe.ts');
+vi.mock('../../src/kafka/workloads/admin-probe.ts');
 vi.mock('../../src/features/app/run/app.ts');
 vi.mock('../../src/features/clients/run/application.ts');
-vi.mock('../../src/workloads/consumer.ts', { spy: true });
-vi.mock('../../src/workloads/new-clients.ts');
-vi.mock('../../src/workloads/observers/index.ts');
+vi.mock('../../src/kafka/workloads/consumer.ts', { spy: true });
+vi.mock('../../src/kafka/workloads/new-clients.ts');
+vi.mock('../../src/kafka/workloads/observers/index.ts');
 vi.mock('../../src/features/pipeline/run/pipeline.ts');
-vi.mock('../../src/workloads/transactions.ts');
+vi.mock('../../src/kafka/workloads/transactions.ts');
 
 function createGate(): RunningConsumer['gate'] {
   let connections = 1;
@@ -350,7 +350,7 @@ type LogRecord = Parameters<Parameters<typeof readAll>[2]>[0];
 type Recorder = (entry: Entry) => void;
 
 const { openJournal: openRealJournal } = await vi.importActual<{ openJournal: typeof openJournal }>(
-  '../../src/history/journal.ts',
+  '../../src/model/history/journal.ts',
 );
 
 function traceJournal({ note, open }: Script, events: Event[]) {

@@ -1,6 +1,6 @@
 package main
 
-// Error responses. src/cluster/requests.ts lists the same APIs.
+// Error responses. src/model/cluster/requests.ts lists the same APIs.
 
 const produce = 0
 

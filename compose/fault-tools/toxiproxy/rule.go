@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// What a request fault does, and to which requests. src/cluster/requests.ts explains the fields.
+// What a request fault does, and to which requests. src/model/cluster/requests.ts explains the fields.
 type settings struct {
 	Name          string           `json:"name"`
 	APIs          []int16          `json:"apis"`

@@ -1,5 +1,5 @@
 /** What Prometheus saw during a run. */
-import type { EventFields } from '../../history/validate.ts';
+import type { EventFields } from '../../model/history/validate.ts';
 
 export type AlertEventBody =
   /** What happened to an alert rule during the run, as Prometheus evaluated it. */
@@ -19,7 +19,7 @@ export type AlertEventBody =
   /** A metric as Prometheus saw it: its value after each change, null while it had no data. */
   | { kind: 'metric'; name: string; values: { atNs: number; value: number | null }[] };
 
-declare module '../../history/entry.ts' {
+declare module '../../model/history/entry.ts' {
   interface FeatureEvents {
     alerts: AlertEventBody;
   }

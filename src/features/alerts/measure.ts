@@ -1,10 +1,10 @@
 /** Alerts: which ones fired after the first fault, and how long that took. */
 import { z } from 'zod';
-import type { EventOf, PhaseName } from '../../history/entry.ts';
-import { trackInjection } from '../../history/measures/faults.ts';
-import { combineFolds, type Fold, listEvents, mapResult } from '../../history/measures/fold.ts';
-import { count, ms, msOrNull } from '../../history/measures/schema.ts';
-import { ceilMs, floorMs } from '../../history/measures/time.ts';
+import type { EventOf, PhaseName } from '../../model/history/entry.ts';
+import { trackInjection } from '../../model/history/measures/faults.ts';
+import { combineFolds, type Fold, listEvents, mapResult } from '../../model/history/measures/fold.ts';
+import { count, ms, msOrNull } from '../../model/history/measures/schema.ts';
+import { ceilMs, floorMs } from '../../model/history/measures/time.ts';
 
 const state = z.enum(['fired', 'pending', 'false alarm', 'silent', 'no data']);
 

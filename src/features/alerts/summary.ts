@@ -1,4 +1,4 @@
-import { formatLongDuration, pluralize } from '../../text/words.ts';
+import { formatLongDuration, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../context.ts';
 import type { Alert, Alerts } from './measure.ts';
 

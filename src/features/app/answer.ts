@@ -1,6 +1,6 @@
-import { isOngoing } from '../../history/measures/outages.ts';
-import type { Availability } from '../../history/measures/windows.ts';
-import { formatDuration } from '../../text/words.ts';
+import { formatDuration } from '../../base/text/words.ts';
+import { isOngoing } from '../../model/history/measures/outages.ts';
+import type { Availability } from '../../model/history/measures/windows.ts';
 import type { JudgedContext } from '../context.ts';
 import type { Answer } from '../view.ts';
 import { hasEarlyAppOutage, hasUnjudgedAppOutage } from './summary.ts';

@@ -1,8 +1,8 @@
 /** The user's own application (`--app-health`), measured by its health check. */
-import { formatTime } from '../../history/measures/outages.ts';
-import { measureService } from '../../history/measures/service.ts';
-import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
-import { type Availability, availability } from '../../history/measures/windows.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
+import { measureService } from '../../model/history/measures/service.ts';
+import { ignoreWarmUp } from '../../model/history/measures/warm-up.ts';
+import { type Availability, availability } from '../../model/history/measures/windows.ts';
 import type { Feature } from '../feature.ts';
 import type { Drawing } from '../view.ts';
 import { answerApp } from './answer.ts';

@@ -1,9 +1,9 @@
 /** The rows of a run's summary about the user's application (`--app-health`). */
 
-import { formatOutage, isOngoing } from '../../history/measures/outages.ts';
-import type { Availability } from '../../history/measures/windows.ts';
-import { hasMaximum } from '../../text/quantity.ts';
-import { formatDuration } from '../../text/words.ts';
+import { hasMaximum } from '../../base/text/quantity.ts';
+import { formatDuration } from '../../base/text/words.ts';
+import { formatOutage, isOngoing } from '../../model/history/measures/outages.ts';
+import type { Availability } from '../../model/history/measures/windows.ts';
 import type { JudgedContext } from '../context.ts';
 import { inTable, row, type SummaryRow } from '../view.ts';
 

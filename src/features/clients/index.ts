@@ -1,9 +1,9 @@
 /** Client libraries (`--client`): their producers, and their consumer groups. */
 import { z } from 'zod';
-import { client, measureClient } from '../../history/measures/client.ts';
-import { combineNamed } from '../../history/measures/fold.ts';
-import { formatOutage } from '../../history/measures/outages.ts';
-import { pluralize } from '../../text/words.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { client, measureClient } from '../../model/history/measures/client.ts';
+import { combineNamed } from '../../model/history/measures/fold.ts';
+import { formatOutage } from '../../model/history/measures/outages.ts';
 import type { Workload } from '../context.ts';
 import type { Feature } from '../feature.ts';
 import { row } from '../view.ts';

@@ -1,12 +1,12 @@
 /** Measures the consumer group of a client library, and checks what it received. */
 import { z } from 'zod';
-import { checkers } from '../../history/checkers/index.ts';
-import { countRedeliveries, measureConsumption } from '../../history/measures/consumer.ts';
-import { combineFolds, type Fold, mapResult } from '../../history/measures/fold.ts';
-import { findings } from '../../history/measures/schema.ts';
-import { ignoreWarmUp } from '../../history/measures/warm-up.ts';
-import { type Availability, availability } from '../../history/measures/windows.ts';
-import type { WriteLedger } from '../../history/write-ledger.ts';
+import { checkers } from '../../model/history/checkers/index.ts';
+import { countRedeliveries, measureConsumption } from '../../model/history/measures/consumer.ts';
+import { combineFolds, type Fold, mapResult } from '../../model/history/measures/fold.ts';
+import { findings } from '../../model/history/measures/schema.ts';
+import { ignoreWarmUp } from '../../model/history/measures/warm-up.ts';
+import { type Availability, availability } from '../../model/history/measures/windows.ts';
+import type { WriteLedger } from '../../model/history/write-ledger.ts';
 
 const safety = z.object({
   undelivered: findings('Acknowledged writes in the log that were never delivered to this group'),

@@ -2,7 +2,7 @@
  * The events of the background load. A history has no entry for its records, only totals. Rates are in bytes
  * per second.
  */
-import type { EventFields } from '../../history/validate.ts';
+import type { EventFields } from '../../model/history/validate.ts';
 
 export interface LoadShape {
   /** Of the values of all records. */
@@ -66,7 +66,7 @@ export type LoadEventBody =
   /** The processor time that each broker has used since it started. */
   | { kind: 'load-cpus'; usedMs: number[] };
 
-declare module '../../history/entry.ts' {
+declare module '../../model/history/entry.ts' {
   interface FeatureEvents {
     load: LoadEventBody;
   }

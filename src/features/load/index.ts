@@ -1,5 +1,5 @@
 /** The background load (`--load`): producers and consumers that keep the cluster busy. */
-import { formatRate } from '../../text/bytes.ts';
+import { formatRate } from '../../base/text/bytes.ts';
 import type { Feature } from '../feature.ts';
 import { drawLoad } from './draw.ts';
 import { events } from './events.ts';

@@ -1,4 +1,4 @@
-import { formatBytes, formatRate } from '../../text/bytes.ts';
+import { formatBytes, formatRate } from '../../base/text/bytes.ts';
 import type { Load } from './measure/index.ts';
 
 /** "10MB/s,data:1GB": tells different loads apart, without spaces, and without what has its default. */

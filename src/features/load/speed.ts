@@ -3,7 +3,7 @@
  * so the limits come from periods on one version (results/reference/load): while other programs used about
  * the same CPU time, the latency differed by a factor of up to 2.2. The CPU time differed by up to 1.6.
  */
-import { formatDuration } from '../../text/words.ts';
+import { formatDuration } from '../../base/text/words.ts';
 import type { Statement } from '../statement.ts';
 import type { LoadPhase } from './measure/phase.ts';
 

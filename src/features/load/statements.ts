@@ -1,7 +1,7 @@
 /** Whether the cluster carried the load of an upgrade, and whether it is as fast as before. */
 
-import { formatRate } from '../../text/bytes.ts';
-import { formatDuration, pluralize } from '../../text/words.ts';
+import { formatRate } from '../../base/text/bytes.ts';
+import { formatDuration, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
 import { weighEvidence } from '../statement.ts';

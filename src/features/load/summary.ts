@@ -1,9 +1,9 @@
 /** What happened to the background load, as rows of a summary. */
 
-import { brokerName } from '../../cluster/broker-name.ts';
-import { formatBytes, formatRate } from '../../text/bytes.ts';
-import { hasMinimum } from '../../text/quantity.ts';
-import { formatCount, formatDuration } from '../../text/words.ts';
+import { formatBytes, formatRate } from '../../base/text/bytes.ts';
+import { hasMinimum } from '../../base/text/quantity.ts';
+import { formatCount, formatDuration } from '../../base/text/words.ts';
+import { brokerName } from '../../model/cluster/broker-name.ts';
 import type { JudgedContext } from '../context.ts';
 import { inTable, row, type SummaryParts } from '../view.ts';
 import type { CatchUp } from './measure/catch-up.ts';

@@ -1,6 +1,6 @@
 /** The background load over time. */
-import { combineFolds, type Fold, listEvents, mapResult } from '../../history/measures/fold.ts';
-import { nsPerMs } from '../../history/measures/time.ts';
+import { combineFolds, type Fold, listEvents, mapResult } from '../../model/history/measures/fold.ts';
+import { nsPerMs } from '../../model/history/measures/time.ts';
 import { getPercentile, getRate, sum } from './measure/samples.ts';
 
 /** The background load in a period of a second or more. */

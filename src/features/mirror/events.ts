@@ -1,5 +1,5 @@
 /** What happened to the records of the mirrored topic, in both regions. */
-import type { EventFields } from '../../history/validate.ts';
+import type { EventFields } from '../../model/history/validate.ts';
 import {
   type EffectiveSettings,
   type fileFormats,
@@ -51,7 +51,7 @@ export type MirrorEventBody =
   /** The whole copy was read. The `unfinished` groups have not reached its end. */
   | { kind: 'mirror-ended'; unfinished: GroupName[] };
 
-declare module '../../history/entry.ts' {
+declare module '../../model/history/entry.ts' {
   interface FeatureEvents {
     mirror: MirrorEventBody;
   }

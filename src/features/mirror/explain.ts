@@ -1,6 +1,6 @@
 /** Names the setting behind each finding, and the values that help. */
 
-import { compareVersions } from '../../cluster/mode.ts';
+import { compareVersions } from '../../model/cluster/mode.ts';
 import type { Mirror } from './measure/schema.ts';
 import { getSyncIntervals, groupNames, isExactlyOnce, type SettingName } from './model.ts';
 import { spellSetting } from './spelling.ts';

@@ -1,5 +1,5 @@
 /** A standby cluster in another region, to which MirrorMaker 2 copies a topic and its consumer groups. */
-import { pluralize } from '../../text/words.ts';
+import { pluralize } from '../../base/text/words.ts';
 import type { Feature } from '../feature.ts';
 import { events } from './events.ts';
 import { listCauses } from './explain.ts';

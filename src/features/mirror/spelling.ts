@@ -1,4 +1,4 @@
-import { editDistance } from '../../text/suggest.ts';
+import { editDistance } from '../../base/text/suggest.ts';
 import { type fileFormats, knownSettings, type SettingName } from './model.ts';
 
 interface Place {

@@ -1,5 +1,5 @@
 /** The rows of a run's summary about its standby cluster. */
-import { formatCount, formatDuration, formatKnown, pluralize } from '../../text/words.ts';
+import { formatCount, formatDuration, formatKnown, pluralize } from '../../base/text/words.ts';
 import { type Answer, row, type SummaryRow } from '../view.ts';
 import { listCauses, spellChanges } from './explain.ts';
 import type { Failover, Mirror } from './measure/schema.ts';

@@ -1,6 +1,6 @@
 /** What a failover would have cost at each time of the run, as charts. */
-import { type Fold, mapResult } from '../../history/measures/fold.ts';
-import { ceilMs } from '../../history/measures/time.ts';
+import { type Fold, mapResult } from '../../model/history/measures/fold.ts';
+import { ceilMs } from '../../model/history/measures/time.ts';
 import type { Drawing, Period } from '../view.ts';
 import { followMirror } from './measure/story.ts';
 import { type GroupName, groupNames, mapGroups } from './model.ts';

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Answer } from '../view.ts';
 import type { MeasuredPipeline } from './measure/index.ts';
 

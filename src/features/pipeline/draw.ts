@@ -1,4 +1,4 @@
-import { formatCount, formatDuration } from '../../text/words.ts';
+import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Drawing, MarkLane, Period, ServiceLane } from '../view.ts';
 import type { MeasuredPipeline } from './measure/index.ts';
 import type { InputCluster, PipelineOverTime } from './timeline.ts';

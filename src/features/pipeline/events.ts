@@ -1,8 +1,8 @@
 /** What a history records about a pipeline: its inputs and outputs, its instances and its consumer group. */
 
-import type { GroupMember } from '../../cluster/group-member.ts';
-import { type OperationOutcome, outcomes } from '../../history/entry.ts';
-import type { EventFields } from '../../history/validate.ts';
+import type { GroupMember } from '../../model/cluster/group-member.ts';
+import { type OperationOutcome, outcomes } from '../../model/history/entry.ts';
+import type { EventFields } from '../../model/history/validate.ts';
 
 export const instanceSignals = ['SIGTERM', 'SIGKILL', 'SIGSTOP'] as const;
 export type InstanceSignal = (typeof instanceSignals)[number];
@@ -72,7 +72,7 @@ export type PipelineEventBody =
   /** An instance got a signal at `signalledNs`, and has now exited or is frozen. */
   | { kind: 'pipeline-interrupted'; instance: number; signal: InstanceSignal; signalledNs: number };
 
-declare module '../../history/entry.ts' {
+declare module '../../model/history/entry.ts' {
   interface FeatureEvents {
     pipeline: PipelineEventBody;
   }

@@ -1,6 +1,6 @@
 /** What the evidence about a pipeline shows, and what usually fixes it. */
 
-import { formatCount, formatDuration } from '../../text/words.ts';
+import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Guarantee } from './events.ts';
 import type { Cause } from './measure/cause.ts';
 

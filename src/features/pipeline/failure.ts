@@ -1,4 +1,4 @@
-import { formatCount, pluralize } from '../../text/words.ts';
+import { formatCount, pluralize } from '../../base/text/words.ts';
 import { explainCause } from './explain-cause.ts';
 import type { Cause } from './measure/cause.ts';
 import type { MeasuredPipeline } from './measure/index.ts';

@@ -1,6 +1,6 @@
 /** The answer about a pipeline, in the same words for runs, tests, upgrades and changes. */
 
-import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
 import type { OutputDefect } from './events.ts';

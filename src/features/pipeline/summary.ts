@@ -1,6 +1,6 @@
 /** The rows of a run's summary about its pipeline. */
 
-import { formatDuration, formatRange, pluralize } from '../../text/words.ts';
+import { formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';

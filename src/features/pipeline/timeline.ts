@@ -2,10 +2,10 @@
  * When a pipeline paused, and when the inputs were sent that it lost or duplicated. The counts add up to
  * those of run.json.
  */
-import type { EventOf } from '../../history/entry.ts';
-import type { Fold } from '../../history/measures/fold.ts';
-import { keepHeaviest } from '../../history/measures/keep-heaviest.ts';
-import { ceilMs, floorMs, merge, type Span } from '../../history/measures/time.ts';
+import type { EventOf } from '../../model/history/entry.ts';
+import type { Fold } from '../../model/history/measures/fold.ts';
+import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
+import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/time.ts';
 import { createPipelineLedger, type JudgedInput, listGaps } from './measure/ledger.ts';
 import { isStall } from './measure/stalls.ts';
 

@@ -3,7 +3,7 @@
  * shows the Pareto front: every point above or to the right of it is worse than some other point.
  */
 import { scaleLinear } from 'd3-scale';
-import type { Interval } from '../../analysis/statistics/bootstrap.ts';
+import type { Interval } from '../../judge/analysis/statistics/bootstrap.ts';
 import { type Box, type Label, lineHeight, placeLabels } from './labels.ts';
 import { gridLine, type Shape, shape } from './svg.ts';
 

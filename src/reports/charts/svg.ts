@@ -1,6 +1,6 @@
 /** SVG drawings as plain data. A report page turns them into elements; `svgFile` makes a file. */
 
-import { escapeXml } from '../../text/markup.ts';
+import { escapeXml } from '../../base/text/markup.ts';
 import { readStyle } from '../style/read-style.ts';
 
 /** An SVG element. */

@@ -3,16 +3,16 @@
  * first, then the cells with changes, the worst first.
  */
 import { styleText } from 'node:util';
-import { cellName } from '../../analysis/compare/cells.ts';
+import { escapeMarkdown } from '../../base/text/markup.ts';
+import { markdownTable, type RowStyle, type Table, terminalTable } from '../../base/text/table.ts';
+import { formatTimestamp, indent, pluralize, shortenList, wrapParagraph } from '../../base/text/words.ts';
+import { cellName } from '../../judge/analysis/compare/cells.ts';
 import {
   type ComparedCell,
   type ComparedFolders,
   listCertainFailures,
-} from '../../analysis/compare/compare.ts';
-import { type JudgedComparison, verdicts } from '../../analysis/compare/judge.ts';
-import { escapeMarkdown } from '../../text/markup.ts';
-import { markdownTable, type RowStyle, type Table, terminalTable } from '../../text/table.ts';
-import { formatTimestamp, indent, pluralize, shortenList, wrapParagraph } from '../../text/words.ts';
+} from '../../judge/analysis/compare/compare.ts';
+import { type JudgedComparison, verdicts } from '../../judge/analysis/compare/judge.ts';
 import { describeUnusedRuns } from '../run/describe.ts';
 import {
   explainDiffering,

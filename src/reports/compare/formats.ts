@@ -1,13 +1,13 @@
 /** The numbers and verdicts of a comparison as text. */
 
-import { getPatienceMs } from '../../analysis/compare/cells.ts';
-import type { ComparedFolders } from '../../analysis/compare/compare.ts';
-import { type JudgedComparison, type Sample, significanceLevel } from '../../analysis/compare/judge.ts';
-import type { ComparedMeasure } from '../../analysis/compare/measures.ts';
-import type { Violations } from '../../analysis/compare/new-damage.ts';
-import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
-import type { MedianInterval } from '../../results/median.ts';
-import { formatCount, formatDuration, formatInterval, pluralize } from '../../text/words.ts';
+import { formatCount, formatDuration, formatInterval, pluralize } from '../../base/text/words.ts';
+import { getPatienceMs } from '../../judge/analysis/compare/cells.ts';
+import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
+import { type JudgedComparison, type Sample, significanceLevel } from '../../judge/analysis/compare/judge.ts';
+import type { ComparedMeasure } from '../../judge/analysis/compare/measures.ts';
+import type { Violations } from '../../judge/analysis/compare/new-damage.ts';
+import type { MedianInterval } from '../../judge/results/median.ts';
+import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
 
 /** "8.4 s", "≥ 60.0 s" for an ongoing outage, "not seen"; for the outcome, "2 of 8". */
 export function formatMedian({ values, median, ongoing }: Sample, measure: ComparedMeasure): string {

@@ -3,21 +3,21 @@
  * that changed.
  */
 
-import { type Cell, cellName } from '../../analysis/compare/cells.ts';
+import { formatCount, formatRange, pluralize, shortenList, wrapText } from '../../base/text/words.ts';
+import { type Cell, cellName } from '../../judge/analysis/compare/cells.ts';
 import {
   type ComparedCell,
   type ComparedFolders,
   listCertainFailures,
   listOverallWorse,
   listWorse,
-} from '../../analysis/compare/compare.ts';
-import type { MeasuredValue } from '../../analysis/compare/measures.ts';
-import { listFailed, listViolated, type NewFailure } from '../../analysis/compare/new-damage.ts';
-import type { LongerOutage } from '../../analysis/compare/usual-range.ts';
-import { formatTime } from '../../history/measures/outages.ts';
-import { getValue } from '../../results/measures.ts';
-import { isTooSlowForBaseline } from '../../results/outcomes.ts';
-import { formatCount, formatRange, pluralize, shortenList, wrapText } from '../../text/words.ts';
+} from '../../judge/analysis/compare/compare.ts';
+import type { MeasuredValue } from '../../judge/analysis/compare/measures.ts';
+import { listFailed, listViolated, type NewFailure } from '../../judge/analysis/compare/new-damage.ts';
+import type { LongerOutage } from '../../judge/analysis/compare/usual-range.ts';
+import { getValue } from '../../judge/results/measures.ts';
+import { isTooSlowForBaseline } from '../../judge/results/outcomes.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
 import { explainDiffering, formatMedian, formatMedianDifference } from './formats.ts';
 
 /** More differences, such as all defaults of another version of Kafka, are only counted. */

@@ -1,6 +1,6 @@
 /** The frame of every HTML file. Its policy forbids network requests, and all scripts but its own. */
 import { createHash } from 'node:crypto';
-import { escapeXml } from '../../text/markup.ts';
+import { escapeXml } from '../../base/text/markup.ts';
 
 /** @param body markup */
 export function htmlFile(title: string, style: string, body: string, script?: string): string {

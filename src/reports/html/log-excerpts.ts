@@ -1,5 +1,5 @@
 /** The lines that the nodes logged around the faults. */
-import { maskText } from '../../secrets/mask-text.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
 
 /** Lines of one node's log, in order; a line in between says how many records are omitted. */
 export interface NodeLogExcerpt {

@@ -3,14 +3,14 @@
  * small file.
  */
 
-import { type ComparedFolders, compareFolders, mapWorseRuns } from '../../analysis/compare/compare.ts';
-import { getGateOutcome } from '../../analysis/gate/gate.ts';
-import { analyzeTradeoff, comparableSweep } from '../../analysis/tradeoff/recommend.ts';
 import { programName } from '../../base/program-name.ts';
-import { getFinalResults } from '../../results/outcomes.ts';
-import type { AboutExperiment, Result, Results } from '../../results/results.ts';
-import type { Run } from '../../results/run-json.ts';
-import type { Table } from '../../text/table.ts';
+import type { Table } from '../../base/text/table.ts';
+import { type ComparedFolders, compareFolders, mapWorseRuns } from '../../judge/analysis/compare/compare.ts';
+import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
+import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
+import { getFinalResults } from '../../judge/results/outcomes.ts';
+import type { AboutExperiment, Result, Results } from '../../judge/results/results.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 import { alertTables } from '../alerts.ts';
 import type { Shape } from '../charts/svg.ts';
 import { listWorsened } from '../compare/worsened.ts';

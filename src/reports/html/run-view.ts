@@ -1,11 +1,11 @@
 /** What the page shows of features and units. It is prepared here, so that the page needs no schemas. */
 import type { Answer, Drawing } from '../../features/view.ts';
-import { allFeatures, askFeatures, type FeatureResults } from '../../results/features.ts';
-import { formatBound, formatMeasure } from '../../results/format-measure.ts';
-import type { Run } from '../../results/run-json.ts';
-import { hasCaughtUp } from '../../results/strain.ts';
-import { nameExpectation } from '../../results/test-records.ts';
-import type { Timeline } from '../../results/timeline.ts';
+import { allFeatures, askFeatures, type FeatureResults } from '../../judge/results/features.ts';
+import { formatBound, formatMeasure } from '../../judge/results/format-measure.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { hasCaughtUp } from '../../judge/results/strain.ts';
+import { nameExpectation } from '../../judge/results/test-records.ts';
+import type { Timeline } from '../../judge/results/timeline.ts';
 import type { Row } from '../rows.ts';
 import { layOutSummary, listFeatureRows, listSummaryRows } from '../run/summary.ts';
 

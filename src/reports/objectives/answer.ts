@@ -1,17 +1,22 @@
 /** Which failures does the team's setup survive? One table, for the terminal, summary.md and report.html. */
 
+import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
-import { formatTime } from '../../history/measures/outages.ts';
-import { getThresholdMs, getValue, isOutageOngoing } from '../../results/measures.ts';
-import { listMetrics } from '../../results/metrics.ts';
-import { listUsedAcceptances } from '../../results/objectives/acceptances.ts';
-import { listBlindSpots, listJudgedOutages } from '../../results/objectives/limits.ts';
-import { type AnyOutcome, getFinalResults, getSuiteOutcome, sortWorstFirst } from '../../results/outcomes.ts';
-import { explainOutcome } from '../../results/reasons.ts';
-import { groupRepeats } from '../../results/repeats.ts';
-import type { Result, Results } from '../../results/results.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration, pluralize, shortenList } from '../../text/words.ts';
+import { getThresholdMs, getValue, isOutageOngoing } from '../../judge/results/measures.ts';
+import { listMetrics } from '../../judge/results/metrics.ts';
+import { listUsedAcceptances } from '../../judge/results/objectives/acceptances.ts';
+import { listBlindSpots, listJudgedOutages } from '../../judge/results/objectives/limits.ts';
+import {
+  type AnyOutcome,
+  getFinalResults,
+  getSuiteOutcome,
+  sortWorstFirst,
+} from '../../judge/results/outcomes.ts';
+import { explainOutcome } from '../../judge/results/reasons.ts';
+import { groupRepeats } from '../../judge/results/repeats.ts';
+import type { Result, Results } from '../../judge/results/results.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
 import { nameCluster } from '../run/names.ts';
 import { explainMisses, partyNames } from './misses.ts';
 

@@ -1,15 +1,16 @@
 /**
  * What a run missed, with the setting or the cause behind it. A cause without evidence is called probable.
  */
+
+import { formatDuration } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
-import { explainUnmet } from '../../results/checks/experiment.ts';
-import { askFeatures, splitMeasure } from '../../results/features.ts';
-import { getValue } from '../../results/measures.ts';
-import type { Metric } from '../../results/metrics.ts';
-import { listJudgedOutages, listLimits } from '../../results/objectives/limits.ts';
-import type { Run } from '../../results/run-json.ts';
-import { listUnavailableUntilHealed } from '../../results/until-healed.ts';
-import { formatDuration } from '../../text/words.ts';
+import { explainUnmet } from '../../judge/results/checks/experiment.ts';
+import { askFeatures, splitMeasure } from '../../judge/results/features.ts';
+import { getValue } from '../../judge/results/measures.ts';
+import type { Metric } from '../../judge/results/metrics.ts';
+import { listJudgedOutages, listLimits } from '../../judge/results/objectives/limits.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { listUnavailableUntilHealed } from '../../judge/results/until-healed.ts';
 import { describeLongestCause } from '../run/delays.ts';
 import { hasSilentLeader } from '../run/probe-timeout.ts';
 

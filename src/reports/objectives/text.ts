@@ -1,8 +1,8 @@
 /** The answer about a team's objectives in the terminal and in Markdown. */
 import { stripVTControlCharacters, styleText } from 'node:util';
-import { escapeMarkdown } from '../../text/markup.ts';
-import { layOutRows, markdownTable } from '../../text/table.ts';
-import { wrapText } from '../../text/words.ts';
+import { escapeMarkdown } from '../../base/text/markup.ts';
+import { layOutRows, markdownTable } from '../../base/text/table.ts';
+import { wrapText } from '../../base/text/words.ts';
 import { markdownSigns, terminalSigns } from '../signs.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 

@@ -1,8 +1,9 @@
 /** What kafka-chaos asked of the brokers, and what its restraint cost in precision. */
-import { type BudgetUsage, budgetLimits } from '../../cluster/budget.ts';
-import { findLongestOutage, formatWindow } from '../../results/checks/unavailability.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatCount } from '../../text/words.ts';
+
+import { formatCount } from '../../base/text/words.ts';
+import { findLongestOutage, formatWindow } from '../../judge/results/checks/unavailability.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { type BudgetUsage, budgetLimits } from '../../model/cluster/budget.ts';
 
 export function describeBudget({ budget }: Pick<Run, 'budget'>): string[] {
   if (budget === null) return [];

@@ -2,12 +2,13 @@
  * A change that somebody else made, as text. The HTML page uses it too, so nothing here may import a module
  * of Node's.
  */
-import { nameBroker } from '../../cluster/watched.ts';
-import type { Happening, MeasuredChange } from '../../history/measures/change.ts';
-import { describeGaps } from '../../results/checks/decision.ts';
-import { findLongestOutage, measureUnavailability } from '../../results/checks/unavailability.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../text/words.ts';
+
+import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import { describeGaps } from '../../judge/results/checks/decision.ts';
+import { findLongestOutage, measureUnavailability } from '../../judge/results/checks/unavailability.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { nameBroker } from '../../model/cluster/watched.ts';
+import type { Happening, MeasuredChange } from '../../model/history/measures/change.ts';
 import { labelRows, type Row } from '../rows.ts';
 
 /** The verdict with its grounds, and what the change was. The reasons of a no-go come before these rows. */

@@ -2,9 +2,10 @@
  * The clients of a run. The probe sends single attempts and so shows the cluster, applications rely on the
  * retries of their library.
  */
-import type { Run } from '../../results/run-json.ts';
-import { listApplications } from '../../results/services.ts';
-import type { Table } from '../../text/table.ts';
+
+import type { Table } from '../../base/text/table.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { listApplications } from '../../judge/results/services.ts';
 
 type Measured = Run['clients'][string];
 

@@ -2,10 +2,11 @@
  * Why was my client slower than Kafka? The outages that lasted longer for a client than for the cluster, in
  * words.
  */
-import type { Delay, DelayCause, DelayPart } from '../../history/measures/delays/schema.ts';
-import type { Run } from '../../results/run-json.ts';
-import { findFaultsOf } from '../../results/several-faults.ts';
-import { formatDuration, wrapParagraph } from '../../text/words.ts';
+
+import { formatDuration, wrapParagraph } from '../../base/text/words.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { findFaultsOf } from '../../judge/results/several-faults.ts';
+import type { Delay, DelayCause, DelayPart } from '../../model/history/measures/delays/schema.ts';
 import { formatRows, type Row } from '../rows.ts';
 import { nameTimeOfFaults } from './names.ts';
 

@@ -1,9 +1,9 @@
 /** Parts of a run as phrases. The HTML page uses them too, so nothing here may import a module of Node's. */
 
-import type { RunCounts } from '../../analysis/run-counts.ts';
-import { brokerName, type WithNodes } from '../../cluster/broker-name.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration, pluralize } from '../../text/words.ts';
+import { formatDuration, pluralize } from '../../base/text/words.ts';
+import type { RunCounts } from '../../judge/analysis/run-counts.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { brokerName, type WithNodes } from '../../model/cluster/broker-name.ts';
 
 const actionPhrases: Record<Run['actions'][number]['what'], string> = {
   command: 'ran a command',

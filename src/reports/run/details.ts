@@ -1,10 +1,10 @@
 /** The details of a run, as labelled lines of plain text. */
 
-import { findLongestOutage } from '../../results/checks/unavailability.ts';
-import type { Run } from '../../results/run-json.ts';
-import { getServiceAvailability, listServices, type Service } from '../../results/services.ts';
-import { nameExpectation, nameRecords } from '../../results/test-records.ts';
-import { formatCount, formatCounts, formatDuration } from '../../text/words.ts';
+import { formatCount, formatCounts, formatDuration } from '../../base/text/words.ts';
+import { findLongestOutage } from '../../judge/results/checks/unavailability.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { getServiceAvailability, listServices, type Service } from '../../judge/results/services.ts';
+import { nameExpectation, nameRecords } from '../../judge/results/test-records.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { describeBudget } from './budget.ts';
 import {

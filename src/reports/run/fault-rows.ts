@@ -2,10 +2,11 @@
  * The rows of a run's summary that say what was broken. Several faults get numbers, to which the other rows
  * refer.
  */
-import { type FailedDirectory, listFailedDirectories } from '../../history/failed-directories.ts';
-import { hasEffect } from '../../history/fault-effects.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration, pluralize } from '../../text/words.ts';
+
+import { formatDuration, pluralize } from '../../base/text/words.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { type FailedDirectory, listFailedDirectories } from '../../model/history/failed-directories.ts';
+import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { Row } from '../rows.ts';
 import { nameFaults, nameTargets } from './names.ts';
 import { describeRequestFault } from './request-fault.ts';

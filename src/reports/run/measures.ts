@@ -1,8 +1,8 @@
 /** All measures of a run, with their names for expectations. A new measure appears here by itself. */
 
-import { formatMeasure } from '../../results/format-measure.ts';
-import { listValues } from '../../results/measures.ts';
-import type { Run } from '../../results/run-json.ts';
+import { formatMeasure } from '../../judge/results/format-measure.ts';
+import { listValues } from '../../judge/results/measures.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 import type { Row } from '../rows.ts';
 
 /**

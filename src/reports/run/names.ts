@@ -1,9 +1,10 @@
 /** How reports name the parts of a run. */
-import { modeNames, unknownRelease } from '../../cluster/mode.ts';
+
 import { appOutageLabel } from '../../features/app/summary.ts';
-import type { Run } from '../../results/run-json.ts';
-import type { Service } from '../../results/services.ts';
-import type { FaultRange } from '../../results/several-faults.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import type { Service } from '../../judge/results/services.ts';
+import type { FaultRange } from '../../judge/results/several-faults.ts';
+import { modeNames, unknownRelease } from '../../model/cluster/mode.ts';
 
 /** "KRaft 4.3.1". */
 export function nameCluster({ mode, kafkaVersion }: Pick<Run, 'mode' | 'kafkaVersion'>): string {

@@ -4,10 +4,10 @@
  * matters, and has the warning about it.
  */
 
-import { formatTime, getLongestOutage } from '../../history/measures/outages.ts';
-import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
-import { computeSpread } from '../../results/repeats.ts';
-import type { Run } from '../../results/run-json.ts';
+import { computeSpread } from '../../judge/results/repeats.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { formatTime, getLongestOutage } from '../../model/history/measures/outages.ts';
+import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
 import { labelRows, type Row } from '../rows.ts';
 
 /** The default `request.timeout.ms` of the Java client. */

@@ -1,9 +1,10 @@
 /** The steps of a run's recovery, as lines of plain text. */
-import type { RecoveryStep } from '../../results/repeats.ts';
-import type { Run } from '../../results/run-json.ts';
-import { getRecoveryAfter, selectFaults } from '../../results/several-faults.ts';
-import { isStrained } from '../../results/strain.ts';
-import { formatDuration, formatKnown } from '../../text/words.ts';
+
+import { formatDuration, formatKnown } from '../../base/text/words.ts';
+import type { RecoveryStep } from '../../judge/results/repeats.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { getRecoveryAfter, selectFaults } from '../../judge/results/several-faults.ts';
+import { isStrained } from '../../judge/results/strain.ts';
 import { recoverySteps } from './names.ts';
 
 /** The steps that a summary has. */

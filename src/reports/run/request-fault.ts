@@ -1,5 +1,5 @@
-import type { RequestRule } from '../../cluster/requests.ts';
-import type { Evidence } from '../../history/entry.ts';
+import type { RequestRule } from '../../model/cluster/requests.ts';
+import type { Evidence } from '../../model/history/entry.ts';
 
 const verbs: Partial<Record<string, string>> = {
   'lose-request': 'dropped',

@@ -3,17 +3,21 @@
  * reason once.
  */
 
-import { hasEffect } from '../../history/fault-effects.ts';
-import type { MeasuredTime } from '../../history/measures/outages.ts';
-import { hasLeftCluster } from '../../results/features.ts';
-import { filterConclusive } from '../../results/outcomes.ts';
-import { computeSpread, getRecoveryTime, groupRepeats } from '../../results/repeats.ts';
-import type { Run } from '../../results/run-json.ts';
-import { listServices } from '../../results/services.ts';
-import { getRecoveryAfter, type RecoveryAfterFault, selectFaults } from '../../results/several-faults.ts';
-import { isStrained } from '../../results/strain.ts';
-import { nameRecords } from '../../results/test-records.ts';
-import { dividedTable } from '../../text/table.ts';
+import { dividedTable } from '../../base/text/table.ts';
+import { hasLeftCluster } from '../../judge/results/features.ts';
+import { filterConclusive } from '../../judge/results/outcomes.ts';
+import { computeSpread, getRecoveryTime, groupRepeats } from '../../judge/results/repeats.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { listServices } from '../../judge/results/services.ts';
+import {
+  getRecoveryAfter,
+  type RecoveryAfterFault,
+  selectFaults,
+} from '../../judge/results/several-faults.ts';
+import { isStrained } from '../../judge/results/strain.ts';
+import { nameRecords } from '../../judge/results/test-records.ts';
+import { hasEffect } from '../../model/history/fault-effects.ts';
+import type { MeasuredTime } from '../../model/history/measures/outages.ts';
 import { listFigureGroups, listLeadingColumns } from '../figures.ts';
 import { labelRows, type Row } from '../rows.ts';
 import {

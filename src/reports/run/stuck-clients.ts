@@ -1,6 +1,7 @@
 /** Clients that kept a forgotten connection. The experiment decided how long their outage was. */
-import { hasEffect } from '../../history/fault-effects.ts';
-import type { Run } from '../../results/run-json.ts';
+
+import type { Run } from '../../judge/results/run-json.ts';
+import { hasEffect } from '../../model/history/fault-effects.ts';
 
 export function describeStuckClients({
   faults,

@@ -1,29 +1,29 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
+import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import { inTable, row, type SummaryParts, type SummaryRow } from '../../features/view.ts';
-import { hasEffect } from '../../history/fault-effects.ts';
-import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../history/measures/outages.ts';
-import { describeThrottling } from '../../results/checks/throttling.ts';
-import { askFeatures, hasLeftCluster } from '../../results/features.ts';
-import { listUsedAcceptances } from '../../results/objectives/acceptances.ts';
-import { listUncheckedObjectives } from '../../results/objectives/limits.ts';
-import { listReasons } from '../../results/reasons.ts';
-import type { Run } from '../../results/run-json.ts';
+import { describeThrottling } from '../../judge/results/checks/throttling.ts';
+import { askFeatures, hasLeftCluster } from '../../judge/results/features.ts';
+import { listUsedAcceptances } from '../../judge/results/objectives/acceptances.ts';
+import { listUncheckedObjectives } from '../../judge/results/objectives/limits.ts';
+import { listReasons } from '../../judge/results/reasons.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 import {
   getServiceAvailability,
   isKafkajsWanted,
   isPerPartition,
   listServices,
   type Service,
-} from '../../results/services.ts';
+} from '../../judge/results/services.ts';
 import {
   getRecoveryAfter,
   groupOutagesByFault,
   listFaultStartsMs,
   splitAtHealing,
-} from '../../results/several-faults.ts';
-import { nameRecords } from '../../results/test-records.ts';
-import { formatCount, formatDuration, pluralize } from '../../text/words.ts';
+} from '../../judge/results/several-faults.ts';
+import { nameRecords } from '../../judge/results/test-records.ts';
+import { hasEffect } from '../../model/history/fault-effects.ts';
+import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../model/history/measures/outages.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { describeBudget, describeWidenedBounds } from './budget.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';

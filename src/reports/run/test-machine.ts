@@ -1,7 +1,8 @@
 /** How the test machine may have affected the numbers of a run. */
-import { isOverloaded, isProbeSlowed } from '../../results/outcomes.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration } from '../../text/words.ts';
+
+import { formatDuration } from '../../base/text/words.ts';
+import { isOverloaded, isProbeSlowed } from '../../judge/results/outcomes.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 
 export const describeTestMachine = (run: Run): string[] => [
   ...describeOverload(run),

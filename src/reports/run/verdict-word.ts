@@ -1,6 +1,6 @@
 /** The word for the result of a run, as the terminal prints it. */
-import { type AnyOutcome, getFinalResults } from '../../results/outcomes.ts';
-import type { Run } from '../../results/run-json.ts';
+import { type AnyOutcome, getFinalResults } from '../../judge/results/outcomes.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 
 export const verdictWords = {
   go: 'Go',

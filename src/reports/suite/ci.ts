@@ -4,12 +4,12 @@
  * success.
  */
 
-import { type ComparedFolders, mapWorseRuns } from '../../analysis/compare/compare.ts';
-import { getGateOutcome } from '../../analysis/gate/gate.ts';
-import { getFinalResults, nameVariant } from '../../results/outcomes.ts';
-import { explainOutcome } from '../../results/reasons.ts';
-import type { Result, Results } from '../../results/results.ts';
-import { escapeXml } from '../../text/markup.ts';
+import { escapeXml } from '../../base/text/markup.ts';
+import { type ComparedFolders, mapWorseRuns } from '../../judge/analysis/compare/compare.ts';
+import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
+import { getFinalResults, nameVariant } from '../../judge/results/outcomes.ts';
+import { explainOutcome } from '../../judge/results/reasons.ts';
+import type { Result, Results } from '../../judge/results/results.ts';
 import { listWorsened, listWorsenedOf } from '../compare/worsened.ts';
 import { formatRows, labelRows } from '../rows.ts';
 import { detailRun } from '../run/details.ts';

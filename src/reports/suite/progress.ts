@@ -1,11 +1,11 @@
 /** How far a suite is, as a line after each of its runs. */
 
-import { formatOutage } from '../../history/measures/outages.ts';
-import { hasLeftCluster } from '../../results/features.ts';
-import { getFinalResults, nameVariant, shortenSettings } from '../../results/outcomes.ts';
-import { explainOutcome } from '../../results/reasons.ts';
-import type { Result } from '../../results/results.ts';
-import { formatDuration, formatLongDuration } from '../../text/words.ts';
+import { formatDuration, formatLongDuration } from '../../base/text/words.ts';
+import { hasLeftCluster } from '../../judge/results/features.ts';
+import { getFinalResults, nameVariant, shortenSettings } from '../../judge/results/outcomes.ts';
+import { explainOutcome } from '../../judge/results/reasons.ts';
+import type { Result } from '../../judge/results/results.ts';
+import { formatOutage } from '../../model/history/measures/outages.ts';
 
 /**
  * "12 of 108: bandwidth-starved zk 3.9.2 passed, writes unavailable 10.1 s; about 75 min left".

@@ -3,8 +3,9 @@
  * come first.
  */
 
-import type { ComparedFolders } from '../../analysis/compare/compare.ts';
-import { getGateOutcome } from '../../analysis/gate/gate.ts';
+import { escapeMarkdown } from '../../base/text/markup.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { formatUtc, pluralize, shortenList } from '../../base/text/words.ts';
 import {
   appLimitAdvice,
   describeAppOutages,
@@ -13,29 +14,28 @@ import {
   hasUnjudgedAppOutage,
   noAppLimit,
 } from '../../features/app/summary.ts';
-import { formatOutageOfPartitions, groupOutages } from '../../history/measures/outages.ts';
-import { findFaultDurationMs } from '../../results/fault-duration.ts';
+import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
+import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
+import { findFaultDurationMs } from '../../judge/results/fault-duration.ts';
 import {
   formatOutcomeCounts,
   getFinalResults,
   isFinalAttempt,
   nameVariant,
   sortWorstFirst,
-} from '../../results/outcomes.ts';
-import { explainOutcome } from '../../results/reasons.ts';
-import { groupRepeats } from '../../results/repeats.ts';
-import type { Result, Results } from '../../results/results.ts';
-import type { Run } from '../../results/run-json.ts';
+} from '../../judge/results/outcomes.ts';
+import { explainOutcome } from '../../judge/results/reasons.ts';
+import { groupRepeats } from '../../judge/results/repeats.ts';
+import type { Result, Results } from '../../judge/results/results.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 import {
   getServiceAvailability,
   isPerPartition,
   listServices,
   type Service,
-} from '../../results/services.ts';
-import { nameRecords } from '../../results/test-records.ts';
-import { escapeMarkdown } from '../../text/markup.ts';
-import { markdownTable } from '../../text/table.ts';
-import { formatUtc, pluralize, shortenList } from '../../text/words.ts';
+} from '../../judge/results/services.ts';
+import { nameRecords } from '../../judge/results/test-records.ts';
+import { formatOutageOfPartitions, groupOutages } from '../../model/history/measures/outages.ts';
 import { alertTables } from '../alerts.ts';
 import { clientTables } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';

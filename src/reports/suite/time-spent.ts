@@ -1,7 +1,8 @@
 /** Where the time of a suite went: into the experiments themselves, and into everything around them. */
-import type { Result } from '../../results/results.ts';
-import type { Run } from '../../results/run-json.ts';
-import { formatDuration, formatLongDuration, pluralize } from '../../text/words.ts';
+
+import { formatDuration, formatLongDuration, pluralize } from '../../base/text/words.ts';
+import type { Result } from '../../judge/results/results.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 
 /** The parts of a run in ms. Together they are all of its time. */
 interface TimeSpent {

@@ -1,7 +1,8 @@
 /** Advised timeouts as lines that the team can paste into its files. */
-import type { Change } from '../../analysis/timeouts/advise.ts';
-import type { ClientRole, Situation } from '../../analysis/timeouts/situation.ts';
-import { indent, wrapText } from '../../text/words.ts';
+
+import { indent, wrapText } from '../../base/text/words.ts';
+import type { Change } from '../../judge/analysis/timeouts/advise.ts';
+import type { ClientRole, Situation } from '../../judge/analysis/timeouts/situation.ts';
 
 /** How the team's files spell settings. */
 export interface Syntax {

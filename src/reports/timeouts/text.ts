@@ -1,8 +1,9 @@
 /** The paragraphs of `recommend` for a set of timeouts. */
-import { type Advice, coversAllFailures } from '../../analysis/timeouts/advise.ts';
-import type { Setting, Situation } from '../../analysis/timeouts/situation.ts';
-import { terminalTable } from '../../text/table.ts';
-import { formatDuration, indent, pluralize, wrapParagraph } from '../../text/words.ts';
+
+import { terminalTable } from '../../base/text/table.ts';
+import { formatDuration, indent, pluralize, wrapParagraph } from '../../base/text/words.ts';
+import { type Advice, coversAllFailures } from '../../judge/analysis/timeouts/advise.ts';
+import type { Setting, Situation } from '../../judge/analysis/timeouts/situation.ts';
 import { formatChanges, type Syntax } from './lines.ts';
 
 export function formatAdvice(

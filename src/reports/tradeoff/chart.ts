@@ -1,7 +1,8 @@
 /** A sweep as a scatter chart: the outage after a fault against false failovers without one. */
-import { type CompletePoint, isComplete } from '../../analysis/tradeoff/points.ts';
-import type { Tradeoff } from '../../analysis/tradeoff/recommend.ts';
-import { shortenText } from '../../text/words.ts';
+
+import { shortenText } from '../../base/text/words.ts';
+import { type CompletePoint, isComplete } from '../../judge/analysis/tradeoff/points.ts';
+import type { Tradeoff } from '../../judge/analysis/tradeoff/recommend.ts';
 import { type ScatterPoint, scatter } from '../charts/scatter.ts';
 import { type Shape, svgFile } from '../charts/svg.ts';
 import { readStyle } from '../style/read-style.ts';

@@ -2,24 +2,29 @@
  * A timeout that was chosen by the pauses of a team's brokers: what clients lose with each value, and what is
  * given up for what.
  */
+
+import type { Table } from '../../base/text/table.ts';
+import { formatDuration, formatKnown } from '../../base/text/words.ts';
 import {
   findNeededHeartbeat,
   findPause,
   getToleratedPauseMs,
   listPauses,
-} from '../../analysis/tradeoff/pauses.ts';
+} from '../../judge/analysis/tradeoff/pauses.ts';
 import {
   type CompletePoint,
   getLength,
   isComplete,
   isOverlapping,
   type SweepPoint,
-} from '../../analysis/tradeoff/points.ts';
-import { hasPauses, type RecommendedByPause, type Tradeoff } from '../../analysis/tradeoff/recommend.ts';
-import type { SilenceEffect } from '../../analysis/tradeoff/silences.ts';
-import { formatTime } from '../../history/measures/outages.ts';
-import type { Table } from '../../text/table.ts';
-import { formatDuration, formatKnown } from '../../text/words.ts';
+} from '../../judge/analysis/tradeoff/points.ts';
+import {
+  hasPauses,
+  type RecommendedByPause,
+  type Tradeoff,
+} from '../../judge/analysis/tradeoff/recommend.ts';
+import type { SilenceEffect } from '../../judge/analysis/tradeoff/silences.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
 
 const formatOutage = ({ outage }: Pick<SilenceEffect, 'outage'>) =>
   outage.median.ms === 0 ? 'none' : formatTime(outage.median);

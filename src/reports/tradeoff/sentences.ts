@@ -1,9 +1,21 @@
 /** The recommendation of a sweep in sentences, and the numbers of its points as text. */
 
-import { minRuns } from '../../analysis/run-counts.ts';
-import type { Interval } from '../../analysis/statistics/bootstrap.ts';
-import { findNeededHeartbeat } from '../../analysis/tradeoff/pauses.ts';
-import { type CompletePoint, getLength, isComplete, isOverlapping } from '../../analysis/tradeoff/points.ts';
+import {
+  formatCount,
+  formatDuration,
+  formatInterval,
+  formatRange,
+  pluralize,
+} from '../../base/text/words.ts';
+import { minRuns } from '../../judge/analysis/run-counts.ts';
+import type { Interval } from '../../judge/analysis/statistics/bootstrap.ts';
+import { findNeededHeartbeat } from '../../judge/analysis/tradeoff/pauses.ts';
+import {
+  type CompletePoint,
+  getLength,
+  isComplete,
+  isOverlapping,
+} from '../../judge/analysis/tradeoff/points.ts';
 import {
   type Difference,
   getLongestOutageMs,
@@ -11,17 +23,16 @@ import {
   type LimitsNotMet,
   type Recommended,
   type Tradeoff,
-} from '../../analysis/tradeoff/recommend.ts';
+} from '../../judge/analysis/tradeoff/recommend.ts';
 import {
   formatValue,
   isSameSet,
   parseSetting,
   type SettingValue,
-} from '../../analysis/tradeoff/setting-values.ts';
-import { formatTime } from '../../history/measures/outages.ts';
-import type { Spread } from '../../results/repeats.ts';
-import { type Results, type Sweep, usualMeasures } from '../../results/results.ts';
-import { formatCount, formatDuration, formatInterval, formatRange, pluralize } from '../../text/words.ts';
+} from '../../judge/analysis/tradeoff/setting-values.ts';
+import type { Spread } from '../../judge/results/repeats.ts';
+import { type Results, type Sweep, usualMeasures } from '../../judge/results/results.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
 import { describeUnusedRuns } from '../run/describe.ts';
 import { describeChoiceByPause } from './pauses.ts';
 

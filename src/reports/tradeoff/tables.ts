@@ -1,19 +1,19 @@
 /** The points of a sweep as tables of text, for the terminal, Markdown and HTML. */
 
-import { mean } from '../../analysis/statistics/bootstrap.ts';
+import type { Table } from '../../base/text/table.ts';
+import { formatDuration, formatKnown } from '../../base/text/words.ts';
+import { mean } from '../../judge/analysis/statistics/bootstrap.ts';
 import {
   type CompletePoint,
   getLength,
   isComplete,
   type SweepPoint,
   steadinessMeasures,
-} from '../../analysis/tradeoff/points.ts';
-import { dominates, type Tradeoff } from '../../analysis/tradeoff/recommend.ts';
-import { formatValue } from '../../analysis/tradeoff/setting-values.ts';
-import { formatTime } from '../../history/measures/outages.ts';
-import { isDuration } from '../../results/measures.ts';
-import type { Table } from '../../text/table.ts';
-import { formatDuration, formatKnown } from '../../text/words.ts';
+} from '../../judge/analysis/tradeoff/points.ts';
+import { dominates, type Tradeoff } from '../../judge/analysis/tradeoff/recommend.ts';
+import { formatValue } from '../../judge/analysis/tradeoff/setting-values.ts';
+import { isDuration } from '../../judge/results/measures.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
 import { describeUnusedRuns } from '../run/describe.ts';
 import {
   failoverNoun,

@@ -1,10 +1,10 @@
 /** The trade-off of a sweep, outage against false failovers, for the terminal and as Markdown. */
 import { styleText } from 'node:util';
-import { analyzeTradeoff, comparableSweep, type Tradeoff } from '../../analysis/tradeoff/recommend.ts';
-import type { Results } from '../../results/results.ts';
-import { escapeMarkdown } from '../../text/markup.ts';
-import { dividedTable, markdownSection, markdownTable, terminalTable } from '../../text/table.ts';
-import { wrapParagraph } from '../../text/words.ts';
+import { escapeMarkdown } from '../../base/text/markup.ts';
+import { dividedTable, markdownSection, markdownTable, terminalTable } from '../../base/text/table.ts';
+import { wrapParagraph } from '../../base/text/words.ts';
+import { analyzeTradeoff, comparableSweep, type Tradeoff } from '../../judge/analysis/tradeoff/recommend.ts';
+import type { Results } from '../../judge/results/results.ts';
 import { lossTable } from './pauses.ts';
 import {
   describeMissingPoints,

@@ -3,10 +3,10 @@
  * nights. The file works on its own and follows the reader's light or dark theme.
  */
 import { scaleLinear, scaleUtc } from 'd3-scale';
-import type { Series, TrendPoint } from '../../analysis/trend/series.ts';
-import type { Measure } from '../../results/measures.ts';
-import { isDuration } from '../../results/measures.ts';
-import { formatCount } from '../../text/words.ts';
+import { formatCount } from '../../base/text/words.ts';
+import type { Series, TrendPoint } from '../../judge/analysis/trend/series.ts';
+import type { Measure } from '../../judge/results/measures.ts';
+import { isDuration } from '../../judge/results/measures.ts';
 import { gridLine, type Shape, shape, svgFile } from '../charts/svg.ts';
 import { formatNight, formatOpen, seriesName } from './text.ts';
 

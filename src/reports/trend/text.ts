@@ -1,17 +1,17 @@
 /** Trends as tables for the terminal. */
 import { styleText } from 'node:util';
-import type { LastNights } from '../../analysis/trend/last-nights.ts';
-import { type Night, previousNights, type Series } from '../../analysis/trend/series.ts';
-import { formatMeasure } from '../../results/format-measure.ts';
-import type { Measure } from '../../results/measures.ts';
-import { layOutRows, terminalTable } from '../../text/table.ts';
+import { layOutRows, terminalTable } from '../../base/text/table.ts';
 import {
   formatDuration,
   formatInterval,
   formatTimestamp,
   pluralize,
   wrapParagraph,
-} from '../../text/words.ts';
+} from '../../base/text/words.ts';
+import type { LastNights } from '../../judge/analysis/trend/last-nights.ts';
+import { type Night, previousNights, type Series } from '../../judge/analysis/trend/series.ts';
+import { formatMeasure } from '../../judge/results/format-measure.ts';
+import type { Measure } from '../../judge/results/measures.ts';
 import { formatWorsened } from '../compare/worsened.ts';
 
 const barWidth = 24;

@@ -2,14 +2,15 @@
  * Compares results of the same experiments before and after an upgrade or a migration, for the report of
  * `upgrade`.
  */
-import { cellName } from '../../analysis/compare/cells.ts';
-import { compareFolders } from '../../analysis/compare/compare.ts';
-import { verdicts } from '../../analysis/compare/judge.ts';
+
 import { UsageError } from '../../base/errors.ts';
-import { readResults } from '../../results/read-results.ts';
-import type { Results } from '../../results/results.ts';
-import type { FailureComparison, UpgradeRequest } from '../../results/upgrade/request.ts';
-import { pluralize } from '../../text/words.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { cellName } from '../../judge/analysis/compare/cells.ts';
+import { compareFolders } from '../../judge/analysis/compare/compare.ts';
+import { verdicts } from '../../judge/analysis/compare/judge.ts';
+import { readResults } from '../../judge/results/read-results.ts';
+import type { Results } from '../../judge/results/results.ts';
+import type { FailureComparison, UpgradeRequest } from '../../judge/results/upgrade/request.ts';
 import { countVerdicts } from '../compare/comparison.ts';
 import { explainDiffering, formatDifference, formatMedian, formatNeededRuns } from '../compare/formats.ts';
 import { listSuspicions, listWorsenings } from '../compare/worsened.ts';

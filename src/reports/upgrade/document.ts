@@ -2,13 +2,14 @@
  * The content of the document for the people who have to approve the real upgrade. They do not know
  * kafka-chaos.
  */
-import { modeNames } from '../../cluster/mode.ts';
-import type { Run } from '../../results/run-json.ts';
-import { listApplications } from '../../results/services.ts';
-import type { Rehearsal, UpgradeReport } from '../../results/upgrade/rehearsal.ts';
-import { formatRate } from '../../text/bytes.ts';
-import type { Table } from '../../text/table.ts';
-import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../text/words.ts';
+
+import { formatRate } from '../../base/text/bytes.ts';
+import type { Table } from '../../base/text/table.ts';
+import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../base/text/words.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { listApplications } from '../../judge/results/services.ts';
+import type { Rehearsal, UpgradeReport } from '../../judge/results/upgrade/rehearsal.ts';
+import { modeNames } from '../../model/cluster/mode.ts';
 import { verdictWords } from '../run/verdict-word.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';

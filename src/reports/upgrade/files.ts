@@ -1,12 +1,12 @@
 /** The documents of an upgrade beside its results: upgrade.html and upgrade.md. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { addTimeline } from '../../results/read-results.ts';
-import type { Result } from '../../results/results.ts';
-import { describeRehearsal, type Rehearsal } from '../../results/upgrade/rehearsal.ts';
-import type { UpgradeRequest } from '../../results/upgrade/request.ts';
-import { writeUpgradeRequest } from '../../results/upgrade/request-file.ts';
-import { wrapText } from '../../text/words.ts';
+import { wrapText } from '../../base/text/words.ts';
+import { addTimeline } from '../../judge/results/read-results.ts';
+import type { Result } from '../../judge/results/results.ts';
+import { describeRehearsal, type Rehearsal } from '../../judge/results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
+import { writeUpgradeRequest } from '../../judge/results/upgrade/request-file.ts';
 import { describeAdvice, writeHeadline } from './document.ts';
 import { renderHtml, renderMarkdown } from './render.ts';
 

@@ -1,11 +1,12 @@
 /**
  * Renders the document of a rehearsal as Markdown, and as an HTML page without scripts and network requests.
  */
-import { formatUnavailability, type Span } from '../../results/checks/unavailability.ts';
-import type { Rehearsal, UpgradeReport } from '../../results/upgrade/rehearsal.ts';
-import { escapeMarkdown, escapeXml, formatHtml } from '../../text/markup.ts';
-import { htmlTable, markdownSection } from '../../text/table.ts';
-import { formatDuration } from '../../text/words.ts';
+
+import { escapeMarkdown, escapeXml, formatHtml } from '../../base/text/markup.ts';
+import { htmlTable, markdownSection } from '../../base/text/table.ts';
+import { formatDuration } from '../../base/text/words.ts';
+import { formatUnavailability, type Span } from '../../judge/results/checks/unavailability.ts';
+import type { Rehearsal, UpgradeReport } from '../../judge/results/upgrade/rehearsal.ts';
 import { htmlFile } from '../html/html-file.ts';
 import { readStyle } from '../style/read-style.ts';
 import { writeDocument, writeVerdict } from './document.ts';

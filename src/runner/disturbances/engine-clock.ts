@@ -11,9 +11,9 @@ import {
   measureOffset,
   startSteadyClock,
   toleranceMs,
-} from '../../cluster/clock-offset.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { withLocalTimes } from '../../cluster/local-times.ts';
+} from '../../model/cluster/clock-offset.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import { withLocalTimes } from '../../model/cluster/local-times.ts';
 
 /**
  * @returns the cluster with the timestamps of this machine, and `jumped`, which aborts if they become wrong

@@ -3,8 +3,8 @@
  * service. So the run ends shortly before its last token expires.
  */
 import { EnvironmentError } from '../../base/errors.ts';
-import type { Access } from '../../cluster/access.ts';
-import { formatDuration } from '../../text/words.ts';
+import { formatDuration } from '../../base/text/words.ts';
+import type { Access } from '../../model/cluster/access.ts';
 
 interface TokenObserver {
   /** Aborts with an EnvironmentError that says why there is no new token. */

@@ -5,7 +5,7 @@
 import { statfs } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../base/errors.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
 
 /** With less space than this, the files of the run are soon incomplete. */
 const leastFreeBytes = 1024 * 1024;

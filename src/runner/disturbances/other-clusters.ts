@@ -1,5 +1,5 @@
 /** Finds other clusters on the machine, because they disturb the measurement. */
-import type { Driver } from '../../cluster/driver.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
 
 /**
  * @param report gets each new cluster once. `hasStarted`: it was not there at the first call, and a start

@@ -3,8 +3,8 @@
  * Kafka for their outages.
  */
 import { EnvironmentError } from '../../base/errors.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Entry } from '../../history/entry.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import type { Entry } from '../../model/history/entry.ts';
 
 /** By the exit code of a process that a signal has ended. */
 const endings = new Map([

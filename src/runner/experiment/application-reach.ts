@@ -1,5 +1,5 @@
 import { findFault } from '../../faults/index.ts';
-import { actionNames } from '../../history/entry.ts';
+import { actionNames } from '../../model/history/entry.ts';
 import { allSteps, listFaults, type Step } from '../method.ts';
 
 /** Whether a method has faults, and nothing in it can affect the user's application. */

@@ -3,10 +3,10 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { z } from 'zod';
+import { renameFields } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { renameFields } from '../../compatibility/names.ts';
-import { suggestNames } from '../../text/suggest.ts';
+import { suggestNames } from '../../base/text/suggest.ts';
 import { importFile } from './import-file.ts';
 
 export const milliseconds = z.int().positive().describe('in ms');

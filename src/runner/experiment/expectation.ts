@@ -2,9 +2,9 @@
  * The expectations of an experiment: bounds for its measures, in general or only for some modes and versions.
  */
 import { z } from 'zod';
-import { compareVersions, type Mode, modes } from '../../cluster/mode.ts';
-import type { Expectation } from '../../results/expectations.ts';
-import type { Measure } from '../../results/measures.ts';
+import type { Expectation } from '../../judge/results/expectations.ts';
+import type { Measure } from '../../judge/results/measures.ts';
+import { compareVersions, type Mode, modes } from '../../model/cluster/mode.ts';
 
 /** `predicted` is the longest outage that the configuration of the brokers allows. */
 const bound = z.union([z.number(), z.literal('predicted')], {

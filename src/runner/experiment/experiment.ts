@@ -2,11 +2,11 @@
 
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
-import { checkClusterSettings } from '../../cluster/cluster-settings.ts';
-import { modes, spareRoles, standingModes } from '../../cluster/mode.ts';
-import { zonesSchema } from '../../cluster/zones.ts';
-import { checkExpectation } from '../../results/expectations.ts';
-import { parseData } from '../../text/parse-data.ts';
+import { parseData } from '../../base/text/parse-data.ts';
+import { checkExpectation } from '../../judge/results/expectations.ts';
+import { checkClusterSettings } from '../../model/cluster/cluster-settings.ts';
+import { modes, spareRoles, standingModes } from '../../model/cluster/mode.ts';
+import { zonesSchema } from '../../model/cluster/zones.ts';
 import { listVersions, stepSchema } from '../method.ts';
 import { kebabCase, milliseconds } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';

@@ -4,10 +4,10 @@
  */
 
 import { UsageError } from '../../base/errors.ts';
-import type { Mode } from '../../cluster/mode.ts';
-import type { Settings } from '../../cluster/settings.ts';
 import { findFault } from '../../faults/index.ts';
-import { getTraits } from '../../results/measures.ts';
+import { getTraits } from '../../judge/results/measures.ts';
+import type { Mode } from '../../model/cluster/mode.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 import { listFaults, type Step } from '../method.ts';
 import { appOutage, isExpected, isGeneral, type WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';

@@ -4,9 +4,9 @@
  */
 
 import { UsageError } from '../../base/errors.ts';
-import type { Settings } from '../../cluster/settings.ts';
+import { parseData } from '../../base/text/parse-data.ts';
 import { findFault } from '../../faults/index.ts';
-import { parseData } from '../../text/parse-data.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 import type { Step } from '../method.ts';
 import type { Experiment } from './experiment.ts';
 import { changeFaultDuration } from './fault-duration.ts';

@@ -1,10 +1,10 @@
 /** Whether an experiment can run on a cluster that runs already. */
 import { docsPath } from '../../base/installation.ts';
-import { type Cluster, explainMissing } from '../../cluster/cluster.ts';
-import { formatSettings } from '../../cluster/settings.ts';
-import { findNodes } from '../../cluster/topology.ts';
+import { pluralize } from '../../base/text/words.ts';
 import { findFault } from '../../faults/index.ts';
-import { pluralize } from '../../text/words.ts';
+import { type Cluster, explainMissing } from '../../model/cluster/cluster.ts';
+import { formatSettings } from '../../model/cluster/settings.ts';
+import { findNodes } from '../../model/cluster/topology.ts';
 import { allSteps, findStepKind, listFaultNeeds, listFaults } from '../method.ts';
 import { findRefusal } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';

@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { shortenText } from '../../base/text/words.ts';
 import {
   createRecordFormat,
   functionNames,
@@ -10,7 +11,6 @@ import {
   refuseAsyncFunctions,
 } from '../../features/pipeline/run/records.ts';
 import { validateTemplate } from '../../features/pipeline/run/template.ts';
-import { shortenText } from '../../text/words.ts';
 import { loadDefaultExport } from './data-file.ts';
 
 const isModule = (record: string): boolean => /\.[mc]?[jt]s$/.test(record) && !record.includes('{id}');

@@ -1,5 +1,5 @@
 import { findFault } from '../../faults/index.ts';
-import { findRemoteControl } from '../../workloads/signal-reach.ts';
+import { findRemoteControl } from '../../kafka/workloads/signal-reach.ts';
 import { allSteps, listFaults, type Step } from '../method.ts';
 import type { Pipeline } from './pipeline.ts';
 

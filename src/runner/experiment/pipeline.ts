@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import type { Say } from '../../base/say.ts';
 import { guarantees } from '../../features/pipeline/events.ts';
+import { findPipeline, pipelineNames } from '../../features/pipeline/run/built-in/index.ts';
 import type { PipelineOptions } from '../../features/pipeline/run/pipeline.ts';
 import { usualTemplate } from '../../features/pipeline/run/template.ts';
-import { findPipeline, pipelineNames } from '../../pipelines/index.ts';
 import { milliseconds } from './data-file.ts';
 import type { WrittenExpectation } from './expectation.ts';
 import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-record.ts';

@@ -1,12 +1,12 @@
 /** Finds wrong settings of clients before anything boots. */
 
 import { UsageError } from '../../base/errors.ts';
-import { checkClientSettings } from '../../clients/check-settings.ts';
-import { kafkajs } from '../../clients/kafkajs.ts';
-import type { ClientLibrary } from '../../clients/library.ts';
-import { hasSetting } from '../../clients/library-settings.ts';
-import type { Driver } from '../../cluster/driver.ts';
-import type { Settings } from '../../cluster/settings.ts';
+import { checkClientSettings } from '../../kafka/clients/check-settings.ts';
+import { kafkajs } from '../../kafka/clients/kafkajs.ts';
+import type { ClientLibrary } from '../../kafka/clients/library.ts';
+import { hasSetting } from '../../kafka/clients/library-settings.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 import { listDeclarations } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';
 

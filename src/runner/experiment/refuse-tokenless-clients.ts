@@ -1,6 +1,6 @@
 /** Built-in clients that run in a process of their own cannot use the tokens of kafka-chaos. */
 import { UsageError } from '../../base/errors.ts';
-import type { Access } from '../../cluster/access.ts';
+import type { Access } from '../../model/cluster/access.ts';
 import { findRefusal } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';
 

@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import type { TopicSpec } from '../../kafka/topics.ts';
+import type { TopicSpec } from '../../kafka/requests/topics.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 
 /** It keeps its records until they are read back, whatever the brokers' defaults are. */
 const keepRecords = { 'cleanup.policy': 'delete', 'retention.ms': '-1', 'retention.bytes': '-1' };

@@ -1,6 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
-import { type Mode, mergeSizes, type RequestedSizes, type Sizes } from '../../cluster/mode.ts';
-import { createTopology, listZones, type Topology } from '../../cluster/topology.ts';
+import { type Mode, mergeSizes, type RequestedSizes, type Sizes } from '../../model/cluster/mode.ts';
+import { createTopology, listZones, type Topology } from '../../model/cluster/topology.ts';
 import { validateMethod } from '../method.ts';
 import { listDeclarations, participantKinds } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';

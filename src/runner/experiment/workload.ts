@@ -1,16 +1,16 @@
 /** The clients that use the cluster during a run, as an experiment describes them. */
 
 import { z } from 'zod';
-import { findIgnoredSettings, type IgnoredSettings } from '../../clients/ignored-settings.ts';
-import { type ClientChoice, findLibrary, libraryNames } from '../../clients/index.ts';
-import { kafkajs } from '../../clients/kafkajs.ts';
-import type { ClientLibrary, ClientRole, ClientSettings } from '../../clients/library.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import { findNodes, type Topology } from '../../cluster/topology.ts';
 import { loadSchema } from '../../features/load/run/options.ts';
 import { mirrorSchema } from '../../features/mirror/run/options.ts';
-import { thresholdIntervals } from '../../history/measures/windows.ts';
-import { defaultProbeTimeoutMs } from '../../history/measures/workload.ts';
+import { findIgnoredSettings, type IgnoredSettings } from '../../kafka/clients/ignored-settings.ts';
+import { type ClientChoice, findLibrary, libraryNames } from '../../kafka/clients/index.ts';
+import { kafkajs } from '../../kafka/clients/kafkajs.ts';
+import type { ClientLibrary, ClientRole, ClientSettings } from '../../kafka/clients/library.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import { findNodes, type Topology } from '../../model/cluster/topology.ts';
+import { thresholdIntervals } from '../../model/history/measures/windows.ts';
+import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
 import { milliseconds } from './data-file.ts';
 import { pipelineSchema } from './pipeline.ts';
 

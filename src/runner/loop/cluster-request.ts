@@ -1,10 +1,11 @@
 /** What a run needs of its cluster. */
-import type { ClusterRequest } from '../../cluster/driver.ts';
-import { defaultDiskBytes } from '../../cluster/driver.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import { findCandidates, type NodeTarget } from '../../cluster/targets.ts';
-import type { Topology } from '../../cluster/topology.ts';
+
 import { findFault } from '../../faults/index.ts';
+import type { ClusterRequest } from '../../model/cluster/driver.ts';
+import { defaultDiskBytes } from '../../model/cluster/driver.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import { findCandidates, type NodeTarget } from '../../model/cluster/targets.ts';
+import type { Topology } from '../../model/cluster/topology.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import {
   allSteps,

@@ -1,7 +1,7 @@
 /** Step 8 of a run, when the load has stopped: lets the participants catch up, and reads all records. */
 import { unlessAborted, waitUntil } from '../../base/promises.ts';
-import { endOffsets } from '../../kafka/final-reader.ts';
-import type { Probe } from '../../workloads/probe.ts';
+import { endOffsets } from '../../kafka/requests/final-reader.ts';
+import type { Probe } from '../../kafka/workloads/probe.ts';
 import type { Change } from '../change.ts';
 import { isWritable } from '../conditions.ts';
 import type { Participants } from '../participants/life-cycle.ts';

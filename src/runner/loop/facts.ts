@@ -1,23 +1,23 @@
 /** The facts about a run that are known before the measurement. The history begins with them. */
 
 import { version } from '../../base/version.ts';
-import { findLibrary } from '../../clients/index.ts';
-import { kafkajs } from '../../clients/kafkajs.ts';
-import { mapToOwnNames, readTimeouts } from '../../clients/library-settings.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import { findNodes, type Node } from '../../cluster/topology.ts';
+import type { RunFacts } from '../../judge/results/run-facts.ts';
+import { rulesVersion } from '../../judge/results/run-facts.ts';
+import { findLibrary } from '../../kafka/clients/index.ts';
+import { kafkajs } from '../../kafka/clients/kafkajs.ts';
+import { mapToOwnNames, readTimeouts } from '../../kafka/clients/library-settings.ts';
+import { openAdmin } from '../../kafka/requests/admin.ts';
+import { describeConfig } from '../../kafka/requests/configuration.ts';
+import { ifAvailable } from '../../kafka/requests/request.ts';
+import { zoneIntervalMs } from '../../kafka/workloads/probes.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import { findNodes, type Node } from '../../model/cluster/topology.ts';
 import {
   type EffectiveConfig,
   type Prediction,
   predictBrokerDeath,
-} from '../../history/measures/prediction.ts';
-import { openAdmin } from '../../kafka/admin.ts';
-import { describeConfig } from '../../kafka/configuration.ts';
-import { ifAvailable } from '../../kafka/request.ts';
-import type { RunFacts } from '../../results/run-facts.ts';
-import { rulesVersion } from '../../results/run-facts.ts';
-import { zoneIntervalMs } from '../../workloads/probes.ts';
+} from '../../model/history/measures/prediction.ts';
 import { isExpected, withBound } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import {

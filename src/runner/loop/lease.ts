@@ -1,6 +1,6 @@
 /** The cluster for the time of one run, and the signal that ends the run early. */
-import { writeClientFiles } from '../../access/client-files.ts';
-import type { ClusterRequest, Driver, Report } from '../../cluster/driver.ts';
+import { writeClientFiles } from '../../kafka/access/client-files.ts';
+import type { ClusterRequest, Driver, Report } from '../../model/cluster/driver.ts';
 import { observeEngineClock } from '../disturbances/engine-clock.ts';
 import { observeTokens } from '../disturbances/expired-token.ts';
 import { observeHelpers } from '../disturbances/failed-helpers.ts';

@@ -1,6 +1,6 @@
 /** Moves leaders before the measurement, so that a fault hits only the roles that it is meant to hit. */
 
-import { isExisting } from '../../cluster/cluster.ts';
+import { isExisting } from '../../model/cluster/cluster.ts';
 import { listFaults } from '../method.ts';
 import type { ClusterView } from '../targets/cluster-view.ts';
 import { gatherCoordinators } from '../targets/coordinators.ts';

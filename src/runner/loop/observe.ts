@@ -1,7 +1,7 @@
 /** Chooses what the observers of a run follow. */
 
-import { takeUsage } from '../../kafka/budget/broker-budget.ts';
-import { startObservers } from '../../workloads/observers/index.ts';
+import { takeUsage } from '../../kafka/requests/budget/broker-budget.ts';
+import { startObservers } from '../../kafka/workloads/observers/index.ts';
 import { listSeededTopics } from '../method.ts';
 import { hasService } from '../participants/index.ts';
 import type { RunPlan } from './plan.ts';

@@ -1,13 +1,13 @@
 /** What the loop gets from its caller. */
 
-import type { Report } from '../../cluster/driver.ts';
-import type { Mode, Sizes } from '../../cluster/mode.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import type { Event } from '../../history/entry.ts';
-import type { Objectives } from '../../results/objectives/schema.ts';
-import type { UpgradeRequest } from '../../results/upgrade/request.ts';
-import type { Representative } from '../../setup/representative-topics.ts';
-import type { PartitionStatus } from '../../workloads/probe.ts';
+import type { Objectives } from '../../judge/results/objectives/schema.ts';
+import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
+import type { Representative } from '../../kafka/setup/representative-topics.ts';
+import type { PartitionStatus } from '../../kafka/workloads/probe.ts';
+import type { Report } from '../../model/cluster/driver.ts';
+import type { Mode, Sizes } from '../../model/cluster/mode.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import type { Event } from '../../model/history/entry.ts';
 import type { Change } from '../change.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 

@@ -1,10 +1,10 @@
 /** Reads all records back at the end of a run: from the leaders like a consumer, then from each replica. */
 
 import type { FaultContext } from '../../faults/fault.ts';
-import type { RunClock } from '../../history/clock.ts';
-import type { Entry, EventBody } from '../../history/entry.ts';
-import { readAll, readReplicas } from '../../kafka/final-reader.ts';
-import { toReadOperation } from '../../workloads/consumer.ts';
+import { readAll, readReplicas } from '../../kafka/requests/final-reader.ts';
+import { toReadOperation } from '../../kafka/workloads/consumer.ts';
+import type { RunClock } from '../../model/history/clock.ts';
+import type { Entry, EventBody } from '../../model/history/entry.ts';
 import type { Workload } from '../experiment/workload.ts';
 
 interface Context extends Pick<FaultContext, 'admin' | 'topic'> {

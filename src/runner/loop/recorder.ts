@@ -1,9 +1,9 @@
 /** Writes the history of a run, and shows its important events to the user. */
 import { join } from 'node:path';
-import { createEmit, type Emit, type RunClock, startClock } from '../../history/clock.ts';
-import type { Entry, PhaseName } from '../../history/entry.ts';
-import { openJournal } from '../../history/journal.ts';
-import { maskData } from '../../secrets/mask-data.ts';
+import { maskData } from '../../base/secrets/mask-data.ts';
+import { createEmit, type Emit, type RunClock, startClock } from '../../model/history/clock.ts';
+import type { Entry, PhaseName } from '../../model/history/entry.ts';
+import { openJournal } from '../../model/history/journal.ts';
 import type { RunReporter } from './plan.ts';
 
 export interface Recorder {

@@ -1,8 +1,8 @@
 /** The topic and the consumer group of a run. */
 import type { FaultContext } from '../../faults/fault.ts';
-import { isCoordinated } from '../../kafka/group-offsets.ts';
-import { nameResources } from '../../kafka/own-resources.ts';
-import type { TopicSpec } from '../../kafka/topics.ts';
+import { isCoordinated } from '../../kafka/requests/group-offsets.ts';
+import { nameResources } from '../../kafka/requests/own-resources.ts';
+import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import { waitForFullIsr } from '../conditions.ts';
 
 export interface RunTopic {

@@ -1,8 +1,9 @@
 /** What the steps of the loop and the participants work with. */
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Report } from '../../cluster/driver.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import type { Admin } from '../../kafka/admin.ts';
+
+import type { Admin } from '../../kafka/requests/admin.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import type { Report } from '../../model/cluster/driver.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { Recorder } from './recorder.ts';
 import type { RunTopic } from './run-topic.ts';

@@ -6,10 +6,10 @@
 
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { thresholdIntervals } from '../../history/measures/windows.ts';
-import { getBudget } from '../../kafka/budget/broker-budget.ts';
-import type { PartitionStatus, Probe } from '../../workloads/probe.ts';
+import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
+import type { PartitionStatus, Probe } from '../../kafka/workloads/probe.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import { thresholdIntervals } from '../../model/history/measures/windows.ts';
 
 /** Outages of more than 2 s are still detected at this interval. */
 const slowStartIntervalMs = 400;

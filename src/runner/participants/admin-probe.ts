@@ -1,6 +1,6 @@
 /** An admin client that creates, describes and deletes topics. */
-import { topicRequests } from '../../kafka/topics.ts';
-import { startAdminProbe } from '../../workloads/admin-probe.ts';
+import { topicRequests } from '../../kafka/requests/topics.ts';
+import { startAdminProbe } from '../../kafka/workloads/admin-probe.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 
 export const adminProbe: ParticipantKind = {

@@ -1,7 +1,7 @@
 /** The user's own application. */
 import { join as joinPath } from 'node:path';
 import { startApp } from '../../features/app/run/app.ts';
-import { listForeignTopics } from '../../kafka/foreign-clients.ts';
+import { listForeignTopics } from '../../kafka/requests/foreign-clients.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
 

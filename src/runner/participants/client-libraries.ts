@@ -4,11 +4,11 @@
  */
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
-import { describeIgnored } from '../../clients/ignored-settings.ts';
-import { findLibrary } from '../../clients/index.ts';
-import { librdkafka } from '../../clients/librdkafka.ts';
+import { javaProgram } from '../../drivers/java/java-program.ts';
 import { type ApplicationOptions, startReader, startWriter } from '../../features/clients/run/application.ts';
-import { javaProgram } from '../../pipelines/java-program.ts';
+import { describeIgnored } from '../../kafka/clients/ignored-settings.ts';
+import { findLibrary } from '../../kafka/clients/index.ts';
+import { librdkafka } from '../../kafka/clients/librdkafka.ts';
 import {
   type Application,
   hasOwnGroup,

@@ -1,12 +1,13 @@
 /** Producers and consumers that keep the cluster busy. */
-import { java } from '../../clients/java.ts';
-import type { ClientRole } from '../../clients/library.ts';
-import { readTimeouts } from '../../clients/library-settings.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import { findNodes } from '../../cluster/topology.ts';
+
 import { usualTimeoutMs } from '../../features/load/run/leader-client.ts';
 import { startLoad } from '../../features/load/run/load.ts';
 import { describeLoad, expectOfLoad, explainOverCapacity, toShape } from '../../features/load/run/options.ts';
+import { java } from '../../kafka/clients/java.ts';
+import type { ClientRole } from '../../kafka/clients/library.ts';
+import { readTimeouts } from '../../kafka/clients/library-settings.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import { findNodes } from '../../model/cluster/topology.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { describeTopic } from '../experiment/topic.ts';
 import { listLibraries, mergeClientSettings, type Workload } from '../experiment/workload.ts';

@@ -1,11 +1,11 @@
 /** A standby cluster, MirrorMaker 2, and the clients of a mirrored topic. */
 import { UsageError } from '../../base/errors.ts';
+import { findMirrorMaker } from '../../drivers/java/java-program.ts';
 import type { OffsetReset } from '../../features/mirror/model.ts';
 import { conclude, failOver, waitForCopy } from '../../features/mirror/run/endings.ts';
 import { describeMirror } from '../../features/mirror/run/options.ts';
 import { mergeMirrorSettings } from '../../features/mirror/run/properties.ts';
 import { startRegions } from '../../features/mirror/run/regions.ts';
-import { findMirrorMaker } from '../../pipelines/java-program.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { describeTopic } from '../experiment/topic.ts';
 import { mergeClientSettings } from '../experiment/workload.ts';

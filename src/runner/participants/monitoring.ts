@@ -4,11 +4,11 @@
  */
 
 import { allSettledOrThrow } from '../../base/promises.ts';
-import type { Prometheus } from '../../cluster/abilities.ts';
 import { pushExporterMetrics } from '../../features/alerts/run/exporter-metrics.ts';
 import { readAlerts } from '../../features/alerts/run/read-alerts.ts';
 import { readMetrics } from '../../features/alerts/run/read-metrics.ts';
-import type { EventBody } from '../../history/entry.ts';
+import type { Prometheus } from '../../model/cluster/abilities.ts';
+import type { EventBody } from '../../model/history/entry.ts';
 import type { Scene } from '../loop/scene.ts';
 import type { ParticipantKind } from './participant.ts';
 

@@ -1,8 +1,9 @@
 /** Clients that connect for the first time during the run. */
-import { accessThrough } from '../../cluster/access.ts';
-import { openAdmin } from '../../kafka/admin.ts';
-import { connectNewClient } from '../../kafka/new-client.ts';
-import { startNewClients } from '../../workloads/new-clients.ts';
+
+import { openAdmin } from '../../kafka/requests/admin.ts';
+import { connectNewClient } from '../../kafka/requests/new-client.ts';
+import { startNewClients } from '../../kafka/workloads/new-clients.ts';
+import { accessThrough } from '../../model/cluster/access.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 
 export const newClients: ParticipantKind = {

@@ -1,11 +1,11 @@
 /** The life cycle of everything that takes part in a run. The numbers are those of the steps in run.ts. */
 import type { Say } from '../../base/say.ts';
-import type { ClientLibrary } from '../../clients/library.ts';
-import type { RequestedSizes } from '../../cluster/mode.ts';
-import type { Settings } from '../../cluster/settings.ts';
 import type { FaultContext } from '../../faults/fault.ts';
-import type { RunningGroup } from '../../workloads/consumer.ts';
-import type { RunningWorkload } from '../../workloads/open-loop.ts';
+import type { ClientLibrary } from '../../kafka/clients/library.ts';
+import type { RunningGroup } from '../../kafka/workloads/consumer.ts';
+import type { RunningWorkload } from '../../kafka/workloads/open-loop.ts';
+import type { RequestedSizes } from '../../model/cluster/mode.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 import type { WrittenExpectation } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { Workload } from '../experiment/workload.ts';

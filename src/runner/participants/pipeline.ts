@@ -1,11 +1,11 @@
 /** An application that reads one topic and writes another. */
 import { join as joinPath } from 'node:path';
-import { findLibrary } from '../../clients/index.ts';
-import type { ClientLibrary } from '../../clients/library.ts';
-import { toOwnNames } from '../../clients/library-settings.ts';
-import { programLibrary } from '../../clients/program.ts';
+import { findPipeline } from '../../features/pipeline/run/built-in/index.ts';
 import { type PipelineOptions, startPipeline } from '../../features/pipeline/run/pipeline.ts';
-import { findPipeline } from '../../pipelines/index.ts';
+import { findLibrary } from '../../kafka/clients/index.ts';
+import type { ClientLibrary } from '../../kafka/clients/library.ts';
+import { toOwnNames } from '../../kafka/clients/library-settings.ts';
+import { programLibrary } from '../../kafka/clients/program.ts';
 import {
   describePipelineLoad,
   expectGuarantee,

@@ -1,5 +1,5 @@
 /** Whether an application is served: each of its processes has had a successful operation a moment ago. */
-import type { Entry } from '../../history/entry.ts';
+import type { Entry } from '../../model/history/entry.ts';
 import type { Scene } from '../loop/scene.ts';
 
 /** Longer than any interval of applications. */

@@ -2,15 +2,15 @@
 
 import { isDefect } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
-import { kafkajs } from '../../clients/kafkajs.ts';
-import { toOwnNames } from '../../clients/library-settings.ts';
-import { isExisting } from '../../cluster/cluster.ts';
-import { probeWorkload } from '../../history/measures/workload.ts';
-import { getConnectTimeoutMs } from '../../kafka/budget/budgeted-connection.ts';
-import { isCoordinated } from '../../kafka/group-offsets.ts';
-import { type RunningConsumer, startConsumer } from '../../workloads/consumer.ts';
-import type { Probe } from '../../workloads/probe.ts';
-import { probesAt } from '../../workloads/probes.ts';
+import { kafkajs } from '../../kafka/clients/kafkajs.ts';
+import { toOwnNames } from '../../kafka/clients/library-settings.ts';
+import { getConnectTimeoutMs } from '../../kafka/requests/budget/budgeted-connection.ts';
+import { isCoordinated } from '../../kafka/requests/group-offsets.ts';
+import { type RunningConsumer, startConsumer } from '../../kafka/workloads/consumer.ts';
+import type { Probe } from '../../kafka/workloads/probe.ts';
+import { probesAt } from '../../kafka/workloads/probes.ts';
+import { isExisting } from '../../model/cluster/cluster.ts';
+import { probeWorkload } from '../../model/history/measures/workload.ts';
 import { mergeClientSettings } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import { asReader, asWriter, type Join } from './participant.ts';

@@ -1,8 +1,9 @@
 /** Where the clients of a run send their requests, and how. */
-import type { Access } from '../../cluster/access.ts';
-import { type Cluster, isExisting } from '../../cluster/cluster.ts';
-import { findNodes } from '../../cluster/topology.ts';
-import type { Acks as WireAcks } from '../../kafka/attempt.ts';
+
+import type { Acks as WireAcks } from '../../kafka/requests/attempt.ts';
+import type { Access } from '../../model/cluster/access.ts';
+import { type Cluster, isExisting } from '../../model/cluster/cluster.ts';
+import { findNodes } from '../../model/cluster/topology.ts';
 import { type Acks, countProbedPartitions } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import { planIntervals } from '../loop/warm-up.ts';

@@ -1,8 +1,8 @@
 /** A producer that commits and aborts transactions. */
 import { UsageError } from '../../base/errors.ts';
-import { kafkajsTransactions } from '../../clients/kafkajs-producers.ts';
-import { transactionsV2 } from '../../clients/transactions-v2.ts';
-import { startTransactions } from '../../workloads/transactions.ts';
+import { kafkajsTransactions } from '../../kafka/clients/kafkajs-producers.ts';
+import { transactionsV2 } from '../../kafka/clients/transactions-v2.ts';
+import { startTransactions } from '../../kafka/workloads/transactions.ts';
 import { transactionalId } from '../experiment/workload.ts';
 import { explainMissingTransactions } from '../suite/client-protocols.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';

@@ -1,7 +1,7 @@
 /** A probe in each zone that can have clients. */
 import { allSettledOrThrow } from '../../base/promises.ts';
-import { zoneWorkloads } from '../../history/measures/workload.ts';
-import { probesAt, zoneIntervalMs } from '../../workloads/probes.ts';
+import { probesAt, zoneIntervalMs } from '../../kafka/workloads/probes.ts';
+import { zoneWorkloads } from '../../model/history/measures/workload.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { describeProbe, findBrokerIn } from './targets.ts';
 

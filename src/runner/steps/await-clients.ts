@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { waitUntil } from '../../base/promises.ts';
-import { endOffsets } from '../../kafka/final-reader.ts';
+import { endOffsets } from '../../kafka/requests/final-reader.ts';
 import { waitUntilWritable } from '../conditions.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep, type StepContext } from './step.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
-import { restoreLeaders } from '../../kafka/administration.ts';
+import { restoreLeaders } from '../../kafka/requests/administration.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 

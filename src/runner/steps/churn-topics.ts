@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { churnTopics as churnAll } from '../../kafka/topics.ts';
+import { churnTopics as churnAll } from '../../kafka/requests/topics.ts';
 import { describeTopics, timeTopics, topicsShape, validateReplication } from './create-topics.ts';
 import { defineStep } from './step.ts';
 

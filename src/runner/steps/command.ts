@@ -1,9 +1,9 @@
 /** A change that somebody else makes: a script that reassigns partitions, or upgrades the cluster. */
 import { z } from 'zod';
-import { writeClientFiles } from '../../access/client-files.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import { describeEnding } from '../../base/launch.ts';
 import { runShell } from '../../base/run-command.ts';
+import { writeClientFiles } from '../../kafka/access/client-files.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 import { findError } from './try-program.ts';

@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
-import type { Admin } from '../../kafka/admin.ts';
-import { compareInventories, compareItems, countInventory } from '../../kafka/compare-inventory.ts';
-import { type Inventory, type Properties, takeInventory } from '../../kafka/inventory.ts';
-import { tryPermissions } from '../../kafka/permissions.ts';
-import { seededGroup } from '../../kafka/seed.ts';
-import { pluralize } from '../../text/words.ts';
-import { tryNewTopic } from '../../upgrade/new-topic.ts';
-import { adminTopicPrefix } from '../../workloads/admin-probe.ts';
-import { groupPrefix } from '../../workloads/consumer.ts';
+import { pluralize } from '../../base/text/words.ts';
+import type { Admin } from '../../kafka/requests/admin.ts';
+import { compareInventories, compareItems, countInventory } from '../../kafka/requests/compare-inventory.ts';
+import { type Inventory, type Properties, takeInventory } from '../../kafka/requests/inventory.ts';
+import { tryPermissions } from '../../kafka/requests/permissions.ts';
+import { seededGroup } from '../../kafka/requests/seed.ts';
+import { adminTopicPrefix } from '../../kafka/workloads/admin-probe.ts';
+import { groupPrefix } from '../../kafka/workloads/consumer.ts';
+import { tryNewTopic } from '../procedures/new-topic.ts';
 import { defineStep, type StepContext } from './step.ts';
 
 export const compareInventory = defineStep({

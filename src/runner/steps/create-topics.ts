@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { findNodes, type Topology } from '../../cluster/topology.ts';
-import { createTopics as createAll, openBulkConnections } from '../../kafka/topics.ts';
-import { pluralize } from '../../text/words.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { createTopics as createAll, openBulkConnections } from '../../kafka/requests/topics.ts';
+import { findNodes, type Topology } from '../../model/cluster/topology.ts';
 import { defineStep, type StepContext } from './step.ts';
 
 export const topicsShape = {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { hasStandby } from '../../cluster/topology.ts';
+import { hasStandby } from '../../model/cluster/topology.ts';
 import { defineStep } from './step.ts';
 
 export const failOver = defineStep({

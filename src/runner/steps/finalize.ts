@@ -1,7 +1,7 @@
 /** Raises the feature levels of the cluster. Older versions cannot read what is written after that. */
 import { z } from 'zod';
 import { HarnessError } from '../../base/errors.ts';
-import { type Features, fetchFeatures, upgradeFeatures } from '../../kafka/features.ts';
+import { type Features, fetchFeatures, upgradeFeatures } from '../../kafka/requests/features.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { defineStep, findActiveController, type StepContext } from './step.ts';
 

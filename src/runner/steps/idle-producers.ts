@@ -1,7 +1,7 @@
 /** A time without traffic, as at night. The libraries keep running, and can close their connections. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { findLibrary } from '../../clients/index.ts';
+import { findLibrary } from '../../kafka/clients/index.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { measureEnsembleWork } from '../../cluster/zookeeper.ts';
+import { measureEnsembleWork } from '../../model/cluster/zookeeper.ts';
 import { defineStep } from './step.ts';
 
 export const measureEnsemble = defineStep({

@@ -1,6 +1,6 @@
 /** Measures the live heap of the active controller. The garbage collection pauses it for a moment. */
 import { z } from 'zod';
-import { measureLiveHeap } from '../../cluster/live-heap.ts';
+import { measureLiveHeap } from '../../model/cluster/live-heap.ts';
 import { defineStep, findActiveController } from './step.ts';
 
 export const measureHeap = defineStep({

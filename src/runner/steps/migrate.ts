@@ -1,9 +1,9 @@
 /** Executes a phase of a migration from ZooKeeper to KRaft. If it gets stuck, the cluster is rolled back. */
 import { z } from 'zod';
-import { isReversible, type MigrationPhase, migrationPhases } from '../../cluster/migration.ts';
-import { runMigrationPhase } from '../../upgrade/migration.ts';
-import { rollBackToZooKeeper } from '../../upgrade/rollback.ts';
+import { isReversible, type MigrationPhase, migrationPhases } from '../../model/cluster/migration.ts';
 import { milliseconds } from '../experiment/data-file.ts';
+import { runMigrationPhase } from '../procedures/migration.ts';
+import { rollBackToZooKeeper } from '../procedures/rollback.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { attempt, createTrouble, defineStep } from './step.ts';
 

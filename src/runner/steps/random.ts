@@ -1,7 +1,7 @@
 /** Random faults, some of them at the same time. The same seed gives the same faults. */
 import { z } from 'zod';
-import type { LinkTarget } from '../../cluster/link-targets.ts';
-import type { NodeTarget } from '../../cluster/targets.ts';
+import type { LinkTarget } from '../../model/cluster/link-targets.ts';
+import type { NodeTarget } from '../../model/cluster/targets.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { type CheckedUse, type FaultUse, useSchema, validateUse } from '../fault-use.ts';
 import type { heal } from './heal.ts';

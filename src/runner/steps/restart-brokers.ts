@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
-import type { NodeTarget } from '../../cluster/targets.ts';
-import { findNodes } from '../../cluster/topology.ts';
 import { restart } from '../../faults/restart.ts';
+import type { NodeTarget } from '../../model/cluster/targets.ts';
+import { findNodes } from '../../model/cluster/topology.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import { waitForClients } from './await-clients.ts';
 import { injectFault } from './inject.ts';

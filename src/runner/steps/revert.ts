@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { migrationPhases } from '../../cluster/migration.ts';
-import { rollBackToZooKeeper } from '../../upgrade/rollback.ts';
+import { migrationPhases } from '../../model/cluster/migration.ts';
+import { rollBackToZooKeeper } from '../procedures/rollback.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { defineStep } from './step.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { seedCluster } from '../../kafka/seed.ts';
+import { seedCluster } from '../../kafka/requests/seed.ts';
 import { findTopicDefaults, takeComparableInventory } from './compare-inventory.ts';
 import { validateReplication } from './create-topics.ts';
 import { defineStep } from './step.ts';

@@ -3,15 +3,15 @@
  */
 import type { z } from 'zod';
 import { EnvironmentError, HarnessError, isDiskFull, UsageError } from '../../base/errors.ts';
-import type { AbilityName } from '../../cluster/abilities.ts';
-import type { MigrationPhase } from '../../cluster/migration.ts';
-import type { Mode } from '../../cluster/mode.ts';
-import type { Node, Topology } from '../../cluster/topology.ts';
 import type { FaultContext } from '../../faults/fault.ts';
-import type { RunClock } from '../../history/clock.ts';
-import type { BodyOf, EventBody, PhaseName } from '../../history/entry.ts';
-import type { Inventory, Properties } from '../../kafka/inventory.ts';
-import type { Probe } from '../../workloads/probe.ts';
+import type { Inventory, Properties } from '../../kafka/requests/inventory.ts';
+import type { Probe } from '../../kafka/workloads/probe.ts';
+import type { AbilityName } from '../../model/cluster/abilities.ts';
+import type { MigrationPhase } from '../../model/cluster/migration.ts';
+import type { Mode } from '../../model/cluster/mode.ts';
+import type { Node, Topology } from '../../model/cluster/topology.ts';
+import type { RunClock } from '../../model/history/clock.ts';
+import type { BodyOf, EventBody, PhaseName } from '../../model/history/entry.ts';
 import type { ActiveFaults } from '../active-faults.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import type { Random } from '../random.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { findNodes, getPort } from '../../cluster/topology.ts';
-import { maskText } from '../../secrets/mask-text.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
+import { findNodes, getPort } from '../../model/cluster/topology.ts';
 import { defineStep, findActiveController } from './step.ts';
 
 export const tryProgram = defineStep({

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
-import { parseDocumentedSettings } from '../../cluster/settings.ts';
+import { parseDocumentedSettings } from '../../model/cluster/settings.ts';
 import { defineStep, findActiveController } from './step.ts';
 
 export const trySettings = defineStep({

@@ -1,12 +1,12 @@
-import { formatSettings, mergeSettings, type Settings } from '../../cluster/settings.ts';
-import type { Setup } from '../../cluster/setup.ts';
-import { matchAcceptedTopics } from '../../results/objectives/schema.ts';
-import { spreadOverRoles } from '../../setup/fit-setup.ts';
+import { matchAcceptedTopics } from '../../judge/results/objectives/schema.ts';
+import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import {
   chooseRepresentatives,
   findTypicalReplication,
   type TopicContext,
-} from '../../setup/representative-topics.ts';
+} from '../../kafka/setup/representative-topics.ts';
+import { formatSettings, mergeSettings, type Settings } from '../../model/cluster/settings.ts';
+import type { Setup } from '../../model/cluster/setup.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { RunPlan } from '../loop/plan.ts';
 import { listDeclarations } from '../participants/index.ts';

@@ -1,8 +1,8 @@
 /** Protocols that clients can use only with newer clusters. */
 import { UsageError } from '../../base/errors.ts';
-import { compareVersions, type Mode, newestKafkaVersion } from '../../cluster/mode.ts';
-import type { Settings } from '../../cluster/settings.ts';
-import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
+import { compareVersions, type Mode, newestKafkaVersion } from '../../model/cluster/mode.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { mergeClientSettings, type Workload } from '../experiment/workload.ts';
 
 /** @throws UsageError if consumers ask for the group protocol of KIP-848, and the cluster lacks it */

@@ -1,22 +1,22 @@
 /** `--dry-run`: describes what the runs of a plan would do, without starting anything. */
 
+import { explainReads } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
-import { describeIgnored, formatSettingName } from '../../clients/ignored-settings.ts';
-import { kafkajs } from '../../clients/kafkajs.ts';
-import { isInitialNode } from '../../cluster/migration.ts';
-import { formatSettings, type Settings } from '../../cluster/settings.ts';
-import { createTopology, type Topology } from '../../cluster/topology.ts';
-import type { WantedCluster } from '../../cluster/wanted-cluster.ts';
-import { explainReads } from '../../compatibility/names.ts';
-import { formatBound, formatMeasure } from '../../results/format-measure.ts';
-import type { Objectives } from '../../results/objectives/schema.ts';
-import { maskData } from '../../secrets/mask-data.ts';
-import { listMaskedSettings } from '../../secrets/mask-settings.ts';
-import { maskText } from '../../secrets/mask-text.ts';
-import { describeUserTopic } from '../../setup/describe-setup.ts';
-import { spreadOverRoles } from '../../setup/fit-setup.ts';
-import { boundOf } from '../../text/quantity.ts';
-import { formatDuration, indent, pluralize, wrapText } from '../../text/words.ts';
+import { maskData } from '../../base/secrets/mask-data.ts';
+import { listMaskedSettings } from '../../base/secrets/mask-settings.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
+import { boundOf } from '../../base/text/quantity.ts';
+import { formatDuration, indent, pluralize, wrapText } from '../../base/text/words.ts';
+import { formatBound, formatMeasure } from '../../judge/results/format-measure.ts';
+import type { Objectives } from '../../judge/results/objectives/schema.ts';
+import { describeIgnored, formatSettingName } from '../../kafka/clients/ignored-settings.ts';
+import { kafkajs } from '../../kafka/clients/kafkajs.ts';
+import { describeUserTopic } from '../../kafka/setup/describe-setup.ts';
+import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
+import { isInitialNode } from '../../model/cluster/migration.ts';
+import { formatSettings, type Settings } from '../../model/cluster/settings.ts';
+import { createTopology, type Topology } from '../../model/cluster/topology.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { isExpected, type WrittenExpectation } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { changeFaultDuration, describeUnchecked } from '../experiment/fault-duration.ts';

@@ -2,13 +2,13 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { rejectUnsupportedCluster } from '../../cluster/cluster-settings.ts';
-import { explainUnsupported, type Mode, type Sizes } from '../../cluster/mode.ts';
-import { mergeSettings, parseSettings, type Settings } from '../../cluster/settings.ts';
-import { explainUnbootable, type WantedCluster } from '../../cluster/wanted-cluster.ts';
-import type { UpgradeRequest } from '../../results/upgrade/request.ts';
-import { maskData, rememberSecrets } from '../../secrets/mask-data.ts';
-import { maskText } from '../../secrets/mask-text.ts';
+import { maskData, rememberSecrets } from '../../base/secrets/mask-data.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
+import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
+import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
+import { explainUnsupported, type Mode, type Sizes } from '../../model/cluster/mode.ts';
+import { mergeSettings, parseSettings, type Settings } from '../../model/cluster/settings.ts';
+import { explainUnbootable, type WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';

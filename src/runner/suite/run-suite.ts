@@ -7,12 +7,12 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explainError } from '../../base/defect.ts';
 import { causes, isDiskFull, StartError, UsageError } from '../../base/errors.ts';
-import type { Driver } from '../../cluster/driver.ts';
-import { shortenSettings } from '../../results/outcomes.ts';
-import { type Result, type Results, serializeSuite } from '../../results/results.ts';
-import { runFolder } from '../../results/run-folder.ts';
-import type { Run } from '../../results/run-json.ts';
-import { maskLines, maskText } from '../../secrets/mask-text.ts';
+import { maskLines, maskText } from '../../base/secrets/mask-text.ts';
+import { shortenSettings } from '../../judge/results/outcomes.ts';
+import { type Result, type Results, serializeSuite } from '../../judge/results/results.ts';
+import { runFolder } from '../../judge/results/run-folder.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
 import { type RunPlan, type RunReporter, runExperiment } from '../run.ts';
 import type { Planned } from './plan.ts';
 

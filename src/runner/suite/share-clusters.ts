@@ -6,11 +6,8 @@
 
 import { waitUntil } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
-import { type Cluster, isExisting } from '../../cluster/cluster.ts';
-import type { ClusterRequest, Driver } from '../../cluster/driver.ts';
-import { createTopology, findNodes } from '../../cluster/topology.ts';
-import { type Admin, openAdmin } from '../../kafka/admin.ts';
-import { restoreLeaders } from '../../kafka/administration.ts';
+import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
+import { restoreLeaders } from '../../kafka/requests/administration.ts';
 import {
   deleteGroups,
   deleteOwnResources,
@@ -18,8 +15,11 @@ import {
   findGroups,
   findTopics,
   waitUntilForgotten,
-} from '../../kafka/own-resources.ts';
-import { explainRefusedTopic } from '../../kafka/topics.ts';
+} from '../../kafka/requests/own-resources.ts';
+import { explainRefusedTopic } from '../../kafka/requests/topics.ts';
+import { type Cluster, isExisting } from '../../model/cluster/cluster.ts';
+import type { ClusterRequest, Driver } from '../../model/cluster/driver.ts';
+import { createTopology, findNodes } from '../../model/cluster/topology.ts';
 import { changeFaults } from '../experiment/fault-parameters.ts';
 import { requestCluster } from '../loop/cluster-request.ts';
 import type { Planned } from './plan.ts';

@@ -5,8 +5,8 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { findLibrary } from '../../clients/index.ts';
-import { compareVersions, type Mode, modeNames, newestKafkaVersion } from '../../cluster/mode.ts';
+import { findLibrary } from '../../kafka/clients/index.ts';
+import { compareVersions, type Mode, modeNames, newestKafkaVersion } from '../../model/cluster/mode.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { Application } from '../experiment/workload.ts';
 

@@ -2,13 +2,13 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntil } from '../../base/promises.ts';
-import { type Cluster, withAbilities } from '../../cluster/cluster.ts';
-import { findElectedController } from '../../cluster/elections.ts';
-import type { Node } from '../../cluster/topology.ts';
-import { findZooKeeperLeader } from '../../cluster/zookeeper.ts';
-import type { Admin, PartitionState } from '../../kafka/admin.ts';
-import { activeController, coordinator } from '../../kafka/administration.ts';
-import { listForeignGroups, listForeignTransactionalIds } from '../../kafka/foreign-clients.ts';
+import type { Admin, PartitionState } from '../../kafka/requests/admin.ts';
+import { activeController, coordinator } from '../../kafka/requests/administration.ts';
+import { listForeignGroups, listForeignTransactionalIds } from '../../kafka/requests/foreign-clients.ts';
+import { type Cluster, withAbilities } from '../../model/cluster/cluster.ts';
+import { findElectedController } from '../../model/cluster/elections.ts';
+import type { Node } from '../../model/cluster/topology.ts';
+import { findZooKeeperLeader } from '../../model/cluster/zookeeper.ts';
 
 export type ClusterView = ReturnType<typeof createClusterView>;
 

@@ -4,10 +4,10 @@
  */
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
-import type { NodeTarget } from '../../cluster/targets.ts';
-import { findBroker, findNodes, type Node, type Topology } from '../../cluster/topology.ts';
 import type { FaultContext } from '../../faults/fault.ts';
-import { electPreferred, reassign } from '../../kafka/administration.ts';
+import { electPreferred, reassign } from '../../kafka/requests/administration.ts';
+import type { NodeTarget } from '../../model/cluster/targets.ts';
+import { findBroker, findNodes, type Node, type Topology } from '../../model/cluster/topology.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { resolveZone } from './resolve.ts';

@@ -1,23 +1,23 @@
 /** Finds the nodes and links that a target means at the moment when its fault is injected. */
 
 import { EnvironmentError } from '../../base/errors.ts';
+import type { FaultTargets } from '../../faults/fault.ts';
+import { findFault } from '../../faults/index.ts';
 import {
   describeLinkTarget,
   findLinks,
   getNodeTargets,
   type LinkTarget,
-} from '../../cluster/link-targets.ts';
+} from '../../model/cluster/link-targets.ts';
 import {
   countTargets,
   describeNodeTarget,
   findCandidates,
   listLargestZones,
   type NodeTarget,
-} from '../../cluster/targets.ts';
-import { findBroker, findNodes, type Link, type Node, type Topology } from '../../cluster/topology.ts';
-import type { FaultTargets } from '../../faults/fault.ts';
-import { findFault } from '../../faults/index.ts';
-import type { Evidence } from '../../history/entry.ts';
+} from '../../model/cluster/targets.ts';
+import { findBroker, findNodes, type Link, type Node, type Topology } from '../../model/cluster/topology.ts';
+import type { Evidence } from '../../model/history/entry.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import type { Random } from '../random.ts';
 import type { ClusterView } from './cluster-view.ts';

@@ -5,13 +5,13 @@
  */
 
 import { waitUntil } from '../../base/promises.ts';
-import { getNodeTargets, type LinkTarget } from '../../cluster/link-targets.ts';
-import type { NodeTarget } from '../../cluster/targets.ts';
-import { findBroker, type Node } from '../../cluster/topology.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import { findFault } from '../../faults/index.ts';
-import type { Evidence } from '../../history/entry.ts';
-import { electPreferred, reassign } from '../../kafka/administration.ts';
+import { electPreferred, reassign } from '../../kafka/requests/administration.ts';
+import { getNodeTargets, type LinkTarget } from '../../model/cluster/link-targets.ts';
+import type { NodeTarget } from '../../model/cluster/targets.ts';
+import { findBroker, type Node } from '../../model/cluster/topology.ts';
+import type { Evidence } from '../../model/history/entry.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import type { ClusterView } from './cluster-view.ts';
 

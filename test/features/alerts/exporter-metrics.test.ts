@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { createExporter } from '../../../src/features/alerts/run/exporter-metrics.ts';
-import type { Admin, TopicState } from '../../../src/kafka/admin.ts';
-import { clusterOf } from '../../kafka/fake-cluster.ts';
+import type { Admin, TopicState } from '../../../src/kafka/requests/admin.ts';
+import { clusterOf } from '../../kafka/requests/fake-cluster.ts';
 
 const [listOffsets, describeGroups] = [2, 15];
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { measureAlerts } from '../../../src/features/alerts/measure.ts';
-import type { Event, EventBody } from '../../../src/history/entry.ts';
+import type { Event, EventBody } from '../../../src/model/history/entry.ts';
 
 type AlertEvent = Extract<EventBody, { kind: 'alert' }>;
 const s = 1e9;

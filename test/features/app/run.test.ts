@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { StartError } from '../../../src/base/errors.ts';
 import { startApp } from '../../../src/features/app/run/app.ts';
-import { startClock } from '../../../src/history/clock.ts';
-import type { Entry } from '../../../src/history/entry.ts';
+import { startClock } from '../../../src/model/history/clock.ts';
+import type { Entry } from '../../../src/model/history/entry.ts';
 import { choosePort } from '../../choose-port.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-app-'));

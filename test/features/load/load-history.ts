@@ -2,7 +2,7 @@
 
 import type { BrokerReplicas, LoadSample, LoadShape } from '../../../src/features/load/events.ts';
 import { measureLoad } from '../../../src/features/load/measure/index.ts';
-import type { Event, EventBody, PhaseName } from '../../../src/history/entry.ts';
+import type { Event, EventBody, PhaseName } from '../../../src/model/history/entry.ts';
 
 export const shape: LoadShape = {
   bytesPerSecond: 5e6,

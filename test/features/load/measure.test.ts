@@ -3,9 +3,9 @@ import { getSpareCapacity } from '../../../src/features/load/measure/catch-up.ts
 import { measureLoad } from '../../../src/features/load/measure/index.ts';
 import { checkSpeed } from '../../../src/features/load/speed.ts';
 import { listLoadStatements } from '../../../src/features/load/statements.ts';
-import { collectReasons } from '../../../src/results/checks/decision.ts';
-import { judgeExpectations } from '../../../src/results/expectations.ts';
-import { literalRun } from '../../results/literal-results.ts';
+import { collectReasons } from '../../../src/judge/results/checks/decision.ts';
+import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
+import { literalRun } from '../../judge/results/literal-results.ts';
 import { shape, writeHistory } from './load-history.ts';
 
 const offline = { broker: { isOnline: false, outOfSync: 6, bytes: null, missingBytes: null } };

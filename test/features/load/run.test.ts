@@ -8,12 +8,12 @@ import { LoadProducer } from '../../../src/features/load/run/producer.ts';
 import { describeBrokers } from '../../../src/features/load/run/replicas.ts';
 import { spreadReplicas } from '../../../src/features/load/run/topic.ts';
 import { judgeWarmUp } from '../../../src/features/load/run/warm-up.ts';
-import { sendRequest } from '../../../src/kafka/apis.ts';
-import { createBatchEncoder } from '../../../src/kafka/raw-produce.ts';
-import { findNextOffset, readBatches } from '../../../src/kafka/record-batches.ts';
+import { sendRequest } from '../../../src/kafka/requests/apis.ts';
+import { createBatchEncoder } from '../../../src/kafka/requests/raw-produce.ts';
+import { findNextOffset, readBatches } from '../../../src/kafka/requests/record-batches.ts';
 import { calm, shape } from './load-history.ts';
 
-vi.mock('../../../src/kafka/apis.ts', () => ({ sendRequest: vi.fn() }));
+vi.mock('../../../src/kafka/requests/apis.ts', () => ({ sendRequest: vi.fn() }));
 
 describe('the pace', () => {
   test('makes every record due exactly once, at any rate', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { execute } from '../../commands/execute.ts';
+import { execute } from '../../entry/commands/execute.ts';
 
 test.each([
   ['run kill-leader --mirror-version 3.4.1', '--mirror-version needs an experiment with a standby cluster'],

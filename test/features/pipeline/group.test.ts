@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { describeGuarantee } from '../../../src/entry/library/matchers.ts';
 import type { Guarantee } from '../../../src/features/pipeline/events.ts';
 import { explainCause } from '../../../src/features/pipeline/explain-cause.ts';
 import { explainDamage, explainSilence } from '../../../src/features/pipeline/failure.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
-import type { EventBody } from '../../../src/history/entry.ts';
-import { describeGuarantee } from '../../../src/library/matchers.ts';
+import type { EventBody } from '../../../src/model/history/entry.ts';
 
 type Timed = [second: number, body: EventBody];
 

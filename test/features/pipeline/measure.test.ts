@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import { describePipeline, listPipelineStatements } from '../../../src/features/pipeline/statements.ts';
-import type { EventBody } from '../../../src/history/entry.ts';
-import { decide } from '../../../src/results/checks/decision.ts';
-import { explainUnmet } from '../../../src/results/checks/experiment.ts';
-import { literalRun } from '../../results/literal-results.ts';
+import { decide } from '../../../src/judge/results/checks/decision.ts';
+import { explainUnmet } from '../../../src/judge/results/checks/experiment.ts';
+import type { EventBody } from '../../../src/model/history/entry.ts';
+import { literalRun } from '../../judge/results/literal-results.ts';
 
 type Part<Kind> = Partial<Extract<EventBody, { kind: Kind }>>;
 

@@ -4,8 +4,8 @@ import { killApp } from '../../../src/faults/kill-app.ts';
 import { pauseApp } from '../../../src/faults/pause-app.ts';
 import { trackProgress } from '../../../src/features/pipeline/run/progress.ts';
 import { createRecordFormat } from '../../../src/features/pipeline/run/records.ts';
-import { partitionOfKey } from '../../../src/kafka/keyed-producer.ts';
-import { supervise } from '../../../src/workloads/supervise.ts';
+import { partitionOfKey } from '../../../src/kafka/requests/keyed-producer.ts';
+import { supervise } from '../../../src/kafka/workloads/supervise.ts';
 
 const output = (value: string, key = '', headers = {}) => ({
   key: Buffer.from(key),

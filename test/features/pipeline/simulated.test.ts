@@ -5,12 +5,12 @@ import { type PipelineOptions, startPipeline } from '../../../src/features/pipel
 import type { PipelineRecord } from '../../../src/features/pipeline/run/records.ts';
 import { openTopic } from '../../../src/features/pipeline/run/topics.ts';
 import { describePipeline } from '../../../src/features/pipeline/statements.ts';
-import { followTopic } from '../../../src/kafka/follow-topic.ts';
-import { openKeyedProducer } from '../../../src/kafka/keyed-producer.ts';
-import type { RawRecord } from '../../../src/kafka/record-batches.ts';
+import { followTopic } from '../../../src/kafka/requests/follow-topic.ts';
+import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
+import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
 
-vi.mock('../../../src/kafka/follow-topic.ts');
-vi.mock('../../../src/kafka/keyed-producer.ts', { spy: true });
+vi.mock('../../../src/kafka/requests/follow-topic.ts');
+vi.mock('../../../src/kafka/requests/keyed-producer.ts', { spy: true });
 vi.mock('../../../src/features/pipeline/run/topics.ts', { spy: true });
 vi.mock('node:timers/promises', () => ({
   setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)),

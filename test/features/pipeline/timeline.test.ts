@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import { trackPipeline } from '../../../src/features/pipeline/timeline.ts';
-import type { Entry } from '../../../src/history/entry.ts';
-import { event, fold, inTime, phase } from '../../history/literals.ts';
+import type { Entry } from '../../../src/model/history/entry.ts';
+import { event, fold, inTime, phase } from '../../model/history/literals.ts';
 import { pipelineEntries } from '../../reports/html/own-scenes.ts';
 
 const track = (entries: Entry[]) => fold(inTime(entries), trackPipeline());

@@ -2,10 +2,10 @@ import { ResponseError } from '@platformatic/kafka';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
 import { openTopic, requireTopic } from '../../../src/features/pipeline/run/topics.ts';
-import type { Admin } from '../../../src/kafka/admin.ts';
-import { endOffsets, readAll } from '../../../src/kafka/final-reader.ts';
+import type { Admin } from '../../../src/kafka/requests/admin.ts';
+import { endOffsets, readAll } from '../../../src/kafka/requests/final-reader.ts';
 
-vi.mock('../../../src/kafka/final-reader.ts');
+vi.mock('../../../src/kafka/requests/final-reader.ts');
 
 const shape = { partitions: 3, replicationFactor: 3, config: {} };
 const topicAlreadyExists = 36;

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { drawPipeline } from '../../../src/features/pipeline/draw.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
+import { checkRecords } from '../../../src/judge/results/checks/cluster.ts';
+import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
+import type { Run } from '../../../src/judge/results/run-json.ts';
 import { viewRun } from '../../../src/reports/html/run-view.ts';
 import { detailRun } from '../../../src/reports/run/details.ts';
 import { listFaultRows } from '../../../src/reports/run/fault-rows.ts';
-import { checkRecords } from '../../../src/results/checks/cluster.ts';
-import { judgeExpectations } from '../../../src/results/expectations.ts';
-import type { Run } from '../../../src/results/run-json.ts';
+import { literalRun } from '../../judge/results/literal-results.ts';
 import { pipelineEntries } from '../../reports/html/own-scenes.ts';
-import { literalRun } from '../../results/literal-results.ts';
 
 const fold = checkPipeline();
 for (const entry of pipelineEntries) fold.add(entry);

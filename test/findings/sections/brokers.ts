@@ -1,8 +1,8 @@
 /** The numbers in the sections about brokers, sessions, controllers, zones and disks. */
 
-import { readSilences, summarizeSilences } from '../../../src/analysis/tradeoff/silences.ts';
-import type { Run } from '../../../src/results/run-json.ts';
-import { formatCount, formatDuration } from '../../../src/text/words.ts';
+import { formatCount, formatDuration } from '../../../src/base/text/words.ts';
+import { readSilences, summarizeSilences } from '../../../src/judge/analysis/tradeoff/silences.ts';
+import type { Run } from '../../../src/judge/results/run-json.ts';
 import {
   admin,
   cells,

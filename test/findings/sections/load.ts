@@ -1,6 +1,7 @@
 /** The numbers in the section about failures under load. */
-import type { Run } from '../../../src/results/run-json.ts';
-import { formatBytes, formatRate } from '../../../src/text/bytes.ts';
+
+import { formatBytes, formatRate } from '../../../src/base/text/bytes.ts';
+import type { Run } from '../../../src/judge/results/run-json.ts';
 import {
   cells,
   common,

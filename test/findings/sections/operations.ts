@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Search } from '../../../src/explore/search-file.ts';
-import { formatLongDuration } from '../../../src/text/words.ts';
+import { formatLongDuration } from '../../../src/base/text/words.ts';
+import type { Search } from '../../../src/jobs/explore/search-file.ts';
 import {
   admin,
   cells,

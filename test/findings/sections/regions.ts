@@ -1,6 +1,7 @@
 /** The numbers in the sections about MirrorMaker. */
-import type { Run } from '../../../src/results/run-json.ts';
-import { formatCount, formatDuration } from '../../../src/text/words.ts';
+
+import { formatCount, formatDuration } from '../../../src/base/text/words.ts';
+import type { Run } from '../../../src/judge/results/run-json.ts';
 import {
   cells,
   common,

@@ -1,10 +1,10 @@
 /** The numbers in the sections about advised timeouts, idle connections, quotas and log directories. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { failures } from '../../../src/analysis/timeouts/estimates.ts';
-import { getValue } from '../../../src/results/measures.ts';
-import { listJudgedOutages } from '../../../src/results/objectives/limits.ts';
-import type { Run } from '../../../src/results/run-json.ts';
+import { failures } from '../../../src/judge/analysis/timeouts/estimates.ts';
+import { getValue } from '../../../src/judge/results/measures.ts';
+import { listJudgedOutages } from '../../../src/judge/results/objectives/limits.ts';
+import type { Run } from '../../../src/judge/results/run-json.ts';
 import {
   cells,
   common,

@@ -3,9 +3,9 @@ import { globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { isJavaSetting } from '../../../src/clients/java-setting-names.ts';
-import { newestKafkaVersion } from '../../../src/cluster/mode.ts';
-import { execute } from '../../commands/execute.ts';
+import { isJavaSetting } from '../../../src/kafka/clients/java-setting-names.ts';
+import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
+import { execute } from '../../entry/commands/execute.ts';
 
 const assignor = 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor';
 const common = `enable.auto.commit=false

@@ -1,8 +1,8 @@
 /** Pipelines with a problem for which kafka-chaos names a setting. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ChaosCluster } from '../../../src/entry/library/cluster.ts';
+import type { PipelineTest } from '../../../src/entry/library/pipeline.ts';
 import type { Guarantee } from '../../../src/features/pipeline/events.ts';
-import type { ChaosCluster } from '../../../src/library/cluster.ts';
-import type { PipelineTest } from '../../../src/library/pipeline.ts';
 import type { Role, Values } from './read-advice.ts';
 
 type Fault = (pipeline: PipelineTest, cluster: ChaosCluster) => Promise<unknown>;

@@ -1,11 +1,11 @@
 /** Provokes each problem of a pipeline, follows the printed advice to the letter, and tries again. */
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test, vi } from 'vitest';
-import { newestKafkaVersion } from '../../../src/cluster/mode.ts';
+import { javaProgram } from '../../../src/drivers/java/java-program.ts';
+import type { ChaosCluster } from '../../../src/entry/library/cluster.ts';
+import { describeGuarantee } from '../../../src/entry/library/matchers.ts';
 import { type PipelineResult, startCluster } from '../../../src/index.ts';
-import type { ChaosCluster } from '../../../src/library/cluster.ts';
-import { describeGuarantee } from '../../../src/library/matchers.ts';
-import { javaProgram } from '../../../src/pipelines/java-program.ts';
+import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import { type Attempt, cases } from './pipeline-cases.ts';
 import { readAdvisedSettings, type Values } from './read-advice.ts';
 

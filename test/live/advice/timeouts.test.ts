@@ -3,8 +3,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { execute } from '../../commands/execute.ts';
-import { readProofCommand } from '../../commands/proof-command.ts';
+import { execute } from '../../entry/commands/execute.ts';
+import { readProofCommand } from '../../entry/commands/proof-command.ts';
 
 /** The suite has eight runs. */
 const timeout = 1_200_000;

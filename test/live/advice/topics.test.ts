@@ -1,7 +1,7 @@
 /** Topics that cannot be written during a restart, beside topics that follow the advice of upgrade.md. */
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, test, vi } from 'vitest';
-import '../../../src/clients/kafkajs-fixes.ts';
+import '../../../src/kafka/clients/kafkajs-fixes.ts';
 import { startCluster } from '../../../src/index.ts';
 import { adviseOnTopic } from '../../../src/reports/upgrade/sections/impact.ts';
 

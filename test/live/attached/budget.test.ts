@@ -3,7 +3,7 @@
  * to overload.
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { budgetLimits } from '../../../src/cluster/budget.ts';
+import { budgetLimits } from '../../../src/model/cluster/budget.ts';
 import { createScenarios, fewProcessors, type Outcome } from './budget-scenarios.ts';
 import { limitBrokers, type SmallCluster, startSmallCluster } from './small-cluster.ts';
 

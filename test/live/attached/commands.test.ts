@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import * as yaml from 'yaml';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { partitionState, reassign, registeredBrokers } from '../../../src/kafka/administration.ts';
-import { describeConfig } from '../../../src/kafka/configuration.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { partitionState, reassign, registeredBrokers } from '../../../src/kafka/requests/administration.ts';
+import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 import { hasJava, type Machine, startMachines } from './machines.ts';
 

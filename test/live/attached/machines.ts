@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { runCommand } from '../../../src/base/run-command.ts';
-import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { forbidSkipInCi } from '../../missing-tools.ts';
 import { docker } from '../engine.ts';
 

@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { runCommand } from '../../../src/base/run-command.ts';
-import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { docker } from '../engine.ts';
 import { findCompose } from '../find-compose.ts';
 

@@ -6,8 +6,8 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { alterConfig } from '../../../src/kafka/configuration.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { alterConfig } from '../../../src/kafka/requests/configuration.ts';
 
 const [program, ...words] = process.argv.slice(2);
 const { ENGINE, FORGET, KAFKA_CHAOS_MARKS } = process.env;

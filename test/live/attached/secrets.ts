@@ -1,7 +1,7 @@
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatProperties, javaSecurity } from '../../../src/access/client-files.ts';
-import { createAuthority, type KeyAlgorithm } from '../../../src/docker/security/certificates.ts';
+import { createAuthority, type KeyAlgorithm } from '../../../src/drivers/docker/security/certificates.ts';
+import { formatProperties, javaSecurity } from '../../../src/kafka/access/client-files.ts';
 
 export const password = 'correct-horse-battery';
 export const server = 'localhost:29092';

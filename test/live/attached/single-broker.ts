@@ -1,6 +1,6 @@
 /** One broker in a container, as people start it with `docker run`. */
 import { onTestFinished } from 'vitest';
-import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { docker } from '../engine.ts';
 
 const script = `

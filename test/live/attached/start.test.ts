@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { type ClusterFile, readClusterFile } from '../../../src/attached/cluster-file.ts';
+import { type ClusterFile, readClusterFile } from '../../../src/drivers/attached/cluster-file.ts';
 import { execute } from '../program.ts';
 import { compose, startProject } from './projects.ts';
 

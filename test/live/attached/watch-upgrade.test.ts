@@ -1,9 +1,9 @@
 /** `watch -- ./upgrade-kafka.sh` is the go or no-go for a cluster of a team. */
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { alterConfig } from '../../../src/kafka/configuration.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { alterConfig } from '../../../src/kafka/requests/configuration.ts';
 import { docker, userDockerHost } from '../engine.ts';
 import { compose, startProject } from './projects.ts';
 import { servers, startWatch, waitUntilInSync } from './watching.ts';

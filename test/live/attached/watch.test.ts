@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { docker } from '../engine.ts';
 import { startImpatientClient } from '../impatient-client.ts';
 import { execute } from '../program.ts';

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
-import type { Admin } from '../../../src/kafka/admin.ts';
-import { fetchMetadata } from '../../../src/kafka/request.ts';
-import { readResults } from '../../../src/results/read-results.ts';
+import { readResults } from '../../../src/judge/results/read-results.ts';
+import type { Admin } from '../../../src/kafka/requests/admin.ts';
+import { fetchMetadata } from '../../../src/kafka/requests/request.ts';
 import { resultsFolder, start } from '../program.ts';
 
 export const servers = ['localhost:29092', 'localhost:29093', 'localhost:29094'];

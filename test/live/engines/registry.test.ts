@@ -6,12 +6,12 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { findProgram } from '../../../src/base/run-command.ts';
-import { newestKafkaVersion as version } from '../../../src/cluster/mode.ts';
-import { connectEngine } from '../../../src/docker/engine/engine.ts';
-import { buildImage, followEngine, nameImage } from '../../../src/docker/images/build.ts';
-import type { DockerConfig } from '../../../src/docker/images/docker-config.ts';
-import { goImage, toxiproxyReference } from '../../../src/docker/images/toxiproxy-image.ts';
-import { tarOf } from '../../../src/docker/tar.ts';
+import { connectEngine } from '../../../src/drivers/docker/engine/engine.ts';
+import { buildImage, followEngine, nameImage } from '../../../src/drivers/docker/images/build.ts';
+import type { DockerConfig } from '../../../src/drivers/docker/images/docker-config.ts';
+import { goImage, toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
+import { tarOf } from '../../../src/drivers/docker/tar.ts';
+import { newestKafkaVersion as version } from '../../../src/model/cluster/mode.ts';
 import type { Machine } from '../machine.ts';
 import { buildLookAlike, buildOfficialLike } from '../official-like.ts';
 import { importGoImage, startGoProxy } from './registry/go.ts';

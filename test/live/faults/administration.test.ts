@@ -2,15 +2,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { z } from 'zod';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
-import { standingModes } from '../../../src/cluster/mode.ts';
-import { shutDown } from '../../../src/cluster/process-life.ts';
-import { findBroker, findNodes, type Node } from '../../../src/cluster/topology.ts';
 import { electPreferred } from '../../../src/faults/elect-preferred.ts';
 import type { ActiveFault, Fault, FaultTargets } from '../../../src/faults/fault.ts';
 import { reassign } from '../../../src/faults/reassign.ts';
 import { reconfigure } from '../../../src/faults/reconfigure.ts';
 import { unregister } from '../../../src/faults/unregister.ts';
-import type { Evidence } from '../../../src/history/entry.ts';
 import {
   activeController,
   coordinator,
@@ -18,9 +14,13 @@ import {
   partitionState,
   registeredBrokers,
   electPreferred as requestElection,
-} from '../../../src/kafka/administration.ts';
-import { describeConfig } from '../../../src/kafka/configuration.ts';
-import { rawProducer } from '../../../src/kafka/raw-producer.ts';
+} from '../../../src/kafka/requests/administration.ts';
+import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
+import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
+import { standingModes } from '../../../src/model/cluster/mode.ts';
+import { shutDown } from '../../../src/model/cluster/process-life.ts';
+import { findBroker, findNodes, type Node } from '../../../src/model/cluster/topology.ts';
+import type { Evidence } from '../../../src/model/history/entry.ts';
 import { waitForFullIsr } from '../../../src/runner/conditions.ts';
 import { listResources } from '../engine.ts';
 import { eventually, type LiveScene, liveScene } from '../scene.ts';

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { connectEngine } from '../../../src/docker/engine/engine.ts';
-import { findPrometheusImage } from '../../../src/docker/images/prometheus-image.ts';
-import { runOnce } from '../../../src/docker/run-once.ts';
-import { readResults } from '../../../src/results/read-results.ts';
+import { connectEngine } from '../../../src/drivers/docker/engine/engine.ts';
+import { findPrometheusImage } from '../../../src/drivers/docker/images/prometheus-image.ts';
+import { runOnce } from '../../../src/drivers/docker/run-once.ts';
+import { readResults } from '../../../src/judge/results/read-results.ts';
 import { killContainer, listResources } from '../engine.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 

@@ -1,6 +1,6 @@
 /** A search on real clusters, killed in the middle. */
 import { expect, test } from 'vitest';
-import { readSearch } from '../../../src/explore/search-file.ts';
+import { readSearch } from '../../../src/jobs/explore/search-file.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 
 test('continues after kill -9 without repeating finished schedules', async () => {

@@ -5,9 +5,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { startCluster } from '../../../src/index.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { deleteOwnResources, nameResources, waitUntilForgotten } from '../../../src/kafka/own-resources.ts';
-import { rawProducer } from '../../../src/kafka/raw-producer.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import {
+  deleteOwnResources,
+  nameResources,
+  waitUntilForgotten,
+} from '../../../src/kafka/requests/own-resources.ts';
+import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
 import { eventually } from '../scene.ts';
 
 /** Then TCP tries again only after as long a time. */

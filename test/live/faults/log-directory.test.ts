@@ -1,9 +1,9 @@
 /** One of a broker's two log directories fails. */
 import { expect, onTestFinished, test } from 'vitest';
-import { findNode } from '../../../src/cluster/topology.ts';
 import { failLogDirectory } from '../../../src/faults/fail-log-directory.ts';
-import { listFailedDirectories } from '../../../src/history/failed-directories.ts';
-import { describeLogDirectories } from '../../../src/kafka/log-dirs.ts';
+import { describeLogDirectories } from '../../../src/kafka/requests/log-dirs.ts';
+import { findNode } from '../../../src/model/cluster/topology.ts';
+import { listFailedDirectories } from '../../../src/model/history/failed-directories.ts';
 import { eventually, heal, liveScene } from '../scene.ts';
 
 test.each(['kraft', 'zk'] as const)('in %s mode, only its replicas leave the ISR', async (mode) => {

@@ -3,10 +3,14 @@
  * topic is lost.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { getMetadataEndOffset, metadataFolder, readMetadataLog } from '../../../src/cluster/log-files.ts';
-import { findNodes } from '../../../src/cluster/topology.ts';
 import { loseMetadata } from '../../../src/faults/lose-metadata.ts';
 import { reformat } from '../../../src/faults/reformat.ts';
+import {
+  getMetadataEndOffset,
+  metadataFolder,
+  readMetadataLog,
+} from '../../../src/model/cluster/log-files.ts';
+import { findNodes } from '../../../src/model/cluster/topology.ts';
 import { waitForHealth } from '../../../src/runner/conditions.ts';
 import { eventually, heal, type LiveScene, liveScene } from '../scene.ts';
 

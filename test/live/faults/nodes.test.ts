@@ -1,15 +1,15 @@
 /** The effects of process faults on Kafka, in every mode, as the other nodes see them. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { standingModes } from '../../../src/cluster/mode.ts';
-import { bulkRequest, pingRequest } from '../../../src/cluster/ping.ts';
-import type { Node, Service } from '../../../src/cluster/topology.ts';
 import { cpuStarve } from '../../../src/faults/cpu-starve.ts';
 import { disconnect } from '../../../src/faults/disconnect.ts';
 import { kill } from '../../../src/faults/kill.ts';
 import { pause } from '../../../src/faults/pause.ts';
 import { restart } from '../../../src/faults/restart.ts';
 import { stop } from '../../../src/faults/stop.ts';
-import { partitionState } from '../../../src/kafka/administration.ts';
+import { partitionState } from '../../../src/kafka/requests/administration.ts';
+import { standingModes } from '../../../src/model/cluster/mode.ts';
+import { bulkRequest, pingRequest } from '../../../src/model/cluster/ping.ts';
+import type { Node, Service } from '../../../src/model/cluster/topology.ts';
 import { listResources } from '../engine.ts';
 import { eventually, heal, type LiveScene, liveScene, soonGivenUp } from '../scene.ts';
 

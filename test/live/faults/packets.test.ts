@@ -1,11 +1,11 @@
 /** Lost packets: requests take longer, and no connection is closed. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findLinks } from '../../../src/cluster/link-targets.ts';
-import { findCandidates } from '../../../src/cluster/targets.ts';
 import { packetLoss } from '../../../src/faults/packet-loss.ts';
 import { partition } from '../../../src/faults/partition.ts';
-import { rawProducer } from '../../../src/kafka/raw-producer.ts';
+import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
+import { findLinks } from '../../../src/model/cluster/link-targets.ts';
+import { findCandidates } from '../../../src/model/cluster/targets.ts';
 import { listResources } from '../engine.ts';
 import { heal, type LiveScene, liveScene } from '../scene.ts';
 

@@ -1,17 +1,17 @@
 /** The effects of network partitions: a minority with the leader, no majority, a bridge and a ring. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { accessThrough } from '../../../src/cluster/access.ts';
-import type { LinkTarget } from '../../../src/cluster/link-targets.ts';
-import { standingModes } from '../../../src/cluster/mode.ts';
-import { isServing } from '../../../src/cluster/process-life.ts';
-import { mergeSettings, type Settings } from '../../../src/cluster/settings.ts';
-import { findMembers, type TargetRole } from '../../../src/cluster/targets.ts';
-import { findNodes, type Link, type Node } from '../../../src/cluster/topology.ts';
 import { partition } from '../../../src/faults/partition.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { electPreferred, partitionState, reassign } from '../../../src/kafka/administration.ts';
-import { rawProducer } from '../../../src/kafka/raw-producer.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { electPreferred, partitionState, reassign } from '../../../src/kafka/requests/administration.ts';
+import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
+import { accessThrough } from '../../../src/model/cluster/access.ts';
+import type { LinkTarget } from '../../../src/model/cluster/link-targets.ts';
+import { standingModes } from '../../../src/model/cluster/mode.ts';
+import { isServing } from '../../../src/model/cluster/process-life.ts';
+import { mergeSettings, type Settings } from '../../../src/model/cluster/settings.ts';
+import { findMembers, type TargetRole } from '../../../src/model/cluster/targets.ts';
+import { findNodes, type Link, type Node } from '../../../src/model/cluster/topology.ts';
 import { waitForFullIsr } from '../../../src/runner/conditions.ts';
 import { createRandom } from '../../../src/runner/random.ts';
 import { createClusterView } from '../../../src/runner/targets/cluster-view.ts';

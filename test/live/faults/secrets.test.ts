@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { executeIn } from '../../../src/docker/execute.ts';
+import { executeIn } from '../../../src/drivers/docker/execute.ts';
 import { docker } from '../engine.ts';
 import { execute, resultsFolder } from '../program.ts';
 

@@ -1,9 +1,9 @@
 /** Slow disks, in an image like the official one: without a shell, and with an unprivileged user. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { isServing } from '../../../src/cluster/process-life.ts';
-import { findNode } from '../../../src/cluster/topology.ts';
-import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { slowDisk } from '../../../src/faults/slow-disk.ts';
+import { isServing } from '../../../src/model/cluster/process-life.ts';
+import { findNode } from '../../../src/model/cluster/topology.ts';
 import { docker } from '../engine.ts';
 import { buildOfficialLike } from '../official-like.ts';
 import { eventually, heal, type LiveScene, liveScene } from '../scene.ts';

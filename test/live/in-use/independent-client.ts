@@ -18,7 +18,7 @@ import {
   produceV7,
   ResponseError,
 } from '@platformatic/kafka';
-import type { Login } from '../../../src/cluster/access.ts';
+import type { Login } from '../../../src/model/cluster/access.ts';
 import { brokers, getPort, host as localHost, logins, spareBroker, topics } from './cluster/layout.ts';
 
 export const everyMs = 100;

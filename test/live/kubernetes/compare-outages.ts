@@ -1,6 +1,6 @@
 /** Compares the outage that kafka-chaos reports with the outage that another team's client has had. */
 import { expect } from 'vitest';
-import type { Access } from '../../../src/cluster/access.ts';
+import type { Access } from '../../../src/model/cluster/access.ts';
 import { everyMs } from '../in-use/independent-client.ts';
 import { onCluster, writeExperiment } from './attach-user.ts';
 import { measureOutage } from './measure-outage.ts';

@@ -1,7 +1,7 @@
 /** After a kill -9 of kafka-chaos, the cluster becomes healthy again. */
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { findOwnTopics } from '../../../src/kafka/own-resources.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { findOwnTopics } from '../../../src/kafka/requests/own-resources.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { attach, onCluster, writeExperiment } from './attach-user.ts';
 import { kubectl, readKubeconfig } from './kubectl.ts';

@@ -1,8 +1,8 @@
 /** Measures an outage independently of kafka-chaos, with a client that writes to a topic of another team. */
 import { metadataV12 } from '@platformatic/kafka';
-import { type Access, splitAddress } from '../../../src/cluster/access.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { electPreferred } from '../../../src/kafka/administration.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { electPreferred } from '../../../src/kafka/requests/administration.ts';
+import { type Access, splitAddress } from '../../../src/model/cluster/access.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { startIndependentClient, type TopicTruth } from '../in-use/independent-client.ts';
 

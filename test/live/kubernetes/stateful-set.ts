@@ -4,8 +4,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import { waitUntil } from '../../../src/base/promises.ts';
-import type { Access } from '../../../src/cluster/access.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import type { Access } from '../../../src/model/cluster/access.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { kafkaImage } from './images.ts';
 import { findNodeAddress, type Resource } from './kubectl.ts';

@@ -2,10 +2,10 @@
  * `watch`, and the Jobs that `attach` writes, on a look-alike of Strimzi with ACLs and a stand-in operator.
  */
 import { beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { lookAtPods } from '../../../src/attached/kubernetes/attach-pods.ts';
-import { findNamespace } from '../../../src/attached/kubernetes/kubectl.ts';
+import { lookAtPods } from '../../../src/drivers/attached/kubernetes/attach-pods.ts';
+import { findNamespace } from '../../../src/drivers/attached/kubernetes/kubectl.ts';
 import { watchCluster } from '../../../src/index.ts';
-import { getOutageMs } from '../../../src/results/fragile-topics.ts';
+import { getOutageMs } from '../../../src/judge/results/fragile-topics.ts';
 import { helperImage, jobImage } from './images.ts';
 import { startJobScript } from './job.ts';
 import { measureOutage } from './measure-outage.ts';

@@ -32,7 +32,7 @@ function broken(file: string, text: string, instead: string): string {
 test.each([
   {
     mutant: 'a restart without waiting for the ISR',
-    file: 'src/upgrade/rolling-restart.ts',
+    file: 'src/runner/procedures/rolling-restart.ts',
     // Without waiting for the node either, because it may be in sync before the next check.
     text: 'await restartUntilServing(context, node);',
     instead: "context.recordAction({ ...action, node: node.name, detail: '' }); continue;",
@@ -41,7 +41,7 @@ test.each([
   },
   {
     mutant: 'a skipped broker',
-    file: 'src/upgrade/rolling-restart.ts',
+    file: 'src/runner/procedures/rolling-restart.ts',
     text: 'for (const node of order) {',
     instead: 'for (const node of order.slice(1)) {',
     mode: 'kraft-combined',
@@ -50,7 +50,7 @@ test.each([
   {
     mutant: 'features upgraded too early',
     // Not in the plan, because the verdict compares the executed steps with that plan.
-    file: 'src/runner/rehearsal/rehearsal-method.ts',
+    file: 'src/jobs/upgrade/rehearsal/rehearsal-method.ts',
     text: '...final.flatMap(',
     instead: "{ do: 'finalize' }, ...final.flatMap(",
     mode: 'kraft',

@@ -4,8 +4,8 @@
  * about the behaviour of any real service.
  */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import { sendRequest } from '../../../src/kafka/apis.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { sendRequest } from '../../../src/kafka/requests/apis.ts';
 import { listBrokerErrors } from './broker-errors.ts';
 import { findFreePort, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { type Limits, type Service, startRequestFilter } from './request-filter.ts';

@@ -6,9 +6,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ask } from '../../../src/attached/ask.ts';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { ensurePrograms } from '../../../src/docker/engine/install.ts';
+import { ask } from '../../../src/drivers/attached/ask.ts';
+import { ensurePrograms } from '../../../src/drivers/docker/engine/install.ts';
 import { host } from './kafka-process.ts';
 
 interface Router {

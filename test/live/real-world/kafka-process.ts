@@ -9,9 +9,9 @@ import { cacheDirectory } from '../../../src/base/cache.ts';
 import { withLock } from '../../../src/base/lock.ts';
 import { allSettledOrThrow, waitUntil } from '../../../src/base/promises.ts';
 import { runCommand } from '../../../src/base/run-command.ts';
-import { ensurePrograms } from '../../../src/docker/engine/install.ts';
-import { definitionFolder } from '../../../src/docker/images/definition.ts';
-import { runMaven } from '../../../src/docker/images/maven.ts';
+import { ensurePrograms } from '../../../src/drivers/docker/engine/install.ts';
+import { definitionFolder } from '../../../src/drivers/docker/images/definition.ts';
+import { runMaven } from '../../../src/drivers/docker/images/maven.ts';
 
 export type Settings = Record<string, string | number | boolean>;
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import Provider from 'oidc-provider';
-import { createAuthority } from '../../../src/docker/security/certificates.ts';
+import { createAuthority } from '../../../src/drivers/docker/security/certificates.ts';
 import { findFreePort, host, type KafkaProcesses, type Settings, startKafka } from './kafka-process.ts';
 
 export const client = { id: 'chaos', secret: 'made-up-client-s3cret', scope: 'kafka' };

@@ -6,11 +6,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { readClientConfig } from '../../../src/access/client-config.ts';
 import { runCommand } from '../../../src/base/run-command.ts';
-import { ensurePrograms } from '../../../src/docker/engine/install.ts';
-import { runMaven } from '../../../src/docker/images/maven.ts';
-import { createAuthority } from '../../../src/docker/security/certificates.ts';
+import { ensurePrograms } from '../../../src/drivers/docker/engine/install.ts';
+import { runMaven } from '../../../src/drivers/docker/images/maven.ts';
+import { createAuthority } from '../../../src/drivers/docker/security/certificates.ts';
+import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
 import { fetchKafka, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { createUserFolder } from './user-folder.ts';
 

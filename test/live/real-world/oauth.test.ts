@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import * as yaml from 'yaml';
-import { readClientConfig } from '../../../src/access/client-config.ts';
-import { writeClientFiles } from '../../../src/access/client-files.ts';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { runCommand } from '../../../src/base/run-command.ts';
+import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
+import { writeClientFiles } from '../../../src/kafka/access/client-files.ts';
 import { fetchKafka, host, type KafkaProcesses } from './kafka-process.ts';
 import {
   client,

@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientQuotaKeyValue } from '@platformatic/kafka';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { type Admin, openAdmin } from '../../../src/kafka/admin.ts';
-import { sendRequest } from '../../../src/kafka/apis.ts';
-import { sendWithRetries } from '../../../src/kafka/request.ts';
+import { type Admin, openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { sendRequest } from '../../../src/kafka/requests/apis.ts';
+import { sendWithRetries } from '../../../src/kafka/requests/request.ts';
 import { type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { runWatch } from './run-cli.ts';
 

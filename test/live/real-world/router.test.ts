@@ -9,7 +9,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as yaml from 'yaml';
-import { createAuthority } from '../../../src/docker/security/certificates.ts';
+import { createAuthority } from '../../../src/drivers/docker/security/certificates.ts';
 import { startHaproxy } from './haproxy.ts';
 import { findFreePort, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { runCli, runWatch } from './run-cli.ts';

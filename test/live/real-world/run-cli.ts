@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { readResults } from '../../../src/results/read-results.ts';
+import { readResults } from '../../../src/judge/results/read-results.ts';
 
 const program = [
   ...['--import', join(import.meta.dirname, 'resolve-test-names.ts')],

@@ -2,7 +2,7 @@
  * A small team's use of a cluster of any version: a topic with traffic, a consumer group, a quiet topic, and
  * rolling restarts.
  */
-import '../../../src/clients/kafkajs-fixes.ts';
+import '../../../src/kafka/clients/kafkajs-fixes.ts';
 import { metadataV9 } from '@platformatic/kafka';
 import kafkajs from 'kafkajs';
 import { waitFor } from '../in-use/cluster/wait-for.ts';

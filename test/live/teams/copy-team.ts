@@ -3,8 +3,8 @@ import { hash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { runCommand } from '../../../src/base/run-command.ts';
-import { findLibrdkafka, librdkafkaPackage } from '../../../src/clients/librdkafka-package.ts';
-import { createFolder, readFolder } from '../../init/folder.ts';
+import { findLibrdkafka, librdkafkaPackage } from '../../../src/kafka/clients/librdkafka-package.ts';
+import { createFolder, readFolder } from '../../jobs/init/folder.ts';
 
 const root = join(import.meta.dirname, '../../..');
 export const teamResults: string = join(root, 'results/teams');

@@ -4,7 +4,7 @@ import { appendFileSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import type { ClusterStatus } from '../../../src/library/background.ts';
+import type { ClusterStatus } from '../../../src/entry/library/background.ts';
 import { userDockerHost } from '../engine.ts';
 import { follow, type Running } from '../follow.ts';
 import { copyTeam, linkLibrdkafka, teamResults } from './copy-team.ts';

@@ -1,9 +1,10 @@
 /** Restarts the brokers of a cluster of `up` one at a time. Usage: rolling-restart.ts PROGRAM CLUSTER */
-import { readClientConfig } from '../../../src/access/client-config.ts';
+
 import { waitUntil } from '../../../src/base/promises.ts';
 import { runCommand } from '../../../src/base/run-command.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
-import type { ClusterStatus } from '../../../src/library/background.ts';
+import type { ClusterStatus } from '../../../src/entry/library/background.ts';
+import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 
 const [program, cluster] = process.argv.slice(2) as [string, string];
 const control = (...args: string[]): Promise<string> =>

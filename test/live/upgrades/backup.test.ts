@@ -1,14 +1,14 @@
 /** What a backup of the metadata brings back after a feature upgrade, and what it does not. */
 import { expect, test } from 'vitest';
-import type { FileEntry } from '../../../src/cluster/abilities.ts';
-import { metadataFolder, readMetadataLog } from '../../../src/cluster/log-files.ts';
-import { waitUntilServing } from '../../../src/cluster/node-start.ts';
-import { shutDown } from '../../../src/cluster/process-life.ts';
-import { findNodes, type Node } from '../../../src/cluster/topology.ts';
-import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
-import { defaultProbeTimeoutMs } from '../../../src/history/measures/workload.ts';
-import { fetchFeatures, upgradeFeatures } from '../../../src/kafka/features.ts';
-import { rawProducer } from '../../../src/kafka/raw-producer.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
+import { fetchFeatures, upgradeFeatures } from '../../../src/kafka/requests/features.ts';
+import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
+import type { FileEntry } from '../../../src/model/cluster/abilities.ts';
+import { metadataFolder, readMetadataLog } from '../../../src/model/cluster/log-files.ts';
+import { waitUntilServing } from '../../../src/model/cluster/node-start.ts';
+import { shutDown } from '../../../src/model/cluster/process-life.ts';
+import { findNodes, type Node } from '../../../src/model/cluster/topology.ts';
+import { defaultProbeTimeoutMs } from '../../../src/model/history/measures/workload.ts';
 import { docker } from '../engine.ts';
 import { eventually, liveScene } from '../scene.ts';
 

@@ -4,22 +4,22 @@
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { listMembers } from '../../../src/cluster/cluster.ts';
-import type { SpareRole, StandingMode } from '../../../src/cluster/mode.ts';
-import { killProcess } from '../../../src/cluster/process-life.ts';
-import { findNodes, findSpare, getPort } from '../../../src/cluster/topology.ts';
-import { findZooKeeperLeader } from '../../../src/cluster/zookeeper.ts';
-import { findKafkaImage } from '../../../src/docker/images/kafka-image.ts';
-import { activeController } from '../../../src/kafka/administration.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
+import { activeController } from '../../../src/kafka/requests/administration.ts';
+import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
+import { listMembers } from '../../../src/model/cluster/cluster.ts';
+import type { SpareRole, StandingMode } from '../../../src/model/cluster/mode.ts';
+import { killProcess } from '../../../src/model/cluster/process-life.ts';
+import { findNodes, findSpare, getPort } from '../../../src/model/cluster/topology.ts';
+import { type Command, commands } from '../../../src/model/cluster/upgrade-commands.ts';
+import { findZooKeeperLeader } from '../../../src/model/cluster/zookeeper.ts';
+import { replaceNode } from '../../../src/runner/procedures/replace-node.ts';
+import { findAddress } from '../../../src/runner/procedures/replacement/parts.ts';
+import { restartOneByOne } from '../../../src/runner/procedures/rolling-restart.ts';
+import { runCommand } from '../../../src/runner/procedures/tools.ts';
+import type { UpgradeContext } from '../../../src/runner/procedures/upgrade-context.ts';
 import { parseDefaultLevels } from '../../../src/runner/steps/finalize.ts';
-import { parseBrokerFile } from '../../../src/setup/broker-file.ts';
-import { type Command, commands } from '../../../src/upgrade/commands.ts';
-import { replaceNode } from '../../../src/upgrade/replace-node.ts';
-import { findAddress } from '../../../src/upgrade/replacement/parts.ts';
-import { restartOneByOne } from '../../../src/upgrade/rolling-restart.ts';
-import { runCommand } from '../../../src/upgrade/tools.ts';
-import type { UpgradeContext } from '../../../src/upgrade/upgrade-context.ts';
-import { findOuterReleases } from '../../upgrade/outer-releases.ts';
+import { findOuterReleases } from '../../runner/procedures/outer-releases.ts';
 import { docker } from '../engine.ts';
 import { eventually, type LiveScene, liveScene } from '../scene.ts';
 import { countVoters } from './voters.ts';

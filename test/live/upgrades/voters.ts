@@ -2,8 +2,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumV0 } from '@platformatic/kafka';
-import { isServing } from '../../../src/cluster/process-life.ts';
-import type { Node } from '../../../src/cluster/topology.ts';
+import { isServing } from '../../../src/model/cluster/process-life.ts';
+import type { Node } from '../../../src/model/cluster/topology.ts';
 import { eventually, type LiveScene } from '../scene.ts';
 
 const intervalMs = 100;

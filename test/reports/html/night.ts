@@ -2,14 +2,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Mode } from '../../../src/cluster/mode.ts';
-import type { Entry } from '../../../src/history/entry.ts';
-import { openJournal } from '../../../src/history/journal.ts';
-import { evaluate } from '../../../src/results/evaluate.ts';
-import type { Result, Results } from '../../../src/results/results.ts';
-import type { RunFacts } from '../../../src/results/run-facts.ts';
-import type { Run } from '../../../src/results/run-json.ts';
-import { buildTimeline, type Timeline } from '../../../src/results/timeline.ts';
+import { evaluate } from '../../../src/judge/results/evaluate.ts';
+import type { Result, Results } from '../../../src/judge/results/results.ts';
+import type { RunFacts } from '../../../src/judge/results/run-facts.ts';
+import type { Run } from '../../../src/judge/results/run-json.ts';
+import { buildTimeline, type Timeline } from '../../../src/judge/results/timeline.ts';
+import type { Mode } from '../../../src/model/cluster/mode.ts';
+import type { Entry } from '../../../src/model/history/entry.ts';
+import { openJournal } from '../../../src/model/history/journal.ts';
 import {
   consume,
   event,
@@ -20,7 +20,7 @@ import {
   phase,
   read,
   stall,
-} from '../../history/literals.ts';
+} from '../../model/history/literals.ts';
 
 /** Text from a broker or an experiment that would be dangerous as markup. */
 export const hostileError = '</script><img src=x onerror=alert(1)>';

@@ -2,8 +2,8 @@
  * Runs with the user's own application or pipeline, on top of the history of a killed broker. The fault is at
  * 12 s.
  */
-import type { Entry } from '../../../src/history/entry.ts';
-import { event, failure, operation } from '../../history/literals.ts';
+import type { Entry } from '../../../src/model/history/entry.ts';
+import { event, failure, operation } from '../../model/history/literals.ts';
 import type { Scene } from './night.ts';
 
 const scene = { experiment: 'kill-leader', mode: 'kraft', outageMs: 6_100 } as const;

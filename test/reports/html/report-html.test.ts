@@ -1,10 +1,10 @@
 import { inflateRawSync } from 'node:zlib';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import type { Result, Results } from '../../../src/judge/results/results.ts';
 import { bundlePage } from '../../../src/reports/html/bundle-page.ts';
 import type { NodeLogExcerpt } from '../../../src/reports/html/log-excerpts.ts';
 import type { PageData, PageResult } from '../../../src/reports/html/page-data.ts';
 import { reportHtml } from '../../../src/reports/html/report-html.ts';
-import type { Result, Results } from '../../../src/results/results.ts';
 import { hostileError, hostileName, night } from './night.ts';
 
 let results: Results;

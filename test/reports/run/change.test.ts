@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatHappenings } from '../../../src/reports/run/change.ts';
-import { literalRun } from '../../results/literal-results.ts';
+import { literalRun } from '../../judge/results/literal-results.ts';
 
 test('a long list of events keeps a late mark of the user, in its place', () => {
   const restarts = Array.from({ length: 20 }, (_, i) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Delay } from '../../../src/history/measures/delays/schema.ts';
+import type { Delay } from '../../../src/model/history/measures/delays/schema.ts';
 import {
   describeDelays,
   describeProof,

@@ -1,9 +1,9 @@
 /** The warning about clients with default settings, on stored real runs. */
 import { expect, test } from 'vitest';
+import { readResults } from '../../../src/judge/results/read-results.ts';
 import { hasSilentLeader } from '../../../src/reports/run/probe-timeout.ts';
 import { summaryMd } from '../../../src/reports/suite/summary-md.ts';
 import { formatResults } from '../../../src/reports/terminal.ts';
-import { readResults } from '../../../src/results/read-results.ts';
 
 const probed = readResults('results/reference/unavailable');
 const withClients = readResults('results/reference/clients');

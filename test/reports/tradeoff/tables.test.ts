@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { analyzeTradeoff } from '../../../src/analysis/tradeoff/recommend.ts';
+import type { Table } from '../../../src/base/text/table.ts';
+import { analyzeTradeoff } from '../../../src/judge/analysis/tradeoff/recommend.ts';
 import { describeMissingPoints } from '../../../src/reports/tradeoff/sentences.ts';
 import { detailTables, heatMapsOf, tradeoffTable } from '../../../src/reports/tradeoff/tables.ts';
-import type { Table } from '../../../src/text/table.ts';
 import {
   at,
   measured,
@@ -10,7 +10,7 @@ import {
   speedRun,
   sweepOf,
   timeoutStudy,
-} from '../../analysis/tradeoff/literal-sweep.ts';
+} from '../../judge/analysis/tradeoff/literal-sweep.ts';
 
 const tradeoff = (results = timeoutStudy()) => analyzeTradeoff(results, results.sweep!);
 

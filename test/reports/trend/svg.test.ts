@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { groupIntoSeries, type TrendPoint } from '../../../src/analysis/trend/series.ts';
+import { groupIntoSeries, type TrendPoint } from '../../../src/judge/analysis/trend/series.ts';
 import { timeAxis, trendSvg, valueAxis } from '../../../src/reports/trend/svg.ts';
-import { at, point } from '../../analysis/trend/nights.ts';
+import { at, point } from '../../judge/analysis/trend/nights.ts';
 
 const drawn = (...points: TrendPoint[]) => trendSvg(groupIntoSeries(points), 'produce.longestMs');
 const count = (svg: string, pattern: RegExp) => [...svg.matchAll(new RegExp(pattern, 'g'))].length;

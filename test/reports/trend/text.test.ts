@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { groupIntoSeries, type TrendPoint } from '../../../src/analysis/trend/series.ts';
+import { groupIntoSeries, type TrendPoint } from '../../../src/judge/analysis/trend/series.ts';
 import { drawBar, drawSparkline, formatTrend, formatTrends } from '../../../src/reports/trend/text.ts';
-import { point } from '../../analysis/trend/nights.ts';
+import { point } from '../../judge/analysis/trend/nights.ts';
 
 const inFull = (...points: TrendPoint[]) =>
   formatTrend(groupIntoSeries(points), 'produce.longestMs', 'writes unavailable').split('\n');

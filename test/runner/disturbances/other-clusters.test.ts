@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
-import { findOtherClusters } from '../../../src/docker/engine/leftovers.ts';
-import { clusterLabel, keptLabel, ownerLabel, ownerLabels } from '../../../src/docker/engine/ownership.ts';
+import { findOtherClusters } from '../../../src/drivers/docker/engine/leftovers.ts';
+import {
+  clusterLabel,
+  keptLabel,
+  ownerLabel,
+  ownerLabels,
+} from '../../../src/drivers/docker/engine/ownership.ts';
 import { observeOtherClusters } from '../../../src/runner/disturbances/other-clusters.ts';
 
 const ours = ownerLabels('ours');

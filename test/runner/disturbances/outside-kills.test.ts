@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { Cluster } from '../../../src/cluster/cluster.ts';
+import type { Cluster } from '../../../src/model/cluster/cluster.ts';
 import { observeKills } from '../../../src/runner/disturbances/outside-kills.ts';
 
 const node = (name: string) => ({ name, id: 1, roles: ['broker'] }) as const;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { claims } from '../../../src/analysis/claims/claims.ts';
-import { getThresholdNs } from '../../../src/history/measures/windows.ts';
+import { claims } from '../../../src/judge/analysis/claims/claims.ts';
+import { getThresholdNs } from '../../../src/model/history/measures/windows.ts';
 import {
   isExpected,
   type WrittenExpectation,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Settings } from '../../../src/cluster/settings.ts';
+import type { Settings } from '../../../src/model/cluster/settings.ts';
 import { refuseUnknownClientSettings } from '../../../src/runner/experiment/refuse-client-settings.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { hasDynamicQuorum } from '../../../src/cluster/cluster-settings.ts';
+import { hasDynamicQuorum } from '../../../src/model/cluster/cluster-settings.ts';
 import { loadAbout, loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 
 const experiments = await loadAllExperiments();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { defaultDiskBytes } from '../../../src/cluster/driver.ts';
-import { defaultSizes } from '../../../src/cluster/mode.ts';
-import { createTopology } from '../../../src/cluster/topology.ts';
+import { defaultDiskBytes } from '../../../src/model/cluster/driver.ts';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
+import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { parseExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { requestCluster } from '../../../src/runner/loop/cluster-request.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Cluster } from '../../../src/cluster/cluster.ts';
-import { defaultSizes } from '../../../src/cluster/mode.ts';
-import { createTopology } from '../../../src/cluster/topology.ts';
+import type { Cluster } from '../../../src/model/cluster/cluster.ts';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
+import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { describeTopic } from '../../../src/runner/experiment/topic.ts';
 import { runFacts } from '../../../src/runner/loop/facts.ts';

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
-import { startClock } from '../../../src/history/clock.ts';
-import type { EventBody } from '../../../src/history/entry.ts';
-import type { Admin } from '../../../src/kafka/admin.ts';
-import type { PartitionRead } from '../../../src/kafka/final-reader.ts';
+import type { Admin } from '../../../src/kafka/requests/admin.ts';
+import type { PartitionRead } from '../../../src/kafka/requests/final-reader.ts';
+import { startClock } from '../../../src/model/history/clock.ts';
+import type { EventBody } from '../../../src/model/history/entry.ts';
 import { workloadSchema } from '../../../src/runner/experiment/workload.ts';
 import { readBack } from '../../../src/runner/loop/read-back.ts';
 
 const found = vi.hoisted(() => ({ partitions: [] as PartitionRead[], replicas: 0 }));
-vi.mock('../../../src/kafka/final-reader.ts', () => ({
+vi.mock('../../../src/kafka/requests/final-reader.ts', () => ({
   readAll: async () => found.partitions,
   readReplicas: async () => {
     found.replicas++;

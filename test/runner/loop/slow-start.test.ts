@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Probe } from '../../../src/kafka/workloads/probe.ts';
 import { raiseRate, waitForFirstWrites } from '../../../src/runner/loop/slow-start.ts';
-import type { Probe } from '../../../src/workloads/probe.ts';
 import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
 
 beforeEach(useSimulatedTime);

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { PartitionStatus, Probe } from '../../../src/kafka/workloads/probe.ts';
 import { firstIntervalMs, warmUp } from '../../../src/runner/loop/warm-up.ts';
-import type { PartitionStatus, Probe } from '../../../src/workloads/probe.ts';
 import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
 
 beforeEach(useSimulatedTime);

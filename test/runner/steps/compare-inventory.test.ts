@@ -1,9 +1,9 @@
 import { ResponseError } from '@platformatic/kafka';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import type { Mode } from '../../../src/cluster/mode.ts';
+import type { Mode } from '../../../src/model/cluster/mode.ts';
 import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
-import { apiKeys, clusterOf, emptyCluster } from '../../kafka/fake-cluster.ts';
+import { apiKeys, clusterOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
 import { stageOf } from '../stage.ts';
 
 beforeEach(useSimulatedTime);

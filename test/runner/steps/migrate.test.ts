@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
-import type { Event } from '../../../src/history/entry.ts';
+import type { Event } from '../../../src/model/history/entry.ts';
 import type { StepInput } from '../../../src/runner/method.ts';
-import { useFakeTime } from '../../upgrade/scene.ts';
+import { useFakeTime } from '../procedures/scene.ts';
 import { stageOf } from '../stage.ts';
 
 beforeEach(useFakeTime);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { defaultSizes, modes } from '../../../src/cluster/mode.ts';
-import { createTopology } from '../../../src/cluster/topology.ts';
+import { defaultSizes, modes } from '../../../src/model/cluster/mode.ts';
+import { createTopology } from '../../../src/model/cluster/topology.ts';
 import type { CheckedUse } from '../../../src/runner/fault-use.ts';
 import { expandMethod, type Step, type StepInput, stepSchema } from '../../../src/runner/method.ts';
 import { createRandom } from '../../../src/runner/random.ts';

@@ -1,11 +1,11 @@
 import '../../faults/mocks.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
-import { churnTopics, createTopics } from '../../../src/kafka/topics.ts';
+import { churnTopics, createTopics } from '../../../src/kafka/requests/topics.ts';
 import { usedBytes, useSimulatedTime } from '../../faults/simulated-cluster.ts';
 import { stageOf } from '../stage.ts';
 
-vi.mock('../../../src/kafka/topics.ts', () => ({
+vi.mock('../../../src/kafka/requests/topics.ts', () => ({
   churnTopics: vi.fn(),
   createTopics: vi.fn(),
   openBulkConnections: () => ({ close: async () => {} }),

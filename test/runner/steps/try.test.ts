@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { defaultSizes } from '../../../src/cluster/mode.ts';
-import { createTopology, getPort } from '../../../src/cluster/topology.ts';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
+import { createTopology, getPort } from '../../../src/model/cluster/topology.ts';
 import { findStepKind, type Step } from '../../../src/runner/method.ts';
 
 const java = { ran: [] as string[], answer: { exitCode: 0 as number | null, printed: '' } };

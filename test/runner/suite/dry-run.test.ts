@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
+import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { dryRun } from '../../../src/runner/suite/dry-run.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
+import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import type { ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments, loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';

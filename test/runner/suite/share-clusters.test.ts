@@ -1,26 +1,26 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Cluster } from '../../../src/cluster/cluster.ts';
-import type { ClusterRequest, Driver } from '../../../src/cluster/driver.ts';
-import { defaultSizes } from '../../../src/cluster/mode.ts';
-import { createTopology } from '../../../src/cluster/topology.ts';
-import { wantCluster } from '../../../src/cluster/wanted-cluster.ts';
-import { openAdmin } from '../../../src/kafka/admin.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import {
   deleteOwnResources,
   deleteTopics,
   findGroups,
   findTopics,
   waitUntilForgotten,
-} from '../../../src/kafka/own-resources.ts';
-import { explainRefusedTopic } from '../../../src/kafka/topics.ts';
+} from '../../../src/kafka/requests/own-resources.ts';
+import { explainRefusedTopic } from '../../../src/kafka/requests/topics.ts';
+import type { Cluster } from '../../../src/model/cluster/cluster.ts';
+import type { ClusterRequest, Driver } from '../../../src/model/cluster/driver.ts';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
+import { createTopology } from '../../../src/model/cluster/topology.ts';
+import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
 import { planSharing, shareClusters } from '../../../src/runner/suite/share-clusters.ts';
 
-vi.mock('../../../src/kafka/admin.ts');
-vi.mock('../../../src/kafka/administration.ts');
-vi.mock('../../../src/kafka/own-resources.ts');
-vi.mock('../../../src/kafka/topics.ts');
+vi.mock('../../../src/kafka/requests/admin.ts');
+vi.mock('../../../src/kafka/requests/administration.ts');
+vi.mock('../../../src/kafka/requests/own-resources.ts');
+vi.mock('../../../src/kafka/requests/topics.ts');
 
 const topology = createTopology('kraft', defaultSizes);
 const requestOf = (sharedAs: string, changes: Partial<ClusterRequest> = {}): ClusterRequest => ({

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createClusterView } from '../../../src/runner/targets/cluster-view.ts';
 import { SimulatedCluster, useSimulatedTime } from '../../faults/simulated-cluster.ts';
 import { clusterOf } from '../../faults/simulated-driver.ts';
-import { clusterOf as brokersOf, emptyCluster } from '../../kafka/fake-cluster.ts';
+import { clusterOf as brokersOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
 
 beforeEach(useSimulatedTime);
 afterEach(() => {

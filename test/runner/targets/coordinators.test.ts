@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultSizes } from '../../../src/cluster/mode.ts';
-import { createTopology, findBroker } from '../../../src/cluster/topology.ts';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
+import { createTopology, findBroker } from '../../../src/model/cluster/topology.ts';
 import { preferBroker } from '../../../src/runner/targets/coordinators.ts';
 import { resolveZone } from '../../../src/runner/targets/resolve.ts';
 

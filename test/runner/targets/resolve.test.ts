@@ -1,9 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { LinkTarget } from '../../../src/cluster/link-targets.ts';
-import { defaultSizes, type Mode, type StandingMode, standingModes } from '../../../src/cluster/mode.ts';
-import type { NodeTarget } from '../../../src/cluster/targets.ts';
-import { clients, createTopology, findNode, type Topology } from '../../../src/cluster/topology.ts';
+import type { LinkTarget } from '../../../src/model/cluster/link-targets.ts';
+import {
+  defaultSizes,
+  type Mode,
+  type StandingMode,
+  standingModes,
+} from '../../../src/model/cluster/mode.ts';
+import type { NodeTarget } from '../../../src/model/cluster/targets.ts';
+import { clients, createTopology, findNode, type Topology } from '../../../src/model/cluster/topology.ts';
 import type { CheckedUse } from '../../../src/runner/fault-use.ts';
 import { createRandom } from '../../../src/runner/random.ts';
 import type { ClusterView } from '../../../src/runner/targets/cluster-view.ts';

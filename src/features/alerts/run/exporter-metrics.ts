@@ -3,11 +3,11 @@
  * replicas of each partition. Prometheus gets the same numbers under the same names.
  */
 import { pushTimeseries, type Timeseries } from 'prometheus-remote-write';
-import type { Prometheus } from '../../../cluster/abilities.ts';
-import type { Admin, TopicState } from '../../../kafka/admin.ts';
-import { countMembers, fetchOffsets, findCoordinator } from '../../../kafka/group-offsets.ts';
-import { fetchEndOffset, findServer } from '../../../kafka/log-requests.ts';
-import { pause } from '../../../workloads/observers/observation.ts';
+import type { Admin, TopicState } from '../../../kafka/requests/admin.ts';
+import { countMembers, fetchOffsets, findCoordinator } from '../../../kafka/requests/group-offsets.ts';
+import { fetchEndOffset, findServer } from '../../../kafka/requests/log-requests.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import type { Prometheus } from '../../../model/cluster/abilities.ts';
 
 const everyMs = 5_000;
 /** The default of kafka_exporter's option `refresh.metadata`. */

@@ -1,8 +1,9 @@
 /** Reads what happened to each alert during a run, as Prometheus evaluated it. */
-import type { Prometheus, Series } from '../../../cluster/abilities.ts';
-import type { RunClock } from '../../../history/clock.ts';
-import type { BodyOf } from '../../../history/entry.ts';
-import { suggestNames } from '../../../text/suggest.ts';
+
+import { suggestNames } from '../../../base/text/suggest.ts';
+import type { Prometheus, Series } from '../../../model/cluster/abilities.ts';
+import type { RunClock } from '../../../model/history/clock.ts';
+import type { BodyOf } from '../../../model/history/entry.ts';
 import { getMetricName, listNeededSelectors } from './selectors.ts';
 
 type AlertEvent = BodyOf<'alert'>;

@@ -1,7 +1,7 @@
 /** Reads the metrics that people watch during an incident, as Prometheus saw them during a run. */
-import type { Prometheus, Series } from '../../../cluster/abilities.ts';
-import type { RunClock } from '../../../history/clock.ts';
-import type { BodyOf } from '../../../history/entry.ts';
+import type { Prometheus, Series } from '../../../model/cluster/abilities.ts';
+import type { RunClock } from '../../../model/history/clock.ts';
+import type { BodyOf } from '../../../model/history/entry.ts';
 
 type MetricEvent = BodyOf<'metric'>;
 

@@ -4,9 +4,9 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as yaml from 'yaml';
 import { UsageError } from '../../../base/errors.ts';
-import type { RuleFile } from '../../../cluster/driver.ts';
-import { helmTemplate } from '../../../text/parse-yaml.ts';
-import { readTextFile } from '../../../text/read-text-file.ts';
+import { helmTemplate } from '../../../base/text/parse-yaml.ts';
+import { readTextFile } from '../../../base/text/read-text-file.ts';
+import type { RuleFile } from '../../../model/cluster/driver.ts';
 
 /**
  * @param patterns paths, or globs such as `rules/*.yml`

@@ -2,13 +2,13 @@
  * The user's own application beside the probe: the run calls an address that shows whether its users are
  * served.
  */
-import { readLoggedWaits } from '../../../clients/logged-waits.ts';
-import { createEmit, type RunClock } from '../../../history/clock.ts';
-import type { Entry } from '../../../history/entry.ts';
-import { startCalls } from '../../../workloads/calls.ts';
-import { fetchHealth } from '../../../workloads/fetch-health.ts';
-import type { RunningWorkload } from '../../../workloads/open-loop.ts';
-import { type ProgramOptions, requireAnswer, startProgram } from '../../../workloads/program.ts';
+import { readLoggedWaits } from '../../../kafka/clients/logged-waits.ts';
+import { startCalls } from '../../../kafka/workloads/calls.ts';
+import { fetchHealth } from '../../../kafka/workloads/fetch-health.ts';
+import type { RunningWorkload } from '../../../kafka/workloads/open-loop.ts';
+import { type ProgramOptions, requireAnswer, startProgram } from '../../../kafka/workloads/program.ts';
+import { createEmit, type RunClock } from '../../../model/history/clock.ts';
+import type { Entry } from '../../../model/history/entry.ts';
 
 interface AppOptions extends Omit<ProgramOptions, 'command'> {
   /** Missing for an application that runs already. */

@@ -1,8 +1,8 @@
 /** How long brokers needed to copy what they had missed of the load. */
 import { z } from 'zod';
-import type { EventOf } from '../../../history/entry.ts';
-import { countOrNull, ms, msOrNull } from '../../../history/measures/schema.ts';
-import { nsPerMs } from '../../../history/measures/time.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
+import { countOrNull, ms, msOrNull } from '../../../model/history/measures/schema.ts';
+import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { BrokerReplicas, LoadShape } from '../events.ts';
 import { getShareOfBroker, isMachineSaturated } from './samples.ts';
 

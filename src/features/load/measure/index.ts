@@ -7,12 +7,20 @@
  * - *after*: the rest. A cluster that never catches up has no such period.
  */
 import { z } from 'zod';
-import type { EventOf } from '../../../history/entry.ts';
-import { trackInjection } from '../../../history/measures/faults.ts';
-import { combineFolds, type Fold, listEvents, mapResult } from '../../../history/measures/fold.ts';
-import { bytes, count, findings, ms, msOrNever, rate, rateOrNull } from '../../../history/measures/schema.ts';
-import { nsPerMs } from '../../../history/measures/time.ts';
-import { withTraits } from '../../../history/measures/traits.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
+import { trackInjection } from '../../../model/history/measures/faults.ts';
+import { combineFolds, type Fold, listEvents, mapResult } from '../../../model/history/measures/fold.ts';
+import {
+  bytes,
+  count,
+  findings,
+  ms,
+  msOrNever,
+  rate,
+  rateOrNull,
+} from '../../../model/history/measures/schema.ts';
+import { nsPerMs } from '../../../model/history/measures/time.ts';
+import { withTraits } from '../../../model/history/measures/traits.ts';
 import { canCatchUp, catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
 import { isLossChecked } from './loss.ts';
 import { findOverload, overload } from './overload.ts';

@@ -2,8 +2,8 @@
  * The load does not read its records back. It notices a loss when a partition acknowledges the next write at
  * an offset that it had assigned before. So a partition that stays silent may have lost everything.
  */
-import type { EventOf } from '../../../history/entry.ts';
-import { nsPerMs } from '../../../history/measures/time.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
+import { nsPerMs } from '../../../model/history/measures/time.ts';
 
 /** The timeout of a write. A partition that is merely overloaded answers sooner. */
 const longestAnswerMs = 30_000;

@@ -3,7 +3,7 @@
  * capacity, and no outage.
  */
 import { z } from 'zod';
-import { ms, rate } from '../../../history/measures/schema.ts';
+import { ms, rate } from '../../../model/history/measures/schema.ts';
 import type { LoadSample } from '../events.ts';
 import { areProducersBehind, getDurationMs, getRate, isMachineSaturated } from './samples.ts';
 

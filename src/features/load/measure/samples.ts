@@ -1,5 +1,5 @@
 /** What samples of the load mean, both while it runs and afterwards. */
-import { formatRate } from '../../../text/bytes.ts';
+import { formatRate } from '../../../base/text/bytes.ts';
 import type { LoadSample, LoadShape } from '../events.ts';
 
 export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);

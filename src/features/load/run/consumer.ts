@@ -2,9 +2,9 @@
  * Reads the load of one partition as fast as it arrives. It belongs to no consumer group, and skips over the
  * records without decoding them.
  */
-import { fetchEnd, fetchPage } from '../../../kafka/log-requests.ts';
-import { findNextOffset } from '../../../kafka/record-batches.ts';
-import { errorNamesOf } from '../../../kafka/request.ts';
+import { fetchEnd, fetchPage } from '../../../kafka/requests/log-requests.ts';
+import { findNextOffset } from '../../../kafka/requests/record-batches.ts';
+import { errorNamesOf } from '../../../kafka/requests/request.ts';
 import type { SendToLeader } from './leader-client.ts';
 
 /** The default of `fetch.max.wait.ms`. */

@@ -1,5 +1,5 @@
 /** Keeps the load from filling the disks of the brokers. */
-import { formatBytes } from '../../../text/bytes.ts';
+import { formatBytes } from '../../../base/text/bytes.ts';
 
 export interface Disk {
   broker: number;

@@ -1,15 +1,15 @@
 /** A client of the load generator: it sends requests to the leader of one partition. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Access } from '../../../cluster/access.ts';
-import { openAdmin, type TopicState } from '../../../kafka/admin.ts';
+import { openAdmin, type TopicState } from '../../../kafka/requests/admin.ts';
 import {
   type BrokerConnections,
   brokerConnections,
   type Connection,
-} from '../../../kafka/broker-connections.ts';
-import { platformaticError } from '../../../kafka/client-errors.ts';
-import { findServer, type Source } from '../../../kafka/log-requests.ts';
+} from '../../../kafka/requests/broker-connections.ts';
+import { platformaticError } from '../../../kafka/requests/client-errors.ts';
+import { findServer, type Source } from '../../../kafka/requests/log-requests.ts';
+import type { Access } from '../../../model/cluster/access.ts';
 import type { LoadTask } from './messages.ts';
 
 /** The defaults of `request.timeout.ms` and `retry.backoff.ms` in the Java client. */

@@ -1,7 +1,7 @@
 /** What kafka-chaos and the load generator (program.ts) tell each other, as lines of JSON. */
 
-import type { Access } from '../../../cluster/access.ts';
-import type { BudgetUsage } from '../../../cluster/budget.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { BudgetUsage } from '../../../model/cluster/budget.ts';
 import type { LoadShape, LoadTotals } from '../events.ts';
 
 export interface LoadTask

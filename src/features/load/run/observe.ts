@@ -1,7 +1,8 @@
 /** Observes what the load does to the brokers. */
-import { type Cluster, listMembers } from '../../../cluster/cluster.ts';
-import { openAdmin } from '../../../kafka/admin.ts';
-import { type Observation, pause } from '../../../workloads/observers/observation.ts';
+
+import { openAdmin } from '../../../kafka/requests/admin.ts';
+import { type Observation, pause } from '../../../kafka/workloads/observers/observation.ts';
+import { type Cluster, listMembers } from '../../../model/cluster/cluster.ts';
 import { type ReplicaSample, sampleReplicas } from './replicas.ts';
 
 const replicasEveryMs = 500;

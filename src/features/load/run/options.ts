@@ -1,7 +1,7 @@
 /** The background load, as an experiment describes it. */
 import { z } from 'zod';
-import { formatBytes, formatRate, parseBytes, parseRate } from '../../../text/bytes.ts';
-import { pluralize } from '../../../text/words.ts';
+import { formatBytes, formatRate, parseBytes, parseRate } from '../../../base/text/bytes.ts';
+import { pluralize } from '../../../base/text/words.ts';
 import type { LoadShape } from '../events.ts';
 
 /** A number of bytes, or a text with a unit. */

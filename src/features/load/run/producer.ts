@@ -3,9 +3,9 @@
  * memory.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sendRequest } from '../../../kafka/apis.ts';
-import type { BatchEncoder } from '../../../kafka/raw-produce.ts';
-import { errorNamesOf } from '../../../kafka/request.ts';
+import { sendRequest } from '../../../kafka/requests/apis.ts';
+import type { BatchEncoder } from '../../../kafka/requests/raw-produce.ts';
+import { errorNamesOf } from '../../../kafka/requests/request.ts';
 import { type SendToLeader, usualTimeoutMs } from './leader-client.ts';
 import { listWaits, type Pace } from './pace.ts';
 

@@ -3,8 +3,8 @@
  * left.
  */
 
-import type { Admin, PartitionState } from '../../../kafka/admin.ts';
-import { fetchLogDirectories, type LogDirectories } from '../../../kafka/log-dirs.ts';
+import type { Admin, PartitionState } from '../../../kafka/requests/admin.ts';
+import { fetchLogDirectories, type LogDirectories } from '../../../kafka/requests/log-dirs.ts';
 import type { BrokerReplicas } from '../events.ts';
 import type { Disk } from './disk-space.ts';
 

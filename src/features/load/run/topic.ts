@@ -1,9 +1,9 @@
 /** The topic of the load. */
 import { randomInt } from 'node:crypto';
 import { waitUntil } from '../../../base/promises.ts';
-import { findNodes, type Topology } from '../../../cluster/topology.ts';
-import type { Admin } from '../../../kafka/admin.ts';
-import { alterConfig } from '../../../kafka/configuration.ts';
+import type { Admin } from '../../../kafka/requests/admin.ts';
+import { alterConfig } from '../../../kafka/requests/configuration.ts';
+import { findNodes, type Topology } from '../../../model/cluster/topology.ts';
 import type { LoadShape } from '../events.ts';
 
 const ledWithinMs = 60_000;

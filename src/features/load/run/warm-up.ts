@@ -1,7 +1,7 @@
 /** Decides whether the cluster holds the rate of the load before any fault. */
 
-import { formatRate } from '../../../text/bytes.ts';
-import { formatDuration } from '../../../text/words.ts';
+import { formatRate } from '../../../base/text/bytes.ts';
+import { formatDuration } from '../../../base/text/words.ts';
 import type { LoadSample, LoadShape } from '../events.ts';
 import {
   areConsumersBehind,

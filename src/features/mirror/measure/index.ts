@@ -1,6 +1,6 @@
 /** What a failover has cost, and what it would have cost at the worst moment. */
-import { type Fold, mapResult } from '../../../history/measures/fold.ts';
-import { ceilMs } from '../../../history/measures/time.ts';
+import { type Fold, mapResult } from '../../../model/history/measures/fold.ts';
+import { ceilMs } from '../../../model/history/measures/time.ts';
 import { type GroupName, groupNames, mapGroups } from '../model.ts';
 import type { Extent, Moment } from './ledger.ts';
 import type { Failover, Mirror } from './schema.ts';

@@ -1,6 +1,6 @@
 /** Follows each record by its id: when it was acknowledged, where its copies are, and who has read it. */
-import type { Event, EventOf } from '../../../history/entry.ts';
-import { ceilMs } from '../../../history/measures/time.ts';
+import type { Event, EventOf } from '../../../model/history/entry.ts';
+import { ceilMs } from '../../../model/history/measures/time.ts';
 import { type GroupName, mapGroups, mirrorPartitions, type OffsetReset, type Region } from '../model.ts';
 
 /** A number of records, and the period in which they were written. */

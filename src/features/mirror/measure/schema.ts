@@ -1,6 +1,6 @@
 /** The field `mirror` of run.json. */
 import { z } from 'zod';
-import { count, findings, ms, msOrNever, msOrNull } from '../../../history/measures/schema.ts';
+import { count, findings, ms, msOrNever, msOrNull } from '../../../model/history/measures/schema.ts';
 import { fileFormats, knownSettings, mapGroups, offsetResets, type SettingName } from '../model.ts';
 
 const switchedGroup = (group: string) =>

@@ -1,6 +1,6 @@
 /** Reads the events of a mirror once, for its result and for its timeline. */
-import type { EventOf } from '../../../history/entry.ts';
-import type { Fold } from '../../../history/measures/fold.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
+import type { Fold } from '../../../model/history/measures/fold.ts';
 import { getPartition, groupNames, mirrorPartitions } from '../model.ts';
 import { Ledger, type Moment } from './ledger.ts';
 

@@ -3,9 +3,9 @@
 import { parse } from 'dot-properties';
 import { nameInErrors, UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
-import { isYaml } from '../../../text/parse-yaml.ts';
-import { readTextFile } from '../../../text/read-text-file.ts';
-import { shortenList } from '../../../text/words.ts';
+import { isYaml } from '../../../base/text/parse-yaml.ts';
+import { readTextFile } from '../../../base/text/read-text-file.ts';
+import { shortenList } from '../../../base/text/words.ts';
 import { knownSettings, type SettingName } from '../model.ts';
 import { explainMisspelling, spellSetting } from '../spelling.ts';
 import type { MirrorOptions } from './options.ts';

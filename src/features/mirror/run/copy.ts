@@ -1,12 +1,13 @@
 /** Observes the copy of the topic in the standby cluster: its records, its settings, and its groups. */
-import type { Access } from '../../../cluster/access.ts';
-import type { Emit } from '../../../history/clock.ts';
-import type { Admin } from '../../../kafka/admin.ts';
-import { describeConfig } from '../../../kafka/configuration.ts';
-import { followTopic } from '../../../kafka/follow-topic.ts';
-import { fetchOffsets, sendToCoordinator } from '../../../kafka/group-offsets.ts';
-import { fetchEndOffset, findLeaders } from '../../../kafka/log-requests.ts';
-import { findTopics } from '../../../kafka/own-resources.ts';
+
+import type { Admin } from '../../../kafka/requests/admin.ts';
+import { describeConfig } from '../../../kafka/requests/configuration.ts';
+import { followTopic } from '../../../kafka/requests/follow-topic.ts';
+import { fetchOffsets, sendToCoordinator } from '../../../kafka/requests/group-offsets.ts';
+import { fetchEndOffset, findLeaders } from '../../../kafka/requests/log-requests.ts';
+import { findTopics } from '../../../kafka/requests/own-resources.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { Emit } from '../../../model/history/clock.ts';
 import type { TopicDifference } from '../events.ts';
 import { type GroupName, groupNames, mirrorPartitions } from '../model.ts';
 import { clientId, collectInto, decodeId, firstOffsets, partitionNumbers } from './records.ts';

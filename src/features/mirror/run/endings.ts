@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import type { FailoverOptions } from '../../../cluster/mirror-control.ts';
-import { endOffsets } from '../../../kafka/final-reader.ts';
+import { endOffsets } from '../../../kafka/requests/final-reader.ts';
+import type { FailoverOptions } from '../../../model/cluster/mirror-control.ts';
 import type { GroupName } from '../model.ts';
 import { startWriter } from './records.ts';
 import type { MirrorContext, Regions } from './regions.ts';

@@ -1,15 +1,15 @@
 /** A dedicated MirrorMaker 2 as a process on this machine. It belongs to the standby region. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatProperties } from '../../../access/client-files.ts';
 import { StartError } from '../../../base/errors.ts';
 import { formatCommand } from '../../../base/format-command.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import type { Access } from '../../../cluster/access.ts';
-import type { AppInstance } from '../../../cluster/pipeline-control.ts';
-import { listMaskedSettings } from '../../../secrets/mask-settings.ts';
-import { findCause } from '../../../workloads/start-failure.ts';
-import { supervise } from '../../../workloads/supervise.ts';
+import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
+import { formatProperties } from '../../../kafka/access/client-files.ts';
+import { findCause } from '../../../kafka/workloads/start-failure.ts';
+import { supervise } from '../../../kafka/workloads/supervise.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { AppInstance } from '../../../model/cluster/pipeline-control.ts';
 import type { Region } from '../model.ts';
 import type { MirrorOptions } from './options.ts';
 import { describeAccess, type Properties } from './properties.ts';

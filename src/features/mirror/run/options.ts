@@ -1,6 +1,6 @@
 /** The mirror of a run, as an experiment describes it. */
 import { z } from 'zod';
-import { compareVersions } from '../../../cluster/mode.ts';
+import { compareVersions } from '../../../model/cluster/mode.ts';
 import { fileFormats, laggingByMs, recordsPerSecond } from '../model.ts';
 
 export const defaultMirrorVersion = '4.3.1';

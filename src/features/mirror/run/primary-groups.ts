@@ -3,11 +3,11 @@
  * when its offset is committed. So whatever a group reads again is due to MirrorMaker.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Access } from '../../../cluster/access.ts';
-import type { Emit } from '../../../history/clock.ts';
-import { brokerConnections } from '../../../kafka/broker-connections.ts';
-import { followTopic } from '../../../kafka/follow-topic.ts';
-import { requestCommit, sendToCoordinator } from '../../../kafka/group-offsets.ts';
+import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
+import { followTopic } from '../../../kafka/requests/follow-topic.ts';
+import { requestCommit, sendToCoordinator } from '../../../kafka/requests/group-offsets.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { Emit } from '../../../model/history/clock.ts';
 import { type GroupName, laggingByMs, mapGroups } from '../model.ts';
 import { clientId, decodeId, firstOffsets } from './records.ts';
 

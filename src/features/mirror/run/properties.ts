@@ -1,7 +1,8 @@
 /** The mm2.properties of a run: the team's settings, with the addresses of the two test clusters. */
-import { javaSecurity } from '../../../access/client-files.ts';
+
 import { UsageError } from '../../../base/errors.ts';
-import type { Access } from '../../../cluster/access.ts';
+import { javaSecurity } from '../../../kafka/access/client-files.ts';
+import type { Access } from '../../../model/cluster/access.ts';
 import { type EffectiveSettings, getSyncIntervals, knownSettings } from '../model.ts';
 import { explainMisspelling } from '../spelling.ts';
 import type { MirrorOptions } from './options.ts';

@@ -1,9 +1,10 @@
 /** The records of the mirrored topic. Each has its id as its value. */
-import type { Access } from '../../../cluster/access.ts';
-import type { Emit, RunClock } from '../../../history/clock.ts';
-import { openKeyedProducer } from '../../../kafka/keyed-producer.ts';
-import { decodePayload, encodePayload, type Payload } from '../../../kafka/payload.ts';
-import { startSchedule } from '../../../workloads/schedule.ts';
+
+import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
+import { decodePayload, encodePayload, type Payload } from '../../../kafka/requests/payload.ts';
+import { startSchedule } from '../../../kafka/workloads/schedule.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { Emit, RunClock } from '../../../model/history/clock.ts';
 import { getPartition, mirrorPartitions, type Region, recordsPerSecond } from '../model.ts';
 
 export const clientId = 'kafka-chaos-mirror';

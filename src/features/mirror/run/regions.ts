@@ -3,14 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError, StartError } from '../../../base/errors.ts';
 import { allSettledOrThrow, waitUntil } from '../../../base/promises.ts';
 import type { Say } from '../../../base/say.ts';
-import type { Access } from '../../../cluster/access.ts';
-import { type Cluster, withAbilities } from '../../../cluster/cluster.ts';
-import { createTopology, findNodes } from '../../../cluster/topology.ts';
-import type { Emit, RunClock } from '../../../history/clock.ts';
-import { writeAborted } from '../../../kafka/aborted-records.ts';
-import { type Admin, openAdmin } from '../../../kafka/admin.ts';
-import { isCoordinated } from '../../../kafka/group-offsets.ts';
-import type { TopicSpec } from '../../../kafka/topics.ts';
+import { writeAborted } from '../../../kafka/requests/aborted-records.ts';
+import { type Admin, openAdmin } from '../../../kafka/requests/admin.ts';
+import { isCoordinated } from '../../../kafka/requests/group-offsets.ts';
+import type { TopicSpec } from '../../../kafka/requests/topics.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import { type Cluster, withAbilities } from '../../../model/cluster/cluster.ts';
+import { createTopology, findNodes } from '../../../model/cluster/topology.ts';
+import type { Emit, RunClock } from '../../../model/history/clock.ts';
 import {
   abortedIds,
   type EffectiveSettings,

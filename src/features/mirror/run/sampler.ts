@@ -1,6 +1,6 @@
 /** Records the offsets of the groups in the standby cluster, from which the worst moment is computed. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Emit } from '../../../history/clock.ts';
+import type { Emit } from '../../../model/history/clock.ts';
 import type { Copy } from './copy.ts';
 
 export interface Sampler extends AsyncDisposable {

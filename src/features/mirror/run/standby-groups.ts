@@ -1,8 +1,8 @@
 /** The consumer groups after the switch. Real members join, so Kafka decides where each group resumes. */
 import { allSettledOrThrow, waitUntil } from '../../../base/promises.ts';
-import { kafkajsConsumer } from '../../../clients/kafkajs-consumer.ts';
-import type { Access } from '../../../cluster/access.ts';
-import type { Emit } from '../../../history/clock.ts';
+import { kafkajsConsumer } from '../../../kafka/clients/kafkajs-consumer.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { Emit } from '../../../model/history/clock.ts';
 import { type GroupName, groupNames, mapGroups, type OffsetReset } from '../model.ts';
 import { collectInto, readId } from './records.ts';
 

@@ -2,8 +2,13 @@
 import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
-import { configValue, findResources, optionalMap, parseResource } from '../../../setup/strimzi/resources.ts';
-import { parseYaml } from '../../../text/parse-yaml.ts';
+import { parseYaml } from '../../../base/text/parse-yaml.ts';
+import {
+  configValue,
+  findResources,
+  optionalMap,
+  parseResource,
+} from '../../../kafka/setup/strimzi/resources.ts';
 import { type MirrorOptions, mirrorVersion } from './options.ts';
 import type { Properties } from './properties.ts';
 

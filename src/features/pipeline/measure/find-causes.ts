@@ -2,8 +2,8 @@
  * Why a pipeline lost records, duplicated them, or stalled. A cause is named only if the history of its
  * consumer group or of its output shows it.
  */
-import type { Entry } from '../../../history/entry.ts';
-import type { Fold } from '../../../history/measures/fold.ts';
+import type { Entry } from '../../../model/history/entry.ts';
+import type { Fold } from '../../../model/history/measures/fold.ts';
 import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
 import { findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
 import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';

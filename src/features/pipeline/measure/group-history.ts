@@ -1,8 +1,8 @@
 /** What happened to the consumer group of a pipeline, to its instances and to their transactions. */
 import { isDeepStrictEqual } from 'node:util';
-import type { EventOf } from '../../../history/entry.ts';
-import type { Fold } from '../../../history/measures/fold.ts';
-import { nsPerMs, type Span } from '../../../history/measures/time.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
+import type { Fold } from '../../../model/history/measures/fold.ts';
+import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 import type { InstanceSignal } from '../events.ts';
 
 export type GroupState = EventOf<'pipeline-group'>;

@@ -1,10 +1,10 @@
 /** Judges a pipeline by its records alone: did each input come out once, more often, or never? */
 import { z } from 'zod';
-import type { EventOf } from '../../../history/entry.ts';
-import { trackInjection } from '../../../history/measures/faults.ts';
-import type { Fold } from '../../../history/measures/fold.ts';
-import { count, countOrNull, findings, ms, msOrNull } from '../../../history/measures/schema.ts';
-import { ceilMs } from '../../../history/measures/time.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
+import { trackInjection } from '../../../model/history/measures/faults.ts';
+import type { Fold } from '../../../model/history/measures/fold.ts';
+import { count, countOrNull, findings, ms, msOrNull } from '../../../model/history/measures/schema.ts';
+import { ceilMs } from '../../../model/history/measures/time.ts';
 import { guarantees, outputDefects, pipelineStates } from '../events.ts';
 import { cause } from './cause.ts';
 import { findCauses, trackOtherFaults } from './find-causes.ts';

@@ -2,8 +2,8 @@
  * Joins the inputs of a pipeline with their outputs, by number. An output can come before the acknowledgement
  * of its input.
  */
-import type { EventOf } from '../../../history/entry.ts';
-import type { Span } from '../../../history/measures/time.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
+import type { Span } from '../../../model/history/measures/time.ts';
 
 type Input = EventOf<'input'>;
 type Output = EventOf<'output'>;

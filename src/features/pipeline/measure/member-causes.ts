@@ -2,7 +2,7 @@
  * Causes that the members of the group show: one stayed for too long, or one left although nothing had
  * happened to its instance.
  */
-import { ceilMs, nsPerMs } from '../../../history/measures/time.ts';
+import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
 import { type GroupState, observationLagNs } from './group-history.ts';
 

@@ -2,8 +2,8 @@
  * How long each input partition of a pipeline had no output, and whether it changed its consumer meanwhile.
  */
 import { z } from 'zod';
-import { count, ms } from '../../../history/measures/schema.ts';
-import { ceilMs, nsPerMs, type Span } from '../../../history/measures/time.ts';
+import { count, ms } from '../../../model/history/measures/schema.ts';
+import { ceilMs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 import { findOwner, type GroupHistory, hasMoved, observationLagNs } from './group-history.ts';
 import type { Gap } from './ledger.ts';
 

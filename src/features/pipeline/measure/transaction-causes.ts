@@ -1,5 +1,5 @@
 /** Causes that the transactions in the output topic show. */
-import { ceilMs, nsPerMs } from '../../../history/measures/time.ts';
+import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
 
 /** Brokers look for expired transactions every 10 s, so a timeout of 10 s takes up to 20 s. */

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import type { BodyOf } from '../../../history/entry.ts';
+import type { BodyOf } from '../../../model/history/entry.ts';
 import type { PipelineParts } from './parts.ts';
 import type { PipelineRecord } from './records.ts';
 import { toPipelineRecord } from './topics.ts';

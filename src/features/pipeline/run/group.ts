@@ -1,12 +1,12 @@
 /** Finds the consumer group of a pipeline, and records its members and its committed offsets. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Emit } from '../../../history/clock.ts';
-import type { Admin } from '../../../kafka/admin.ts';
-import { listForeignGroups } from '../../../kafka/foreign-clients.ts';
-import { describeGroups, type GroupMembers } from '../../../kafka/group-members.ts';
-import { fetchOffsets, findCoordinator } from '../../../kafka/group-offsets.ts';
-import { getTopic, namePartition } from '../../../kafka/partitions.ts';
-import { pause } from '../../../workloads/observers/observation.ts';
+import type { Admin } from '../../../kafka/requests/admin.ts';
+import { listForeignGroups } from '../../../kafka/requests/foreign-clients.ts';
+import { describeGroups, type GroupMembers } from '../../../kafka/requests/group-members.ts';
+import { fetchOffsets, findCoordinator } from '../../../kafka/requests/group-offsets.ts';
+import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import type { Emit } from '../../../model/history/clock.ts';
 
 const pollMs = 250;
 

@@ -3,12 +3,12 @@
  * own.
  */
 import { crc32 } from 'node:zlib';
-import type { Access } from '../../../cluster/access.ts';
-import type { RunClock } from '../../../history/clock.ts';
-import type { BodyOf } from '../../../history/entry.ts';
-import { writeAborted } from '../../../kafka/aborted-records.ts';
-import { openKeyedProducer } from '../../../kafka/keyed-producer.ts';
-import { type Schedule, startSchedule } from '../../../workloads/schedule.ts';
+import { writeAborted } from '../../../kafka/requests/aborted-records.ts';
+import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
+import { type Schedule, startSchedule } from '../../../kafka/workloads/schedule.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { RunClock } from '../../../model/history/clock.ts';
+import type { BodyOf } from '../../../model/history/entry.ts';
 import type { InputRole } from '../events.ts';
 import type { RecordFormat } from './records.ts';
 

@@ -1,16 +1,17 @@
 /** The processes of a pipeline's application. */
-import { writeClientFiles } from '../../../access/client-files.ts';
+
 import { StartError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import type { Access } from '../../../cluster/access.ts';
-import type { AppInstance, PipelineControl } from '../../../cluster/pipeline-control.ts';
-import type { Emit, RunClock } from '../../../history/clock.ts';
-import type { Admin } from '../../../kafka/admin.ts';
-import { listForeignGroups } from '../../../kafka/foreign-clients.ts';
-import type { GroupMembers } from '../../../kafka/group-members.ts';
-import { holdsKafkaClients } from '../../../workloads/signal-reach.ts';
-import { explainFailedStart } from '../../../workloads/start-failure.ts';
-import { type Supervised, supervise } from '../../../workloads/supervise.ts';
+import { writeClientFiles } from '../../../kafka/access/client-files.ts';
+import type { Admin } from '../../../kafka/requests/admin.ts';
+import { listForeignGroups } from '../../../kafka/requests/foreign-clients.ts';
+import type { GroupMembers } from '../../../kafka/requests/group-members.ts';
+import { holdsKafkaClients } from '../../../kafka/workloads/signal-reach.ts';
+import { explainFailedStart } from '../../../kafka/workloads/start-failure.ts';
+import { type Supervised, supervise } from '../../../kafka/workloads/supervise.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { AppInstance, PipelineControl } from '../../../model/cluster/pipeline-control.ts';
+import type { Emit, RunClock } from '../../../model/history/clock.ts';
 
 interface InstancesOptions {
   command: string;

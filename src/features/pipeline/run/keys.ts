@@ -1,5 +1,5 @@
 /** The keys of a pipeline's inputs. */
-import { partitionOfKey } from '../../../kafka/keyed-producer.ts';
+import { partitionOfKey } from '../../../kafka/requests/keyed-producer.ts';
 
 const keysPerPartition = 8;
 

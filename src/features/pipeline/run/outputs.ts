@@ -1,10 +1,10 @@
 /** Reads the output of a pipeline with `read_committed`, and finds the inputs in it. */
 import { crc32 } from 'node:zlib';
 import { waitUntil } from '../../../base/promises.ts';
-import type { Access } from '../../../cluster/access.ts';
-import type { BodyOf } from '../../../history/entry.ts';
-import { followTopic } from '../../../kafka/follow-topic.ts';
-import type { RawRecord } from '../../../kafka/record-batches.ts';
+import { followTopic } from '../../../kafka/requests/follow-topic.ts';
+import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { BodyOf } from '../../../model/history/entry.ts';
 import type { PipelineRecord, RecordFormat } from './records.ts';
 import type { Shape } from './shape.ts';
 import { type PipelineTopic, toPipelineRecord } from './topics.ts';

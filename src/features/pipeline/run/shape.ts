@@ -3,7 +3,7 @@
  * compared with it.
  */
 import { crc32 } from 'node:zlib';
-import { formatCount, pluralize } from '../../../text/words.ts';
+import { formatCount, pluralize } from '../../../base/text/words.ts';
 import type { OutputDefect } from '../events.ts';
 import type { IdPlace, PipelineRecord } from './records.ts';
 

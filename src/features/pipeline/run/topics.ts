@@ -2,13 +2,13 @@
 
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import type { Admin } from '../../../kafka/admin.ts';
-import { endOffsets, readAll } from '../../../kafka/final-reader.ts';
-import type { Isolation } from '../../../kafka/log-requests.ts';
-import type { LogRecord } from '../../../kafka/partition-reader.ts';
-import type { RawRecord } from '../../../kafka/record-batches.ts';
-import { errorNamesOf, retryRequest } from '../../../kafka/request.ts';
-import type { TopicSpec } from '../../../kafka/topics.ts';
+import type { Admin } from '../../../kafka/requests/admin.ts';
+import { endOffsets, readAll } from '../../../kafka/requests/final-reader.ts';
+import type { Isolation } from '../../../kafka/requests/log-requests.ts';
+import type { LogRecord } from '../../../kafka/requests/partition-reader.ts';
+import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
+import { errorNamesOf, retryRequest } from '../../../kafka/requests/request.ts';
+import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { PipelineRecord } from './records.ts';
 
 export interface PipelineTopic {

@@ -4,7 +4,7 @@
  */
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import { formatCount, formatDuration, pluralize } from '../../../text/words.ts';
+import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { PipelineParts } from './parts.ts';
 
 const defaultStartMs = 60_000;

@@ -1,6 +1,6 @@
 /** What changed since an earlier suite. */
-import { countOutcomes, getFinalResults, isFinalAttempt } from '../../../results/outcomes.ts';
-import { getRepeatKey, groupRepeats } from '../../../results/repeats.ts';
+import { countOutcomes, getFinalResults, isFinalAttempt } from '../../../judge/results/outcomes.ts';
+import { getRepeatKey, groupRepeats } from '../../../judge/results/repeats.ts';
 import type { Change, PageData, PageResult } from '../page-data.ts';
 
 /**

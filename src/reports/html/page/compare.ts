@@ -3,8 +3,8 @@
  * axis and the same scales.
  */
 
-import { formatNoOutage, getLongestOutage, type MeasuredTime } from '../../../history/measures/outages.ts';
-import { filterConclusive, getFinalResults, nameVariant } from '../../../results/outcomes.ts';
+import { formatDuration, pluralize } from '../../../base/text/words.ts';
+import { filterConclusive, getFinalResults, nameVariant } from '../../../judge/results/outcomes.ts';
 import {
   computeSpread,
   formatRecoveryStep,
@@ -12,8 +12,12 @@ import {
   formatSpreadParts,
   groupRepeats,
   sumFindings,
-} from '../../../results/repeats.ts';
-import { formatDuration, pluralize } from '../../../text/words.ts';
+} from '../../../judge/results/repeats.ts';
+import {
+  formatNoOutage,
+  getLongestOutage,
+  type MeasuredTime,
+} from '../../../model/history/measures/outages.ts';
 import { isLossExpected, listExpectedFindings } from '../../run/expected-findings.ts';
 import { nameCluster, recoverySteps } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';

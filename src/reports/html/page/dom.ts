@@ -2,8 +2,8 @@
 /// <reference lib="dom" />
 /// <reference lib="dom.iterable" />
 
-import { keepUnitsTogether } from '../../../text/markup.ts';
-import type { Table } from '../../../text/table.ts';
+import { keepUnitsTogether } from '../../../base/text/markup.ts';
+import type { Table } from '../../../base/text/table.ts';
 import type { Shape } from '../../charts/svg.ts';
 
 type Attributes = Record<string, string>;

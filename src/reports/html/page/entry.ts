@@ -1,12 +1,11 @@
 /** The cells of the overview: one run, or several repeats of a run. */
 
-import { getLongestOutage } from '../../../history/measures/outages.ts';
 import {
   filterConclusive,
   getFinalResults,
   isFinalAttempt,
   outcomeOrder,
-} from '../../../results/outcomes.ts';
+} from '../../../judge/results/outcomes.ts';
 import {
   computeSpread,
   formatSpreadParts,
@@ -14,8 +13,9 @@ import {
   getRepeatKey,
   type Spread,
   sumFindings,
-} from '../../../results/repeats.ts';
-import { getServiceAvailability, listServices } from '../../../results/services.ts';
+} from '../../../judge/results/repeats.ts';
+import { getServiceAvailability, listServices } from '../../../judge/results/services.ts';
+import { getLongestOutage } from '../../../model/history/measures/outages.ts';
 import { listExpectedFindings } from '../../run/expected-findings.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
 import { listAnswers } from './answers.ts';

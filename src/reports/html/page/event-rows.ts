@@ -1,8 +1,8 @@
 /** The rows of events in the timeline of a run. */
 
-import { brokerName } from '../../../cluster/broker-name.ts';
-import type { Span } from '../../../results/checks/unavailability.ts';
-import type { Timeline } from '../../../results/timeline.ts';
+import type { Span } from '../../../judge/results/checks/unavailability.ts';
+import type { Timeline } from '../../../judge/results/timeline.ts';
+import { brokerName } from '../../../model/cluster/broker-name.ts';
 import type { PageRun } from '../page-data.ts';
 import { colour, drawDot, drawState, type Pen, textWriter } from './canvas.ts';
 

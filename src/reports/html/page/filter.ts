@@ -3,7 +3,7 @@
  * same.
  */
 
-import { modes } from '../../../cluster/mode.ts';
+import { modes } from '../../../model/cluster/mode.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf } from './changes.ts';
 import { h } from './dom.ts';

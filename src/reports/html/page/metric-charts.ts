@@ -2,8 +2,8 @@
  * Charts of the metrics of a run over time: latency, errors, ISR size, consumer lag, and those of Prometheus.
  */
 
-import type { MetricOverTime, Timeline } from '../../../results/timeline/timeline-json.ts';
-import { formatCount, formatDuration } from '../../../text/words.ts';
+import { formatCount, formatDuration } from '../../../base/text/words.ts';
+import type { MetricOverTime, Timeline } from '../../../judge/results/timeline/timeline-json.ts';
 import { colour, type Pen, seriesColour } from './canvas.ts';
 import type { Chart } from './chart.ts';
 import { h } from './dom.ts';

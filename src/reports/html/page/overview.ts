@@ -1,10 +1,10 @@
 /** The first page: all runs of a suite, the worst first. */
 
-import { modes } from '../../../cluster/mode.ts';
-import { getFinalResults, isFinalAttempt, outcomeOrder } from '../../../results/outcomes.ts';
-import { getRepeatKey, groupRepeats } from '../../../results/repeats.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../text/words.ts';
+import type { Table } from '../../../base/text/table.ts';
+import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../base/text/words.ts';
+import { getFinalResults, isFinalAttempt, outcomeOrder } from '../../../judge/results/outcomes.ts';
+import { getRepeatKey, groupRepeats } from '../../../judge/results/repeats.ts';
+import { modes } from '../../../model/cluster/mode.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
 import { aside, type Child, h, list, section, table } from './dom.ts';

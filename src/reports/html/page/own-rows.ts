@@ -1,8 +1,8 @@
 /** The rows of the timeline for the user's own application and pipeline. */
 
 import type { LabelledPeriod, MarkLane, ServiceLane } from '../../../features/view.ts';
-import type { Span } from '../../../results/checks/unavailability.ts';
-import type { Timeline } from '../../../results/timeline/timeline-json.ts';
+import type { Span } from '../../../judge/results/checks/unavailability.ts';
+import type { Timeline } from '../../../judge/results/timeline/timeline-json.ts';
 import { colour, drawState, type Pen, textWriter } from './canvas.ts';
 import { type EventRow, steadyMs } from './event-rows.ts';
 

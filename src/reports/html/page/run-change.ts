@@ -1,5 +1,5 @@
 /** The parts of a run's page that only a watch has. */
-import type { MeasuredChange } from '../../../history/measures/change.ts';
+import type { MeasuredChange } from '../../../model/history/measures/change.ts';
 import { listHappenings } from '../../run/change.ts';
 import type { PageRun } from '../page-data.ts';
 import { aside, h, section, table } from './dom.ts';

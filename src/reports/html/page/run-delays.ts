@@ -2,8 +2,9 @@
  * Why a client or the user's application was unavailable for longer than Kafka: the breakdown that
  * `--explain` prints.
  */
-import type { Delay } from '../../../history/measures/delays/schema.ts';
-import { formatDuration } from '../../../text/words.ts';
+
+import { formatDuration } from '../../../base/text/words.ts';
+import type { Delay } from '../../../model/history/measures/delays/schema.ts';
 import { divideDelay } from '../../run/delays.ts';
 import { h, table } from './dom.ts';
 

@@ -2,11 +2,11 @@
  * Lists of what happened in a run: outages, events, stalls of the test machine, node logs and configurations.
  */
 
-import { brokerName } from '../../../cluster/broker-name.ts';
-import { findInjectionMs } from '../../../results/injection.ts';
-import { getServiceAvailability, isPerPartition, listServices } from '../../../results/services.ts';
-import type { Timeline } from '../../../results/timeline.ts';
-import { formatDuration, pluralize } from '../../../text/words.ts';
+import { formatDuration, pluralize } from '../../../base/text/words.ts';
+import { findInjectionMs } from '../../../judge/results/injection.ts';
+import { getServiceAvailability, isPerPartition, listServices } from '../../../judge/results/services.ts';
+import type { Timeline } from '../../../judge/results/timeline.ts';
+import { brokerName } from '../../../model/cluster/broker-name.ts';
 import { describeBudget } from '../../run/budget.ts';
 import { describeStalls } from '../../run/describe.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';

@@ -2,9 +2,10 @@
  * The page of one run: the verdict, the user's own application, what the probe measured, and then the
  * evidence, which is collapsed.
  */
-import { listGrounds } from '../../../results/checks/decision.ts';
-import { nameVariant } from '../../../results/outcomes.ts';
-import { formatLongDuration, formatUtc } from '../../../text/words.ts';
+
+import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
+import { listGrounds } from '../../../judge/results/checks/decision.ts';
+import { nameVariant } from '../../../judge/results/outcomes.ts';
 import type { Row } from '../../rows.ts';
 import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';

@@ -1,9 +1,9 @@
 /** The results of a run as tables: faults, expectations, guarantees and clients. */
 
-import { guarantees } from '../../../results/guarantees.ts';
-import { findInjectionMs } from '../../../results/injection.ts';
-import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
-import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../text/words.ts';
+import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../base/text/words.ts';
+import { guarantees } from '../../../judge/results/guarantees.ts';
+import { findInjectionMs } from '../../../judge/results/injection.ts';
+import { type AnyOutcome, outcomeOrder } from '../../../judge/results/outcomes.ts';
 import { type ClientRow, listClients, tabulateClients } from '../../run/clients.ts';
 import { describeAction, describeFirstLoss, describeServerLoad, describeTrial } from '../../run/describe.ts';
 import { isLossExpected, listExpectedFindings } from '../../run/expected-findings.ts';

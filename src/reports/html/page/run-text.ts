@@ -1,12 +1,12 @@
 /** Texts about runs that several pages show: outcomes, outages, findings, addresses and commands. */
 
-import { defaultSizes } from '../../../cluster/mode.ts';
-import { formatTime, isOngoing } from '../../../history/measures/outages.ts';
-import type { Window } from '../../../history/measures/windows.ts';
-import { findLongestOutage } from '../../../results/checks/unavailability.ts';
-import { type AnyOutcome, outcomeOrder } from '../../../results/outcomes.ts';
-import type { Service } from '../../../results/services.ts';
-import { formatCount, formatDuration } from '../../../text/words.ts';
+import { formatCount, formatDuration } from '../../../base/text/words.ts';
+import { findLongestOutage } from '../../../judge/results/checks/unavailability.ts';
+import { type AnyOutcome, outcomeOrder } from '../../../judge/results/outcomes.ts';
+import type { Service } from '../../../judge/results/services.ts';
+import { defaultSizes } from '../../../model/cluster/mode.ts';
+import { formatTime, isOngoing } from '../../../model/history/measures/outages.ts';
+import type { Window } from '../../../model/history/measures/windows.ts';
 import { findingNames, nameTargets, outageLabels } from '../../run/names.ts';
 import { describeRequestFault } from '../../run/request-fault.ts';
 import { type Judged, nameResult } from '../../run/verdict-word.ts';

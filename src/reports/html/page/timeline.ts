@@ -2,10 +2,10 @@
  * The timeline of a run: events in rows, the metrics below them, and the faults as bands behind everything.
  */
 
-import { brokerName } from '../../../cluster/broker-name.ts';
-import type { Span } from '../../../results/checks/unavailability.ts';
-import { findInjectionMs } from '../../../results/injection.ts';
-import type { Timeline } from '../../../results/timeline.ts';
+import type { Span } from '../../../judge/results/checks/unavailability.ts';
+import { findInjectionMs } from '../../../judge/results/injection.ts';
+import type { Timeline } from '../../../judge/results/timeline.ts';
+import { brokerName } from '../../../model/cluster/broker-name.ts';
 import { listAbsences } from '../../run/change.ts';
 import type { PageRun } from '../page-data.ts';
 import type { DrawnTimeline } from '../run-view.ts';

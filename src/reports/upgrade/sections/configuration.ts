@@ -1,8 +1,8 @@
 /** With which settings the brokers were rehearsed. */
 
-import type { ConfigurationSummary, UpgradeRequest } from '../../../results/upgrade/request.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatCount, formatKnown, pluralize } from '../../../text/words.ts';
+import type { Table } from '../../../base/text/table.ts';
+import { formatCount, formatKnown, pluralize } from '../../../base/text/words.ts';
+import type { ConfigurationSummary, UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
 
 export function writeConfiguration({ from, to, configuration }: UpgradeRequest): Table[] {
   if (configuration === undefined) return [];

@@ -1,9 +1,10 @@
 /** Failures during the upgrade, and before and after it. */
-import type { Run } from '../../../results/run-json.ts';
-import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
-import type { Step } from '../../../results/upgrade/steps.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatDuration, pluralize } from '../../../text/words.ts';
+
+import type { Table } from '../../../base/text/table.ts';
+import { formatDuration, pluralize } from '../../../base/text/words.ts';
+import type { Run } from '../../../judge/results/run-json.ts';
+import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
+import type { Step } from '../../../judge/results/upgrade/steps.ts';
 
 export function writeFaults(faults: Run['faults'], steps: readonly Step[]): Table[] {
   const rows = faults.map(({ kind, nodes, links, injectedAtMs, healedAtMs }) => {

@@ -1,26 +1,32 @@
 /** What the upgrade does to producers, consumers and data. */
 
-import { newestKafkaVersion } from '../../../cluster/mode.ts';
+import type { Table } from '../../../base/text/table.ts';
+import {
+  formatCount,
+  formatCounts,
+  formatDuration,
+  formatKnown,
+  pluralize,
+} from '../../../base/text/words.ts';
 import { describePipeline } from '../../../features/pipeline/statements.ts';
-import { formatOutage as formatLongestOutage } from '../../../history/measures/outages.ts';
-import type { Window } from '../../../history/measures/windows.ts';
-import { getJudgedReads } from '../../../results/checks/availability.ts';
-import { findLongestOutage, formatWindow } from '../../../results/checks/unavailability.ts';
+import { getJudgedReads } from '../../../judge/results/checks/availability.ts';
+import { findLongestOutage, formatWindow } from '../../../judge/results/checks/unavailability.ts';
 import {
   getOutageMs,
   isMeasuredTopicFragile,
   listAcceptedTopics,
   listFragileTopics,
   type Topic,
-} from '../../../results/fragile-topics.ts';
-import { listLimits } from '../../../results/objectives/limits.ts';
-import type { listApplications } from '../../../results/services.ts';
-import { listGroupWaits } from '../../../results/upgrade/judgement.ts';
-import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
-import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
-import { findStep } from '../../../results/upgrade/steps.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../text/words.ts';
+} from '../../../judge/results/fragile-topics.ts';
+import { listLimits } from '../../../judge/results/objectives/limits.ts';
+import type { listApplications } from '../../../judge/results/services.ts';
+import { listGroupWaits } from '../../../judge/results/upgrade/judgement.ts';
+import type { UpgradeReport } from '../../../judge/results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
+import { findStep } from '../../../judge/results/upgrade/steps.ts';
+import { newestKafkaVersion } from '../../../model/cluster/mode.ts';
+import { formatOutage as formatLongestOutage } from '../../../model/history/measures/outages.ts';
+import type { Window } from '../../../model/history/measures/windows.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {

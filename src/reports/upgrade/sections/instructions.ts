@@ -2,10 +2,11 @@
  * What people do by hand in production: checks before the upgrade, the feature upgrade, and the rollback of a
  * migration.
  */
-import { reachesVersion } from '../../../cluster/mode.ts';
-import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
-import type { Step } from '../../../results/upgrade/steps.ts';
-import { commands, fillIn } from '../../../upgrade/commands.ts';
+
+import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
+import type { Step } from '../../../judge/results/upgrade/steps.ts';
+import { reachesVersion } from '../../../model/cluster/mode.ts';
+import { commands, fillIn } from '../../../model/cluster/upgrade-commands.ts';
 import { listUpgradeNotes } from './upgrade-notes.ts';
 
 /** What the test cluster cannot show. */

@@ -1,7 +1,8 @@
 /** What the user has to change before the upgrade, and what was not checked. */
-import { type Preflight, severities } from '../../../results/upgrade/request.ts';
-import type { Table } from '../../../text/table.ts';
-import { indent, wrapText } from '../../../text/words.ts';
+
+import type { Table } from '../../../base/text/table.ts';
+import { indent, wrapText } from '../../../base/text/words.ts';
+import { type Preflight, severities } from '../../../judge/results/upgrade/request.ts';
 
 export interface Section extends Table {
   /** Lines that are shown below the notes. */

@@ -1,7 +1,8 @@
 /** The changes of configuration that a migration needs in each phase. */
-import { keysRemovedInKRaft, topicDefaultKeys } from '../../../cluster/settings.ts';
-import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
-import type { Table } from '../../../text/table.ts';
+
+import type { Table } from '../../../base/text/table.ts';
+import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
+import { keysRemovedInKRaft, topicDefaultKeys } from '../../../model/cluster/settings.ts';
 
 const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 

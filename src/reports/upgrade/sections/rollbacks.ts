@@ -1,11 +1,12 @@
 /** How to go back, and what that cost. */
-import type { MigrationPhase } from '../../../cluster/migration.ts';
-import { formatUnavailability } from '../../../results/checks/unavailability.ts';
-import type { UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
-import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
-import { formatRollback, type RollbackOption } from '../../../results/upgrade/rollback-cost.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatKnown } from '../../../text/words.ts';
+
+import type { Table } from '../../../base/text/table.ts';
+import { formatKnown } from '../../../base/text/words.ts';
+import { formatUnavailability } from '../../../judge/results/checks/unavailability.ts';
+import type { UpgradeReport } from '../../../judge/results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
+import { formatRollback, type RollbackOption } from '../../../judge/results/upgrade/rollback-cost.ts';
+import type { MigrationPhase } from '../../../model/cluster/migration.ts';
 
 const phaseRollbacks: Record<MigrationPhase, string> = {
   controllers: 'Remove the controllers. No broker restarts.',

@@ -1,12 +1,17 @@
 /** What happened in each step of the rehearsal. */
-import { migrationPhases } from '../../../cluster/migration.ts';
-import { formatBounds, formatUnavailability, type Outages } from '../../../results/checks/unavailability.ts';
-import { isSameStep } from '../../../results/upgrade/match-steps.ts';
-import type { Rehearsal, UpgradeReport } from '../../../results/upgrade/rehearsal.ts';
-import { isMigrationStep, phaseResults } from '../../../results/upgrade/step-names.ts';
-import type { Step } from '../../../results/upgrade/steps.ts';
-import type { Table } from '../../../text/table.ts';
-import { formatCount, formatDuration, formatKnown } from '../../../text/words.ts';
+
+import type { Table } from '../../../base/text/table.ts';
+import { formatCount, formatDuration, formatKnown } from '../../../base/text/words.ts';
+import {
+  formatBounds,
+  formatUnavailability,
+  type Outages,
+} from '../../../judge/results/checks/unavailability.ts';
+import { isSameStep } from '../../../judge/results/upgrade/match-steps.ts';
+import type { Rehearsal, UpgradeReport } from '../../../judge/results/upgrade/rehearsal.ts';
+import { isMigrationStep, phaseResults } from '../../../judge/results/upgrade/step-names.ts';
+import type { Step } from '../../../judge/results/upgrade/steps.ts';
+import { migrationPhases } from '../../../model/cluster/migration.ts';
 import { describeFeatureUpgrade } from './instructions.ts';
 
 const stepColumns = [

@@ -1,7 +1,8 @@
 /** The items of Kafka's upgrade notes and migration guide that the user's files cannot settle. */
-import { reachesVersion } from '../../../cluster/mode.ts';
-import type { UpgradeRequest } from '../../../results/upgrade/request.ts';
-import { commands } from '../../../upgrade/commands.ts';
+
+import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
+import { reachesVersion } from '../../../model/cluster/mode.ts';
+import { commands } from '../../../model/cluster/upgrade-commands.ts';
 
 type Check = [check: string, how: string];
 

@@ -3,10 +3,10 @@ import { spawn } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from '../../../../src/base/run-command.ts';
-import { followEngine } from '../../../../src/docker/images/build.ts';
-import { goModules } from '../../../../src/docker/images/compile-go.ts';
-import { definitionFolder } from '../../../../src/docker/images/definition.ts';
-import { goImage } from '../../../../src/docker/images/toxiproxy-image.ts';
+import { followEngine } from '../../../../src/drivers/docker/images/build.ts';
+import { goModules } from '../../../../src/drivers/docker/images/compile-go.ts';
+import { definitionFolder } from '../../../../src/drivers/docker/images/definition.ts';
+import { goImage } from '../../../../src/drivers/docker/images/toxiproxy-image.ts';
 import { unpackFromDebian } from '../../debian-release.ts';
 import { engineAddress, install, type StandIn, stateFolder } from '../stand-ins/engines.ts';
 

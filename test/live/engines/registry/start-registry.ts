@@ -1,7 +1,7 @@
 /** A company's registry, with TLS and a login, on the machine of an engine. */
 import { join } from 'node:path';
-import { followEngine, nameImage } from '../../../../src/docker/images/build.ts';
-import { createAuthority } from '../../../../src/docker/security/certificates.ts';
+import { followEngine, nameImage } from '../../../../src/drivers/docker/images/build.ts';
+import { createAuthority } from '../../../../src/drivers/docker/security/certificates.ts';
 import { waitFor } from '../../in-use/cluster/wait-for.ts';
 import { install, type StandIn, stateFolder } from '../stand-ins/engines.ts';
 

@@ -1,8 +1,11 @@
 import { text } from 'node:stream/consumers';
-import { newestKafkaVersion } from '../../../../src/cluster/mode.ts';
-import { connectEngine } from '../../../../src/docker/engine/engine.ts';
-import { findLocalKafkaImage } from '../../../../src/docker/images/kafka-image.ts';
-import { hasToxiproxyImage, toxiproxyReference } from '../../../../src/docker/images/toxiproxy-image.ts';
+import { connectEngine } from '../../../../src/drivers/docker/engine/engine.ts';
+import { findLocalKafkaImage } from '../../../../src/drivers/docker/images/kafka-image.ts';
+import {
+  hasToxiproxyImage,
+  toxiproxyReference,
+} from '../../../../src/drivers/docker/images/toxiproxy-image.ts';
+import { newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
 import type { StandIn } from './engines.ts';
 
 /** Gives an engine the images that `setup` has put on the ordinary engine, unless it has them. */

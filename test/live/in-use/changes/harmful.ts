@@ -3,7 +3,7 @@
  * `watch` can see.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { acl } from '../../../../src/kafka/acls.ts';
+import { acl } from '../../../../src/kafka/requests/acls.ts';
 import { logins, mayWrite, topics, wrongAddressOfBroker2 } from '../cluster/layout.ts';
 import { allOf, allowLongOutages, type Change, giveUpSoon, lost, strictLimit } from './change.ts';
 import { addBroker, joinOnce, replaceDisk, restartCarefully } from './procedures.ts';

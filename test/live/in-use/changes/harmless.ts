@@ -1,6 +1,6 @@
 /** Steps of runbooks that do no harm. A tool that stops them teaches the team to ignore it. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { acl } from '../../../../src/kafka/acls.ts';
+import { acl } from '../../../../src/kafka/requests/acls.ts';
 import { logins, topics } from '../cluster/layout.ts';
 import { allowClicks, allowLongOutages, allowOverlaps, type Change } from './change.ts';
 import {

@@ -3,7 +3,7 @@
  * takes long to move.
  */
 import { unregisterBrokerV0 } from '@platformatic/kafka';
-import { openAdmin } from '../../../../src/kafka/admin.ts';
+import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import {
   brokenPartition,
   brokers,

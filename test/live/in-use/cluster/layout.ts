@@ -1,6 +1,7 @@
 /** What the team has in its cluster: addresses, logins, permissions, topics and groups. */
-import type { Access, Login } from '../../../../src/cluster/access.ts';
-import { acl } from '../../../../src/kafka/acls.ts';
+
+import { acl } from '../../../../src/kafka/requests/acls.ts';
+import type { Access, Login } from '../../../../src/model/cluster/access.ts';
 
 export const brokers = [1, 2, 3];
 export const controllers = [11, 12, 13];

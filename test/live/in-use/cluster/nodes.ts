@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runCommand } from '../../../../src/base/run-command.ts';
-import { findKafkaImage } from '../../../../src/docker/images/kafka-image.ts';
+import { findKafkaImage } from '../../../../src/drivers/docker/images/kafka-image.ts';
 import { compose } from '../../attached/projects.ts';
 import { docker } from '../../engine.ts';
 import { controllers, getAddress, getPort, host, logins } from './layout.ts';

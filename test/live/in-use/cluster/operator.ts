@@ -18,27 +18,31 @@ import {
   ScramMechanisms,
   updateFeaturesV1,
 } from '@platformatic/kafka';
-import type { Login } from '../../../../src/cluster/access.ts';
-import { createAcls, deleteAcls } from '../../../../src/kafka/acls.ts';
-import { openAdmin } from '../../../../src/kafka/admin.ts';
+import { createAcls, deleteAcls } from '../../../../src/kafka/requests/acls.ts';
+import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import {
   describeController,
   electPreferred,
   isReassigning,
   reassign,
   unregisterBroker,
-} from '../../../../src/kafka/administration.ts';
-import { alterConfig, type ConfigResource, describeConfig } from '../../../../src/kafka/configuration.ts';
-import { fetchFeatures } from '../../../../src/kafka/features.ts';
+} from '../../../../src/kafka/requests/administration.ts';
+import {
+  alterConfig,
+  type ConfigResource,
+  describeConfig,
+} from '../../../../src/kafka/requests/configuration.ts';
+import { fetchFeatures } from '../../../../src/kafka/requests/features.ts';
 import {
   countMembers,
   fetchOffsets,
   listGroups,
   sendToCoordinator,
-} from '../../../../src/kafka/group-offsets.ts';
-import { fetchQuorum } from '../../../../src/kafka/quorum.ts';
-import { acceptOnRetry, fetchMetadata, type Request } from '../../../../src/kafka/request.ts';
-import { setScramPassword } from '../../../../src/kafka/scram.ts';
+} from '../../../../src/kafka/requests/group-offsets.ts';
+import { fetchQuorum } from '../../../../src/kafka/requests/quorum.ts';
+import { acceptOnRetry, fetchMetadata, type Request } from '../../../../src/kafka/requests/request.ts';
+import { setScramPassword } from '../../../../src/kafka/requests/scram.ts';
+import type { Login } from '../../../../src/model/cluster/access.ts';
 import { brokenPartition, brokers, getAccess, getAddress, reassignment, type Topic } from './layout.ts';
 import { waitFor } from './wait-for.ts';
 

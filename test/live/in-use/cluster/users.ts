@@ -6,7 +6,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { javaProgram } from '../../../../src/pipelines/java-program.ts';
+import { javaProgram } from '../../../../src/drivers/java/java-program.ts';
 import { brokers, getAddress, logins } from './layout.ts';
 
 const programs = {

@@ -1,9 +1,9 @@
 /**
  * The client of the team's applications. It gives up early, because its programs start again by themselves.
  */
-import '../../../../src/clients/kafkajs-fixes.ts';
+import '../../../../src/kafka/clients/kafkajs-fixes.ts';
 import kafkajs from 'kafkajs';
-import { kafkajsAccess } from '../../../../src/kafka/security.ts';
+import { kafkajsAccess } from '../../../../src/kafka/requests/security.ts';
 import { getAccess, logins } from '../cluster/layout.ts';
 
 export const shopClient = new kafkajs.Kafka({

@@ -2,9 +2,9 @@
 import { copyFileSync, globSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { EnvironmentError } from '../../../../src/base/errors.ts';
-import { connectEngine } from '../../../../src/docker/engine/engine.ts';
-import { buildImage } from '../../../../src/docker/images/build.ts';
-import { findLocalKafkaImage } from '../../../../src/docker/images/kafka-image.ts';
+import { connectEngine } from '../../../../src/drivers/docker/engine/engine.ts';
+import { buildImage } from '../../../../src/drivers/docker/images/build.ts';
+import { findLocalKafkaImage } from '../../../../src/drivers/docker/images/kafka-image.ts';
 import { helperImage, jobImage, kafkaImage, kafkaVersion } from '../images.ts';
 import { cacheFolder, unpackPackage } from './debian-packages.ts';
 import { buildJobImage } from './job-image.ts';

@@ -4,8 +4,8 @@
  * them.
  */
 import { randomBytes } from 'node:crypto';
-import type { Access } from '../../../../src/cluster/access.ts';
-import { createAuthority } from '../../../../src/docker/security/certificates.ts';
+import { createAuthority } from '../../../../src/drivers/docker/security/certificates.ts';
+import type { Access } from '../../../../src/model/cluster/access.ts';
 import { findNodeAddress, type Resource } from '../kubectl.ts';
 import type { Namespace } from '../namespace.ts';
 import { waitForFirstStart, waitUntilInSync } from '../stateful-set.ts';

@@ -11,8 +11,8 @@ import {
   logLevel,
   ResourcePatternTypes,
 } from 'kafkajs';
-import '../../../../src/clients/kafkajs-fixes.ts';
-import { openAdmin } from '../../../../src/kafka/admin.ts';
+import '../../../../src/kafka/clients/kafkajs-fixes.ts';
+import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import { waitFor } from '../../in-use/cluster/wait-for.ts';
 import type { Resource } from '../kubectl.ts';
 import type { Namespace } from '../namespace.ts';

@@ -3,7 +3,7 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { EnvironmentError } from '../../../../../src/base/errors.ts';
 import { findProgram, runCommand } from '../../../../../src/base/run-command.ts';
-import { ensurePrograms } from '../../../../../src/docker/engine/install.ts';
+import { ensurePrograms } from '../../../../../src/drivers/docker/engine/install.ts';
 import { cacheFolder, unpackPackage } from '../debian-packages.ts';
 
 const version = '1.34.3';

@@ -1,0 +1,179 @@
+/**
+ * The processes of Kafka in pods. Faults expect a node that they have ended to stay down until they start it,
+ * but Kubernetes restarts it at once. So the network of the pod refuses Kafka's connections until then, and
+ * the node counts as down. Without a helper container the node does return early, and the results say so.
+ */
+
+import { formatDuration } from '../../../base/text/words.ts';
+import {
+  NotRunningError,
+  type ProcessChange,
+  type Processes,
+  type ProcessState,
+} from '../../../model/cluster/abilities.ts';
+import { waitForExitBy } from '../../../model/cluster/process-life.ts';
+import type { Node, Topology } from '../../../model/cluster/topology.ts';
+import type { HeldRules } from '../../docker/packets.ts';
+import { getProxyPort } from '../link-rules.ts';
+import type { NodeNetworks } from '../node-networks.ts';
+import { findEnd, readProcessState } from './container-state.ts';
+import { findStatus, type Pod } from './pod.ts';
+import type { PodContext } from './pod-context.ts';
+import type { PodPausing } from './pod-pausing.ts';
+import { sendSignal } from './pod-signals.ts';
+
+/** A node from the signal that ends it until it is started. */
+interface Absence {
+  startedAt: string;
+  /** Kubernetes reports an exit about a second late. */
+  endedAtMs?: number;
+  /** Kept, because the status of a container has only its last exit. */
+  end?: ProcessState | undefined;
+  restartedAtMs?: number;
+  rules?: Promise<HeldRules | undefined>;
+}
+
+/** From this exit code on, a signal ended the process. */
+const firstSignalCode = 128;
+/** A node that is started this soon after its restart was not meant to stay down. */
+const intendedRestartMs = 1_000;
+
+export function controlPodProcesses(
+  context: PodContext,
+  networks: NodeNetworks,
+  pausing: PodPausing,
+): Processes {
+  const { pods, places, limits, topology, removedUids, remark, fail } = context;
+  const canKeepDown = limits.helpers.includes('network');
+  const absences = new Map<string, Absence>();
+  const findPod = (node: string) => pods.get(places.get(node)!.name);
+  const readStatus = (node: string) => findStatus(findPod(node), places.get(node)!.container);
+
+  /** By node: the process that the watchers know as running. */
+  const known = new Map<string, { startedAt: string; uid: string }>();
+  const watchers = new Set<(change: ProcessChange) => void>();
+  const report = (change: ProcessChange) => {
+    for (const watcher of watchers) watcher(change);
+  };
+  const update = (node: string) => {
+    const status = readStatus(node);
+    const absence = absences.get(node);
+    const { running, startedAt } = readProcessState(status);
+    if (absence !== undefined) absence.end ??= findEnd(status, absence.startedAt);
+    if (absence?.end !== undefined && running) absence.restartedAtMs ??= Date.now();
+    const before = known.get(node);
+    const end = before && findEnd(status, before.startedAt);
+    if (before && end) {
+      known.delete(node);
+      const isRemoved = removedUids.has(before.uid) && !isAlive(findPod(node), before.uid);
+      const exitCode = chooseExitCode(end, { isRemoved, isSignalled: absence !== undefined });
+      if (absence === undefined && !isRemoved && (exitCode ?? 0) >= firstSignalCode)
+        fail(describeKill(node, end));
+      report({ node, atMs: absence?.endedAtMs ?? Date.now(), running: false, exitCode });
+    }
+    if (running && !known.has(node) && !(absence && canKeepDown)) {
+      known.set(node, { startedAt, uid: findPod(node)!.metadata.uid });
+      report({ node, atMs: Date.now(), running: true, exitCode: null });
+    }
+    if (absence === undefined && status?.state.waiting?.reason === 'CrashLoopBackOff')
+      remark(
+        `Kubernetes delayed the restart of ${node} (CrashLoopBackOff); the recovery time includes this delay`,
+      );
+  };
+  const updateAll = () => {
+    for (const node of places.keys()) update(node);
+  };
+  updateAll();
+  pods.onChange(updateAll);
+
+  const state = async (node: Node): Promise<ProcessState> =>
+    absences.get(node.name)?.end ?? {
+      ...readProcessState(readStatus(node.name)),
+      paused: pausing.isPaused(node),
+    };
+  const keepDown = (node: string) =>
+    networks.holdRules(node, refuseKafka(topology, node)).catch((error: Error) => {
+      fail(`${node} could not be kept down (${error.message})`);
+      return undefined;
+    });
+  return {
+    state,
+    waitForExit: waitForExitBy(state),
+    async signal(node, signal) {
+      const { name } = node;
+      const { running, paused, startedAt } = await state(node);
+      if (!running) throw new NotRunningError(`${name} is not running`);
+      if (signal === 'SIGQUIT') return await (await sendSignal(context, places.get(name)!, signal)).end();
+      // A process can have only one tracer, and the program that freezes it would end early.
+      if (paused) await pausing.resume(node);
+      const earlier = absences.get(name);
+      const absence = earlier ?? { startedAt };
+      absences.set(name, absence);
+      const sender = await sendSignal(context, places.get(name)!, signal).catch((error: Error) => {
+        if (earlier === undefined) absences.delete(name);
+        throw error;
+      });
+      const ended = signal === 'SIGKILL' ? Promise.resolve() : sender.ended;
+      void ended.then(() => {
+        if (absences.get(name) !== absence) return;
+        absence.endedAtMs ??= Date.now();
+        if (canKeepDown) absence.rules ??= keepDown(name);
+      });
+    },
+    async start({ name }) {
+      const absence = absences.get(name);
+      if (absence === undefined) return;
+      absences.delete(name);
+      const { endedAtMs = Date.now(), restartedAtMs = Date.now() } = absence;
+      if (Date.now() - restartedAtMs > intendedRestartMs)
+        remark(describeRestart(name, restartedAtMs - endedAtMs, canKeepDown));
+      await (await absence.rules)?.release();
+      update(name);
+    },
+    async watch(watcher, signal) {
+      for (const node of known.keys()) watcher({ node, running: true, exitCode: null });
+      watchers.add(watcher);
+      if (!signal.aborted) await new Promise((resolve) => signal.addEventListener('abort', resolve));
+      watchers.delete(watcher);
+    },
+  };
+}
+
+/** A budget can refuse an eviction for minutes. Until then, an exit is not the work of the run. */
+const isAlive = (pod: Pod | undefined, uid: string) =>
+  pod?.metadata.uid === uid && pod.metadata.deletionTimestamp === undefined;
+
+/**
+ * With its exit code, the end of a pod that this run has removed would look like the work of somebody else.
+ * And Strimzi's init process reports a controlled shutdown as 0, which would count as a crash.
+ */
+function chooseExitCode(
+  { exitCode }: ProcessState,
+  { isRemoved, isSignalled }: Record<'isRemoved' | 'isSignalled', boolean>,
+): number | null {
+  return isRemoved || (isSignalled && exitCode === 0) ? null : (exitCode ?? null);
+}
+
+const describeKill = (node: string, { oomKilled, exitCode }: ProcessState) =>
+  oomKilled
+    ? `${node} exceeded the memory limit of its container (OOMKilled)`
+    : `${node} was ended by something other than this run, such as its liveness probe (exit code ${exitCode})`;
+
+/**
+ * Only Kafka's own ports: a JVM that cannot resolve names would crash, and Kubernetes would delay its next
+ * start.
+ */
+function refuseKafka(topology: Topology, node: string): string[] {
+  const rules = topology.links.flatMap((link) => {
+    if (link.port === 0) return [];
+    if (link.source === node) return [`output reject to-port=${link.port}`];
+    if (link.destination !== node) return [];
+    return [link.port, getProxyPort(topology, link)].map((port) => `input reject to-port=${port}`);
+  });
+  return [...new Set(rules)];
+}
+
+const describeRestart = (node: string, afterMs: number, wasKeptDown: boolean) =>
+  wasKeptDown
+    ? `${node} stayed away until it was healed: Kubernetes restarted it, but kafka-chaos refused its connections`
+    : `this run measured a crash with a quick restart: Kubernetes restarted ${node} after ${formatDuration(Math.max(0, afterMs))}, and only a helper container can keep it away`;

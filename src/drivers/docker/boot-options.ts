@@ -1,0 +1,22 @@
+import type { Settings } from '../../model/cluster/settings.ts';
+import type { Topology } from '../../model/cluster/topology.ts';
+import type { KafkaImage } from './images/kafka-image.ts';
+import type { startNodeProcess } from './node-process.ts';
+import type { Monitoring } from './prometheus.ts';
+
+export interface BootOptions {
+  topology: Topology;
+  image: KafkaImage;
+  /** Images of other Kafka versions, by version, for upgrades and for clients. */
+  images?: ReadonlyMap<string, KafkaImage> | undefined;
+  toxiproxyImage: string;
+  settings: Settings;
+  /** The size of each node's data directory, which is then in memory and can fill up. Default: no limit. */
+  diskBytes?: number | undefined;
+  /** The names of the nodes whose disks can be slow. */
+  slowDisks?: readonly string[] | undefined;
+  /** Makes every node serve its metrics, and the cluster able to start a Prometheus. */
+  monitoring?: Monitoring | undefined;
+  /** Starts the process of a node. The boot benchmark compares other ways. */
+  launch?: typeof startNodeProcess;
+}

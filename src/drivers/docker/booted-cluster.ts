@@ -1,0 +1,184 @@
+/** The abilities of a cluster that was booted in containers. */
+
+import { connect } from 'node:net';
+import type Docker from 'dockerode';
+import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
+import { controlQuotas } from '../../kafka/requests/quotas.ts';
+import type { Abilities, MissingAbilities } from '../../model/cluster/abilities.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import { missingForSecurity } from '../../model/cluster/security.ts';
+import {
+  clients,
+  clientsIn,
+  findNode,
+  hasStandby,
+  isClients,
+  listZones,
+  mirrorMaker,
+  type Node,
+} from '../../model/cluster/topology.ts';
+import type { BootOptions } from './boot-options.ts';
+import { controlCapacity } from './capacity.ts';
+import { containerName } from './container.ts';
+import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
+import { accessFiles, controlDisks } from './disk.ts';
+import { keepCluster, removeCluster } from './engine/leftovers.ts';
+import { startSensor } from './engine/sensor.ts';
+import { helpersOf } from './helpers.ts';
+import { lookUpFrom, pingHosts } from './host-program.ts';
+import { controlNetwork, type Host } from './hosts.ts';
+import { javaClients } from './java-clients.ts';
+import { javaTools } from './java-tools.ts';
+import { controlIdleConnections, controlLinks, controlRequests } from './link-control.ts';
+import { followLog, readLog } from './logs.ts';
+import { controlMemory } from './memory.ts';
+import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
+import type { NodeProcesses } from './processes.ts';
+import { startPrometheus } from './prometheus.ts';
+import type { Proxies } from './proxies.ts';
+import { controlResolver } from './resolver.ts';
+import { controlCertificates, controlLogins } from './security/control-secrets.ts';
+import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
+import { controlSlowDisks } from './slow-disks.ts';
+
+interface BootedParts extends BootOptions {
+  id: string;
+  proxies: Proxies;
+  hosts: ReadonlyMap<string, Host>;
+  processes: NodeProcesses;
+  /** undefined if every listener is open. */
+  protection: Protection | undefined;
+  bootMs: number;
+  processors: number;
+  missingOnEngine: MissingAbilities;
+  bootStandby: Abilities['standby']['boot'];
+}
+
+const missing: MissingAbilities = {
+  ...missingForSecurity,
+  slowDisks: 'the nodes were started without support for slow disks; start the cluster with --slow-disks',
+};
+
+export function createCluster(docker: Docker, parts: BootedParts): Cluster {
+  const { id, topology, image, images = [], toxiproxyImage, proxies, hosts, processes } = parts;
+  const { slowDisks = [], monitoring, protection, bootMs, missingOnEngine } = parts;
+  const { containerOf, isMember, coordinatedBy, replacement } = processes;
+  const hostNamed = (name: string) => hosts.get(findNode(topology, name).name)!;
+  const hostOf = ({ name }: Node) => hostNamed(name);
+  const names = new Map(topology.nodes.map((node) => [containerName(id, node.name), node]));
+  const accessOf = (user: 'admin' | 'application', source = clients) => {
+    const links = topology.links.filter((link) => link.source === source);
+    const bootstrapServers = links.map(({ name }) => `127.0.0.1:${proxies.clientPorts.get(name)}`);
+    for (const server of bootstrapServers) getBudget(server).isDedicated = true;
+    return protection?.accessOf(user, bootstrapServers) ?? { bootstrapServers };
+  };
+  const [access, clientAccess] = [accessOf('admin'), accessOf('application')];
+  const { bootstrapServers } = access;
+  const hasZones = topology.links.some(({ source }) => source.startsWith(clientsIn('')));
+  const allImages = new Map([...images, [image.kafkaVersion, image]]);
+  const damage = controlLinks(proxies, proxies.api.host);
+  const holdRules = holdRulesInContainers(docker, { id, image: toxiproxyImage });
+  const packets = controlPackets(holdRules);
+  const getResolver = (node: Node) => {
+    const { container } = hostOf(node);
+    return controlResolver({
+      holdRules: (rules) => holdRules(container.id, rules),
+      // Not the container's own name, which Podman writes into /etc/hosts.
+      lookUp: (timeoutMs) => lookUpFrom(container, containerName(id, 'toxiproxy'), timeoutMs),
+      identifyNetwork: async () => container.id,
+    });
+  };
+  const damaged = async () => new Map([...(await damage.links.damaged()), ...packets.damaged()]);
+  const losePackets: Abilities['packets']['lose'] = (links, percent, direction) => {
+    // Each service of a node has its own port, which identifies the link in the network of its source.
+    const loss = packets.hold(links, `loses ${percent} % of its packets`, async () =>
+      [...Map.groupBy(links, ({ source }) => source)].map(([source, own]) => ({
+        network: (isClients(source) ? proxies : hostNamed(source)).container.id,
+        rules: own.flatMap(({ port }) =>
+          rulesOfLink(
+            `lose=${percent}`,
+            `to-port=${port}`,
+            direction,
+            isClients(source) ? 'arrive' : 'leave',
+          ),
+        ),
+      })),
+    );
+    const countLost = () => {
+      // Pings of clients stay in Toxiproxy's container, where no packet is lost. Without load, only these
+      // connections have some to lose.
+      for (const port of links.flatMap(({ name }) => proxies.clientPorts.get(name) ?? []))
+        connect(port, '127.0.0.1')
+          .on('error', () => {})
+          .end()
+          .resume()
+          .unref();
+      return loss.countLost();
+    };
+    return { ...loss, countLost };
+  };
+  return {
+    ...(hasZones && {
+      zones: new Map(listZones(topology).map((zone) => [zone, accessOf('application', clientsIn(zone))])),
+    }),
+    id,
+    topology,
+    access,
+    clientAccess,
+    isMember,
+    coordinatedBy,
+    bootMs,
+    kafkaVersion: image.kafkaVersion,
+    images: { kafka: `${image.reference} (${image.id})`, toxiproxy: toxiproxyImage },
+    release: ({ keep = false } = {}) => (keep ? keepCluster : removeCluster)(docker, id),
+
+    explainMissing: (ability) => missingOnEngine[ability] ?? missing[ability],
+    processes: controlProcesses(docker, containerOf, names),
+    ...(!missingOnEngine.pausing && { pausing: controlPausing(containerOf) }),
+    pings: pingHosts(topology, hostNamed, proxies, access.tls !== undefined),
+    ...damage,
+    ...(access.tls === undefined && { requests: controlRequests(proxies) }),
+    links: { ...damage.links, damaged },
+    idleConnections: controlIdleConnections(proxies),
+    capacity: controlCapacity(topology, proxies),
+    packets: { lose: losePackets },
+    network: controlNetwork(hostOf),
+    dns: { getResolver },
+    logs: {
+      follow: (node, signal, sinceSeconds) => followLog(containerOf(node), signal, sinceSeconds),
+      read: (node) => readLog(containerOf(node)),
+    },
+    ...(!missingOnEngine.cpus && { cpus: controlCpus(containerOf) }),
+    ...(!missingOnEngine.memory && { memory: controlMemory(containerOf, hostOf) }),
+    files: accessFiles(containerOf),
+    disks: controlDisks(hostOf),
+    ...(slowDisks.length > 0 && { slowDisks: controlSlowDisks(containerOf) }),
+    quotas: controlQuotas(access),
+    replacement,
+    java: javaTools(processes, protection),
+    javaClients: javaClients(docker, { id, images: allImages }),
+    ...(protection !== undefined && {
+      acls: {
+        user: applicationUser,
+        tried: new Map(triedUsers.map((user) => [user, protection.accessOf(user, bootstrapServers)])),
+      },
+    }),
+    ...(protection !== undefined &&
+      access.tls !== undefined && {
+        certificates: controlCertificates(topology, protection, access, { containerOf, hostOf }),
+      }),
+    ...(clientAccess.login?.mechanism.startsWith('SCRAM') && { logins: controlLogins(access) }),
+    ...(monitoring !== undefined && {
+      prometheus: {
+        start: (signal, aheadMs) =>
+          startPrometheus(docker, { id, topology, proxies, hostOf }, monitoring, signal, aheadMs),
+      },
+    }),
+    ...(hasStandby(topology) && {
+      standby: { remoteAccess: accessOf('admin', mirrorMaker), boot: parts.bootStandby },
+    }),
+    helpers: helpersOf(docker, id, topology),
+    engine: { runs: () => true, processors: parts.processors, startSensor: () => startSensor(proxies) },
+    ...(proxies.relay && { relay: proxies.relay }),
+  };
+}

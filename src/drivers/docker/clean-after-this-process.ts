@@ -1,0 +1,12 @@
+import { fileURLToPath } from 'node:url';
+import { isInstalled } from '../../base/installation.ts';
+import { runAfterThisProcess } from '../../base/launch.ts';
+
+const program = fileURLToPath(new URL(`../../cli.${isInstalled ? 'js' : 'ts'}`, import.meta.url));
+
+/**
+ * Removes the clusters of this process when it has ended, unless it is disposed before. A kill -9 comes
+ * without a warning, and that is also how test runners end their processes.
+ */
+export const cleanAfterThisProcess = (): Disposable =>
+  runAfterThisProcess(process.execPath, program, 'clean');

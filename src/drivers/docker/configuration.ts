@@ -1,0 +1,216 @@
+/**
+ * The configuration of a node. It contains only the keys that the topology needs and those of `Settings`,
+ * because kafka-chaos measures the defaults of Kafka and ZooKeeper.
+ */
+import { posix } from 'node:path';
+import { stringify } from 'dot-properties';
+import { hasDynamicQuorum, listLogDirectories } from '../../model/cluster/cluster-settings.ts';
+import { type Coordination, getInitialCoordination } from '../../model/cluster/migration.ts';
+import { keysRemovedInKRaft, type Settings, topicDefaultKeys } from '../../model/cluster/settings.ts';
+import {
+  clients,
+  findNodes,
+  getPort,
+  isClients,
+  type Link,
+  type Node,
+  type Role,
+  type Service,
+  type Topology,
+} from '../../model/cluster/topology.ts';
+import { getServerKey } from '../../model/cluster/zookeeper-settings.ts';
+import { ownPeerPort } from './links.ts';
+import type { Protection } from './security/protection.ts';
+
+export const dataDirectory = '/var/lib/kafka/data';
+/** The folder for the files of kafka-chaos in a container. No image has it, and any user can read it. */
+export const configurationDirectory = '/etc/kafka-chaos';
+
+/**
+ * What the configuration of a node depends on. The client ports are known only after Toxiproxy has started.
+ */
+export interface ConfigurationContext {
+  topology: Topology;
+  settings: Settings;
+  /** The port on 127.0.0.1 of each link of clients, by its name. */
+  clientPorts: ReadonlyMap<string, number>;
+  coordinatedBy?: Coordination;
+  /** The voters of the quorum or ensemble; by default those of the boot. */
+  voters?: readonly Node[] | undefined;
+  /** Missing: every listener is open. */
+  protection?: Protection | undefined;
+}
+
+/** The main class of a node. Its only argument is the path of the properties file. */
+export function mainClass(node: Node): string {
+  return node.roles.includes('zookeeper')
+    ? 'org.apache.zookeeper.server.quorum.QuorumPeerMain'
+    : 'kafka.Kafka';
+}
+
+export function nodeProperties(node: Node, context: ConfigurationContext): string {
+  const own = node.roles.includes('zookeeper')
+    ? zookeeperProperties(node, context)
+    : kafkaProperties(node, context);
+  const settings = Object.assign(
+    node.roles.includes('controller') ? selectTopicDefaults(context.settings) : {},
+    ...node.roles.map((role) => context.settings[role] ?? {}),
+  );
+  const getKey = node.roles.includes('zookeeper') ? getServerKey : (key: string) => key;
+  const coordinatedBy = context.coordinatedBy ?? getInitialCoordination(context.topology, node);
+  const protection = context.protection?.properties(node, coordinatedBy);
+  const isOfZooKeeper = (key: string): boolean =>
+    key.startsWith('zookeeper.') ||
+    (context.topology.mode === 'zk-to-kraft' && keysRemovedInKRaft.includes(key));
+  const used = Object.entries<string>({ ...own, ...protection, ...settings })
+    .filter(([key]) => coordinatedBy !== 'quorum' || !isOfZooKeeper(key))
+    .map(([key, value]) => [getKey(key), value]);
+  return `${stringify(used, { keySep: '=', lineWidth: null })}\n`;
+}
+
+function selectTopicDefaults({ broker = {} }: Settings): Record<string, string> {
+  return Object.fromEntries(
+    topicDefaultKeys.flatMap((key) => (broker[key] === undefined ? [] : [[key, broker[key]]])),
+  );
+}
+
+/**
+ * An ensemble needs `tickTime`, `initLimit` and `syncLimit`; the values are those of ZooKeeper's sample
+ * configuration.
+ */
+function zookeeperProperties(
+  node: Node,
+  { topology, voters = findNodes(topology, 'zookeeper') }: ConfigurationContext,
+): Record<string, string> {
+  const { nodes } = topology;
+  const servers = voters.map((each) => {
+    const peerPort = each === node ? ownPeerPort(nodes, each) : getPort(nodes, each, 'zookeeper-peer');
+    return [`server.${each.id}`, `${each.name}:${peerPort}:${getPort(nodes, each, 'zookeeper-election')}`];
+  });
+  return {
+    tickTime: '2000',
+    initLimit: '10',
+    syncLimit: '5',
+    dataDir: dataDirectory,
+    clientPort: String(getPort(nodes, node, 'zookeeper')),
+    quorumListenOnAllIPs: 'true',
+    'admin.enableServer': 'false',
+    '4lw.commands.whitelist': '*',
+    ...Object.fromEntries(servers),
+  };
+}
+
+function kafkaProperties(node: Node, context: ConfigurationContext): Record<string, string> {
+  const { topology, clientPorts, coordinatedBy = getInitialCoordination(topology, node) } = context;
+  const { nodes } = topology;
+  const is = (role: Role) => node.roles.includes(role);
+  const clientLinks = linksOfClients(topology, node);
+  const listeners = [
+    ...clientLinks.map((link) => `${nameListener(link)}://:${link.port}`),
+    ...(is('broker') ? [`REPLICATION://:${getPort(nodes, node, 'replication')}`] : []),
+    ...(is('controller') ? [`CONTROLLER://${address(nodes, node, 'quorum')}`] : []),
+  ];
+  return {
+    'log.dirs': listLogDirectories(is('broker') ? context.settings : {})
+      .map((folder) => posix.join(dataDirectory, folder))
+      .join(','),
+    // Kafka maps an index file of 10 MB for each replica. A disk with a long read-ahead fills all of it with
+    // zeros at the first entry: with 60 partitions, that stopped a cluster on two processors for 4 s.
+    'log.index.size.max.bytes': '65536',
+    listeners: listeners.join(','),
+    'listener.security.protocol.map': mapListeners(topology, context.protection?.protocol ?? 'PLAINTEXT'),
+    ...(is('broker') && {
+      'advertised.listeners': [
+        ...clientLinks.map((link) => `${nameListener(link)}://127.0.0.1:${clientPorts.get(link.name)}`),
+        `REPLICATION://${address(nodes, node, 'replication')}`,
+      ].join(','),
+      'inter.broker.listener.name': 'REPLICATION',
+      ...(node.rack !== undefined && {
+        'broker.rack': node.rack,
+        // Consumers with a client.rack read from a replica in their zone.
+        'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector',
+      }),
+      ...internalTopics(findNodes(topology, 'broker').length),
+    }),
+    ...(is('controller') || coordinatedBy === 'quorum'
+      ? { 'process.roles': node.roles.join(','), 'node.id': String(node.id) }
+      : { 'broker.id': String(node.id) }),
+    ...(coordinatedBy !== 'quorum' && {
+      'zookeeper.connect': (context.voters ?? findNodes(topology, 'zookeeper'))
+        .map((each) => address(nodes, each, 'zookeeper'))
+        .join(','),
+    }),
+    ...(coordinatedBy !== 'zookeeper' && {
+      'controller.listener.names': 'CONTROLLER',
+      ...describeQuorum(context),
+    }),
+    ...(coordinatedBy === 'both' && {
+      'zookeeper.metadata.migration.enable': 'true',
+      // Controllers use this listener to send requests to brokers that still use ZooKeeper.
+      'inter.broker.listener.name': 'REPLICATION',
+    }),
+    ...(topology.mode === 'zk-to-kraft' && authorization(coordinatedBy === 'quorum' || is('controller'))),
+  };
+}
+
+/**
+ * A static quorum is in the configuration of every node. A dynamic one is in the metadata log, and nodes only
+ * have to find it.
+ */
+function describeQuorum({
+  topology,
+  settings,
+  voters = findNodes(topology, 'controller'),
+}: ConfigurationContext): Record<string, string> {
+  const addresses = voters.map((each) => address(topology.nodes, each, 'quorum'));
+  return hasDynamicQuorum(settings)
+    ? { 'controller.quorum.bootstrap.servers': addresses.join(',') }
+    : { 'controller.quorum.voters': voters.map(({ id }, i) => `${id}@${addresses[i]}`).join(',') };
+}
+
+/**
+ * The links of clients to a broker. Each has a listener of its own, so that clients stay on the links of
+ * their zone.
+ */
+function linksOfClients({ links }: Topology, { name }: Node): Link[] {
+  return links.filter(({ source, destination }) => isClients(source) && destination === name);
+}
+
+/** `CLIENT`, and `CLIENT_A` for the clients in zone a. */
+const nameListener = ({ source }: Link) => source.replace(clients, 'CLIENT').replace('-', '_').toUpperCase();
+
+function mapListeners({ links }: Topology, protocol: string): string {
+  const ofClients = new Set(links.filter(({ source }) => isClients(source)).map(nameListener));
+  return [...ofClients, 'REPLICATION', 'CONTROLLER'].map((name) => `${name}:${protocol}`).join(',');
+}
+
+/** Enables ACLs, so that a migration has some to copy, and allows everything to everybody. */
+function authorization(inKRaft: boolean): Record<string, string> {
+  return {
+    'authorizer.class.name': inKRaft
+      ? 'org.apache.kafka.metadata.authorizer.StandardAuthorizer'
+      : 'kafka.security.authorizer.AclAuthorizer',
+    'super.users': 'User:ANONYMOUS',
+    'allow.everyone.if.no.acl.found': 'true',
+  };
+}
+
+/**
+ * The offsets topic has 3 partitions instead of 50: followers ask for all of them with every fetch, which
+ * takes a tenth of the brokers' processor time. The other defaults of Kafka's internal topics need three
+ * brokers.
+ */
+function internalTopics(brokers: number): Record<string, string> {
+  const offsets = { 'offsets.topic.num.partitions': '3' };
+  if (brokers >= 3) return offsets;
+  return {
+    ...offsets,
+    'offsets.topic.replication.factor': String(brokers),
+    'transaction.state.log.replication.factor': String(brokers),
+    'transaction.state.log.min.isr': String(Math.min(brokers, 2)),
+  };
+}
+
+function address(nodes: readonly Node[], node: Node, service: Service): string {
+  return `${node.name}:${getPort(nodes, node, service)}`;
+}

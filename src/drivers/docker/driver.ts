@@ -1,0 +1,98 @@
+/** Boots the clusters of runs in containers. */
+
+import type Docker from 'dockerode';
+import { allSettledOrThrow } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
+import type { Driver, RuleFile } from '../../model/cluster/driver.ts';
+import { isInitialNode } from '../../model/cluster/migration.ts';
+import { getSecurity } from '../../model/cluster/security.ts';
+import { hasStandby, listZones } from '../../model/cluster/topology.ts';
+import { bootCluster, newClusterId } from './boot.ts';
+import { cleanAfterThisProcess } from './clean-after-this-process.ts';
+import { composeFile } from './compose-file.ts';
+import { connectEngine } from './engine/engine.ts';
+import { findOtherClusters } from './engine/leftovers.ts';
+import { readDocumentedSettings } from './image-facts.ts';
+import { findKafkaImage, type KafkaImage } from './images/kafka-image.ts';
+import { findMetricsAgent } from './images/metrics-agent.ts';
+import { findPrometheusImage } from './images/prometheus-image.ts';
+import { checkRules, configureAgent, type Monitoring, rulesFolder } from './prometheus.ts';
+
+export interface DockerDriver extends Driver {
+  docker: Docker;
+  image: KafkaImage;
+  toxiproxyImage: string;
+  /** Makes nodes and clients of the image's Kafka version use this image. */
+  addImage(image: KafkaImage): void;
+  /**
+   * Makes the clusters able to start a Prometheus.
+   * @param rules as the user wrote them
+   * @param evaluated the same rules, as Prometheus gets them
+   * @throws UsageError if Prometheus refuses a rule
+   * @throws EnvironmentError if a part cannot be had
+   */
+  addMonitoring(rules: readonly RuleFile[], evaluated: readonly RuleFile[], say: Say): Promise<void>;
+}
+
+export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: string): DockerDriver {
+  const images = new Map([[image.kafkaVersion, image]]);
+  let monitoring: Monitoring | undefined;
+  return {
+    docker,
+    image,
+    toxiproxyImage,
+    kafkaVersion: image.kafkaVersion,
+    async provide(request, { say, progress }, signal) {
+      // The engine may have stopped since the last run, or during one.
+      const reconnect = () => connectEngine({ install: true, say });
+      const options = { ...request, image, images, toxiproxyImage, monitoring };
+      const { topology } = request;
+      const nodes = topology.nodes.filter((node) => isInitialNode(topology, node));
+      progress(`booting ${nodes.length} nodes`);
+      const engine = await reconnect();
+      using untilBooted = new DisposableStack();
+      untilBooted.use(cleanAfterThisProcess());
+      const cluster = await bootCluster(engine, newClusterId(), options, signal);
+      const cleaning = untilBooted.move();
+      progress(`all ${nodes.length} nodes are ready after ${(cluster.bootMs / 1000).toFixed(1)} s`);
+      return {
+        ...cluster,
+        async release(how) {
+          using _ = cleaning;
+          await reconnect();
+          await cluster.release(how);
+        },
+      };
+    },
+    findOtherClusters: () => findOtherClusters(docker),
+    readClientSettings: (version, of) => readDocumentedSettings(docker, images.get(version)!, of),
+    writeComposeFile({ topology, settings }) {
+      // The file would show the passwords, and Toxiproxy's file cannot have the distances between zones.
+      if (getSecurity(settings).protocol !== 'PLAINTEXT' || listZones(topology).length > 0) return undefined;
+      if (hasStandby(topology)) return undefined;
+      const { topic: _, producer: __, consumer: ___, ...ofNodes } = settings;
+      const references = { kafka: image.reference, toxiproxy: toxiproxyImage };
+      return composeFile({
+        topology,
+        kafkaVersion: image.kafkaVersion,
+        settings: ofNodes,
+        images: references,
+      });
+    },
+    addImage: (added) => void images.set(added.kafkaVersion, added),
+    async addVersion(version, say) {
+      if (!images.has(version)) images.set(version, await findKafkaImage(docker, { version, say }));
+    },
+    async addMonitoring(rules, evaluated, say) {
+      const inFolder = (files: readonly RuleFile[]) =>
+        files.map(({ name, content }) => ({ name: `${rulesFolder}/${name}`, content }));
+      const [prometheus, jar] = await allSettledOrThrow([
+        findPrometheusImage(docker, say),
+        findMetricsAgent(say),
+      ]);
+      await checkRules(docker, prometheus, inFolder(rules));
+      const agent = configureAgent(jar, rules.map(({ content }) => content).join());
+      monitoring = { image: prometheus, agent, rules: inFolder(evaluated) };
+    },
+  };
+}

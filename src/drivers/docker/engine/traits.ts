@@ -1,0 +1,56 @@
+/** How engines differ. */
+import { availableParallelism, hostname } from 'node:os';
+import type Docker from 'dockerode';
+import type { MissingAbilities } from '../../../model/cluster/abilities.ts';
+
+/** Podman sends the event `die` too, but its filters call it `died`. */
+export const exitEvents = ['die', 'died'];
+
+export async function isPodman(docker: Docker): Promise<boolean> {
+  // Only Podman has this field.
+  return 'BuildahVersion' in (await readInfo(docker));
+}
+
+export async function findMissingAbilities(docker: Docker): Promise<MissingAbilities> {
+  const { CgroupDriver, CpuCfsQuota, MemoryLimit } = await readInfo(docker);
+  if (CgroupDriver === 'none') {
+    const reason =
+      'this engine cannot pause or limit containers; a rootless engine needs cgroups v2 for that';
+    return { pausing: reason, cpus: reason, memory: reason };
+  }
+  if (await isPodman(docker)) {
+    const reason = 'kafka-chaos cannot change the limits of a running container on Podman';
+    return { cpus: reason, memory: reason };
+  }
+  return {
+    ...(!CpuCfsQuota && {
+      cpus: 'this engine cannot limit CPUs, because it lacks the cgroup controller "cpu"',
+    }),
+    ...(!MemoryLimit && {
+      memory: 'this engine cannot limit memory, because it lacks the cgroup controller "memory"',
+    }),
+  };
+}
+
+/** A local engine also counts the processors that this process may not use. */
+export async function countProcessors(docker: Docker): Promise<number> {
+  const { Name, NCPU } = await readInfo(docker);
+  return Name === hostname() ? availableParallelism() : NCPU;
+}
+
+interface EngineInfo {
+  Name: string;
+  NCPU: number;
+  CgroupDriver: string;
+  CpuCfsQuota: boolean;
+  MemoryLimit: boolean;
+}
+
+const infos = new WeakMap<Docker, Promise<EngineInfo>>();
+
+function readInfo(docker: Docker): Promise<EngineInfo> {
+  const info = infos.get(docker) ?? docker.info();
+  infos.set(docker, info);
+  info.catch(() => infos.delete(docker));
+  return info;
+}

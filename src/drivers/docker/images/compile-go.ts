@@ -1,0 +1,81 @@
+/** Compiles the Go programs of compose/fault-tools for the engine, into a folder of this machine. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type Docker from 'dockerode';
+import { EnvironmentError } from '../../../base/errors.ts';
+import { runCommand } from '../../../base/run-command.ts';
+import { rememberNamedSecrets } from '../../../base/secrets/known-secrets.ts';
+import { runOnce } from '../run-once.ts';
+import { readArchive } from '../tar.ts';
+import { readArchitecture } from './architecture.ts';
+import { definitionFolder, filesIn } from './definition.ts';
+import { readDockerConfig } from './docker-config.ts';
+
+/** The folders of compose/fault-tools, with one program each. */
+export const goModules = ['toxiproxy', 'node-host', 'relay', 'slow-disk'] as const;
+
+const source = definitionFolder('fault-tools');
+
+async function describeTarget(docker: Docker): Promise<Record<string, string>> {
+  return { CGO_ENABLED: '0', GOOS: 'linux', GOARCH: await readArchitecture(docker) };
+}
+
+/** @throws EnvironmentError with the output of Go */
+export async function compileLocally(docker: Docker, folder: string): Promise<void> {
+  const env = { ...process.env, ...(await describeTarget(docker)) };
+  for (const module of goModules) {
+    await runCommand('go', ['build', '-buildvcs=false', '-o', join(folder, module)], {
+      cwd: join(source, module),
+      env,
+      // Meanwhile the Kafka image is built, which takes longer.
+      hasLowPriority: true,
+    });
+  }
+}
+
+/**
+ * Compiles in a container. A stage of a Dockerfile would stay on the engine, with Go's caches and with the
+ * password in GOPROXY.
+ * @throws EnvironmentError with the output of Go
+ */
+export async function compileInImage(docker: Docker, image: string, folder: string): Promise<void> {
+  const files = filesIn(source).map((file) => ({
+    name: `/src/${file}`,
+    content: readFileSync(join(source, file)),
+  }));
+  const steps = goModules.map((module) => `cd /src/${module} && go build -trimpath -o /tmp/out/${module}`);
+  const { variables, network } = readProxies();
+  const env = { ...variables, ...(await describeTarget(docker)) };
+  const program = { image, command: ['sh', '-c', steps.join(' && ')], files, env, network };
+  await runOnce(docker, program, async ({ status, lines, container }) => {
+    if (status !== 0) {
+      throw new EnvironmentError(
+        `Go failed in ${image}: ${lines.slice(-2).join(' | ')} (if it cannot download modules, set GOPROXY or HTTPS_PROXY)`,
+      );
+    }
+    for (const { header, content } of await readArchive(await container.getArchive({ path: '/tmp/out' }))) {
+      if (header.type === 'file')
+        writeFileSync(join(folder, basename(header.name)), content, { mode: 0o755 });
+    }
+  });
+}
+
+/** Returns the variables with which Go reaches its modules from a container, and the network for it. */
+export function readProxies(): { variables: Record<string, string>; network: 'host' | 'default' } {
+  const { env } = process;
+  // These come first, because the user has chosen them for containers.
+  const { httpProxy, httpsProxy, noProxy } = readDockerConfig().proxies?.default ?? {};
+  const addresses = {
+    GOPROXY: env.GOPROXY,
+    HTTP_PROXY: httpProxy || env.HTTP_PROXY || env.http_proxy,
+    HTTPS_PROXY: httpsProxy || env.HTTPS_PROXY || env.https_proxy,
+  };
+  rememberNamedSecrets(addresses);
+  const all = Object.entries({ ...addresses, NO_PROXY: noProxy || env.NO_PROXY || env.no_proxy });
+  const loopback = /(^|\/\/|@)(localhost|127\.[\d.]+|\[::1\])([:/,]|$)/;
+  return {
+    // An empty variable would replace the value of a company's own Go image.
+    variables: Object.fromEntries(all.flatMap(([name, value]) => (value ? [[name, value]] : []))),
+    network: Object.values(addresses).some((each = '') => loopback.test(each)) ? 'host' : 'default',
+  };
+}

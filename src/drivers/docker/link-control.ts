@@ -1,0 +1,127 @@
+/** Damages links with Toxiproxy: disables their proxies, or adds toxics to them. */
+import { randomBytes } from 'node:crypto';
+import { allSettledOrThrow } from '../../base/promises.ts';
+import type {
+  Direction,
+  IdleConnections,
+  Links,
+  Requests,
+  Switches,
+  Toxic,
+  Toxics,
+} from '../../model/cluster/abilities.ts';
+import type { RequestReport } from '../../model/cluster/requests.ts';
+import type { Link } from '../../model/cluster/topology.ts';
+import { answersToxic } from './links.ts';
+import type { Proxies, ToxicBody } from './proxies.ts';
+
+/** The toxics of links, in one Toxiproxy server or in several. */
+export interface ToxicServers extends Pick<Proxies, 'addToxic' | 'removeToxic' | 'readToxic'> {
+  /** Links of the same server have the same name for it. */
+  nameServer?(link: Link): string;
+}
+
+export function controlToxics(proxies: ToxicServers, address: string): Toxics {
+  const add = (links: readonly Link[], toxic: Toxic, direction: Direction): Switches => {
+    const name = uniqueName();
+    const streams = [
+      ...(direction === 'answers' ? [] : ['upstream' as const]),
+      ...(direction === 'requests' ? [] : ['downstream' as const]),
+    ];
+    return {
+      on: forEachLink(links, async (link) => {
+        for (const stream of streams) {
+          const body = { ...toxic, name: `${name}-${stream}`, stream, toxicity: 1 };
+          await proxies.addToxic(link, body as ToxicBody);
+        }
+      }),
+      off: forEachLink(links, async (link) => {
+        for (const stream of streams) await proxies.removeToxic(link, `${name}-${stream}`);
+      }),
+    };
+  };
+  return { address, add };
+}
+
+/** compose/fault-tools/toxiproxy/ has the two toxics. */
+export function controlRequests(proxies: ToxicServers): Requests {
+  const answers = {
+    name: answersToxic,
+    type: answersToxic,
+    stream: 'downstream',
+    toxicity: 1,
+    attributes: {},
+  };
+  return {
+    add(links, rule) {
+      const name = uniqueName();
+      const request = {
+        name,
+        type: 'request',
+        stream: 'upstream',
+        toxicity: 1,
+        attributes: { name, ...rule },
+      };
+      const onePerServer = new Map(links.map((link) => [proxies.nameServer?.(link), link.name]));
+      return {
+        on: forEachLink(links, async (link) => {
+          await proxies.addToxic(link, answers as unknown as ToxicBody).catch((error: Error) => {
+            // An earlier fault has added it.
+            if (!/status code 409/.test(error.message)) throw error;
+          });
+          await proxies.addToxic(link, request as unknown as ToxicBody);
+        }),
+        off: forEachLink(links, (link) => proxies.removeToxic(link, name)),
+        readReports: () =>
+          Promise.all(
+            [...onePerServer.values()].map((link) => proxies.readToxic(link, name) as Promise<RequestReport>),
+          ),
+      };
+    },
+  };
+}
+
+export function controlIdleConnections(proxies: ToxicServers): IdleConnections {
+  return {
+    forget(links, idleMs, spared) {
+      const name = uniqueName();
+      const attributes = { idleMs, spared: spared.source };
+      const toxic = { name, type: 'idle', stream: 'upstream', toxicity: 1, attributes };
+      return {
+        on: forEachLink(links, (link) => proxies.addToxic(link, toxic as unknown as ToxicBody)),
+        off: forEachLink(links, (link) => proxies.removeToxic(link, name)),
+      };
+    },
+  };
+}
+
+export function controlLinks(
+  proxies: ToxicServers & Pick<Proxies, 'switchOff' | 'switchOn' | 'damaged'>,
+  address: string,
+): { links: Links; toxics: Toxics } {
+  const toxics = controlToxics(proxies, address);
+  return {
+    toxics,
+    links: {
+      refuse(links) {
+        const name = uniqueName();
+        return {
+          on: forEachLink(links, (link) => proxies.switchOff(link, name)),
+          off: forEachLink(links, (link) => proxies.switchOn(link, name)),
+        };
+      },
+      // It accepts connections, which get no answer.
+      silence: (links, direction) =>
+        toxics.add(links, { type: 'timeout', attributes: { timeout: 0 } }, direction),
+      damaged: () => proxies.damaged(),
+      witness: 'Toxiproxy',
+    },
+  };
+}
+
+/** A link can have two faults of the same kind. */
+const uniqueName = () => `kafka-chaos-${randomBytes(4).toString('hex')}`;
+
+const forEachLink = (links: readonly Link[], change: (link: string) => Promise<void>) => async () => {
+  await allSettledOrThrow(links.map((link) => change(link.name)));
+};

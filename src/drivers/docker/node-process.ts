@@ -1,0 +1,62 @@
+/** Starts the process of a node: one JVM in a container that joins the network of the node's host. */
+import type Docker from 'dockerode';
+import { jmxOptions } from '../../model/cluster/jmx.ts';
+import { getInitialCoordination } from '../../model/cluster/migration.ts';
+import type { Node } from '../../model/cluster/topology.ts';
+import { type ConfigurationContext, dataDirectory } from './configuration.ts';
+import { startContainer } from './container.ts';
+import { ensembleNames } from './ensemble-names.ts';
+import { bindDisk, type Host } from './hosts.ts';
+import type { KafkaImage } from './images/kafka-image.ts';
+import { loggingFor } from './logs.ts';
+import { nodeCommand, propertiesFile } from './node-command.ts';
+import type { MetricsAgent } from './prometheus.ts';
+import { withSlowDisk } from './slow-disks.ts';
+import type { ContainerFile } from './tar.ts';
+
+/** Creates and starts the container of a node. Does not wait until the node is ready. */
+export async function startNodeProcess(
+  docker: Docker,
+  options: {
+    cluster: string;
+    node: Node;
+    host: Host;
+    image: KafkaImage;
+    context: ConfigurationContext;
+    metrics?: MetricsAgent | undefined;
+    /** Whether the disk of the node can be slow. */
+    hasSlowDisk?: boolean;
+    /** By path in the data directory. */
+    data: readonly ContainerFile[];
+  },
+): Promise<Docker.Container> {
+  const { cluster, node, host, image, context, metrics, data } = options;
+  // The controllers' metrics show the progress of a migration.
+  const needsJmx = context.topology.mode === 'zk-to-kraft' && node.roles.includes('controller');
+  const coordinatedBy = context.coordinatedBy ?? getInitialCoordination(context.topology, node);
+  const names = ensembleNames(context.topology, node, image.kafkaVersion, host.toxiproxyAddress);
+  const files = [
+    loggingFor(image.kafkaVersion).file,
+    propertiesFile(node, context),
+    ...names.files,
+    ...(metrics?.files ?? []),
+    ...(context.protection?.files(node) ?? []),
+    // The user's image may lack this folder, and Docker would create it for root only.
+    ...(image.source === 'given' ? [{ name: `${dataDirectory}/`, content: '' }] : []),
+    ...data.map(({ name, content }) => ({ name: `${dataDirectory}/${name}`, content })),
+  ];
+  const jvmOptions = [
+    ...names.jvmOptions,
+    ...(needsJmx ? jmxOptions : []),
+    ...(metrics?.jvmOptions ?? []),
+    ...(context.protection?.jvmOptions(node, coordinatedBy) ?? []),
+  ];
+  const create = {
+    Image: image.reference,
+    Entrypoint: ['java'],
+    Cmd: nodeCommand(node, image, jvmOptions),
+    HostConfig: { NetworkMode: `container:${host.container.id}`, Binds: bindDisk(host.disk) },
+  };
+  const slow = options.hasSlowDisk ? await withSlowDisk(docker, host, create) : { create, files: [] };
+  return await startContainer(docker, cluster, node.name, slow.create, [...files, ...slow.files]);
+}

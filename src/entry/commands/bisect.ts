@@ -1,0 +1,178 @@
+/** `bisect`: finds the release, or the one setting, that made a measure worse. */
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { loadExperiments } from '../../jobs/config/options/arguments.ts';
+import {
+  type Candidate,
+  goodFolder,
+  isVersion,
+  listConfigurations,
+  listReleases,
+} from '../../jobs/config/options/bisect-candidates.ts';
+import { readClusterFlags, requireOneMode } from '../../jobs/config/options/cluster.ts';
+import { chooseSeed } from '../../jobs/config/options/values.ts';
+import { findCompletedRuns, readEarlierResults } from '../../jobs/session/resume.ts';
+import { describeSession, openSession, readKnownSettings, type Session } from '../../jobs/session/session.ts';
+import { resolveSetup } from '../../jobs/session/team-setup.ts';
+import { addSetup } from '../../jobs/session/test-cluster.ts';
+import {
+  type Bisection,
+  compareMeasure,
+  bisect as findFirstBad,
+  mostRuns,
+} from '../../judge/analysis/bisect.ts';
+import { defaultThreshold } from '../../judge/analysis/compare/compare.ts';
+import { readMeasure } from '../../judge/analysis/trend/series.ts';
+import { formatMeasure } from '../../judge/results/format-measure.ts';
+import { getComparableValue, type Measure } from '../../judge/results/measures.ts';
+import { computeMedianInterval } from '../../judge/results/median.ts';
+import { getFinalResults } from '../../judge/results/outcomes.ts';
+import type { Results } from '../../judge/results/results.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { completeVersion } from '../../model/cluster/mode.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { plan } from '../../runner/suite/plan.ts';
+import type { Command, Request } from './definitions/index.ts';
+
+/** @returns the exit status: inconclusive if the ends do not differ */
+export const bisect: Command<'bisect'> = async (
+  { experiment: name, ...flags },
+  { say, handleSignals, project },
+) => {
+  const signal = handleSignals();
+  if (name === undefined) throw new UsageError('specify one experiment, such as kill-leader');
+  const measure = readMeasure(flags.measure ?? 'produce.longestMs');
+  const [named] = await loadExperiments([name]);
+  const { good, bad, areVersions } = readEnds(flags);
+  const kafka = areVersions ? completeVersion(bad) : flags.kafka;
+  // Two configuration files take the place of the team's own.
+  const options = areVersions ? flags : { ...flags, brokerConfig: undefined };
+  const { files, equip } = await resolveSetup('bisect', options, { project, say });
+  const experiment = equip(named!);
+  const requested = readClusterFlags({ ...flags, kafka }, ['kraft']);
+  const cluster = await addSetup(requested, files, { say, signal, dryRun: true });
+  requireOneMode(cluster, 'bisect works with one mode at a time');
+
+  // Which settings Kafka has can be asked only of its image.
+  const known = areVersions || flags.dryRun ? undefined : await readKnownSettings(cluster, say, signal);
+  const { points, untested } = areVersions
+    ? { points: listReleases(completeVersion(good), completeVersion(bad), cluster.settings), untested: [] }
+    : listConfigurations([good, bad], cluster, experiment.topic, known);
+  // An experiment that does not fit is refused before a folder is created.
+  const plans = points.map(({ kafkaVersion, settings }, i) =>
+    // The first point has the oldest Kafka, which supports the fewest clients.
+    plan([experiment], { ...cluster, kafkaVersion, settings }, { say: i === 0 ? say : undefined }),
+  );
+
+  const { out } = flags;
+  const isResumed = readEarlierResults(out && join(out, points[0]!.folder)) !== undefined;
+  const wanted = { what: `bisect-${experiment.name}`, out, seed: chooseSeed(flags.seed), isResumed };
+  const extent = `${pluralize(points.length - 1, 'step')} between ${good} and ${bad}`;
+  if (flags.dryRun) {
+    const steps = points.slice(1).map(({ name }) => `  ${name}\n`);
+    const last = describeSession(wanted, plans.at(-1)!, cluster);
+    process.stdout.write(
+      `${extent}:\n${steps.join('')}\nAll runs follow the same plan. This is the plan for ${bad}:\n\n${last}`,
+    );
+    return exitStatus.passed;
+  }
+  await using session = await openSession(wanted, say, signal);
+  say(`${extent}; to resume ${session.howToResume}`);
+
+  const measureAt = (index: number, atLeast: number) =>
+    measureCandidate(points[index]!, atLeast, { experiment, cluster, files, session });
+  const found = await findFirstBad(points.length, measureAt, (base, head) =>
+    compareMeasure(base, head, measure, defaultThreshold),
+  );
+  const medianOf = async (index: number) => formatMedian(await measureAt(index, 1), measure);
+  const before = await medianOf(found.isWorse ? found.firstBad - 1 : 0);
+  const after = await medianOf(found.firstBad);
+  const answer = found.isWorse
+    ? describeFound(found, points, { experiment: experiment.name, measure, before, after })
+    : `${bad} is not worse than ${good} in ${experiment.name}: ${measure} is ${before} with ${good}, and ${after} with ${bad}.`;
+  const remark =
+    untested.length === 0
+      ? ''
+      : `\nThese settings were not tested, because the test cluster does not use them: ${untested.join(', ')}.`;
+  process.stdout.write(`\n${answer}${remark}\n\n`);
+  return found.isWorse ? exitStatus.passed : exitStatus.inconclusive;
+};
+
+function readEnds({ good, bad }: Pick<Request<'bisect'>, 'good' | 'bad'>): {
+  good: string;
+  bad: string;
+  areVersions: boolean;
+} {
+  if (good === undefined || bad === undefined) {
+    throw new UsageError('--good and --bad are both required: two versions, or two server.properties files');
+  }
+  const areVersions = isVersion(good);
+  if (isVersion(bad) !== areVersions) {
+    throw new UsageError(`--good ${good} --bad ${bad}: specify either two versions or two files`);
+  }
+  return { good, bad, areVersions };
+}
+
+/**
+ * Each candidate has its own folder, and gets more runs only when they are needed. Those of an interrupted
+ * bisection count.
+ * @returns results with at least so many runs
+ */
+async function measureCandidate(
+  { name, folder: ownFolder, kafkaVersion, settings }: Candidate,
+  atLeast: number,
+  {
+    experiment,
+    cluster: wanted,
+    files,
+    session,
+  }: { experiment: Experiment; cluster: WantedCluster; files: SetupFiles; session: Session },
+): Promise<Results> {
+  const folder = join(session.folder, ownFolder);
+  const cluster = await addSetup({ ...wanted, kafkaVersion, settings, isVersionOpen: false }, files, session);
+  const before = readEarlierResults(folder);
+  const results = before?.results ?? [];
+  const planned = plan([experiment], cluster, { repeat: Math.max(atLeast, ...results.map(({ n }) => n)) });
+  // The name has the values of the setting, which the results do not have. The first one is only that of a
+  // file.
+  const isSame = (before?.what ?? name) === name || ownFolder === goodFolder;
+  const completed = findCompletedRuns(isSame ? planned : [], kafkaVersion, {
+    folder,
+    results,
+    kind: 'bisection',
+  });
+  if (before !== undefined && getFinalResults(completed).length >= atLeast) return before;
+
+  session.say(`measuring ${name}`);
+  mkdirSync(folder, { recursive: true });
+  const startedAt = before?.startedAt ?? new Date().toISOString();
+  const driver = await session.boot(cluster);
+  const { suite } = await session.run(planned, driver, { what: name, folder, startedAt, completed });
+  session.signal.throwIfAborted();
+  return suite;
+}
+
+function formatMedian({ results }: Results, measure: Measure): string {
+  const values = results.flatMap(({ run }) =>
+    run === undefined ? [] : (getComparableValue(run, measure) ?? []),
+  );
+  return values.length === 0 ? 'unknown' : formatMeasure(measure, computeMedianInterval(values).median);
+}
+
+function describeFound(
+  { firstBad, steps, unclear }: Bisection,
+  points: readonly Candidate[],
+  measured: { experiment: string; measure: Measure; before: string; after: string },
+): string {
+  const { experiment, measure, before, after } = measured;
+  const doubtful = unclear.map((index) => points[index]!.name).join(', ');
+  return [
+    `${points[firstBad]!.name} made ${experiment} worse.`,
+    `${measure}: ${before} before this change, ${after} after it (medians). The search between --good and --bad took ${pluralize(steps.length, 'step')}.`,
+    ...(doubtful === '' ? [] : [`Still uncertain after ${mostRuns} runs: ${doubtful}.`]),
+  ].join('\n');
+}

@@ -1,0 +1,110 @@
+/** `check`: computes the numbers of stored histories again and compares them with their run.json. */
+
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import { evaluate } from '../../judge/results/evaluate.ts';
+import { decideEarlierUpgrade, readRunFile } from '../../judge/results/read-results.ts';
+import { listReasons } from '../../judge/results/reasons.ts';
+import { rulesVersion } from '../../judge/results/run-facts.ts';
+import { type Run, serializeRun } from '../../judge/results/run-json.ts';
+import { worstOutcome } from '../../model/history/checkers/checker.ts';
+import { nameResult } from '../../reports/run/verdict-word.ts';
+import { formatRun } from '../../reports/terminal.ts';
+import type { Command } from './definitions/index.ts';
+
+/** @returns the exit status: that of the worst outcome, or 1 if a run.json has different numbers */
+export const check: Command<'check'> = async ({ dir: folder }) => {
+  const histories = findHistories(folder);
+  if (histories.length === 0)
+    throw new UsageError(
+      `there is no history.ndjson in ${folder} or its subfolders; specify the folder of a run`,
+    );
+  const outcomes: Run['outcome'][] = [];
+  for (const path of histories) {
+    const recomputed = await evaluateHistory(path, histories.length === 1);
+    if (recomputed === undefined) {
+      outcomes.push('inconclusive');
+      continue;
+    }
+    const stored = existsSync(join(dirname(path), 'run.json')) ? readRunFile(dirname(path)) : undefined;
+    const run = keepEarlierVerdict(recomputed, stored);
+    const differences = stored && compareWithStored(stored, run);
+    outcomes.push(run.outcome, differences === undefined || differences.length === 0 ? 'passed' : 'failed');
+    const beside =
+      differences === undefined
+        ? ['the folder has no run.json to compare the recomputed results with']
+        : differences.length > 0
+          ? differences
+          : ['run.json has the same numbers as the recomputed results'];
+    if (run.outcome !== recomputed.outcome) beside.push(...describeNewVerdict(recomputed));
+    const lines = [formatRun(run, { verbose: true }), '', ...beside.map((line) => `  ${line}`)];
+    process.stdout.write(`${lines.join('\n')}\n\n`);
+  }
+  return exitStatus[worstOutcome(outcomes)];
+};
+
+/** Of several histories, a damaged one is reported and the others are still checked. */
+async function evaluateHistory(path: string, isOnly: boolean): Promise<Run | undefined> {
+  try {
+    return decideEarlierUpgrade(dirname(path), await evaluate(path));
+  } catch (error) {
+    if (isOnly || !(error instanceof UsageError)) throw error;
+    process.stdout.write(`${error.message}\n\n`);
+    return undefined;
+  }
+}
+
+/** The histories in a folder and below. */
+function findHistories(folder: string): string[] {
+  if (!existsSync(folder)) throw new UsageError(`there is no folder ${folder}`);
+  if (!statSync(folder).isDirectory()) return [folder];
+  try {
+    return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((name) => /^history\.ndjson(\.gz)?$/.test(basename(name)))
+      .map((name) => join(folder, name))
+      .sort();
+  } catch (error) {
+    throw new UsageError(`${folder} cannot be read: ${(error as Error).message}`);
+  }
+}
+
+/** A run keeps the verdict of the rules that judged it. */
+function keepEarlierVerdict(recomputed: Run, stored: Run | undefined): Run {
+  if (stored === undefined || recomputed.harness.rules === rulesVersion) return recomputed;
+  const { outcome, expectations, decision = recomputed.decision } = stored;
+  return { ...recomputed, outcome, expectations, decision };
+}
+
+const describeNewVerdict = (run: Run): string[] => [
+  `this run keeps its stored verdict; by the rules of this version, it would be "${nameResult({ outcome: run.outcome, run })}"`,
+  ...listReasons(run).map(({ reason }) => `  ${reason}`),
+];
+
+/** A line for each number that differs from the stored run.json. */
+function compareWithStored(stored: Run, run: Run): string[] {
+  const maxLines = 10;
+  const found = [...findDifferences(stored, JSON.parse(serializeRun(run)), '')];
+  const more = found.length > maxLines ? [`and ${found.length - maxLines} more differences`] : [];
+  return [...found.slice(0, maxLines).map((line) => `run.json differs: ${line}`), ...more];
+}
+
+/** The sentences that are computed from a history. Another version may say the same in other words. */
+const sentencePaths =
+  /^decision\.(?!verdict$)|\.finding$|^predicted\.because$|^harness\.troubles\.\d+\.what$/;
+
+function* findDifferences(stored: unknown, now: unknown, path: string): Generator<string> {
+  // Earlier versions did not write every field.
+  if (stored === undefined || isDeepStrictEqual(stored, now)) return;
+  if (typeof stored === 'string' && typeof now === 'string' && sentencePaths.test(path)) return;
+  const isObject = (value: unknown): value is Record<string, unknown> =>
+    typeof value === 'object' && value !== null;
+  if (!isObject(stored) || !isObject(now)) {
+    yield `${path} is ${JSON.stringify(stored)}, but recomputing it from the history gives ${JSON.stringify(now)}`;
+    return;
+  }
+  for (const key of new Set([...Object.keys(stored), ...Object.keys(now)])) {
+    yield* findDifferences(stored[key], now[key], path === '' ? key : `${path}.${key}`);
+  }
+}

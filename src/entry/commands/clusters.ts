@@ -1,0 +1,130 @@
+/** `up`, `down` and `clean`: clusters that keep running, and leftovers of interrupted runs. */
+
+import { resolve } from 'node:path';
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import { isOwnerDead, isOwnerVisible } from '../../base/process-owner.ts';
+import { programName } from '../../base/program-name.ts';
+import type { Say } from '../../base/say.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { connectEngine, type EngineConnection } from '../../drivers/docker/engine/engine.ts';
+import { type ClusterResources, findClusterResources } from '../../drivers/docker/engine/leftovers.ts';
+import {
+  describeCluster,
+  type Removal,
+  removeClusters,
+  removeLeftovers,
+} from '../../drivers/docker/environment.ts';
+import { removeUnfinishedBuilds } from '../../drivers/docker/images/build.ts';
+import { readFlagsOfNodes, requireOneMode } from '../../jobs/config/options/cluster.ts';
+import { removeClientFiles } from '../../kafka/access/client-files.ts';
+import type { StandingMode } from '../../model/cluster/mode.ts';
+import { ask, type ClusterStatus, startInBackground } from '../library/background.ts';
+import type { Command } from './definitions/index.ts';
+
+/** Boots a cluster and leaves it running. */
+export const up: Command<'up'> = async (flags, { say, handleSignals }) => {
+  const signal = handleSignals();
+  const request = readFlagsOfNodes('up', flags);
+  const mode = requireOneMode(request, '"up" starts one cluster; choose one mode');
+  const { kafkaVersion, isVersionOpen, image, sizes } = request;
+  const options = {
+    mode: mode as StandingMode,
+    ...(!isVersionOpen && { kafka: kafkaVersion }),
+    ...(image !== undefined && { image }),
+    ...sizes,
+    ...(flags.slowDisks && { slowDisks: true }),
+    ...(flags.brokerConfig !== undefined && { brokerConfig: resolve(flags.brokerConfig) }),
+    ...(flags.topics !== undefined && { topics: resolve(flags.topics) }),
+    settings: request.settings,
+  };
+  const status = await startInBackground(options, say, signal);
+  process.stdout.write(flags.json ? `${JSON.stringify(status)}\n` : describeBoot(status));
+  return exitStatus.passed;
+};
+
+function describeBoot({
+  cluster,
+  mode,
+  kafkaVersion,
+  bootstrapServers,
+  clientProperties,
+  toxiproxy,
+  nodes,
+}: ClusterStatus): string {
+  const broker = mode === 'kraft-combined' ? 'node-1' : 'broker-1';
+  return [
+    `cluster ${cluster}, ${mode}, Kafka ${kafkaVersion}`,
+    `bootstrap servers  ${bootstrapServers.join(',')}`,
+    ...(clientProperties === null ? [] : [`login              ${clientProperties}`]),
+    `Toxiproxy          ${toxiproxy}`,
+    ...nodes.map((node) => `${node.padEnd(18)} docker logs kafka-chaos-${cluster}-${node}`),
+    `break it with      ${programName} inject kill ${broker}`,
+    `remove with        ${programName} down ${cluster}`,
+    '',
+  ].join('\n');
+}
+
+/** Removes a cluster that `up` or `--keep` left running, or all of them. */
+export const down: Command<'down'> = async ({ cluster: id, json }, { say }) => {
+  const docker = await connectEngine({ install: false, say });
+  const kept = (await findClusterResources(docker)).filter((each) => each.kept);
+  const wanted = id === undefined ? kept : kept.filter((each) => each.cluster === id);
+  if (id !== undefined && wanted.length === 0) {
+    const there =
+      kept.length === 0 ? 'none is running' : `running: ${kept.map((each) => each.cluster).join(', ')}`;
+    throw new UsageError(`there is no cluster "${id}"; ${there}`);
+  }
+  const { stuck } = await removeKept(docker, wanted, say);
+  if (json) process.stdout.write(`${JSON.stringify(wanted.map(({ cluster }) => cluster))}\n`);
+  if (wanted.length === 0) say(`nothing to remove: no cluster is running${await describeLeftovers(docker)}`);
+  return stuck > 0 ? exitStatus.inconclusive : exitStatus.passed;
+};
+
+/**
+ * What a killed run left, as the end of a sentence: people who look for it with "down" or "status" would miss
+ * it.
+ */
+export async function describeLeftovers(docker: EngineConnection['docker']): Promise<string> {
+  const left = (await findClusterResources(docker)).filter(({ kept, owner }) => !kept && isOwnerDead(owner));
+  const containers = left.reduce((sum, each) => sum + each.containers.length, 0);
+  return left.length === 0
+    ? ''
+    : `, but an interrupted run left ${pluralize(containers, 'container')}; run "${programName} clean" to clean up`;
+}
+
+async function removeKept(
+  docker: EngineConnection['docker'],
+  clusters: readonly ClusterResources[],
+  say: Say,
+): Promise<Removal> {
+  // Their background processes may have ended, and clusters of --keep have none.
+  await Promise.all(clusters.map(({ cluster }) => ask(cluster, 'end', {}).catch(() => {})));
+  for (const { cluster } of clusters) removeClientFiles(cluster);
+  return await removeClusters(docker, clusters, say);
+}
+
+/**
+ * Removes leftovers of interrupted runs; with `all` also the clusters of `up`, of `--keep` and of other
+ * containers.
+ */
+export const clean: Command<'clean'> = async ({ all = false }, { say }) => {
+  const docker = await connectEngine({ install: false, say });
+  const leftovers = await removeLeftovers(docker, say);
+  const alive = (await findClusterResources(docker)).filter((each) => each.kept || !isOwnerDead(each.owner));
+  const isRemovable = ({ kept, owner }: ClusterResources) => kept || !isOwnerVisible(owner);
+  for (const each of alive) {
+    const cluster = describeCluster(each);
+    if (!isRemovable(each)) say(`did not remove ${cluster}, because a run is still using it`);
+    else if (!all && each.kept) say(`kept ${cluster}; "down" removes it`);
+    else if (!all)
+      say(
+        `did not remove ${cluster}, because kafka-chaos started it from another machine or container and it may still be in use; "clean --all" removes it`,
+      );
+  }
+  const others = all ? await removeKept(docker, alive.filter(isRemovable), say) : { removed: 0, stuck: 0 };
+  const stuck = leftovers.stuck + others.stuck;
+  const builds = await removeUnfinishedBuilds();
+  if (builds > 0) say(`removed the files of ${pluralize(builds, 'unfinished build')}`);
+  if (leftovers.removed + others.removed + builds + stuck === 0) say('nothing to clean');
+  return stuck > 0 ? exitStatus.inconclusive : exitStatus.passed;
+};

@@ -1,0 +1,46 @@
+/** `compare`: the results of two folders side by side: which numbers got better, and which got worse. */
+
+import { resolve, sep } from 'node:path';
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import { writeTextFile } from '../../jobs/config/options/arguments.ts';
+import { compareFolders, defaultThreshold, isWorse } from '../../judge/analysis/compare/compare.ts';
+import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
+import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
+import { readResults } from '../../judge/results/read-results.ts';
+import { reportInMarkdown, reportInTerminal, reportSections } from '../../reports/compare/comparison.ts';
+import { formatWorsened, listWorsened } from '../../reports/compare/worsened.ts';
+import type { Command } from './definitions/index.ts';
+
+/**
+ * @returns the exit status: 2 if the folders have no experiment in common; with `gate`, 1 if anything is
+ *   worse, and 2 if HEAD is incomplete
+ */
+export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
+  const threshold = {
+    percent: flags.smallestPercent ?? defaultThreshold.percent,
+    ms: flags.smallestMs ?? defaultThreshold.ms,
+  };
+  refuseSameRuns(base, head);
+  const compared = compareFolders(readBaseline(base), readResults(head), threshold);
+  const { all = false, out: file } = flags;
+  const answer = flags.gate ? [{ notes: listWorsened(compared), heads: [], rows: [] }] : [];
+  const markdown = () => reportInMarkdown([...answer, ...reportSections(compared, all)]);
+  // First, because the exit status of a comparison that cannot be written is no verdict.
+  if (file !== undefined) writeTextFile(file, markdown());
+  process.stdout.write(
+    flags.format === 'markdown' ? markdown() : reportInTerminal(reportSections(compared, all, true)),
+  );
+  if (flags.gate && flags.format !== 'markdown') process.stdout.write(`\n${formatWorsened(compared)}`);
+  if (flags.gate && isWorse(compared)) return exitStatus.failed;
+  if (compared.cells.length === 0) return exitStatus.inconclusive;
+  return flags.gate ? exitStatus[getGateOutcome(compared)] : exitStatus.passed;
+};
+
+/** A wrong path in CI must not pass the gate: results never differ from themselves. */
+function refuseSameRuns(base: string, head: string): void {
+  const [inBase, inHead] = [base, head].map((folder) => `${resolve(folder)}${sep}`) as [string, string];
+  if (inBase.startsWith(inHead) || inHead.startsWith(inBase))
+    throw new UsageError(
+      `${base} and ${head} have runs in common, because they are the same folder or one contains the other; specify two separate folders`,
+    );
+}

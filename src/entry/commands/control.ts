@@ -1,0 +1,157 @@
+/** `inject`, `heal` and `status`: faults in the clusters of `up`, for tests in any language. */
+
+import { existsSync } from 'node:fs';
+import { parse } from 'yaml';
+import { EnvironmentError, exitStatus, UsageError } from '../../base/errors.ts';
+import { programName } from '../../base/program-name.ts';
+import type { Say } from '../../base/say.ts';
+import { maskData } from '../../base/secrets/mask-data.ts';
+import { repairInterrupted } from '../../drivers/attached/repair.ts';
+import { connectEngine } from '../../drivers/docker/engine/engine.ts';
+import { findClusterResources } from '../../drivers/docker/engine/leftovers.ts';
+import type { FaultKind } from '../../faults/index.ts';
+import { parseTarget } from '../../model/cluster/link-targets.ts';
+import { parseValue } from '../../runner/experiment/fault-parameters.ts';
+import { ask, type ClusterStatus, type FaultStatus, socketPath } from '../library/background.ts';
+import { readFault } from '../library/inject.ts';
+import { describeLeftovers } from './clusters.ts';
+import type { Command, Request } from './definitions/index.ts';
+
+/** Injects a fault, and returns when its effect is proved. */
+export const inject: Command<'inject'> = async (
+  { fault, target, with: parameters = [], ...flags },
+  { say },
+) => {
+  const body = { fault: fault as FaultKind, target: readTarget(target), with: readParameters(parameters) };
+  readFault(body.fault, body.target, body.with); // A mistake is reported even if no cluster is running.
+  const injected = maskData(await ask(await chooseCluster(flags.cluster, say), 'inject', body));
+  print(flags, injected, formatFaults([injected], 'injected'));
+  return exitStatus.passed;
+};
+
+/** Heals the newest fault of a kind, or all faults, and returns when that is proved. */
+export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
+  const hasRepaired = (await repairInterrupted(say)) > 0;
+  if (hasRepaired && flags.cluster === undefined) {
+    // A machine that breaks only others may have no engine.
+    const clusters = await findClusters(say).catch(() => []);
+    if (clusters.length === 0) return exitStatus.passed;
+  }
+  const cluster = await chooseCluster(flags.cluster, say);
+  const healed = maskData(await ask(cluster, 'heal', fault === undefined ? {} : { fault }));
+  print(flags, healed, healed.length === 0 ? 'there are no active faults\n' : formatFaults(healed, 'healed'));
+  return exitStatus.passed;
+};
+
+/** Shows the clusters that run, and their faults. */
+export const status: Command<'status'> = async (flags, { say }) => {
+  const ids =
+    flags.cluster === undefined ? await findClusters(say) : [await chooseCluster(flags.cluster, say)];
+  const answers = await Promise.allSettled(ids.map((id) => ask(id, 'status', {})));
+  for (const each of answers) if (each.status === 'rejected') say((each.reason as Error).message);
+  const clusters = answers
+    .flatMap((each) => (each.status === 'fulfilled' ? each.value : []))
+    .map((cluster) => ({ ...cluster, faults: maskData(cluster.faults) }));
+  const left = ids.length === 0 ? await describeLeftovers(await connectEngine({ install: false, say })) : '';
+  const nothing = ids.length === 0 ? `no cluster is running${left}; start one: ${programName} up\n` : '';
+  print(flags, clusters, clusters.map(formatStatus).join('\n') || nothing);
+  return clusters.length === ids.length ? exitStatus.passed : exitStatus.inconclusive;
+};
+
+function formatStatus({
+  cluster,
+  mode,
+  kafkaVersion,
+  bootstrapServers,
+  clientProperties,
+  nodes,
+  faults,
+}: ClusterStatus) {
+  return [
+    `cluster            ${cluster}, ${mode}, Kafka ${kafkaVersion}`,
+    `bootstrap servers  ${bootstrapServers.join(',')}`,
+    ...(clientProperties === null ? [] : [`login              ${clientProperties}`]),
+    `nodes              ${nodes.join(', ')}`,
+    `active faults      ${faults.map(describeFault).join(', ') || 'none'}`,
+    '',
+  ].join('\n');
+}
+
+const formatFaults = (faults: readonly FaultStatus[], done: string) =>
+  faults.map((fault) => `${done}: ${describeFault(fault)}\n${formatEvidence(fault)}`).join('');
+
+const describeFault = ({ fault, nodes, links }: FaultStatus) => [fault, ...nodes, ...links].join(' ');
+
+const formatEvidence = ({ evidence }: FaultStatus) =>
+  Object.entries(evidence)
+    .map(([fact, value]) => `  ${fact}: ${value}\n`)
+    .join('');
+
+function print({ json }: Request<'status'>, data: unknown, text: string): void {
+  process.stdout.write(json ? `${JSON.stringify(data)}\n` : text);
+}
+
+async function findClusters(say: Say): Promise<string[]> {
+  const docker = await connectEngine({ install: false, say });
+  const kept = (await findClusterResources(docker)).filter((each) => each.kept);
+  // Clusters of --keep have no process that can break them.
+  return kept.map(({ cluster }) => cluster).filter((cluster) => existsSync(socketPath(cluster)));
+}
+
+async function chooseCluster(wanted: string | undefined, say: Say): Promise<string> {
+  const clusters = await findClusters(say);
+  if (wanted !== undefined && clusters.includes(wanted)) return wanted;
+  if (wanted !== undefined) {
+    const running = clusters.length === 0 ? 'none is running' : `running: ${clusters.join(', ')}`;
+    throw new UsageError(`there is no cluster "${wanted}" that was started with "up"; ${running}`);
+  }
+  const [cluster, ...others] = clusters;
+  if (cluster === undefined)
+    throw new EnvironmentError(
+      `no cluster that was started with "up" is running; start one: ${programName} up`,
+    );
+  if (others.length === 0) return cluster;
+  throw new UsageError(
+    `these clusters are running: ${[cluster, ...others].join(', ')}; choose one with --cluster`,
+  );
+}
+
+const targetHint =
+  'specify a node such as broker-1, a role such as active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, or JSON';
+
+/**
+ * Reads a target: JSON as the library writes it, `orders/0`, `leaderOf=orders/0`, `groupCoordinator=billing`,
+ * or a short form of `parseTarget`.
+ * @throws UsageError if it is none of them
+ */
+export function readTarget(text: string | undefined): unknown {
+  if (text === undefined) return 'cluster';
+  if (text.startsWith('{')) {
+    try {
+      // The documentation writes targets as TypeScript does: without quotes. YAML only needs a space after
+      // each colon.
+      return parse(text.replaceAll(/([{,]\s*\w+):/g, '$1: '));
+    } catch (error) {
+      throw new UsageError(`the target ${text} cannot be parsed: ${(error as Error).message}`);
+    }
+  }
+  const [, key, value] = /^(?:(\w+)=)?(.+)$/.exec(text) ?? [];
+  if (value === undefined) throw new UsageError(`"${text}" is not a valid target; ${targetHint}`);
+  const [, topic, partition] = /^(.+)\/(\d+)$/.exec(value) ?? [];
+  const named = topic === undefined ? value : { topic, partition: Number(partition) };
+  if (key !== undefined) return { [key]: named };
+  return topic === undefined ? parseTarget(value) : named;
+}
+
+/** `latencyMs=200` as `{ latencyMs: 200 }`. Values are JSON, or else text. */
+export function readParameters(texts: readonly string[]): Record<string, unknown> {
+  return Object.fromEntries(
+    texts.map((text) => {
+      const [, key, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
+      if (key === undefined || value === undefined) {
+        throw new UsageError(`--with ${text}: use the form NAME=VALUE, such as latencyMs=200`);
+      }
+      return [key, parseValue(value)];
+    }),
+  );
+}

@@ -1,0 +1,137 @@
+/** Commands for clusters that keep running, and for this machine. */
+import { commaSeparated, list, option, text, yes } from '../../../jobs/config/options/option.ts';
+import {
+  clusterSetup,
+  image,
+  json,
+  nodesOnly,
+  security,
+  setupHeading,
+  zones,
+} from '../../../jobs/config/options/shared-options.ts';
+import { versions } from '../../../jobs/config/options/values.ts';
+import type { CommandDefinition } from './definition.ts';
+
+const control = {
+  cluster: text(
+    '<cluster>',
+    'name of the cluster, as printed by "up"; required only if several clusters are running',
+  ),
+  ...json,
+};
+
+export const clusterCommands = {
+  attach: {
+    summary: 'Describe an existing cluster in a file, for "run --cluster".',
+    details: 'This command does not change anything in the cluster.',
+    arguments: {
+      '[address]':
+        'address of any broker, such as localhost:9092; for Strimzi, omit it, or specify the name of the Kafka resource',
+    },
+    options: {
+      clientConfig: text(
+        '<file>',
+        'client.properties or Spring application.yml, if the cluster requires TLS or SASL',
+      ),
+      out: text(
+        '<file>',
+        'file to write (default: cluster.yaml), or the folder for --job-image (default: kafka-chaos-jobs)',
+      ),
+      namespace: text('<namespace>', 'Kubernetes namespace in which to find the pods of the nodes'),
+      context: text('<context>', 'context of your kubeconfig (default: the current context)'),
+      kafkaUser: text('<name>', "Strimzi's KafkaUser to log in as; kafka-chaos reads its secret"),
+      helperImage: text('<image>', 'image of the helper container, which network faults in pods need'),
+      jobImage: text(
+        '<image>',
+        'for Strimzi brokers that only pods can reach: write Jobs that run this image of kafka-chaos, instead of a cluster file',
+      ),
+      allowDrain: yes('allow faults that drain a Kubernetes node, which evicts other applications, too'),
+    },
+    examples: [
+      'attach localhost:9092',
+      'attach kafka1:9093 --client-config client.properties',
+      'attach --namespace kafka --kafka-user admin',
+      'attach kafka.example:9094 --namespace kafka',
+    ],
+  },
+  up: {
+    summary: 'Start a test cluster and leave it running.',
+    details:
+      'Your own tests, in any language, can then control the cluster with "inject", "heal" and "status".',
+    options: {
+      'Cluster:': {
+        ...nodesOnly,
+        ...zones,
+        ...security,
+        slowDisks: yes('give the nodes disks that can be slowed down; the slow-disk fault requires this'),
+      },
+      [setupHeading]: clusterSetup,
+      'Output:': json,
+    },
+    examples: ['up', 'up --mode zk', 'up --kafka 4.3.1 --brokers 5'],
+    project: 'options',
+  },
+  down: {
+    summary: 'Remove the clusters that "up" or "run --keep" left running.',
+    arguments: { '[cluster]': 'remove only this cluster; "up" prints its name' },
+    options: {
+      cluster: text('<cluster>', 'remove only this cluster; same as the [cluster] argument'),
+      ...json,
+    },
+    examples: ['down'],
+  },
+  inject: {
+    summary: 'Inject a fault into a cluster that "up" started.',
+    details: 'The command returns after it has verified that the fault took effect.',
+    arguments: {
+      '<fault>': 'the kind of fault, such as kill (see "list faults")',
+      '[target]':
+        'where to inject the fault: a node such as broker-1, active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, TOPIC/PARTITION, or JSON (see "list targets")',
+    },
+    options: {
+      with: list('<name=value>', 'set a parameter of the fault, such as latencyMs=200; can be repeated'),
+      ...control,
+    },
+    examples: ['inject kill leaderOf=orders/0', 'inject cut broker-1/controller'],
+  },
+  heal: {
+    summary: 'Heal the faults in a cluster that "up" started.',
+    details:
+      'The command returns after it has verified that the faults are gone. It also heals faults that an interrupted run left in an attached cluster.',
+    arguments: { '[fault]': 'heal only the most recent fault of this kind (default: all faults)' },
+    options: control,
+    examples: ['heal', 'heal kill'],
+    repairs: true,
+  },
+  status: {
+    summary: 'Show the clusters that "up" started, and their active faults.',
+    options: control,
+    examples: ['status', 'status --json'],
+  },
+  compose: {
+    summary: 'Generate a Docker Compose file for a test cluster.',
+    options: {
+      'Cluster:': nodesOnly,
+      'Output:': { out: text('<file>', 'file to write (default: compose/MODE-VERSION.yaml)') },
+    },
+    examples: ['compose', 'compose --mode zk,kraft', 'compose --brokers 5 --out cluster.yaml'],
+  },
+  doctor: {
+    summary: 'Check that this machine can run experiments, and suggest fixes.',
+    examples: ['doctor'],
+  },
+  setup: {
+    summary: 'Install Docker and the images that experiments need.',
+    options: {
+      kafka: commaSeparated(option('<versions>', 'Kafka versions to install, such as 3.9.2,4.3.1', versions)),
+      ...image,
+    },
+    examples: ['setup', 'setup --kafka 4.3.1'],
+    project: 'options',
+  },
+  clean: {
+    summary: 'Remove the Docker resources that interrupted runs left behind.',
+    options: { all: yes('also remove the clusters that "up" or "run --keep" left running') },
+    examples: ['clean', 'clean --all'],
+  },
+} satisfies Readonly<Record<string, CommandDefinition>>;

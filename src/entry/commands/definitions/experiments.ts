@@ -1,0 +1,376 @@
+/** Commands that run experiments. */
+import { docsPath } from '../../../base/installation.ts';
+import { commaSeparated, list, no, option, text, yes } from '../../../jobs/config/options/option.ts';
+import {
+  application,
+  bothModes,
+  clients,
+  image,
+  load,
+  mirror,
+  mirrorHeading,
+  newFolder,
+  oneMode,
+  ownCluster,
+  pipeline,
+  pipelineHeading,
+  runOptions,
+  security,
+  settings,
+  setup,
+  setupHeading,
+  sizeOptions,
+  testCluster,
+  zones,
+} from '../../../jobs/config/options/shared-options.ts';
+import {
+  atMostOneDay,
+  count,
+  duration,
+  listOfModes,
+  oneOf,
+  versions,
+} from '../../../jobs/config/options/values.ts';
+import { defaultKafkaVersion } from '../../../model/cluster/mode.ts';
+import { suites } from '../../../runner/experiment/suites.ts';
+import type { CommandDefinition } from './definition.ts';
+
+export const experimentCommands = {
+  run: {
+    summary: 'Run experiments and measure the impact on clients.',
+    details:
+      'kafka-chaos starts a test cluster, injects the faults of the experiment, checks its expectations, and removes the cluster. With a project file and no experiment, it runs the suite essentials.',
+    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
+    commonOptions: ['suite', 'mode', 'kafka', 'client', 'maxOutage', 'out', 'dryRun'],
+    options: {
+      'Runs:': {
+        suite: text(
+          '<name>',
+          'run all experiments of a suite, such as essentials, smoke, nightly or one of your own (see "list suites")',
+        ),
+        faultFor: option(
+          '<duration>',
+          'heal the fault after this time, such as 20s. Expectations that were written for the original duration are not checked. The experiment must have exactly one period with a fault; a suite skips all other experiments',
+          atMostOneDay,
+        ),
+        ...runOptions,
+        clusters: option(
+          '<how>',
+          '"shared" (default) reuses the cluster for the next run if an experiment left the cluster unchanged; "fresh" starts a new cluster for every run',
+          oneOf(['fresh', 'shared']),
+        ),
+        shard: text(
+          '<i/n>',
+          'split the runs into n parts and run only part i, such as 1/4; "report" combines the results',
+        ),
+        keep: yes(
+          'leave the cluster running after the last run, so that you can inspect it; "down" removes it',
+        ),
+      },
+      'Nightly runs:': {
+        since: text(
+          '<dir>',
+          'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 only if something got worse. On the first night, the folder may be missing',
+        ),
+        acceptWorse: list(
+          '<names>',
+          'use the new results of these experiments as their baseline, even if they are worse; a comma-separated list, or "all"',
+        ),
+      },
+      'Cluster:': { ...bothModes, ...testCluster },
+      'Your own cluster:': ownCluster,
+      [setupHeading]: setup,
+      'Clients:': clients,
+      'Load:': load,
+      'Your application:': application,
+      'Your objectives:': {
+        maxOutage: option(
+          '<duration>',
+          'fail if Kafka, a library of --client, your application or your pipeline is unavailable for longer than this, such as 15s. With --app-health and without your setup, it limits only the application (default: no limit)',
+          duration,
+        ),
+        longestPause: option(
+          '<duration>',
+          'the longest pause of a broker that your timeouts must tolerate, for the experiment broker-pauses (default: 2s)',
+          atMostOneDay,
+        ),
+      },
+      [pipelineHeading]: pipeline,
+      [mirrorHeading]: mirror,
+      'Your alerts:': {
+        alerts: list('<file>', 'Prometheus alert rules to evaluate during each run; can be repeated'),
+      },
+      'Output:': {
+        out: newFolder,
+        verbose: yes('show all details of each run'),
+        json: yes('print the results as JSON'),
+        explain: yes(
+          'if a client recovers later than the cluster, find the client setting that caused the delay, and confirm the cause with a second run that uses a different value',
+        ),
+      },
+    },
+    examples: [
+      'run kill-leader',
+      'run kill-leader --mode kraft --kafka 4.3.1 --repeat 3',
+      'run pause-leader --fault-for 20s',
+      'run kill-leader --load 10MB/s',
+      'run --suite smoke --out results/smoke',
+      'run --suite nightly --since nights --out nights/tuesday',
+    ],
+    project: 'options',
+  },
+  sweep: {
+    summary: 'Compare several values of a setting, such as a timeout.',
+    details:
+      'For each value, the experiments that you specify measure the outage after a failure. The experiments that you pass to --against count false failovers: elections that happen although no node has died. "recommend" then chooses a value from the results.',
+    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
+    options: {
+      'Sweep:': {
+        study: text('<name>', 'run a predefined sweep (see "list studies")'),
+        set: list('<role:key=a,b,…>', 'a setting and the values to compare; can be repeated'),
+        against: list(
+          '<experiment>',
+          'also run this experiment to count false failovers (elections although no node died). Choose an experiment in which no node dies, such as leader-pauses. Can be repeated',
+        ),
+        measure: text(
+          '<name>',
+          'the metric that measures the outage, as named in run.json (default: produce.longestMs, unless the study sets another metric)',
+        ),
+        points: option(
+          '<n>',
+          'maximum number of combinations of --set values to measure; if there are more combinations, a random sample is measured (default: 32)',
+          count,
+        ),
+      },
+      'Runs:': runOptions,
+      'Cluster:': {
+        mode: option(
+          '<mode>',
+          'zk, kraft or kraft-combined (default: the mode of the study, or kraft)',
+          listOfModes,
+        ),
+        kafka: oneMode.kafka,
+        ...sizeOptions,
+        ...zones,
+        ...security,
+        ...image,
+      },
+      [setupHeading]: setup,
+      'Clients:': clients,
+      'Load:': load,
+      'Your application:': application,
+      [pipelineHeading]: pipeline,
+      [mirrorHeading]: mirror,
+      'Output:': {
+        out: text(
+          '<dir>',
+          'folder for the results; use the same folder again to resume an interrupted sweep',
+        ),
+      },
+    },
+    examples: [
+      'sweep --study zookeeper-session-timeout --out timeouts',
+      'sweep --study broker-session-timeout --dry-run',
+      'sweep kill-leader --against leader-pauses --set controller:broker.session.timeout.ms=4000,9000',
+      'sweep app-crashes --measure pipeline.silenceMs --set consumer:session.timeout.ms=10000,45000',
+    ],
+    project: 'options',
+  },
+  explore: {
+    summary: "Search for combinations of faults that break Kafka's guarantees.",
+    details:
+      'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover, kafka-chaos looks for the fewest faults that still cause the problem.',
+    options: {
+      'Search:': {
+        for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
+        seed: runOptions.seed,
+        out: text(
+          '<dir>',
+          'folder for the findings; use the same folder again to resume an interrupted search',
+        ),
+        dryRun: yes('print the first fault schedule without starting anything'),
+      },
+      'Cluster:': { ...oneMode, ...testCluster },
+      'Your own cluster:': ownCluster,
+      [setupHeading]: setup,
+      'Clients:': clients,
+      'Load:': load,
+      'Your application:': application,
+    },
+    examples: ['explore', 'explore --for 2h --mode zk', 'explore --set topic:min.insync.replicas=1'],
+    project: 'options',
+  },
+  bisect: {
+    summary: 'Find the Kafka release or the setting that made an outage longer.',
+    details:
+      'Like git bisect, it measures --good and --bad first, and then does a binary search over the releases or settings between them.',
+    arguments: { '[experiment]': 'an experiment name (see "list"), or a file such as ./mine.ts' },
+    options: {
+      'Search:': {
+        good: text('<version>', 'the Kafka version or server.properties file that has the shorter outage'),
+        bad: text('<version>', 'the Kafka version or server.properties file that has the longer outage'),
+        measure: text(
+          '<name>',
+          'the metric that got worse, as named in run.json (default: produce.longestMs)',
+        ),
+        seed: runOptions.seed,
+        out: text(
+          '<dir>',
+          'folder for the results; use the same folder again to resume an interrupted search',
+        ),
+        dryRun: runOptions.dryRun,
+      },
+      'Cluster:': {
+        mode: oneMode.mode,
+        kafka: option(
+          '<version>',
+          'Kafka version to use if --good and --bad are server.properties files',
+          versions,
+        ),
+        ...sizeOptions,
+        ...zones,
+        ...settings,
+        ...security,
+      },
+      [setupHeading]: setup,
+      'Clients:': clients,
+      'Load:': load,
+    },
+    examples: [
+      'bisect kill-leader --good 3.9.2 --bad 4.4.0',
+      'bisect kill-leader --good old.properties --bad new.properties',
+    ],
+    project: 'options',
+  },
+  clients: {
+    summary: 'Compare how client libraries handle the same failures.',
+    details:
+      'It runs the "clients" suite, or the experiments that you specify, with every installed library.',
+    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
+    options: {
+      client: commaSeparated(
+        text('<libraries>', 'test only these libraries, such as java,librdkafka (see "list clients")'),
+      ),
+      ...setup,
+      repeat: runOptions.repeat,
+      ...bothModes,
+      ...testCluster,
+      ...load,
+      retry: runOptions.retry,
+      out: newFolder,
+      dryRun: runOptions.dryRun,
+    },
+    examples: ['clients', 'clients kill-leader --client java,librdkafka', 'clients --mode kraft --repeat 3'],
+    project: 'options',
+  },
+  alerts: {
+    summary: 'Test which of your alert rules fire in a failure, and how soon.',
+    details:
+      'It runs a suite while Prometheus evaluates your rules. It accepts Prometheus rule files and Kubernetes PrometheusRule resources.',
+    arguments: { '<file...>': 'files with alert rules, or patterns such as "rules/*.yml"' },
+    options: {
+      suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, oneOf(suites)),
+      ...bothModes,
+      ...testCluster,
+      client: clients.client,
+      ...setup,
+      ...load,
+      gate: yes('exit with status 1 if writes are unavailable for 10 s or more and no alert fires'),
+      out: newFolder,
+      dryRun: runOptions.dryRun,
+    },
+    examples: [`alerts ${docsPath('alerts/kafka.rules.yml')}`, 'alerts "rules/*.yml" --suite nightly --gate'],
+    project: 'options',
+  },
+  upgrade: {
+    summary: 'Rehearse an upgrade or a KRaft migration, and get a Go or No-go.',
+    details:
+      'It upgrades a test cluster one node at a time while clients write and read, and then writes a report. Your own cluster is not touched.',
+    options: {
+      'Upgrade:': {
+        from: option(
+          '<version>',
+          'the Kafka version that you run now, or "zk" for a migration from ZooKeeper',
+          versions,
+        ),
+        to: option('<version>', 'the Kafka version to upgrade to, or "kraft" for a migration', versions),
+        mode: option(
+          '<mode>',
+          'kraft (separate controllers) or kraft-combined (each node is broker and controller) (default: as in --broker-config, or kraft)',
+          listOfModes,
+        ),
+        rollbackAfter: text(
+          '<phase>',
+          'also rehearse a rollback after this phase. For an upgrade, specify "controllers" or "brokers". For a migration, specify "controllers", "migration-mode", "copied", "dual-write" or "kraft-brokers"',
+        ),
+        faultIn: list(
+          '<phase=fault:target>',
+          'inject a fault during a phase. For example, brokers=kill:active-controller kills the active controller for 10 s while the brokers are upgraded; to change the duration, append it, as in brokers=kill:active-controller:20s. Can be repeated',
+        ),
+        maxOutage: option(
+          '<duration>',
+          'report No-go if Kafka, a library of --client or your service is unavailable for longer than this time (default: 10s)',
+          duration,
+        ),
+        maxReadOutage: option(
+          '<duration>',
+          'report No-go if reads are unavailable for longer than this time (default: same as --max-outage)',
+          duration,
+        ),
+        maxGroupWait: option(
+          '<duration>',
+          'report No-go if a consumer group receives nothing for longer than this time while records are waiting. A value above --max-outage replaces it for the groups of --client. It also limits the built-in kafkajs group',
+          duration,
+        ),
+        setAfter: list(
+          '<broker:key=value>',
+          'a broker setting that each broker gets together with the new version. Can be repeated',
+        ),
+        before: text(
+          '<dir>',
+          'folder with results of the "run" command on the old Kafka version; the report compares them with the results in --after',
+        ),
+        after: text(
+          '<dir>',
+          'folder with results of "run" on the new Kafka version, which the report compares with --before',
+        ),
+      },
+      'Migration:': {
+        kafka: option(
+          '<version>',
+          `Kafka version on which the migration runs (default: ${defaultKafkaVersion})`,
+          versions,
+        ),
+        // biome-ignore lint/suspicious/noThenProperty: an option is no function, so nothing waits for it
+        then: option('<version>', 'after the migration, also upgrade to this Kafka version', versions),
+        skipBroker: text(
+          '<broker>',
+          'leave out this broker, such as broker-3, when the brokers are restarted in migration mode. This shows that the migration waits until every broker has been restarted',
+        ),
+      },
+      'Images:': {
+        image: { ...image.image, help: 'Docker image with the Kafka version that you run now' },
+        toImage: { ...image.image, help: 'Docker image with the Kafka version of --to or --then' },
+      },
+      'Cluster:': { ...sizeOptions, ...zones, ...settings, ...security },
+      [setupHeading]: setup,
+      'Clients:': clients,
+      'Load:': load,
+      'Your application:': application,
+      [pipelineHeading]: pipeline,
+      'Runs:': {
+        retry: no('do not repeat the rehearsal if it is inconclusive'),
+        seed: runOptions.seed,
+        out: newFolder,
+        dryRun: runOptions.dryRun,
+      },
+    },
+    examples: [
+      'upgrade --from 3.9.2 --to 4.3.1',
+      'upgrade --from 3.9.2 --to 4.3.1 --rollback-after brokers',
+      'upgrade --from 3.9.2 --to 4.4.0 --load 10MB/s',
+      'upgrade --from zk --to kraft --then 4.3.1 --dry-run',
+    ],
+    project: 'options',
+  },
+} satisfies Readonly<Record<string, CommandDefinition>>;

@@ -1,0 +1,41 @@
+/** The command that starts a project. */
+import { option, text } from '../../../jobs/config/options/option.ts';
+import { clusterSetup } from '../../../jobs/config/options/shared-options.ts';
+import { oneOf } from '../../../jobs/config/options/values.ts';
+import { clusterCommands } from './clusters.ts';
+import type { CommandDefinition } from './definition.ts';
+
+const { attach } = clusterCommands;
+const { namespace, context, kafkaUser } = attach.options;
+
+export const initCommands = {
+  init: {
+    summary: 'Write kafka-chaos.yaml, so that "run" tests your own setup.',
+    details:
+      'It reads the settings and topics of a running cluster, or your files. It does not change the cluster, copy secrets, or overwrite files.',
+    arguments: attach.arguments,
+    options: {
+      clientConfig: text(
+        '<file>',
+        'client.properties or Spring application.yml, with the login for the cluster and the settings of your producers and consumers',
+      ),
+      ci: option(
+        '<service>',
+        'also write a nightly workflow for github or gitlab; in an existing project, write only the workflow',
+        oneOf(['github', 'gitlab']),
+      ),
+      'Strimzi:': {
+        namespace: { ...namespace, help: "Kubernetes namespace of Strimzi's Kafka resource" },
+        context,
+        kafkaUser,
+      },
+      'Files instead of a running cluster:': clusterSetup,
+    },
+    examples: [
+      'init kafka1:9093 --client-config client.properties',
+      'init --namespace kafka --kafka-user admin',
+      'init --broker-config server.properties --topics topics.txt',
+      'init --ci github',
+    ],
+  },
+} satisfies Readonly<Record<string, CommandDefinition>>;

@@ -1,0 +1,99 @@
+/** Commands that measure a change of somebody else. */
+import { commaSeparated, list, option, text, yes } from '../../../jobs/config/options/option.ts';
+import { application, newFolder, ownPipeline } from '../../../jobs/config/options/shared-options.ts';
+import { atMostOneDay, duration, rate } from '../../../jobs/config/options/values.ts';
+import { clusterCommands } from './clusters.ts';
+import type { CommandDefinition } from './definition.ts';
+
+const { attach } = clusterCommands;
+const { namespace, context, kafkaUser } = attach.options;
+
+export const watchCommands = {
+  watch: {
+    summary: 'Measure how your own change to an existing cluster affects clients.',
+    details:
+      'It injects no faults and does not need Docker. It writes and reads test records in its own topic. It stops when your command exits, when the --for time limit is reached, or when you press Ctrl-C. If your command fails, watch exits with the same status.',
+    arguments: {
+      ...attach.arguments,
+      '[command...]': 'the command that makes the change, such as your upgrade script; put "--" before it',
+    },
+    options: {
+      'Change:': {
+        for: option(
+          '<duration>',
+          'stop watching after this time, such as 10m; if your command is still running, it is stopped',
+          atMostOneDay,
+        ),
+        maxOutage: option(
+          '<duration>',
+          'report No-go if Kafka, a library of --client or your service is unavailable for longer than this time (default: 10s if you specify a command or --wait-for-operator, otherwise no limit)',
+          duration,
+        ),
+        allow: list(
+          '<name>',
+          "do not report No-go for an expected effect of your change. Specify a topic or consumer group that may stop or change, a setting that may change, or a pattern such as 'ci-*'. Special values: overlapping-restarts (a broker may stop before the previously restarted broker is back in sync), latency (writes may remain slower after the change), versions (brokers may end up on different versions), lost-records (topics that you passed to --allow may lose records). Can be repeated",
+        ),
+        requireChange: yes(
+          'exit with status 2 if kafka-chaos saw no restart, no leader change and no other change in the cluster; use this option in CI to catch a script that did nothing',
+        ),
+        recoverWithin: option(
+          '<duration>',
+          'how long to wait after the change for the cluster to become healthy (default: 5m)',
+          atMostOneDay,
+        ),
+      },
+      'Cluster:': {
+        cluster: text(
+          '<file>',
+          'watch the cluster that this file describes, instead of an address; "attach" writes the file',
+        ),
+        clientConfig: text(
+          '<file>',
+          'client.properties or Spring application.yml, if the cluster requires TLS or SASL',
+        ),
+        topic: text(
+          '<name>',
+          'write the test records to this existing, empty topic instead of creating one; the topic is not deleted afterwards',
+        ),
+        rate: option('<n>', 'test records per second, in total for all partitions (default: up to 30)', rate),
+      },
+      'Strimzi:': {
+        namespace: { ...namespace, help: "Kubernetes namespace of Strimzi's Kafka resource" },
+        context,
+        kafkaUser,
+        waitForOperator: yes(
+          "after your command, or without one, keep watching until Strimzi's operator has begun and finished its work; the verdict is never Go if the operator fails or does not finish",
+        ),
+      },
+      'Clients:': {
+        client: commaSeparated(
+          text('<libraries>', 'also measure these client libraries, such as kafkajs,librdkafka'),
+        ),
+        app: application.app,
+        appHealth: text(
+          '<url>',
+          'health check URL of your application; kafka-chaos polls it to measure outages of the application. Without --app, the application must already be running',
+        ),
+      },
+      'Your pipeline (it receives test records):': ownPipeline,
+      'Output:': {
+        out: newFolder,
+        verbose: yes('print all measurements'),
+        dryRun: yes('check the permissions and print the plan, without writing to the cluster'),
+      },
+    },
+    examples: [
+      'watch localhost:9092 -- ./upgrade-kafka.sh',
+      'watch kafka1:9093 --client-config client.properties',
+      'watch localhost:9092 --for 10m --max-outage 5s',
+      'watch --namespace kafka --kafka-user admin --wait-for-operator -- kubectl apply -f kafka.yaml',
+    ],
+    project: 'options',
+  },
+  mark: {
+    summary: 'Add a note to the timeline of a running "watch".',
+    arguments: { '<text...>': 'the text of the note, such as the step that your script has reached' },
+    examples: ['mark "node drained"'],
+    isQuick: true,
+  },
+} satisfies Readonly<Record<string, CommandDefinition>>;

@@ -1,0 +1,109 @@
+/** The runs of a search: one of each schedule, and the repetitions of a finding with its files. */
+
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { EnvironmentError } from '../../base/errors.ts';
+import { writeBugReport, writeExperiment } from '../../jobs/explore/finding-files.ts';
+import { createExperiment, type Judged, judge } from '../../jobs/explore/judge.ts';
+import { giveClientsTime } from '../../jobs/explore/missing-client.ts';
+import type { Seeker } from '../../jobs/explore/search.ts';
+import type { Counterexample } from '../../jobs/explore/search-file.ts';
+import type { Session } from '../../jobs/session/session.ts';
+import type { TeamSetup } from '../../jobs/session/team-setup.ts';
+import { getFinalResults } from '../../judge/results/outcomes.ts';
+import { readRunFile } from '../../judge/results/read-results.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
+import { mergeSizes } from '../../model/cluster/mode.ts';
+import { formatSettings } from '../../model/cluster/settings.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { runExperiment } from '../../runner/run.ts';
+import { applySetup } from '../../runner/suite/apply-setup.ts';
+import { plan } from '../../runner/suite/plan.ts';
+import { leaveOutUnfitClients } from '../../runner/suite/unfit-clients.ts';
+
+/** Enough to see whether a finding happens always, often or rarely. */
+const repeats = 5;
+
+interface SeekerOptions extends Pick<Seeker, 'saved'> {
+  driver: Driver;
+  /** It has one mode. */
+  cluster: WantedCluster;
+  session: Session;
+  equip: TeamSetup['equip'];
+}
+
+/** A schedule gets a cluster that may have served others. Repetitions of a finding get new ones. */
+export function createSeeker(options: SeekerOptions): Seeker {
+  const { driver, cluster, equip, saved, session } = options;
+  const { modes, sizes, settings } = cluster;
+  const { say, signal, seed } = session;
+  const quiet = { progress() {}, happened() {}, show() {}, say };
+  return {
+    say,
+    saved,
+    async run(made, folder) {
+      mkdirSync(folder, { recursive: true });
+      const { objectives, ...experiment } = equip(made);
+      const own = {
+        experiment: giveClientsTime(experiment),
+        objectives,
+        mode: modes[0]!,
+        sizes: mergeSizes(sizes),
+        settings,
+      };
+      const runPlan = { ...applySetup(own, cluster.setup), seed, folder };
+      const [fitted] = leaveOutUnfitClients([runPlan], cluster.kafkaVersion, () => {});
+      const run = await runExperiment(driver, fitted!, quiet, signal);
+      // Such a run says nothing about its schedule, and the next one would fail as well.
+      const failure = run.harness.troubles.find(({ task }) => task === 'environment');
+      if (failure !== undefined) throw new EnvironmentError(failure.what);
+      return run;
+    },
+    confirm: (finding, number) => repeatFinding(finding, `found-${number}`, options),
+  };
+}
+
+async function repeatFinding(
+  { what, shortest, faults, client }: Counterexample,
+  name: string,
+  { driver, cluster, equip, session }: SeekerOptions,
+): Promise<Judged[]> {
+  const made = createExperiment(
+    name,
+    `These faults violated a guarantee: ${what}.`,
+    shortest?.faults ?? faults,
+    // As in the search: not every fault is possible at its time in each run.
+    { optional: true, healInOrder: shortest?.healInOrder ?? false, client },
+  );
+  const experiment: Experiment = { ...giveClientsTime(equip(made)), modes: cluster.modes };
+  const parent = session.folder;
+  const folder = join(parent, name);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+
+  const { settings } = cluster;
+  const planned = plan([experiment], cluster, { repeat: repeats, set: formatSettings(settings) });
+  const { suite } = await session.run(planned, driver, {
+    what: name,
+    folder,
+    startedAt: new Date().toISOString(),
+  });
+  session.signal.throwIfAborted();
+
+  const runs = getFinalResults(suite.results).flatMap(({ run, folder }) =>
+    run === undefined ? [] : [{ run, folder, judged: judge(run) }],
+  );
+  const broken = runs.filter(({ judged }) => judged.judgement === 'broken');
+  const own = { experiment, settings, mode: cluster.modes[0]!, sizes: mergeSizes(cluster.sizes) };
+  const found = applySetup(own, cluster.setup);
+  writeFileSync(join(parent, `${name}.ts`), writeExperiment(found));
+  const example = broken[0] ? join(folder, broken[0].folder) : join(parent, `${name}-first`);
+  // A copied search may be without its runs.
+  if (existsSync(example)) {
+    const evidence = { run: readRunFile(example), logFolder: join(example, 'nodes') };
+    const counts = { broken: broken.length, repeats: runs.length };
+    writeFileSync(join(parent, `${name}.md`), writeBugReport(found, { ...evidence, ...counts }));
+  }
+  return runs.map(({ judged }) => judged);
+}

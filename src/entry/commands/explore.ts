@@ -1,0 +1,98 @@
+/** `explore`: looks for combinations of faults that break a guarantee. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { exitStatus } from '../../base/errors.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { requireOneMode } from '../../jobs/config/options/cluster.ts';
+import { chooseSeed } from '../../jobs/config/options/values.ts';
+import { createExperiment } from '../../jobs/explore/judge.ts';
+import { listChoices } from '../../jobs/explore/menu.ts';
+import { continueSearch, makeUpFirst } from '../../jobs/explore/search.ts';
+import { createSearch, hasSearch, readSearch } from '../../jobs/explore/search-file.ts';
+import { summarizeSearch } from '../../jobs/explore/summary.ts';
+import {
+  type ChosenCluster,
+  readRunningCluster,
+  requireConsent,
+} from '../../jobs/session/running-cluster.ts';
+import { describeSession, openSession } from '../../jobs/session/session.ts';
+import { resolveSetup } from '../../jobs/session/team-setup.ts';
+import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
+import { mergeSizes } from '../../model/cluster/mode.ts';
+import { createTopology } from '../../model/cluster/topology.ts';
+import { explainUnfit } from '../../runner/experiment/fits.ts';
+import { rejectUnusedDefaults, topicSchema } from '../../runner/experiment/topic.ts';
+import type { CheckedUse } from '../../runner/fault-use.ts';
+import { plan } from '../../runner/suite/plan.ts';
+import type { Command, Request } from './definitions/index.ts';
+import { createSeeker } from './explore-runs.ts';
+
+/**
+ * Nothing is timed, so clusters may become old. A new one from time to time shows what depends on their age.
+ */
+const clusterForMs = 30 * 60_000;
+
+/** @returns the exit status: failed if a guarantee was broken */
+export const explore: Command<'explore'> = async (flags, { say, handleSignals, project }) => {
+  const signal = handleSignals();
+  const { for: forMs = 60 * 60_000, seed, out, yes, dryRun, ...others } = flags;
+  const attached = flags.cluster === undefined ? undefined : await readRunningCluster(flags.cluster, flags);
+  const { files, equip } = await resolveSetup('explore', flags, { project, say });
+  const cluster: ChosenCluster =
+    attached ?? (await chooseTestCluster(flags, files, ['kraft'], { say, signal }));
+  const { running, file, kafkaVersion, settings } = cluster;
+  const mode = requireOneMode(cluster, 'explore works with one mode at a time');
+  if (flags.app === undefined) rejectUnusedDefaults(topicSchema.parse({}), settings);
+  const testOf = (use: CheckedUse) => equip(createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]));
+  const hasTls = settings.cluster?.security?.includes('SSL') === true;
+  const topology = running?.topology ?? createTopology(mode, mergeSizes(cluster.sizes));
+  const choices = listChoices(topology, { hasTls }).filter(
+    (use) => running === undefined || explainUnfit(testOf(use), running) === undefined,
+  );
+
+  const request = describeOptions({ ...others, kafka: kafkaVersion });
+  const isResumed = out !== undefined && hasSearch(out);
+  const search = isResumed
+    ? readSearch(out, request)
+    : createSearch({ seed: chooseSeed(seed), kafkaVersion, request });
+  const wanted = { what: 'explore', out, seed: search.seed, isResumed };
+  const first = createExperiment('explored-1', 'The first schedule.', makeUpFirst(search, choices), {
+    optional: true,
+  });
+  const planned = plan([equip(first)], cluster, { say });
+  if (dryRun) {
+    process.stdout.write(describeSession(wanted, planned, cluster));
+    return exitStatus.passed;
+  }
+  if (running !== undefined) await requireConsent(choices.map(testOf), running, { yes, say });
+  await using session = await openSession(wanted, say, signal);
+  const { folder } = session;
+  say(
+    isResumed
+      ? `resuming after ${pluralize(search.runs.length, 'schedule')}`
+      : `to resume ${session.howToResume}`,
+  );
+
+  const driver =
+    file === undefined
+      ? session.share(await session.boot(cluster), { forMs: clusterForMs })
+      : await session.attach(file);
+  const saved = () => writeFileSync(join(folder, 'summary.md'), `${summarizeSearch(search, choices)}\n`);
+  const seeker = createSeeker({ driver, cluster, session, equip, saved });
+  try {
+    await continueSearch(search, { choices, forMs, folder }, seeker, signal);
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    process.stdout.write(`\n${summarizeSearch(search, choices)}\n\n`);
+  }
+  if (search.findings.length > 0) return exitStatus.failed;
+  return signal.aborted ? exitStatus.inconclusive : exitStatus.passed;
+};
+
+/** As the first searches have stored them: numbers and modes as text. */
+const describeOptions = ({ mode, ...others }: Request<'explore'>): string =>
+  JSON.stringify({ ...(mode && { mode: mode.join() }), ...others }, (_, value) =>
+    typeof value === 'number' ? `${value}` : value,
+  );

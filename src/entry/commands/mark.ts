@@ -1,0 +1,14 @@
+/** `mark`: adds a line to the timeline of a watch. */
+
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import { addMark, cleanMark } from '../../jobs/watch/marks.ts';
+import type { Command } from './definitions/index.ts';
+
+/** Succeeds without a watch, too, so that scripts can keep their marks. */
+export const mark: Command<'mark'> = async ({ text: words }, { say }) => {
+  const text = words.join(' ');
+  if (cleanMark(text) === '')
+    throw new UsageError('the mark is empty; describe what happened, such as "node drained"');
+  if (addMark(text) === 0) say('no "watch" is running, so the mark was not recorded');
+  return exitStatus.passed;
+};

@@ -1,0 +1,101 @@
+/** Plans the runs of `run`. A suite skips the experiments that do not fit, so that the others can run. */
+
+import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { type ChosenCluster, selectFit } from '../../jobs/session/running-cluster.ts';
+import type { TeamSetup } from '../../jobs/session/team-setup.ts';
+import { listNamingSettings } from '../../jobs/session/test-cluster.ts';
+import type { Results } from '../../judge/results/results.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { changePauses } from '../../runner/experiment/fault-duration.ts';
+import { explainUnfit } from '../../runner/experiment/fits.ts';
+import { suites } from '../../runner/experiment/suites.ts';
+import { requireMirror } from '../../runner/participants/mirror.ts';
+import { type Planned, plan, readShard, selectShard } from '../../runner/suite/plan.ts';
+import type { Terminal } from './definitions/definition.ts';
+import type { Request } from './definitions/index.ts';
+import { wrapForTerminal } from './layout.ts';
+import { explainUnsuitable, type Selection } from './select-experiments.ts';
+
+export interface PlanVariation {
+  /** Selects runs of the plan. Experiments that fit no mode are then left out instead of refused. */
+  only?: ((planned: Planned) => boolean) | undefined;
+  change?: ((experiment: Experiment) => Experiment) | undefined;
+}
+
+type Skipped = NonNullable<Results['skipped']>;
+
+/** @throws UsageError if options contradict each other, or leave no run */
+export async function planRuns(
+  request: Request<'run'>,
+  { what, experiments: selected }: Selection,
+  { cluster, setup }: { cluster: ChosenCluster; setup: TeamSetup },
+  { say, project, typed }: Terminal,
+  { only, change = (experiment) => experiment }: PlanVariation,
+): Promise<{ runs: Planned[]; whole: Planned[]; shard: Results['shard']; skipped: Skipped }> {
+  const { suite, repeat, longestPause } = request;
+  const { running, modes } = cluster;
+  const skipped =
+    suite === undefined ? [] : listSkipped(selected, (each) => explainUnsuitable(each, request, setup));
+  const changed = selected
+    .filter(({ name }) => skipped.every(({ experiment }) => experiment !== name))
+    .map((each) => (longestPause ? { ...each, method: changePauses(each.method, longestPause) } : each))
+    .map((each) => change(setup.equip(each)));
+  const forMirror = typed?.options.find(([flag]) => flag.startsWith('--mirror-'));
+  if (forMirror !== undefined) requireMirror(changed, forMirror[0]);
+  if (
+    (request.mirrorConfig ?? request.mirrorVersion) !== undefined &&
+    changed.every(({ workload }) => !workload.mirror)
+  )
+    say('mirror-config and mirror-version have no effect here; to test a failover, use --suite regions');
+  const isAttached = running !== undefined && changed.length > 0;
+  const hasFixedModes =
+    (request.mode ?? (suite && request.brokerConfig)) !== undefined || suite === 'essentials';
+  const whole = plan(isAttached ? selectFit(changed, running, { suite, say }) : changed, cluster, {
+    useOwnModes: !hasFixedModes,
+    repeat,
+    set: listNamingSettings(cluster, project),
+    skipUnfit: suite !== undefined || only !== undefined,
+    keepSetup: suites.some((each) => each === suite),
+    onSkip: (experiment, reason) => skipped.push({ experiment, reason }),
+    say,
+  }).filter(only ?? (() => true));
+  reportSkipped(skipped, say);
+  if (whole.length === 0) {
+    throw new UsageError(
+      skipped.length > 0
+        ? `no experiment of the ${what} can run with these options`
+        : `none of these experiments can run in mode ${modes.join(', ')}`,
+    );
+  }
+  if (isAttached) skipped.push(...listSkipped(changed, (each) => explainUnfit(each, running)));
+
+  const shard = request.shard === undefined ? undefined : readShard(request.shard);
+  const runs = shard === undefined ? whole : selectShard(whole, shard);
+  if (runs.length === 0)
+    throw new UsageError(
+      `this shard is empty: there are more shards than runs (${whole.length} for ${what})`,
+    );
+  if (request.keep && runs.length > 1) {
+    say(
+      `there are ${runs.length} runs, and --keep keeps only the cluster of the last run; use --mode to select a single run`,
+    );
+  }
+  return { runs, whole, shard, skipped };
+}
+
+const listSkipped = (
+  experiments: readonly Experiment[],
+  explain: (experiment: Experiment) => string | undefined,
+): Skipped =>
+  experiments.flatMap((each) => {
+    const reason = explain(each);
+    return reason === undefined ? [] : { experiment: each.name, reason };
+  });
+
+function reportSkipped(skipped: Skipped, say: Say): void {
+  for (const [reason, same] of Map.groupBy(skipped, (each) => each.reason))
+    say(
+      wrapForTerminal(`skipped, because ${reason}: ${same.map(({ experiment }) => experiment).join(', ')}`),
+    );
+}

@@ -1,0 +1,95 @@
+/**
+ * The command that repeats one run. It keeps the options as the user typed them, so a new option needs no
+ * change here.
+ */
+
+import { maskCommand } from '../../base/secrets/mask-text.ts';
+import { isPath } from '../../runner/experiment/data-file.ts';
+import { loadExperiment } from '../../runner/experiment/load.ts';
+import type { Planned } from '../../runner/suite/plan.ts';
+import type { TypedCommand } from './definitions/definition.ts';
+import type { Request } from './definitions/index.ts';
+
+/**
+ * These select other runs, name a folder that is now in use, or give a consent that the next reader must give
+ * again.
+ */
+const notRepeated = [
+  '--suite',
+  '--repeat',
+  '--parallel',
+  '--shard',
+  '--out',
+  '--json',
+  '--keep',
+  '--yes',
+  '--since',
+  '--accept-worse',
+];
+
+interface Repeated {
+  /** The arguments before the options. */
+  args?: readonly string[];
+  /** Values that replace the typed ones, by option. An option that the command does not have is ignored. */
+  replace?: Readonly<Record<string, readonly string[]>>;
+  /** The user's own command, after `--`. */
+  rest?: readonly string[];
+}
+
+/**
+ * The command line without the name of the program, quoted for a POSIX shell, and with `***` in place of
+ * secrets.
+ */
+export function formatRepeatCommand(
+  { name, options, known, file }: TypedCommand,
+  { args = [], replace: wanted, rest = [] }: Repeated,
+): string {
+  const replace = { ...(file && referToFile(file)), ...wanted };
+  const kept = options.filter(([flag]) => !notRepeated.includes(flag) && !(flag in replace));
+  const added = Object.entries(replace)
+    .filter(([flag]) => known.includes(flag))
+    .flatMap(([flag, values]) => values.flatMap((value) => [flag, value]));
+  const words = [
+    ...[name, ...args, ...kept.flat().filter((word) => word !== undefined), ...added],
+    ...(rest.length === 0 ? [] : ['--', ...rest]),
+  ];
+  return maskCommand(words);
+}
+
+/** With the name of the file, the command fails in another folder instead of testing Kafka's defaults. */
+const referToFile = ({ project, values }: NonNullable<TypedCommand['file']>): Repeated['replace'] => ({
+  '--config': [project.path],
+  ...(values.repeat !== undefined && { '--repeat': ['1'] }),
+  ...(values.out !== undefined && { '--out': [`${values.out}-repeated`] }),
+});
+
+/**
+ * Gives each run of `run` or `clients` its command. Other commands take no experiment, so the report derives
+ * one from the results.
+ */
+export async function addRepeatCommands(
+  runs: readonly Planned[],
+  typed: TypedCommand | undefined,
+  { experiment: names, set = [], seed, image, cluster }: Request<'run'>,
+  { kafkaVersion }: { kafkaVersion: string },
+): Promise<readonly Planned[]> {
+  if (typed?.name !== 'run' && typed?.name !== 'clients') return runs;
+  const { suites = {}, set: setInFile = [] } = typed.file?.project ?? {};
+  const selected = names.length > 0 ? names : Object.values(suites).flat().filter(isPath);
+  // An experiment from a file is selected by its path, not by its name.
+  const typedNames = new Map(
+    await Promise.all(selected.map(async (each) => [(await loadExperiment(each)).name, each] as const)),
+  );
+  return runs.map((run) => {
+    const { name } = run.experiment;
+    const replace = {
+      ...(cluster === undefined && { '--mode': [run.mode] }),
+      // The default version depends on the other runs, and changes with each release.
+      ...((cluster ?? image) === undefined && { '--kafka': [kafkaVersion] }),
+      // The second run of --explain has a setting that was not typed.
+      '--set': set.filter((setting, i) => setting !== setInFile[i]),
+      '--seed': [String(seed)],
+    };
+    return { ...run, command: formatRepeatCommand(typed, { args: [typedNames.get(name) ?? name], replace }) };
+  });
+}

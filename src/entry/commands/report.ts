@@ -1,0 +1,149 @@
+/** `report`: writes the reports of existing results again, or combines the shards of a suite. */
+
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import {
+  createResultsFolder,
+  lockResultsFolder,
+  shortenPath,
+  writeInto,
+} from '../../jobs/session/results-folder.ts';
+import type { EndedSuite } from '../../jobs/session/run-and-report.ts';
+import { compareFolders, isWorse } from '../../judge/analysis/compare/compare.ts';
+import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
+import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
+import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
+import { copyMasked } from '../../judge/results/copy-masked.ts';
+import { formatOutcomeCounts, getFinalResults } from '../../judge/results/outcomes.ts';
+import { findSuites, mergeResults, readResults } from '../../judge/results/read-results.ts';
+import { type Result, type Results, serializeSuite } from '../../judge/results/results.ts';
+import { maskFolder } from '../../judge/results/run-folder.ts';
+import { serializeRun } from '../../judge/results/run-json.ts';
+import { readUpgradeRequest } from '../../judge/results/upgrade/request-file.ts';
+import { formatAlerts } from '../../reports/alerts.ts';
+import { formatWorsened } from '../../reports/compare/worsened.ts';
+import { githubAnnotations } from '../../reports/suite/ci.ts';
+import { formatResults } from '../../reports/terminal.ts';
+import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
+import { writeReports } from '../../reports/write-reports.ts';
+import { loadAbout } from '../../runner/experiment/load.ts';
+import type { Command } from './definitions/index.ts';
+
+/**
+ * Prints the runs that did not pass, with the reason.
+ * @returns the exit status: that of the worst outcome, or of the gate for results of `run --since`
+ */
+export const report: Command<'report'> = async ({ dir: folders, out, since, title }, { say }) => {
+  if (folders.length > 1 && out === undefined) {
+    throw new UsageError(
+      'to combine several folders, add --out FOLDER with a new folder for the combined results',
+    );
+  }
+  const sources = separateFolders(
+    folders.map((folder) => ({ folder, results: readResults(folder, 'not run') })),
+  );
+  // With --out, a single shard is merged too, which adds the shards that are missing.
+  const merged = out === undefined ? sources[0]!.results : mergeResults(sources.map((each) => each.results));
+  const copies = merged.results.map((each) => ({ ...each, folder: maskFolder(each) }));
+  const results = { ...merged, what: title ?? merged.what, ...(out !== undefined && { results: copies }) };
+  const stored = results.isGated ? readStoredBaseline(folders.flatMap(findSuites)) : undefined;
+  const previous = since === undefined ? stored : readBaseline(since, folders[0], 'not run');
+  const compared = previous && compareFolders(previous, results);
+  using target =
+    out === undefined
+      ? await lockResultsFolder(resolve(folders[0]!))
+      : await createResultsFolder(out, 'report', new Date());
+  const folder = target.path;
+  const experiments = await loadAbout([], results.results);
+  const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
+  const rehearsal = request && readRehearsal(folders[0]!, request, merged.results);
+  writeInto(folder, () => {
+    if (out !== undefined && stored !== undefined) storeBaseline(folder, stored);
+    if (out !== undefined) copyRuns(sources, folder, results, say);
+    if (rehearsal !== undefined) writeUpgradeDocuments(folder, rehearsal);
+    writeReports(folder, results, { previous, experiments });
+  });
+  if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
+  if (compared !== undefined) process.stdout.write(formatWorsened(compared));
+  const notPassed = getFinalResults(results.results).filter(({ outcome }) => outcome !== 'passed');
+  if (notPassed.length > 0) process.stdout.write(formatResults(notPassed));
+  else if (previous !== undefined) process.stdout.write('\n');
+  process.stdout.write(formatAlerts(results.results));
+  printTotals({ suite: results, folder, hasReports: true, compared });
+  return exitStatus[getNightOutcome(results, compared)];
+};
+
+/** Results with the folder of their files. */
+interface Source {
+  folder: string;
+  /** Precedes the folders of the runs in the combined results. */
+  prefix?: string;
+  results: Results;
+}
+
+/**
+ * Gives each source a folder of its own if they have runs with the same folder. Shards of one suite have
+ * none.
+ */
+function separateFolders(sources: readonly Source[]): Source[] {
+  const runs = sources.flatMap(({ results }) => runFolders(results.results));
+  if (sources.length === 1 || new Set(runs).size === runs.length) return [...sources];
+  return sources.map(({ folder, results }, i) => {
+    const prefix = `${i + 1}-${basename(resolve(folder))}/`;
+    const moved = results.results.map((each) => ({ ...each, folder: `${prefix}${each.folder}` }));
+    return { folder, prefix, results: { ...results, results: moved } };
+  });
+}
+
+/** Runs that did not start may have no folder. */
+const runFolders = (results: readonly Result[]) =>
+  results.filter(({ outcome }) => outcome !== 'not run').map(maskFolder);
+
+/**
+ * Copies all files of the runs, and writes a suite.json, so that the new folder works like that of a single
+ * suite.
+ */
+function copyRuns(sources: readonly Source[], to: string, { results, ...about }: Results, say: Say): void {
+  const wanted = new Set(runFolders(results));
+  for (const { folder, prefix = '', results } of sources) {
+    for (const result of results.results.filter((each) => wanted.has(maskFolder(each)))) {
+      const source = join(folder, result.folder.slice(prefix.length));
+      const target = join(to, maskFolder(result));
+      mkdirSync(target, { recursive: true });
+      const isPacked = !existsSync(source);
+      if (!isPacked) copyMasked(source, target, say);
+      // The run.json of an upgrade lacks the decision if an earlier version has stored it.
+      if (result.run !== undefined && (isPacked || result.run.upgrade !== undefined))
+        writeFileSync(join(target, 'run.json'), serializeRun(result.run));
+    }
+  }
+  const planned = getFinalResults(results).map(({ index, experiment, mode, n, set }) => ({
+    index,
+    experiment,
+    mode,
+    n,
+    ...(set !== undefined && { set: [...set] }),
+  }));
+  const head = { ...about, kafkaVersion: results[0]!.kafkaVersion, planned };
+  writeFileSync(join(to, 'suite.json'), serializeSuite(head, results));
+}
+
+/**
+ * Prints the totals of several runs, where the report is, and on GitHub annotations for runs that did not
+ * pass.
+ */
+export function printTotals(
+  { suite, folder, hasReports, compared }: Omit<EndedSuite, 'status'>,
+  stream: NodeJS.WritableStream = process.stdout,
+): void {
+  const path = shortenPath(folder);
+  const worse = compared?.cells.length && isWorse(compared) ? '; worse than before' : '';
+  const lines = [
+    ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}${worse}`] : []),
+    hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
+    ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),
+  ];
+  stream.write(`${lines.join('\n')}\n`);
+}

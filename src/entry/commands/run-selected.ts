@@ -1,0 +1,189 @@
+/**
+ * Runs the experiments that a request selects, in one or several modes: for `run`, and for the commands that
+ * are based on it.
+ */
+
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { readRuleFiles } from '../../features/alerts/run/rule-files.ts';
+import { chooseSeed } from '../../jobs/config/options/values.ts';
+import { checkAcceptedNames } from '../../jobs/config/project/known-experiments.ts';
+import { askEngineForLimits } from '../../jobs/session/engine-limits.ts';
+import { readGate } from '../../jobs/session/gate-options.ts';
+import {
+  type ChosenCluster,
+  readRunningCluster,
+  requireConsent,
+} from '../../jobs/session/running-cluster.ts';
+import { describeSession, openSession } from '../../jobs/session/session.ts';
+import type { TeamSetup } from '../../jobs/session/team-setup.ts';
+import { resolveSetup } from '../../jobs/session/team-setup.ts';
+import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
+import { findFaultDurationMs, formatDurationSetting } from '../../judge/results/fault-duration.ts';
+import type { Result, Results } from '../../judge/results/results.ts';
+import type { RuleFile } from '../../model/cluster/driver.ts';
+import { modeNames } from '../../model/cluster/mode.ts';
+import { formatAlerts } from '../../reports/alerts.ts';
+import { formatWorsened } from '../../reports/compare/worsened.ts';
+import { answerObjectives } from '../../reports/objectives/answer.ts';
+import { formatAnswer } from '../../reports/objectives/text.ts';
+import { formatRows } from '../../reports/rows.ts';
+import { formatResults } from '../../reports/terminal.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { describeUnchecked } from '../../runner/experiment/fault-duration.ts';
+import { listVersions } from '../../runner/method.ts';
+import { outlineSuite } from '../../runner/suite/dry-run.ts';
+import type { Planned } from '../../runner/suite/plan.ts';
+import { planSharing } from '../../runner/suite/share-clusters.ts';
+import type { Terminal } from './definitions/definition.ts';
+import type { Request } from './definitions/index.ts';
+import { type PlanVariation, planRuns } from './plan-runs.ts';
+import { addRepeatCommands } from './repeat-command.ts';
+import { printTotals } from './report.ts';
+import { selectExperiments } from './select-experiments.ts';
+
+/** Without `--mode`. An experiment that fits neither runs in its own modes. */
+export const defaultModes = ['zk', 'kraft'] as const;
+
+/** How a command that is based on `run` differs from it. */
+interface Variation extends PlanVariation {
+  command?: 'clients' | 'alerts';
+  format?: typeof formatResults;
+}
+
+/** @returns the exit status, and the results; a dry run has none */
+export async function runSelected(
+  flags: Request<'run'>,
+  terminal: Terminal,
+  variation: Variation = {},
+): Promise<{ status: number; results: readonly Result[] }> {
+  const { say, handleSignals, typed, project } = terminal;
+  const signal = handleSignals();
+  const request = addFaultDuration(flags);
+  const { out, yes, parallel, retry = true, keep = false, verbose, json } = request;
+  const selection = await selectExperiments(request, project);
+  await checkAcceptedNames(project, selection.experiments);
+  const attached =
+    request.cluster === undefined ? undefined : await readRunningCluster(request.cluster, request);
+  const setup = await resolveSetup(variation.command ?? 'run', request, terminal);
+  const cluster = attached ?? (await chooseCluster(request, setup, selection.experiments, say, signal));
+  const { runs, whole, shard, skipped } = await planRuns(
+    request,
+    selection,
+    { cluster, setup },
+    terminal,
+    variation,
+  );
+  const rules = readAlerts(request);
+  const gate = readGate(request, whole, say);
+  const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
+  if (request.dryRun) {
+    const outline = request.suite === undefined ? '' : outlineSuite(runs, wanted.seed, parallel);
+    process.stdout.write(outline + describeSession(wanted, runs, cluster));
+    return { status: exitStatus.passed, results: [] };
+  }
+
+  const experiments = [...new Set(runs.map(({ experiment }) => experiment))];
+  if (cluster.running !== undefined) await requireConsent(experiments, cluster.running, { yes, say });
+  await using session = await openSession(wanted, say, signal);
+  say(`${pluralize(runs.length, 'run')} on Kafka ${cluster.kafkaVersion}`);
+  const sharing = request.clusters !== 'fresh' && rules === undefined ? planSharing(runs) : undefined;
+  const driver =
+    cluster.file === undefined ? { cluster, rules, sharing } : await session.attach(cluster.file);
+  const planned = await addRepeatCommands(
+    sharing?.planned ?? runs,
+    typed,
+    { ...flags, seed: wanted.seed },
+    cluster,
+  );
+  const ended = await session.run(planned, driver, {
+    parallel,
+    shard,
+    gate,
+    skipped,
+    retry: retry && !keep,
+    keep,
+    hasSummary: true,
+  });
+
+  const { results, ...about } = ended.suite;
+  if (json) process.stdout.write(`${JSON.stringify({ ...about, folder: ended.folder, results }, null, 2)}\n`);
+  else process.stdout.write(formatSuite(ended.suite, verbose, variation));
+  const stream = json ? process.stderr : process.stdout;
+  printUnchecked(runs, cluster.kafkaVersion, stream);
+  if (ended.compared !== undefined) stream.write(`${formatWorsened(ended.compared)}\n`);
+  printTotals(ended, stream);
+  return { status: ended.status, results };
+}
+
+/** The answer about objectives replaces the summaries of the runs, unless the user wants all details. */
+function formatSuite(suite: Results, verbose = false, { format = formatResults }: Variation): string {
+  const answer = answerObjectives(suite);
+  const summaries = answer === undefined || verbose ? format(suite.results, { verbose }) : '';
+  return summaries + (answer === undefined ? '' : formatAnswer(answer)) + formatAlerts(suite.results);
+}
+
+/** `--fault-for` is the short form of a setting, which the results record. */
+function addFaultDuration(request: Request<'run'>): Request<'run'> {
+  const { faultFor, set = [] } = request;
+  if (faultFor === undefined) return request;
+  if (findFaultDurationMs(request) !== undefined)
+    throw new UsageError('--fault-for and --set fault:forMs both set the fault duration; remove one of them');
+  return { ...request, set: [...set, formatDurationSetting(faultFor)] };
+}
+
+/** With another fault duration, "passed" covers fewer expectations, and the reader has to know which. */
+function printUnchecked(runs: readonly Planned[], kafkaVersion: string, stream: NodeJS.WritableStream): void {
+  const notes = runs.flatMap((run) => {
+    const unchecked = describeUnchecked(run, kafkaVersion);
+    return unchecked === undefined ? [] : `${run.experiment.name}: ${unchecked}`;
+  });
+  // "Note" is padded to the width of the labels of the totals.
+  for (const note of new Set(notes)) stream.write(`${formatRows([['Note  ', note]])}\n`);
+}
+
+async function chooseCluster(
+  request: Request<'run'>,
+  { files }: TeamSetup,
+  experiments: readonly Experiment[],
+  say: Say,
+  signal: AbortSignal,
+): Promise<ChosenCluster> {
+  const hasBothModes =
+    request.suite !== 'essentials' && experiments.some((each) => needsZooKeeper(each) || isUpgrade(each));
+  const cluster = await chooseTestCluster(request, files, hasBothModes ? defaultModes : ['kraft'], {
+    say,
+    signal,
+  });
+  if (hasBothModes && (request.mode ?? request.brokerConfig) === undefined && !cluster.modes.includes('zk'))
+    say(
+      `Kafka ${cluster.kafkaVersion} has no ZooKeeper mode, so the experiments run only in ${modeNames.kraft} mode`,
+    );
+  return request.dryRun ? cluster : { ...cluster, missingOnEngine: await askEngineForLimits() };
+}
+
+/**
+ * Whether the experiment has a run with ZooKeeper if no mode is requested. MirrorMaker behaves the same in
+ * both modes.
+ */
+const needsZooKeeper = ({ modes, workload }: Experiment): boolean =>
+  (modes.includes('zk') && workload.mirror === undefined) ||
+  (modes.includes('zk-to-kraft') && !modes.includes('kraft'));
+
+/** An upgrade cannot begin with the newest version. */
+const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;
+
+function readAlerts({ alerts, cluster, clusters }: Request<'run'>): RuleFile[] | undefined {
+  if (alerts === undefined) return undefined;
+  const rules = readRuleFiles(alerts);
+  if (cluster !== undefined) {
+    throw new UsageError(
+      '--alerts cannot be combined with --cluster: Prometheus can scrape only the nodes that kafka-chaos has started',
+    );
+  }
+  if (clusters === 'shared') {
+    throw new UsageError('--alerts needs a new cluster for each run; remove --clusters shared or --alerts');
+  }
+  return rules;
+}

@@ -1,0 +1,98 @@
+/** The experiments of `run`: those that the user names, or those of a suite that fit the request. */
+
+import { UsageError } from '../../base/errors.ts';
+import { programName } from '../../base/program-name.ts';
+import { loadExperiments } from '../../jobs/config/options/arguments.ts';
+import { oneOf } from '../../jobs/config/options/values.ts';
+import { loadKnownExperiments } from '../../jobs/config/project/known-experiments.ts';
+import type { Project } from '../../jobs/config/project/project.ts';
+import type { TeamSetup } from '../../jobs/session/team-setup.ts';
+import { findFaultDurationMs } from '../../judge/results/fault-duration.ts';
+import { missedApplication, missesApplication } from '../../runner/experiment/application-reach.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { explainFixedDuration } from '../../runner/experiment/fault-duration.ts';
+import { removeDuplicates } from '../../runner/experiment/load.ts';
+import { maxPartitions } from '../../runner/experiment/pipeline.ts';
+import { suites } from '../../runner/experiment/suites.ts';
+import { listFaults } from '../../runner/method.ts';
+import type { Request } from './definitions/index.ts';
+
+export interface Selection {
+  experiments: Experiment[];
+  /** A title for them. */
+  what: string;
+}
+
+export async function selectExperiments(
+  request: Request<'run'>,
+  project: Project | undefined,
+): Promise<Selection> {
+  const { experiment: names, suite } = request;
+  if (suite !== undefined) {
+    if (names.length > 0) throw new UsageError('specify either experiments or --suite, not both');
+    return { experiments: await loadSuite(suite, request, project), what: `suite ${suite}` };
+  }
+  if (names.length === 0) {
+    throw new UsageError(
+      `specify an experiment, such as "${programName} run kill-leader"; "${programName} list" shows more`,
+    );
+  }
+  const named = [...suites, ...Object.keys(project?.suites ?? {})].find((each) => names.includes(each));
+  if (named !== undefined) throw new UsageError(`${named} is a suite; use --suite ${named}`);
+  const experiments = await loadExperiments(names);
+  return { experiments, what: experiments.map(({ name }) => name).join(', ') };
+}
+
+async function loadSuite(
+  suite: string,
+  { input }: Request<'run'>,
+  project: Project | undefined,
+): Promise<Experiment[]> {
+  const known = await loadKnownExperiments(project);
+  const listed = new Map(Object.entries(project?.suites ?? {}));
+  oneOf([...new Set([...suites, ...listed.keys(), ...known.flatMap((each) => each.suites)])])(
+    suite,
+    '--suite',
+  );
+  // A night with the user's pipeline has to break that pipeline, too.
+  const isAdded = (each: Experiment): boolean =>
+    suite === 'nightly' && input !== undefined && breaksService(each);
+  return removeDuplicates([
+    ...(await loadExperiments(listed.get(suite) ?? [])),
+    ...known.filter((each) => each.suites.includes(suite) || isAdded(each)),
+  ]);
+}
+
+const breaksService = ({ suites, workload }: Experiment): boolean =>
+  suites.includes('essentials') && workload.pipeline !== undefined;
+
+/** @returns why a suite skips the experiment with these options; undefined if it can run */
+export function explainUnsuitable(
+  experiment: Experiment,
+  request: Request<'run'>,
+  { clients }: TeamSetup,
+): string | undefined {
+  const { suite, app, pipeline, input, partitions = 0 } = request;
+  const { workload, method } = experiment;
+  if (breaksService(experiment) && (input ?? pipeline) === undefined)
+    return 'there is no service with --app, --input and --output';
+  const hasGroup = workload.consumer !== false || (workload.pipeline ?? input ?? pipeline ?? clients[0]);
+  if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
+    return 'kafka-chaos knows no consumer group of yours without --client or --input';
+  if (workload.pipeline !== undefined && suite !== 'pipelines' && suite !== 'applications') {
+    if (app !== undefined && input === undefined)
+      return 'pipeline experiments need --input and --output in addition to --app';
+    if (partitions > maxPartitions) return `a pipeline can have at most ${maxPartitions} partitions`;
+  }
+  if (workload.pipeline !== undefined && (request.instances ?? Infinity) < workload.pipeline.instances)
+    return `--instances ${request.instances} is too few`;
+  if (
+    experiment.suites.includes('essentials') &&
+    experiment.sizes.zones &&
+    (request.zones ?? request.cluster) === undefined
+  )
+    return 'the cluster has no zones (--zones)';
+  if ((app ?? pipeline) !== undefined && missesApplication(method)) return missedApplication;
+  const reason = findFaultDurationMs(request) === undefined ? undefined : explainFixedDuration(experiment);
+  return reason && `--fault-for does not apply (${reason})`;
+}

@@ -1,0 +1,199 @@
+/**
+ * `sweep`: compares settings, each combination on fresh clusters: how long an outage lasts with them, and how
+ * often a healthy cluster fails over.
+ */
+
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import { programName } from '../../base/program-name.ts';
+import { maskData } from '../../base/secrets/mask-data.ts';
+import { placeholder } from '../../base/secrets/names.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { loadExperiments } from '../../jobs/config/options/arguments.ts';
+import { requireOneMode } from '../../jobs/config/options/cluster.ts';
+import { chooseSeed } from '../../jobs/config/options/values.ts';
+import { findCompletedRuns, readEarlierResults } from '../../jobs/session/resume.ts';
+import { describeSession, openSession } from '../../jobs/session/session.ts';
+import { resolveSetup } from '../../jobs/session/team-setup.ts';
+import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
+import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../../jobs/sweep/grid.ts';
+import { findSkipReason, planSweep } from '../../jobs/sweep/plan-sweep.ts';
+import { loadStudy, type Study, studySchema } from '../../jobs/sweep/study.ts';
+import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
+import { readMeasure } from '../../judge/analysis/trend/series.ts';
+import type { Results, Sweep } from '../../judge/results/results.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import type { Mode } from '../../model/cluster/mode.ts';
+import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
+import { explainIncomparable } from '../../reports/tradeoff/sentences.ts';
+import { formatTradeoff } from '../../reports/tradeoff/text.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { removeDuplicates } from '../../runner/experiment/load.ts';
+import type { Terminal } from './definitions/definition.ts';
+import type { Command, Request } from './definitions/index.ts';
+import { printTotals } from './report.ts';
+
+/** Without `--points`, a larger grid is sampled. */
+const maxPoints = 32;
+
+export const sweep: Command<'sweep'> = async (flags, terminal) => {
+  const { say, handleSignals, project } = terminal;
+  const signal = handleSignals();
+  const { out, parallel, retry } = flags;
+  const requested = await readSweep(flags, terminal);
+  const { what, axes, speed, steadiness, repeat, mode } = requested;
+  const before = readEarlierResults(out);
+  // The default version may have changed since the sweep began.
+  const kafka = flags.kafka ?? before?.results[0]?.kafkaVersion;
+  const cluster = await chooseTestCluster(
+    { ...flags, mode: [mode], set: [...(project?.set ?? [])], kafka },
+    requested.files,
+    [mode],
+    { say, signal },
+  );
+  const seed = chooseSeed(flags.seed ?? before?.seed);
+  const points = selectPoints(axes, flags.points ?? maxPoints, seed);
+  const planned = planSweep(removeDuplicates([...speed, ...steadiness]), cluster, {
+    axes,
+    points,
+    repeat,
+    seed,
+    say,
+  });
+  const completed =
+    before && findCompletedRuns(planned, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
+  const wanted = { what, out, seed, isResumed: before !== undefined };
+  const extent = describeExtent(requested, points);
+  if (flags.dryRun) {
+    process.stdout.write(`${extent}\n${describeSession(wanted, planned, cluster)}`);
+    return exitStatus.passed;
+  }
+
+  await using session = await openSession(wanted, say, signal);
+  say(extent);
+  say(
+    completed === undefined
+      ? `to resume ${session.howToResume}`
+      : `resuming: ${completed.length} of ${planned.length} runs are complete`,
+  );
+  if (completed?.some(({ set }) => set?.join().includes(placeholder)))
+    say(`the values shown as ${placeholder} were not stored; pass the same ones, in the same order`);
+  const driver = { cluster };
+  const ended = await session.run(planned, driver, {
+    parallel,
+    sweep: maskData(describeSweep(requested, points)),
+    startedAt: before?.startedAt,
+    retry,
+    completed,
+    findSkipReason,
+  });
+  process.stdout.write(formatSweep(ended.suite));
+  printTotals(ended);
+  return ended.status;
+};
+
+interface SweepRequest extends Pick<Study, 'repeat' | 'defaults' | 'measure' | 'alarms'> {
+  what: string;
+  mode: Mode;
+  files: SetupFiles;
+  axes: Axis[];
+  speed: Experiment[];
+  steadiness: Experiment[];
+}
+
+/** Reads the study that the flags name, or makes one of the flags. Other flags override a named study. */
+async function readSweep(flags: Request<'sweep'>, terminal: Terminal): Promise<SweepRequest> {
+  const { experiment: names, set = [], against = [] } = flags;
+  if (flags.study !== undefined && names.length + set.length + against.length > 0) {
+    throw new UsageError('specify either --study, or experiments with --set, not both');
+  }
+  const study = flags.study === undefined ? createStudy(names, set, against) : await loadStudy(flags.study);
+  const mode = requireOneMode({ modes: flags.mode ?? [study.mode] }, 'sweep works with one mode at a time');
+  const settings = parseSettings(study.set);
+  rejectReservedSettings(settings);
+  rejectUnreadSettings(mode, settings);
+  const { files, equip } = await resolveSetup(
+    'sweep',
+    { client: study.clients.join(',') || undefined, ...flags },
+    terminal,
+  );
+  const [speed, steadiness] = [await loadExperiments(study.speed), await loadExperiments(study.steadiness)];
+  return {
+    what:
+      flags.study === undefined
+        ? `sweep of ${speed.map(({ name }) => name).join(', ')}`
+        : `study ${study.name}`,
+    mode,
+    files,
+    axes: readAxes(study.set),
+    speed: speed.map(equip),
+    steadiness: steadiness.map(equip),
+    repeat: flags.repeat ?? study.repeat,
+    defaults: study.defaults,
+    measure: readMeasure(flags.measure ?? study.measure),
+    alarms: study.alarms,
+  };
+}
+
+function createStudy(speed: readonly string[], set: readonly string[], steadiness: readonly string[]): Study {
+  if (speed.length === 0) {
+    throw new UsageError(
+      `specify an experiment or --study; "${programName} list studies" shows the predefined sweeps`,
+    );
+  }
+  if (set.length === 0) {
+    throw new UsageError(
+      'specify the setting and the values to compare, such as --set controller:broker.session.timeout.ms=4000,9000',
+    );
+  }
+  return studySchema.parse({
+    name: 'sweep',
+    shows: 'a sweep defined on the command line',
+    mode: 'kraft',
+    speed,
+    set,
+    steadiness,
+  });
+}
+
+function selectPoints(axes: readonly Axis[], most: number, seed: number): Combination[] {
+  return gridSize(axes) <= most ? grid(axes) : sample(axes, most, seed);
+}
+
+function describeSweep(
+  { axes, speed, measure, steadiness, alarms, defaults }: SweepRequest,
+  points: readonly Combination[],
+): Sweep {
+  const all = gridSize(axes);
+  return {
+    axes,
+    ...(points.length < all && { gridSize: all }),
+    speed: speed.map(({ name }) => name),
+    measure,
+    steadiness: steadiness.map(({ name }) => name),
+    alarms,
+    ...(defaults && { defaults }),
+  };
+}
+
+/** "4 combinations × 3 experiments × 5 times in zk: 60 runs of about a minute". */
+function describeExtent(
+  { axes, speed, steadiness, repeat, mode }: SweepRequest,
+  points: readonly Combination[],
+): string {
+  const experiments = new Set([...speed, ...steadiness].map(({ name }) => name)).size;
+  const sampled =
+    points.length < gridSize(axes)
+      ? ` (an evenly spread sample of all ${gridSize(axes)} combinations; raise --points to measure more)`
+      : '';
+  const runs = points.length * experiments * repeat;
+  return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${pluralize(repeat, 'time')} in ${mode}: ${pluralize(runs, 'run')} of ~1 min each`;
+}
+
+function formatSweep(results: Results): string {
+  const sweep = comparableSweep(results);
+  const tradeoff =
+    sweep === undefined
+      ? `No recommendation: ${explainIncomparable(results)}.`
+      : formatTradeoff(results.what, analyzeTradeoff(results, sweep));
+  return `\n${tradeoff}\n\n`;
+}

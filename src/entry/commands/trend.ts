@@ -1,0 +1,89 @@
+/**
+ * `trend`: the numbers of experiments over many nights. A database keeps them after their folders are
+ * deleted.
+ */
+
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { renameExperiment } from '../../base/compatibility/names.ts';
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import { resultsFolder } from '../../base/installation.ts';
+import { suggestNames } from '../../base/text/suggest.ts';
+import { writeTextFile } from '../../jobs/config/options/arguments.ts';
+import { prepareSchema, removeEmptyDatabase, withDatabase } from '../../judge/analysis/trend/database.ts';
+import { ingestSuites } from '../../judge/analysis/trend/ingest.ts';
+import { compareLastNights } from '../../judge/analysis/trend/last-nights.ts';
+import {
+  groupIntoSeries,
+  readLabel,
+  readMeasure,
+  readPoints,
+  type TrendPoint,
+} from '../../judge/analysis/trend/series.ts';
+import { findSuites } from '../../judge/results/read-results.ts';
+import { modes } from '../../model/cluster/mode.ts';
+import { trendSvg } from '../../reports/trend/svg.ts';
+import { formatLastNights, formatTrend, formatTrends } from '../../reports/trend/text.ts';
+import type { Command, Request } from './definitions/index.ts';
+
+/** @returns the exit status: always 0, because a trend has no expectations */
+export const trend: Command<'trend'> = async (request, { say, handleSignals }) => {
+  const signal = handleSignals();
+  const { db, mode = modes, kafka, svg } = request;
+  const { experiment, results } = readArguments(request);
+  const measure = readMeasure(request.measure ?? 'produce.longestMs');
+  if (svg !== undefined && experiment === undefined) {
+    throw new UsageError(
+      '--svg draws a chart of one experiment; add the name of the experiment, such as "trend kill-leader"',
+    );
+  }
+  const folder = resolve(results);
+  const suites = findSuites(folder);
+  const file = resolve(db ?? join(folder, 'trend.duckdb'));
+  const nothing = new UsageError(`there are no results in ${folder} yet`);
+  if (suites.length === 0 && !existsSync(file)) throw nothing;
+  if (removeEmptyDatabase(file)) say(`${file} was empty: rebuilding it from the results folders`);
+
+  const { points, label } = await withDatabase(file, async (database) => {
+    await prepareSchema(database, file);
+    await ingestSuites(database, suites, say, signal);
+    return { points: await readPoints(database, measure), label: await readLabel(database, measure) };
+  });
+  if (points.length === 0) throw nothing;
+
+  const name = experiment && renameExperiment(experiment);
+  const isWanted = (run: Pick<TrendPoint, 'experiment' | 'mode' | 'kafkaVersion'>) =>
+    run.experiment === (name ?? run.experiment) &&
+    mode.includes(run.mode) &&
+    run.kafkaVersion === (kafka ?? run.kafkaVersion);
+  const wanted = (name === undefined ? points : pointsOf(name, points)).filter(isWanted);
+  if (wanted.length === 0) throw new UsageError('no runs match the selected Kafka version and mode');
+  if (wanted.every(({ value }) => value === null)) {
+    throw new UsageError(`none of these runs has a value for ${measure}`);
+  }
+  const lastNights = compareLastNights(suites, isWanted);
+  const worse = lastNights === undefined ? '' : formatLastNights(lastNights);
+  const series = groupIntoSeries(wanted);
+  process.stdout.write(
+    worse + (experiment === undefined ? formatTrends : formatTrend)(series, measure, label),
+  );
+  if (svg !== undefined) writeTextFile(svg, trendSvg(series, measure));
+  return exitStatus.passed;
+};
+
+/** A single argument can be either. */
+function readArguments({ experiment, results }: Request<'trend'>) {
+  const isFolder = (name: string) => name.includes('/') || (existsSync(name) && findSuites(name).length > 0);
+  return results === undefined && experiment !== undefined && isFolder(experiment)
+    ? { experiment: undefined, results: experiment }
+    : { experiment, results: results ?? resultsFolder };
+}
+
+function pointsOf(experiment: string, points: readonly TrendPoint[]): TrendPoint[] {
+  const own = points.filter((point) => point.experiment === experiment);
+  if (own.length > 0) return own;
+  const names = [...new Set(points.map((point) => point.experiment))].sort();
+  throw new UsageError(
+    `there are no results for ${experiment}; ${suggestNames(experiment, names) || '"trend" shows all experiments'}`,
+  );
+}

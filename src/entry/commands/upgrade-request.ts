@@ -1,0 +1,190 @@
+/** Reads the flags of `upgrade`: a rolling upgrade, or a migration from ZooKeeper to KRaft. */
+
+import { UsageError } from '../../base/errors.ts';
+import { readClusterFlags, requireOneMode } from '../../jobs/config/options/cluster.ts';
+import { duration } from '../../jobs/config/options/values.ts';
+import { defaultPlannedOutageMs } from '../../jobs/session/team-setup.ts';
+import { readFaultIn } from '../../jobs/upgrade/rehearsal/fault-in.ts';
+import { migrationExperiment } from '../../jobs/upgrade/rehearsal/migration-experiment.ts';
+import {
+  addBrokerSettings,
+  upgradeExperiment,
+  upgradeParts,
+} from '../../jobs/upgrade/rehearsal/upgrade-experiment.ts';
+import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
+import { findMode, type SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { isReversible, migrationPhases } from '../../model/cluster/migration.ts';
+import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
+import { parseSettings, rejectReservedSettings } from '../../model/cluster/settings.ts';
+import { rollbackPoints } from '../../model/cluster/upgrade-plan.ts';
+import { compareBeforeAfter } from '../../reports/upgrade/before-after.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import type { StepInput } from '../../runner/method.ts';
+import type { Request } from './definitions/index.ts';
+
+/** The request, and the experiment that rehearses it. */
+interface Rehearsal {
+  request: UpgradeRequest;
+  experiment: Experiment;
+  /** What the brokers get together with the new version. */
+  settingsAfter?: Record<string, string> | undefined;
+}
+
+/** @throws UsageError for a wrong flag, or an upgrade that Kafka does not support */
+export function readUpgrade(flags: Request<'upgrade'>, files: SetupFiles): Rehearsal {
+  const { from, to, maxOutage: maxOutageMs = defaultPlannedOutageMs } = flags;
+  if (from === undefined || to === undefined) {
+    throw new UsageError(
+      '--from and --to are both required, such as --from 3.9.2 --to 4.3.1, or --from zk --to kraft for a migration',
+    );
+  }
+  const { before, after } = flags;
+  if ((before === undefined) !== (after === undefined)) {
+    throw new UsageError(
+      '--before and --after must be used together: --before is the folder with results on the old version, and --after is the folder with results on the new version',
+    );
+  }
+  const isMigration = from === 'zk' || to === 'kraft';
+  const read = isMigration ? readMigration : readRollingUpgrade;
+  const { request, experiment } = read(from, to, flags, { ...files, maxOutageMs });
+  if (flags.toImage !== undefined && request.from === request.to) {
+    throw new UsageError(
+      `--to-image needs a new version; specify it with ${isMigration ? '--then' : '--to'}, or remove the option`,
+    );
+  }
+  const settingsAfter = readSettingsAfter(flags.setAfter, request);
+  const { maxReadOutage: maxReadOutageMs, maxGroupWait: maxGroupWaitMs } = flags;
+  return {
+    request: {
+      ...request,
+      ...(maxReadOutageMs !== undefined && { maxReadOutageMs }),
+      ...(maxGroupWaitMs !== undefined && { maxGroupWaitMs }),
+      ...(before !== undefined &&
+        after !== undefined && { beforeAfter: compareBeforeAfter(before, after, request) }),
+    },
+    experiment:
+      settingsAfter === undefined ? experiment : addBrokerSettings(experiment, request.to, settingsAfter),
+    settingsAfter,
+  };
+}
+
+function readSettingsAfter(
+  texts: readonly string[] = [],
+  { mode, from, to }: UpgradeRequest,
+): Record<string, string> | undefined {
+  if (texts.length === 0) return undefined;
+  const wrong = texts.find((text) => !/^broker:[^=\s]+=/.test(text));
+  if (wrong !== undefined)
+    throw new UsageError(
+      `--set-after ${wrong} is not of the form broker:key=value, such as broker:num.io.threads=16`,
+    );
+  if (mode === 'zk-to-kraft' && from === to)
+    throw new UsageError('--set-after needs a new version; add --then, or remove the option');
+  const settings = parseSettings(texts);
+  rejectReservedSettings(settings);
+  return { ...settings.broker };
+}
+
+/** What both kinds of rehearsals need, checked. */
+interface CommonOptions extends SetupFiles {
+  maxOutageMs: number;
+}
+
+function readRollingUpgrade(
+  from: string,
+  to: string,
+  flags: Request<'upgrade'>,
+  { maxOutageMs, topics, brokerConfig }: CommonOptions,
+): Rehearsal {
+  const option = (['kafka', 'then', 'skipBroker'] as const).find((each) => flags[each] !== undefined);
+  if (option !== undefined) {
+    throw new UsageError(
+      `--${option === 'skipBroker' ? 'skip-broker' : option} is only for a migration: --from zk --to kraft`,
+    );
+  }
+  const isCombined = brokerConfig && findMode(brokerConfig) === 'kraft-combined' && !needsControllers(flags);
+  const defaultMode = isCombined ? 'kraft-combined' : 'kraft';
+  const cluster = readClusterFlags({ mode: flags.mode ?? [defaultMode], kafka: from }, []);
+  const mode = requireOneMode(cluster, 'upgrade works with one mode at a time');
+  const rollbackAfter = readRollback(flags.rollbackAfter, rollbackPoints, 'finalize');
+  const request = { from, to, mode, rollbackAfter, maxOutageMs };
+  const meanwhile = readFaults(flags.faultIn, upgradeParts);
+  const experiment = upgradeExperiment({
+    from,
+    to,
+    mode,
+    rollbackAfter,
+    topics,
+    meanwhile,
+    mayKeepVersion: flags.load !== undefined,
+  });
+  if (mode === 'zk-to-kraft') throw new UsageError(`--mode ${mode}: use --from zk --to kraft`);
+  return { request: { ...request, mode }, experiment };
+}
+
+/** Whether an option refers to separate controllers. */
+const needsControllers = ({ controllers, rollbackAfter, faultIn = [] }: Request<'upgrade'>): boolean =>
+  controllers !== undefined || [rollbackAfter, ...faultIn].some((text) => text?.startsWith('controllers'));
+
+function readMigration(
+  from: string,
+  to: string,
+  flags: Request<'upgrade'>,
+  { maxOutageMs, topics }: CommonOptions,
+): Rehearsal {
+  if (from !== 'zk' || to !== 'kraft') {
+    throw new UsageError(
+      `--from ${from} --to ${to}: a ZooKeeper cluster must migrate to KRaft first; use --from zk --to kraft --then 4.3.1`,
+    );
+  }
+  if (flags.mode !== undefined)
+    throw new UsageError(
+      '--mode does not apply to a migration, which always goes from ZooKeeper to KRaft; remove it',
+    );
+  const { kafka = defaultKafkaVersion, then } = flags;
+  const rollbackAfter = readRollback(flags.rollbackAfter, migrationPhases.filter(isReversible), 'finalized');
+  const meanwhile = readFaults(flags.faultIn, migrationPhases);
+  const skippedNodes = flags.skipBroker === undefined ? {} : { 'migration-mode': [flags.skipBroker] };
+  const experiment = migrationExperiment({
+    kafka,
+    rollbackAfter,
+    thenUpgradeTo: then,
+    meanwhile,
+    skippedNodes,
+    topics,
+  });
+  const request = {
+    from: kafka,
+    to: then ?? kafka,
+    mode: 'zk-to-kraft',
+    rollbackAfter,
+    maxOutageMs,
+  } as const;
+  return { request, experiment };
+}
+
+/** The steps that inject and heal each fault, by the phase in which they run. */
+function readFaults<Phase extends string>(
+  texts: readonly string[] = [],
+  phases: readonly Phase[],
+): Partial<Record<Phase, StepInput[]>> {
+  const readHold = (text: string) => duration(text, '--fault-in');
+  const found = texts.map((text) => readFaultIn(text, phases, readHold));
+  const byPhase = Map.groupBy(found, ({ phase }) => phase);
+  return Object.fromEntries(
+    [...byPhase].map(([phase, each]) => [phase, each.flatMap(({ steps }) => steps)]),
+  ) as Partial<Record<Phase, StepInput[]>>;
+}
+
+/** @param last the phase that cannot be rolled back */
+function readRollback<Phase extends string>(
+  text: string | undefined,
+  phases: readonly Phase[],
+  last: string,
+): Phase | undefined {
+  if (text === undefined) return undefined;
+  const phase = phases.find((each) => each === text);
+  if (phase !== undefined) return phase;
+  const reason = text === last ? 'this phase cannot be rolled back; ' : '';
+  throw new UsageError(`--rollback-after ${text}: ${reason}choose one of ${phases.join(', ')}`);
+}

@@ -1,0 +1,113 @@
+/**
+ * `upgrade`: rehearses a rolling upgrade, or a migration to KRaft, on a test cluster under load, and decides
+ * go or no-go.
+ */
+
+import { join } from 'node:path';
+import { exitStatus } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { readClusterFlags } from '../../jobs/config/options/cluster.ts';
+import { chooseSeed } from '../../jobs/config/options/values.ts';
+import { shortenPath } from '../../jobs/session/results-folder.ts';
+import { tryToWrite } from '../../jobs/session/run-and-report.ts';
+import { describeSession, openSession } from '../../jobs/session/session.ts';
+import { defaultPlannedOutageMs, resolveSetup } from '../../jobs/session/team-setup.ts';
+import { addSecurity } from '../../jobs/session/test-cluster.ts';
+import { prepareComparison, seedTopics } from '../../jobs/upgrade/rehearsal/upgrade-experiment.ts';
+import {
+  addMetadataVersion,
+  checkConfiguration,
+  previewConfiguration,
+  provideNewImage,
+} from '../../jobs/upgrade/upgrade-configuration.ts';
+import { getSuiteOutcome } from '../../judge/results/outcomes.ts';
+import type { Result } from '../../judge/results/results.ts';
+import { listBlockers } from '../../judge/results/upgrade/preflight.ts';
+import { refuseUpgrade } from '../../judge/results/upgrade/rehearsal.ts';
+import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
+import { writeUpgradeRequest } from '../../judge/results/upgrade/request-file.ts';
+import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
+import { mergeSettings } from '../../model/cluster/settings.ts';
+import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
+import { formatPreflight } from '../../reports/upgrade/sections/preflight.ts';
+import { writeCiReports } from '../../reports/write-reports.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { plan } from '../../runner/suite/plan.ts';
+import type { Command } from './definitions/index.ts';
+import { formatRepeatCommand } from './repeat-command.ts';
+import { printTotals } from './report.ts';
+import { readUpgrade } from './upgrade-request.ts';
+
+/** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
+export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {
+  const signal = handleSignals();
+  const { maxOutage = defaultPlannedOutageMs } = flags;
+  const { files, equip } = await resolveSetup('upgrade', { ...flags, maxOutage }, { project, say });
+  const { brokerConfig } = files;
+  const { request, experiment, settingsAfter } = readUpgrade(flags, files);
+  const { mode, from } = request;
+  const requested = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
+  const cluster = addMetadataVersion(addSecurity(requested, files), files);
+  const changeWorkload = (original: Experiment) => prepareComparison(equip(original));
+  const planned = plan([changeWorkload(experiment)], cluster, { say });
+  const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
+  for (const difference of listDifferences(brokerConfig, cluster, request.to)) say(difference);
+  if (flags.dryRun) {
+    const steps = describeSession(wanted, planned, cluster);
+    const preview = previewConfiguration(request, files);
+    process.stdout.write(describeUserFiles(files, cluster.sizes.brokers) + formatPreflight(preview));
+    const isBlocked = listBlockers(preview).length > 0;
+    process.stdout.write(
+      isBlocked ? 'No-go because of the blocking findings. Nothing was started.\n' : steps,
+    );
+    return isBlocked ? exitStatus.failed : exitStatus.passed;
+  }
+  await using session = await openSession(wanted, say, signal);
+  const { folder } = session;
+  const versionOption = mode === 'zk-to-kraft' ? '--kafka' : '--from';
+  const driver = await session.boot({ ...cluster, versionOption });
+  const newImage = await provideNewImage(request, flags.toImage, driver, say);
+  const user = { ...files, settingsAfter, brokers: cluster.sizes.brokers };
+  const checked = await checkConfiguration(request, user, { ...driver, newImage }, say);
+  const checkedRequest = { ...request, configuration: checked.configuration };
+  signal.throwIfAborted();
+  const { preflight } = checked.configuration;
+  process.stdout.write(formatPreflight(preflight));
+  const blockers = listBlockers(preflight);
+  if (blockers.length > 0) {
+    const results = [refuseUpgrade(experiment.name, checkedRequest, blockers)];
+    const about = { what: wanted.what, seed: wanted.seed, startedAt: new Date().toISOString(), parallel: 1 };
+    tryToWrite(() => writeCiReports(folder, { ...about, results }), say);
+    return conclude(folder, checkedRequest, results, say);
+  }
+
+  // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
+  const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
+    ...run,
+    upgrade: checkedRequest,
+    // The service needs its topics before the rehearsal seeds the cluster.
+    topics: files.topics && checked.topics.map((topic) => ({ ...topic, others: 0 })),
+    command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),
+    settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
+  }));
+  // With this file, `report` can write the documents of a rehearsal that was interrupted.
+  tryToWrite(() => writeUpgradeRequest(folder, checkedRequest), say);
+  const ended = await session.run(seeded, driver, { retry: flags.retry });
+  if (signal.aborted) {
+    printTotals(ended);
+    return exitStatus.inconclusive;
+  }
+  const status = conclude(folder, checkedRequest, ended.suite.results, say);
+  process.stdout.write(`  Details  ${join(shortenPath(folder), 'report.html')}\n`);
+  return status;
+};
+
+/** Prints the verdict and writes the documents. @returns the exit status */
+function conclude(folder: string, request: UpgradeRequest, results: readonly Result[], say: Say): number {
+  const rehearsal = readRehearsal(folder, request, results);
+  process.stdout.write(formatVerdict(rehearsal));
+  const isWritten = tryToWrite(() => writeUpgradeDocuments(folder, rehearsal), say);
+  if (!isWritten) return exitStatus.inconclusive;
+  process.stdout.write(`  Report   ${join(shortenPath(folder), 'upgrade.html')}\n`);
+  return exitStatus[getSuiteOutcome(results)];
+}

@@ -1,0 +1,169 @@
+/** `watch`: measures how a change that somebody else makes affects clients. */
+
+import { once } from 'node:events';
+import { EnvironmentError, exitStatus, Interruption } from '../../base/errors.ts';
+import { unlessAborted } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
+import { maskCommand, maskText } from '../../base/secrets/mask-text.ts';
+import { wrapText } from '../../base/text/words.ts';
+import { showPartitions } from '../../jobs/session/display.ts';
+import { defaultPlannedOutageMs, resolveSetup } from '../../jobs/session/team-setup.ts';
+import {
+  ignoresHangup,
+  type RunningCommand,
+  requireProgram,
+  startCommand,
+} from '../../jobs/watch/command.ts';
+import { operatorBeginsWithinMs } from '../../jobs/watch/follow-operator.ts';
+import { marksVariable } from '../../jobs/watch/marks.ts';
+import { narrate } from '../../jobs/watch/narrate.ts';
+import { announceWatch, planWatch, type WatchRequest } from '../../jobs/watch/plan.ts';
+import { type Changer, type Ending, watchChange } from '../../jobs/watch/watch-change.ts';
+import { formatResults } from '../../reports/terminal.ts';
+import { describeObjectives } from '../../runner/suite/dry-run.ts';
+import type { Command } from './definitions/index.ts';
+import { wrapForTerminal } from './layout.ts';
+import { formatRepeatCommand } from './repeat-command.ts';
+import { printTotals } from './report.ts';
+
+/** @returns the exit status: that of the command if it failed, or else that of the verdict */
+export const watch: Command<'watch'> = async (
+  { address: first, command, ...flags },
+  { say, handleSignals, typed, project, rest = [] },
+) => {
+  const { cluster, namespace, context, kafkaUser, waitForOperator } = flags;
+  // Without an address, commander takes the first word of the command for it.
+  const isAddressOmitted = (cluster ?? namespace) !== undefined && rest.length > command.length;
+  const [address, words] = isAddressOmitted ? [undefined, rest] : [first, command];
+  const hasCommand = words.length > 0;
+  if (hasCommand) requireProgram(words[0]!);
+  const { clientConfig, topic, rate, allow: allowed, recoverWithin: recoverWithinMs, out } = flags;
+  const maxOutage = flags.maxOutage ?? (hasCommand || waitForOperator ? defaultPlannedOutageMs : undefined);
+  const request: WatchRequest = {
+    ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
+    ...{ cluster, namespace, context, kafkaUser, waitForOperator },
+    maxOutageMs: maxOutage,
+    isChangeRequired: flags.requireChange,
+    setup: await resolveSetup('watch', { ...flags, maxOutage }, { project, say }),
+    repeatCommand:
+      typed && formatRepeatCommand(typed, { args: address === undefined ? [] : [address], rest: words }),
+  };
+  const plan = await planWatch(request, say);
+  for (const line of announceWatch(plan)) say(wrapText(maskText(line), 80).join('\n'));
+  if (flags.dryRun) {
+    for (const line of describeObjectives(plan.objectives)) say(wrapForTerminal(`objective: ${line}`));
+    return exitStatus.passed;
+  }
+
+  // Lines that are drawn again and again would overwrite the output of a command.
+  const live = hasCommand ? undefined : showPartitions();
+  const tell = live?.say ?? say;
+  const { changer, onSignal, interruption, outlastCommand } = controlChange(
+    words,
+    flags.for,
+    plan.topic.name,
+    tell,
+  );
+  const signal = AbortSignal.any([interruption, handleSignals(onSignal)]);
+  const begin = () => {
+    const told = narrate(tell);
+    const show: typeof told.show = (...state) => {
+      told.show(...state);
+      live?.show(...state);
+    };
+    return { ...told, show, end: () => live?.end() };
+  };
+  const ended = await watchChange(plan, request, changer, { say, signal, begin });
+  const { suite, status } = ended;
+  const { run } = suite.results[0]!;
+  if (run !== undefined) {
+    process.stdout.write(formatResults(suite.results, { verbose: flags.verbose }));
+    printTotals(ended);
+  }
+  const commandStatus = await outlastCommand();
+  return commandStatus || status;
+};
+
+/** npm passes Ctrl-C on, so one key can come twice. */
+const sameSignalMs = 1_000;
+
+/**
+ * Before the change, a signal ends the watch. The first one after that ends the change, and the next one the
+ * waiting.
+ */
+function controlChange(words: readonly string[], forMs: number | undefined, topic: string, say: Say) {
+  const [interruption, stop, cutShort] = [
+    new AbortController(),
+    new AbortController(),
+    new AbortController(),
+  ];
+  let phase: 'before' | 'change' | 'after' = 'before';
+  let command: RunningCommand | undefined;
+  let commandEnding: Promise<Ending> | undefined;
+  const isDetached = ignoresHangup();
+  let lastSignalMs = -Infinity;
+
+  const waitForCommand = async (running: RunningCommand, limit: AbortSignal): Promise<Ending> => {
+    const status = await unlessAborted(running.ended, AbortSignal.any([limit, cutShort.signal])).catch(
+      () => null,
+    );
+    if (status !== null) return { by: stop.signal.aborted ? 'signal' : 'itself', exitStatus: status };
+    if (cutShort.signal.aborted) {
+      say(`your command is still running as process ${running.pid}`);
+      throw cutShort.signal.reason;
+    }
+    say('the --for time limit was reached; stopping your command');
+    await running.stop();
+    return { by: 'limit', exitStatus: null };
+  };
+  const changer: Changer = {
+    command: words.length === 0 ? null : maskCommand(words),
+    cutShort: cutShort.signal,
+    async act({ marksFile, operator }) {
+      phase = 'change';
+      const limit = new AbortController();
+      using _ = forMs === undefined ? undefined : setTimeout(() => limit.abort(), forMs);
+      const ended = AbortSignal.any([limit.signal, stop.signal]);
+      try {
+        if (words.length > 0) {
+          command = startCommand(words, { [marksVariable]: marksFile, KAFKA_CHAOS_TOPIC: topic }, say);
+          commandEnding = waitForCommand(command, limit.signal);
+          const ending = await commandEnding;
+          command = undefined;
+          // A command that has failed may still have started a rolling update.
+          await operator?.waitUntilFinished(ending.exitStatus === 0 ? operatorBeginsWithinMs : 0, ended);
+          return ending;
+        }
+        await (operator?.waitUntilFinished(Infinity, ended) ?? once(ended, 'abort'));
+        if (!ended.aborted) return { by: 'itself', exitStatus: null };
+        return { by: stop.signal.aborted ? 'signal' : 'limit', exitStatus: null };
+      } finally {
+        phase = 'after';
+      }
+    },
+  };
+  const onSignal = (name: NodeJS.Signals) => {
+    if (name === 'SIGHUP' && isDetached) return;
+    if (performance.now() - lastSignalMs < sameSignalMs) return;
+    lastSignalMs = performance.now();
+    if (phase === 'before') return interruption.abort(new Interruption(`interrupted by ${name}`));
+    void command?.forward(name);
+    if (phase === 'after' || stop.signal.aborted) {
+      return cutShort.abort(new EnvironmentError(`interrupted by ${name} before all checks were complete`));
+    }
+    say(
+      `${name}: waiting for ${command === undefined ? '' : 'your command to exit and for '}the cluster to become healthy; press Ctrl-C again to exit immediately`,
+    );
+    stop.abort();
+  };
+  /**
+   * The measurement can end before the command does, and a CI job that ended now would kill it.
+   * @returns its exit status
+   */
+  const outlastCommand = async () => {
+    if (command !== undefined && phase === 'change')
+      say('waiting for your command to exit; its effects are no longer measured');
+    return (await commandEnding?.catch(() => undefined))?.exitStatus;
+  };
+  return { changer, onSignal, interruption: interruption.signal, outlastCommand };
+}

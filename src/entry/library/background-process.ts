@@ -1,0 +1,139 @@
+/**
+ * The process that operates a cluster of `up`. background.ts starts it with the options of the cluster, and
+ * sends it requests.
+ */
+
+import { once } from 'node:events';
+import { chmodSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { causes, UsageError } from '../../base/errors.ts';
+import type { FaultKind } from '../../faults/index.ts';
+import { type ClientFiles, writeClientFiles } from '../../kafka/access/client-files.ts';
+import {
+  type BootMessage,
+  type ClusterStatus,
+  type Failure,
+  type FaultStatus,
+  type Requests,
+  socketPath,
+} from './background.ts';
+import type { ChaosCluster } from './cluster.ts';
+import type { InjectedFault } from './inject.ts';
+import { startCluster } from './start-cluster.ts';
+import type { FaultArguments } from './target.ts';
+
+type Handlers = {
+  [Command in keyof Requests]: (body: Requests[Command]['arguments']) => Promise<Requests[Command]['result']>;
+};
+
+const options = JSON.parse(process.argv[2]!);
+const tell = (message: BootMessage) => process.connected && process.send!(message);
+
+const interruption = new AbortController();
+const interrupt = () => interruption.abort(new Error('interrupted'));
+process.once('SIGTERM', interrupt);
+// The program that waits for the cluster was killed.
+process.once('disconnect', interrupt);
+
+try {
+  const cluster = await startCluster({
+    ...options,
+    keep: true,
+    signal: interruption.signal,
+    say: (line: string) => tell({ say: line }),
+  });
+  const files = writeClientFiles(cluster.access, cluster.id);
+  process.off('disconnect', interrupt).off('SIGTERM', interrupt);
+  try {
+    await serve(cluster, files);
+  } catch (error) {
+    // The first error says more.
+    await Promise.allSettled([cluster[Symbol.asyncDispose]()]);
+    throw error;
+  }
+  tell({ ready: statusOf(cluster, files) });
+} catch (error) {
+  tell(failureOf(error));
+  process.exitCode = 1;
+  if (process.connected) process.disconnect();
+}
+
+async function serve(cluster: ChaosCluster, files: ClientFiles): Promise<void> {
+  const path = socketPath(cluster.id);
+  let latest: Promise<unknown> = Promise.resolve();
+  /** One after the other, so that `heal` sees a fault whose `inject` was interrupted. */
+  const inTurn = <Result>(work: () => Promise<Result>): Promise<Result> => {
+    const result = latest.then(work);
+    latest = result.catch(() => {});
+    return result;
+  };
+  const handlers: Handlers = {
+    status: async () => statusOf(cluster, files),
+    inject: ({ fault, target, with: parameters }) =>
+      inTurn(async () => {
+        const args = [target, parameters] as unknown as FaultArguments<FaultKind>;
+        return describeFault(await cluster.inject(fault, ...args));
+      }),
+    heal: ({ fault }) =>
+      inTurn(async () => {
+        const active = cluster.faults().reverse();
+        const newest = active.find((each) => each.fault === fault);
+        if (fault !== undefined && newest === undefined)
+          throw new UsageError(`there is no active "${fault}" fault`);
+        if (newest === undefined) await cluster.heal();
+        const healed = newest === undefined ? active : [newest];
+        // What is healed already returns the same proof.
+        return await Promise.all(
+          healed.map(async (each) => ({ ...describeFault(each), evidence: await each.heal() })),
+        );
+      }),
+    async end() {
+      setImmediate(() => {
+        rmSync(path, { force: true });
+        files[Symbol.dispose]();
+        process.exit(0);
+      });
+      return null;
+    },
+  };
+  const server = createServer(async (request, response) => {
+    try {
+      const handler = handlers[request.url!.slice(1) as keyof Requests] as (
+        body: unknown,
+      ) => Promise<unknown>;
+      const result = await handler(await json(request));
+      response.end(JSON.stringify(result));
+    } catch (error) {
+      response.writeHead(400).end(JSON.stringify(failureOf(error)));
+    }
+  });
+  // A fault may take minutes to heal.
+  server.requestTimeout = 0;
+  server.listen(path);
+  await once(server, 'listening');
+  chmodSync(path, 0o600);
+}
+
+function statusOf({ id, faults, ...cluster }: ChaosCluster, { properties }: ClientFiles): ClusterStatus {
+  const { mode, kafkaVersion, bootstrapServers, toxiproxy, nodes } = cluster;
+  return {
+    cluster: id,
+    mode,
+    kafkaVersion,
+    bootstrapServers,
+    toxiproxy,
+    nodes,
+    clientProperties: properties,
+    faults: faults().map(describeFault),
+  };
+}
+
+function describeFault({ fault, nodes, links, evidence }: InjectedFault): FaultStatus {
+  return { fault, nodes, links, evidence };
+}
+
+function failureOf(error: unknown): Failure {
+  const [cause] = causes(error);
+  return { error: cause.message, isUsageError: cause instanceof UsageError };
+}

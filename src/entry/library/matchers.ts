@@ -1,0 +1,123 @@
+/** The verdicts of the matchers for test runners, with the messages of their failures. */
+
+import { formatDuration } from '../../base/text/words.ts';
+import { explainCause } from '../../features/pipeline/explain-cause.ts';
+import type { TopicRecord } from './cluster.ts';
+import type { PipelineResult } from './pipeline.ts';
+import type { WatchResult } from './watch.ts';
+
+export interface MatcherResult {
+  pass: boolean;
+  message(): string;
+}
+
+/**
+ * Whether no outage was longer than a limit.
+ * @throws Error if that is inconclusive, so that a test with `not` fails, too
+ */
+export function describeAvailability(result: WatchResult, limitMs: number): MatcherResult {
+  const { name, windows, longestMs, thresholdMs, longestMaskedMs, ok, errors } = result;
+  if (ok === 0) return fail(`${name} never succeeded: ${listErrors(errors)}`);
+  // Shorter outages than the threshold are not noticed.
+  const mostMs = Math.max(limitMs, thresholdMs);
+  const longest = windows.find(({ atMostMs }) => atMostMs === longestMs);
+  const limit = formatDuration(limitMs);
+  if (windows.some(({ ongoing, atMostMs }) => ongoing && atMostMs <= mostMs)) {
+    return fail(
+      `${name} was still unavailable when the watch ended; call untilAvailable() first to wait for it to recover`,
+    );
+  }
+  if (longest !== undefined && longest.atLeastMs > mostMs) {
+    return fail(
+      `${name} was unavailable for ${formatDuration(longestMs)}, longer than ${limit}: ${listErrors(errors)}`,
+    );
+  }
+  if (longest !== undefined && longestMs > mostMs) {
+    const [least, most] = [longest.atLeastMs, longestMs].map(formatDuration);
+    throw new Error(
+      `inconclusive: ${name} was unavailable for between ${least} and ${most}, so it may or may not have exceeded the limit of ${limit}`,
+    );
+  }
+  if (longestMaskedMs > mostMs) {
+    const stall = formatDuration(longestMaskedMs);
+    throw new Error(
+      `inconclusive: the test machine stalled for ${stall}, which may hide an outage of ${name}`,
+    );
+  }
+  const took = longestMs === 0 ? 'was always available' : `was unavailable for ${formatDuration(longestMs)}`;
+  return { pass: true, message: () => `${name} ${took}, which is within the limit of ${limit}` };
+}
+
+/**
+ * Whether every acknowledged string is among what was found.
+ * @throws Error if nothing was acknowledged
+ */
+export function describeLosses(
+  acknowledged: readonly string[],
+  found: Iterable<string | Pick<TopicRecord, 'key' | 'value'>>,
+): MatcherResult {
+  if (acknowledged.length === 0) {
+    throw new Error(
+      'nothing was acknowledged, so data loss cannot be checked; the watched function must return the id of the item that it wrote',
+    );
+  }
+  const whole = new Set<string>();
+  const values: string[] = [];
+  for (const each of found) {
+    if (typeof each === 'string') whole.add(each);
+    else {
+      whole.add(each.key).add(each.value);
+      values.push(each.value);
+    }
+  }
+  const text = values.join('\n');
+  const words = joinWords(text);
+  const isFound = (id: string) =>
+    whole.has(id) || words.includes(joinWords(id)) || (id.length >= longIdLength && text.includes(id));
+  const lost = acknowledged.filter((id) => !isFound(id));
+  const [example] = lost;
+  if (example === undefined) {
+    return { pass: true, message: () => `all ${acknowledged.length} acknowledged items were found` };
+  }
+  return fail(
+    `${lost.length} of ${acknowledged.length} acknowledged items were lost, for example ${example}`,
+  );
+}
+
+/**
+ * In a binary format, such as Avro, another letter can stand directly before an id. A long id is unique all
+ * the same.
+ */
+const longIdLength = 16;
+
+/** Compares whole words, because order 7 is not order 17. */
+function joinWords(text: string): string {
+  return ` ${text.match(/[\p{L}\p{N}_-]+/gu)?.join(' ') ?? text} `;
+}
+
+function fail(message: string): MatcherResult {
+  return { pass: false, message: () => message };
+}
+
+function listErrors(errors: WatchResult['errors']): string {
+  const sorted = Object.entries(errors).sort(([, a], [, b]) => b - a);
+  return sorted.map(([message, times]) => `${message} (${times} times)`).join(', ') || 'no call completed';
+}
+
+/**
+ * Whether a pipeline has kept a guarantee.
+ * @throws Error if that is inconclusive, so that a test with `not` fails, too
+ */
+export function describeGuarantee({
+  violations,
+  lostByKafka,
+  answer,
+  causes,
+  expect,
+}: PipelineResult): MatcherResult {
+  if (violations === null) throw new Error(`inconclusive: ${answer}`);
+  const explanations = causes
+    .map((cause) => explainCause(cause, expect))
+    .flatMap(({ evidence, advice }) => [`Cause: ${evidence}`, `What to do: ${advice}`]);
+  return { pass: violations + lostByKafka === 0, message: () => [answer, ...explanations].join('\n') };
+}

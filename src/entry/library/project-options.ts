@@ -1,0 +1,29 @@
+/** The option `config` of the library: a project file, read as the command line reads it. */
+
+import type { Say } from '../../base/say.ts';
+import type { Values } from '../../jobs/config/project/conflicts.ts';
+import type { Project } from '../../jobs/config/project/project.ts';
+import { readProjectFile } from '../../jobs/config/project/read-file.ts';
+import { describeSelection, selectValues } from '../../jobs/config/project/select-values.ts';
+import { commands, type Request } from '../commands/definitions/index.ts';
+
+/**
+ * @param given the options of the program, by their names on the command line. They override the file
+ * @param names the options of the command that the function supports
+ * @throws UsageError if the file is not valid
+ */
+export async function addProjectFile<Name extends 'run' | 'watch'>(
+  command: Name,
+  path: string | undefined,
+  given: Partial<Request<Name>>,
+  names: readonly string[],
+  say: Say,
+): Promise<{ options: Partial<Request<Name>>; project?: Project }> {
+  if (path === undefined) return { options: given };
+  const typed: Values = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
+  const selection = await selectValues(readProjectFile(path, commands), command, names, typed);
+  for (const line of describeSelection(selection, command)) say(line);
+  const { values, project } = selection;
+  const options: Values = { ...values, ...typed, set: [...project.set, ...(typed.set ?? [])] };
+  return { options: options as Partial<Request<Name>>, project };
+}

@@ -1,0 +1,147 @@
+/** Runs experiments for other programs, such as a team's own tests and scripts. */
+
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { Say } from '../../base/say.ts';
+import { parseData } from '../../base/text/parse-data.ts';
+import * as shared from '../../jobs/config/options/shared-options.ts';
+import { checkAcceptedNames } from '../../jobs/config/project/known-experiments.ts';
+import { openSession } from '../../jobs/session/session.ts';
+import { resolveSetup } from '../../jobs/session/team-setup.ts';
+import { chooseTestCluster, listNamingSettings } from '../../jobs/session/test-cluster.ts';
+import { getFinalResults } from '../../judge/results/outcomes.ts';
+import { explainOutcome } from '../../judge/results/reasons.ts';
+import type { Result } from '../../judge/results/results.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { formatSettings, type Settings } from '../../model/cluster/settings.ts';
+import { clusterOptions } from '../../model/cluster/wanted-cluster.ts';
+import type { Zones } from '../../model/cluster/zones.ts';
+import { describeEvent } from '../../reports/terminal.ts';
+import { type ExperimentInput, parseExperiment } from '../../runner/experiment/experiment.ts';
+import { loadExperiment, removeDuplicates } from '../../runner/experiment/load.ts';
+import type { RunReporter } from '../../runner/run.ts';
+import { plan } from '../../runner/suite/plan.ts';
+import { addProjectFile } from './project-options.ts';
+
+const values = z.record(z.string(), z.string()).optional();
+const roles = ['broker', 'controller', 'zookeeper', 'cluster', 'topic', 'producer', 'consumer'] as const;
+
+/** The keys of a project file that describe the system and its objectives. */
+const projectOptions = [
+  ...[
+    shared.bothModes,
+    shared.testCluster,
+    shared.setup,
+    shared.clients,
+    shared.load,
+    shared.application,
+    shared.pipeline,
+    shared.mirror,
+  ].flatMap(Object.keys),
+  'maxOutage',
+];
+
+const optionsSchema = z.strictObject({
+  /** The path of a project file, with your setup, your service and your objectives. Options override it. */
+  config: z.string().optional(),
+  ...clusterOptions,
+  /** Configuration by role, such as `{ controller: { 'broker.session.timeout.ms': '6000' } }`. */
+  settings: z.partialRecord(z.enum(roles), values).default({}),
+  /** Client libraries to measure too, as for `--client`: `java,librdkafka`. */
+  client: z.string().optional(),
+  /** The path of a client.properties or Spring application.yml with their settings. */
+  clientConfig: z.string().optional(),
+  /** The longest outage that passes, as for `--max-outage`. */
+  maxOutageMs: z.number().positive().optional(),
+  /** How many times each experiment runs. */
+  repeat: z.int().min(1).max(99).default(1),
+  /** Whether an inconclusive run is retried once. */
+  retry: z.boolean().default(true),
+  /** Seed for random choices, such as which follower gets a fault. */
+  seed: z.int().nonnegative().default(1),
+  /** A new folder for the results. Default: `results/TIME-NAME`. */
+  out: z.string().optional(),
+});
+
+/** The options of `runExperiments`. */
+export type RunOptions = z.input<typeof optionsSchema> & {
+  /** Receives a progress message for each step of a run, such as an injected fault. */
+  onProgress?: (line: string) => void;
+  /** Cancels the runs. Clusters are removed, and the remaining experiments get the outcome `not run`. */
+  signal?: AbortSignal;
+};
+
+/** The result of one run of `runExperiments`. */
+export interface ExperimentResult {
+  experiment: string;
+  /** `not run` if the cluster did not start, or if the runs were cancelled through `signal`. */
+  outcome: Result['outcome'];
+  /** Why the run did not pass. Empty if it passed. */
+  reason: string;
+  /** All measurements, as in run.json. Undefined if the experiment was not run. */
+  run: Run | undefined;
+  /** The folder with run.json, the history and the logs. */
+  folder: string;
+}
+
+/**
+ * @param experiments experiment names, file paths, or objects returned by `defineExperiment`
+ * @returns a result for each run, including failed runs; for a retried run, the result of the last attempt
+ * @throws UsageError if an experiment or an option is invalid
+ * @throws EnvironmentError if the machine is not ready
+ */
+export async function runExperiments(
+  experiments: readonly (string | ExperimentInput)[],
+  { onProgress = () => {}, signal = new AbortController().signal, ...rest }: RunOptions = {},
+): Promise<ExperimentResult[]> {
+  const options = parseData(optionsSchema, rest, 'runExperiments', 'option');
+  const { config, repeat, retry, seed, out, mode, zones, settings, maxOutageMs, ...others } = options;
+  const say = onProgress;
+  const set = formatSettings(settings as Settings);
+  const given = {
+    ...others,
+    set,
+    maxOutage: maxOutageMs,
+    mode: rest.mode && [mode],
+    zones: formatZones(zones),
+  };
+  const { options: flags, project } = await addProjectFile('run', config, given, projectOptions, say);
+  const load = (each: string | ExperimentInput) =>
+    typeof each === 'string' ? loadExperiment(each) : parseExperiment(each, `experiment "${each.name}"`);
+  const chosen = removeDuplicates(await Promise.all(experiments.map(load)));
+  await checkAcceptedNames(project, chosen);
+  const { files, equip } = await resolveSetup('run', flags, { project, say });
+  // Migrations, and experiments of one mode, run in their own mode. The newest Kafka may not have it.
+  const useOwnModes = flags.mode === undefined;
+  const otherModes = useOwnModes ? chosen.flatMap(({ modes }) => (modes.includes(mode) ? [] : modes)) : [];
+  const cluster = await chooseTestCluster(flags, files, [mode], { say, signal, otherModes });
+  const planned = plan(chosen.map(equip), cluster, {
+    repeat,
+    useOwnModes,
+    set: listNamingSettings(cluster, project),
+    say,
+  });
+  const what = chosen.map(({ name }) => name).join(', ');
+  await using session = await openSession({ what, out, seed }, onProgress, signal);
+  const begin = (run: string) => tellProgress(run, onProgress);
+  const { suite } = await session.run(planned, await session.boot(cluster), { retry, begin });
+  return getFinalResults(suite.results).map((result) => ({
+    experiment: result.experiment,
+    outcome: result.outcome,
+    reason: explainOutcome(result),
+    run: result.run,
+    folder: join(session.folder, result.folder),
+  }));
+}
+
+const formatZones = (zones: Zones | undefined): string | undefined =>
+  typeof zones === 'object'
+    ? Object.entries(zones)
+        .map((pair) => pair.join('='))
+        .join()
+    : zones?.toString();
+
+function tellProgress(run: string, onProgress: Say): RunReporter & { end(): void } {
+  const say = (line: string) => onProgress(`${run}: ${line}`);
+  return { say, progress: say, happened: (event) => say(describeEvent(event)), show() {}, end() {} };
+}

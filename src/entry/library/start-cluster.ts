@@ -1,0 +1,103 @@
+/** Boots a cluster for the tests of other programs. */
+
+import { z } from 'zod';
+import { waitUntil } from '../../base/promises.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
+import { parseData } from '../../base/text/parse-data.ts';
+import { prepareEnvironment } from '../../drivers/docker/environment.ts';
+import { addSetup } from '../../jobs/session/test-cluster.ts';
+import { openAdmin } from '../../kafka/requests/admin.ts';
+import { activeController } from '../../kafka/requests/administration.ts';
+import { createMissingTopics } from '../../kafka/setup/create-topics.ts';
+import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
+import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { chooseRepresentatives } from '../../kafka/setup/representative-topics.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import { defaultDiskBytes } from '../../model/cluster/driver.ts';
+import { mergeSizes } from '../../model/cluster/mode.ts';
+import { mergeSettings, replicateTopics, type Settings } from '../../model/cluster/settings.ts';
+import type { SetupTopic } from '../../model/cluster/setup.ts';
+import { createTopology } from '../../model/cluster/topology.ts';
+import { clusterOptions, wantCluster } from '../../model/cluster/wanted-cluster.ts';
+import { type ChaosCluster, operateCluster } from './cluster.ts';
+
+const values = z.record(z.string(), z.string()).optional();
+
+const optionsSchema = z.strictObject({
+  ...clusterOptions,
+  /** Configuration by role, such as `{ controller: { 'broker.session.timeout.ms': '6000' } }`. */
+  settings: z
+    .strictObject({ broker: values, controller: values, zookeeper: values, cluster: values })
+    .default({}),
+  /**
+   * The size of each node's disk, which is kept in memory. Default: 512 MiB. A node stops when its disk is
+   * full.
+   */
+  diskBytes: z.int().positive().default(defaultDiskBytes),
+  /** Enables the `slow-disk` fault. This gives the node containers permission to mount file systems. */
+  slowDisks: z.boolean().default(false),
+  /** Seed for random choices, such as which follower gets a fault. */
+  seed: z.int().nonnegative().default(1),
+  /** Keeps the cluster running after this process exits. Remove it with `kafka-chaos down`. */
+  keep: z.boolean().default(false),
+});
+
+/** The options of `startCluster`, and the fixture `clusterOptions`. */
+export type ClusterOptions = z.input<typeof optionsSchema> & {
+  /**
+   * Receives progress messages during slow steps, such as building an image. Default: writes them to standard
+   * error.
+   */
+  say?: (line: string) => void;
+  /** Cancels the start of the cluster. */
+  signal?: AbortSignal;
+};
+
+export const sayOnStandardError = (line: string) => process.stderr.write(`kafka-chaos: ${maskText(line)}\n`);
+
+/**
+ * Starts a cluster, and waits until every node is ready. If this process exits before the cluster is removed,
+ * for example after Ctrl-C in vitest, a separate process removes it.
+ * @throws UsageError for invalid options, such as a Kafka version that does not support the mode
+ * @throws EnvironmentError if there is no Docker engine, or a node does not start
+ */
+export async function startCluster({
+  say = sayOnStandardError,
+  signal = new AbortController().signal,
+  ...rest
+}: ClusterOptions = {}): Promise<ChaosCluster> {
+  const options = parseData(optionsSchema, rest, 'startCluster', 'option');
+  const { mode, brokers } = options;
+  const requested = wantCluster([mode], options, options.settings as Settings);
+  const wanted = await addSetup(requested, readSetup(options, say), { say, signal });
+  const { brokerSettings = replicateTopics(brokers), topics = [] } = wanted.setup ?? {};
+  const sizes = mergeSizes(wanted.sizes);
+  const topology = createTopology(mode, sizes);
+  const driver = await prepareEnvironment(wanted, say, signal);
+  const settings = mergeSettings(spreadOverRoles(brokerSettings, mode), wanted.settings);
+  const { diskBytes, keep, seed } = options;
+  const slowDisks = options.slowDisks ? topology.nodes.map(({ name }) => name) : [];
+  const request = { topology, settings, diskBytes, slowDisks };
+  const cluster = await driver.provide(request, { say, progress() {} }, signal);
+  try {
+    await prepareCluster(cluster, chooseRepresentatives(topics, { brokers: sizes.brokers, brokerSettings }));
+  } catch (error) {
+    await cluster.release();
+    throw error;
+  }
+  if (keep) await cluster.release({ keep });
+  return operateCluster(cluster, { seed });
+}
+
+const controllerWithinMs = 15_000;
+
+/**
+ * ZooKeeper's brokers serve before one of them is the controller. Until then, some client libraries fail to
+ * create topics.
+ */
+async function prepareCluster({ access, topology }: Cluster, topics: readonly SetupTopic[]): Promise<void> {
+  await using admin = openAdmin(access, 'kafka-chaos');
+  const hasController = async () => (await activeController(admin, topology.mode)) !== null;
+  await waitUntil(hasController, { atMostMs: controllerWithinMs });
+  await createMissingTopics(admin, topics);
+}

@@ -1,0 +1,37 @@
+/**
+ * A pipeline that comes with kafka-chaos. It is a command like that of any user, and copies one topic to
+ * another.
+ */
+import { randomInt } from 'node:crypto';
+import type { Say } from '../../../../base/say.ts';
+import type { Guarantee } from '../../events.ts';
+
+export interface KnownPipeline<Name extends string = string> {
+  name: Name;
+  /** One line for `kafka-chaos list pipelines`. */
+  summary: string;
+  promises: Guarantee;
+  /** The client library that it uses, which decides the settings that it accepts. */
+  client: 'java' | 'kafkajs' | 'librdkafka';
+  /** Builds it, if that is needed. Its topics have new names. */
+  prepare(say: Say): Promise<{ command: string; input: string[]; output: string }>;
+}
+
+export function definePipeline<const Name extends string>({
+  findProgram,
+  nameOutput = (input) => input.replace(/input$/, 'output'),
+  ...about
+}: Omit<KnownPipeline<Name>, 'prepare'> & {
+  /** The program with its arguments. */
+  findProgram(say: Say): Promise<string[]>;
+  nameOutput?(input: string): string;
+}): KnownPipeline<Name> {
+  return {
+    ...about,
+    async prepare(say) {
+      const words = (await findProgram(say)).map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+      const input = `kafka-chaos-${randomInt(1e9)}-input`;
+      return { command: `exec ${words.join(' ')}`, input: [input], output: nameOutput(input) };
+    },
+  };
+}

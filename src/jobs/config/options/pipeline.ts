@@ -1,0 +1,91 @@
+/** Options that describe a pipeline. */
+import { UsageError } from '../../../base/errors.ts';
+import { describeIssue } from '../../../base/text/parse-data.ts';
+import { pipelines } from '../../../features/pipeline/run/built-in/index.ts';
+import { maxPartitions, type Pipeline, pipelineSchema } from '../../../runner/experiment/pipeline.ts';
+import { nameOnCommandLine } from './option.ts';
+import type { WorkloadFlags } from './shared-options.ts';
+
+/** The options whose fields have other names. */
+const optionOf: Readonly<Record<string, string>> = {
+  command: 'app',
+  rate: 'inputRate',
+  patienceMs: 'patience',
+};
+
+function matchClient(pipeline: Pipeline, client = ''): Pipeline {
+  const ofClient = pipelines.filter(
+    (each) => pipeline.matchesClient && each.client === client.split(/[,@]/)[0],
+  );
+  const style = pipeline.known?.split('-').at(-1);
+  const match = ofClient.find(({ name }) => name.endsWith(`-${style}`)) ?? ofClient[0];
+  return match === undefined ? pipeline : { ...pipeline, known: match.name };
+}
+
+/**
+ * @returns what replaces the pipeline of an experiment. It keeps the number of instances, which the faults
+ *   need.
+ * @throws UsageError if the options contradict each other, or describe no pipeline
+ */
+export function readPipelineFlags(
+  flags: WorkloadFlags & { cluster?: string | undefined },
+  { mayRunAlready = false } = {},
+): (ofExperiment: Pipeline | undefined, defaultRate?: number) => { pipeline?: Pipeline } {
+  const { pipeline: known, app: command, input, output, record, expect, anyOrder, instances } = flags;
+  const abortedInput = flags.abortedInput === false ? false : undefined;
+  const given = {
+    record,
+    expect,
+    anyOrder,
+    instances,
+    abortedInput,
+    rate: flags.inputRate,
+    patienceMs: flags.patience,
+  };
+  const details = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
+  const isChosen = (known ?? input ?? output) !== undefined;
+  if (known !== undefined && (command ?? input ?? output) !== undefined)
+    throw new UsageError(
+      '--pipeline selects a built-in application with its own topics, so it cannot be combined with --app, --input or --output',
+    );
+  if ((input === undefined) !== (output === undefined))
+    throw new UsageError('--input and --output must be used together');
+  if (input !== undefined && command === undefined && !mayRunAlready)
+    throw new UsageError('--input requires --app with the command that starts your application');
+  return (ofExperiment, defaultRate) => {
+    if (!isChosen && ofExperiment === undefined) {
+      if (Object.keys(details).length === 0) return {};
+      throw new UsageError('pipeline options require either --input and --output, or --pipeline');
+    }
+    if (!isChosen && command !== undefined)
+      throw new UsageError(
+        'this experiment tests a pipeline; specify the topics of your application with --input and --output',
+      );
+    // On a cluster that runs already, the topics may exist.
+    if (flags.cluster === undefined && (flags.partitions ?? 0) > maxPartitions)
+      throw new UsageError(
+        `--partitions ${flags.partitions}: the topics of a pipeline can have at most ${maxPartitions} partitions`,
+      );
+    const needed = ofExperiment?.instances ?? 1;
+    if (instances !== undefined && instances < needed)
+      throw new UsageError(`--instances ${instances}: the experiment needs at least ${needed} instances`);
+    const chosen = {
+      known,
+      command,
+      input: input?.split(',').map((name) => name.trim()),
+      output,
+      instances: needed,
+      rate: defaultRate,
+    };
+    const { data, error } = pipelineSchema.safeParse(
+      { ...(isChosen ? chosen : matchClient(ofExperiment!, flags.client)), ...details },
+      { error: describeIssue },
+    );
+    if (data !== undefined) return { pipeline: data };
+    const { path, message } = error.issues[0]!;
+    const [field] = path as string[];
+    throw new UsageError(
+      field === undefined ? message : `${nameOnCommandLine(optionOf[field] ?? field)}: ${message}`,
+    );
+  };
+}

@@ -1,0 +1,256 @@
+/** Options that several commands have. */
+
+import { UsageError } from '../../../base/errors.ts';
+import { programName } from '../../../base/program-name.ts';
+import { defaultMirrorVersion } from '../../../features/mirror/run/options.ts';
+import { guarantees } from '../../../features/pipeline/events.ts';
+import { pipelineNames } from '../../../features/pipeline/run/built-in/index.ts';
+import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../../../model/cluster/mode.ts';
+import { commaSeparated, type FlagsOf, list, no, option, text, yes } from './option.ts';
+import {
+  count,
+  duration,
+  inputRate,
+  instances,
+  interval,
+  listOfModes,
+  oneOf,
+  partitions,
+  seed,
+  versions,
+} from './values.ts';
+
+export const ownClusters = `to test an existing cluster, describe it with "${programName} attach", and then use "run --cluster"`;
+
+export const newFolder = text('<dir>', 'new folder for the results (default: results/TIME-NAME)');
+
+const kafka = option(
+  '<version>',
+  `Kafka version (default: ${newestKafkaVersion}, or ${defaultKafkaVersion} with ZooKeeper)`,
+  versions,
+);
+/** For commands that run in several modes, usually with ZooKeeper and KRaft. */
+export const bothModes = {
+  mode: commaSeparated(
+    option(
+      '<modes>',
+      'one or more of zk (ZooKeeper), kraft and kraft-combined (default: zk,kraft)',
+      listOfModes,
+    ),
+  ),
+  kafka,
+};
+export const oneMode = {
+  mode: option('<mode>', 'zk (ZooKeeper), kraft or kraft-combined (default: kraft)', listOfModes),
+  kafka,
+};
+
+export const runOptions = {
+  repeat: option('<n>', 'run each experiment n times', count),
+  parallel: option('<n>', 'run n clusters at a time; each cluster needs two CPUs', count),
+  retry: no('do not retry inconclusive runs'),
+  seed: option('<n>', 'seed for random choices; use the seed of an earlier run to repeat its choices', seed),
+  dryRun: yes('print the steps without starting anything'),
+};
+
+export const sizeOptions = {
+  brokers: option(
+    '<n>',
+    `number of brokers, or of combined nodes (default: ${defaultSizes.brokers})`,
+    (text, name) => {
+      if (text.includes(':'))
+        throw new UsageError(`${name} is the number of brokers, not an address; ${ownClusters}`);
+      return count(text, name);
+    },
+  ),
+  controllers: option('<n>', `number of KRaft controllers (default: ${defaultSizes.controllers})`, count),
+  zookeepers: option('<n>', `number of ZooKeeper servers (default: ${defaultSizes.zookeepers})`, count),
+};
+export const zones = {
+  zones: commaSeparated(
+    text(
+      '<n>',
+      'spread the nodes over n availability zones, or give one zone letter per node. For example, brokers=aabc,controllers=aab puts the first two brokers in zone a, the third in zone b, and so on',
+    ),
+  ),
+};
+export const image = {
+  image: option('<image>', 'Docker image with Kafka, instead of the official one', (text, name) => {
+    // Docker would take it for the question which images there are.
+    if (text === '') throw new UsageError(`${name} is empty; specify an image, or remove the option`);
+    return text;
+  }),
+};
+export const settings = {
+  set: list(
+    '<role:key=value>',
+    'override a setting, such as topic:min.insync.replicas=1. The part before the colon is broker, controller, zookeeper, topic, producer, consumer or mirror. Can be repeated',
+  ),
+};
+export const security = {
+  security: text(
+    '<protocol>',
+    'security protocol: SSL, or SASL_SSL or SASL_PLAINTEXT followed by the SASL mechanism, such as SASL_SSL:SCRAM-SHA-512 (default: PLAINTEXT)',
+  ),
+};
+export const setupHeading = 'Your setup:';
+export const clusterSetup = {
+  brokerConfig: text(
+    '<file>',
+    "your brokers' server.properties, or Strimzi's Kafka resource; the test cluster uses these settings",
+  ),
+  topics: text(
+    '<file>',
+    "the output of kafka-topics.sh --describe, or Strimzi's KafkaTopic resources; the test cluster gets these topics",
+  ),
+};
+export const setup = {
+  ...clusterSetup,
+  clientConfig: text(
+    '<file>',
+    'client.properties or Spring application.yml; the libraries of --client use its producer and consumer settings',
+  ),
+};
+export const testCluster = { ...sizeOptions, ...zones, ...settings, ...security, ...image };
+/** For commands that make a cluster, and no topic and no clients. */
+export const nodesOnly = {
+  mode: commaSeparated(
+    option(
+      '<modes>',
+      'one or more of zk (ZooKeeper), kraft and kraft-combined (default: kraft)',
+      listOfModes,
+    ),
+  ),
+  kafka,
+  ...sizeOptions,
+  set: list(
+    '<role:key=value>',
+    'override a setting, such as broker:num.io.threads=16. The part before the colon is broker, controller or zookeeper. Can be repeated',
+  ),
+  ...image,
+};
+export type ClusterFlags = FlagsOf<typeof bothModes & typeof testCluster>;
+
+export const ownCluster = {
+  cluster: text(
+    '<file>',
+    'inject the faults into the existing cluster that this file describes, instead of starting a test cluster; "attach" writes the file',
+  ),
+  loadImage: text(
+    '<image>',
+    'on Kubernetes, run --load in one pod of this kafka-chaos image for each broker, instead of on this machine',
+  ),
+  yes: yes('do not ask for confirmation before injecting faults into the cluster given with --cluster'),
+};
+
+export const clients = {
+  client: commaSeparated(
+    text(
+      '<libraries>',
+      'also measure producers and consumers that use these client libraries, such as java,librdkafka (see "list clients")',
+    ),
+  ),
+  acks: option(
+    '<acks>',
+    'acks setting of the probe, the built-in client that measures availability: all, 1 or 0 (default: all, unless the experiment sets it)',
+    oneOf(['all', '1', '0']),
+  ),
+  partitions: option(
+    '<n>',
+    'number of partitions of the test topic (default: 3, unless the experiment sets it)',
+    partitions,
+  ),
+  intervalMs: option(
+    '<n>',
+    "milliseconds between the probe's writes to each partition (default: adapted to the speed of the cluster, at least 20)",
+    interval,
+  ),
+};
+export const load = {
+  load: text('<rate>', 'keep the cluster busy with producers and consumers at this rate, such as 10MB/s'),
+  data: text('<size>', 'write this much data before the run, such as 1GB'),
+  recordSize: text('<size>', 'size of the records of the load (default: 1kB)'),
+  loadPartitions: text('<n>', "number of partitions of the load's topic (default: two for each broker)"),
+  loadConsumers: text('<n>', 'number of consumers that each read the whole load (default: 1)'),
+  capacity: text(
+    '<rate>',
+    "limit each broker's network to this rate in each direction, such as 10MB/s, so that the cluster is a scale model of a larger one",
+  ),
+};
+export type LoadFlags = FlagsOf<typeof load>;
+export const mirrorHeading = 'Your standby cluster (for the suite regions):';
+export const mirror = {
+  mirrorConfig: text(
+    '<file>',
+    "your mm2.properties, or Strimzi's KafkaMirrorMaker2 resource; its addresses are replaced (default: MirrorMaker's defaults, with offset sync on)",
+  ),
+  mirrorVersion: text(
+    '<version>',
+    `Kafka version of MirrorMaker (default: the version in Strimzi's resource, or ${defaultMirrorVersion})`,
+  ),
+};
+export type MirrorFlags = FlagsOf<typeof mirror>;
+export const application = {
+  app: text(
+    '<command>',
+    'command that starts your application; the command receives the broker addresses in the environment variable KAFKA_BOOTSTRAP_SERVERS. Use this option with --app-health, or with --input and --output',
+  ),
+  appHealth: text(
+    '<url>',
+    'health check URL of your application; kafka-chaos polls it to measure outages of the application. The URL must return a success status only while the application works',
+  ),
+};
+export const pipelineHeading = 'Your pipeline (from one topic to another):';
+export const ownPipeline = {
+  input: commaSeparated(
+    text(
+      '<topic>',
+      'the topic that your application reads; kafka-chaos writes test records with unique ids to it',
+    ),
+  ),
+  output: text(
+    '<topic>',
+    'the topic that your application writes; kafka-chaos checks that the id of every test record arrives there',
+  ),
+  record: text(
+    '<template>',
+    `template for the test records, such as '{"id":"{id}","amount":5}'. You can also specify a file that contains a template, or a .ts file with functions that create input records and recognize them in the output topic`,
+  ),
+  expect: option(
+    '<guarantee>',
+    'the guarantee to check: exactly-once (default; duplicates fail the run) or at-least-once (duplicates are allowed)',
+    oneOf(guarantees),
+  ),
+  anyOrder: yes('do not fail if records with the same key arrive in the output topic in a different order'),
+  inputRate: option(
+    '<n>',
+    'test records per second that are written to the input topic (default: 50, or 20 in the suite essentials)',
+    inputRate,
+  ),
+  patience: option(
+    '<duration>',
+    'how long to wait for a new record in the output topic before the pipeline counts as stuck (default: 2m)',
+    duration,
+  ),
+};
+export const pipeline = {
+  pipeline: option(
+    '<name>',
+    'test a built-in pipeline instead of your own, such as streams (see "list pipelines")',
+    oneOf(pipelineNames),
+  ),
+  ...ownPipeline,
+  instances: option(
+    '<n>',
+    'number of instances of the pipeline to start (default: 1, unless the experiment needs more)',
+    instances,
+  ),
+  abortedInput: no(
+    'do not write an aborted transaction to the input topic; by default, exactly-once tests write such a transaction to check that the pipeline ignores aborted records',
+  ),
+};
+export type WorkloadFlags = FlagsOf<typeof clients & typeof load & typeof application & typeof pipeline>;
+
+/** For people at a terminal, or for pull requests and CI servers. */
+export const readFormat = oneOf(['text', 'markdown']);
+export const json = { json: yes('print the result as JSON') };

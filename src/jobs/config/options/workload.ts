@@ -1,0 +1,149 @@
+/** Options that describe the clients. */
+
+import { UsageError } from '../../../base/errors.ts';
+import type { Say } from '../../../base/say.ts';
+import {
+  type ClientChoice,
+  findLibrary,
+  libraryNames,
+  listInstalledLibraries,
+  nameProgram,
+} from '../../../kafka/clients/index.ts';
+import { replicateTopics } from '../../../model/cluster/settings.ts';
+import { isPath } from '../../../runner/experiment/data-file.ts';
+import type { Experiment } from '../../../runner/experiment/experiment.ts';
+import { loadRecord } from '../../../runner/experiment/pipeline-record.ts';
+import {
+  fitToLimit,
+  lightRates,
+  type Workload,
+  withApplications,
+  workloadSchema,
+} from '../../../runner/experiment/workload.ts';
+import type { TeamClients } from './client-config.ts';
+import { readTeamClients } from './client-config.ts';
+import { readLoadFlags } from './load.ts';
+import { readMirrorFlags } from './mirror.ts';
+import type { FlagsOf } from './option.ts';
+import { readPipelineFlags } from './pipeline.ts';
+import type { MirrorFlags, setup, sizeOptions, WorkloadFlags } from './shared-options.ts';
+import { oneOf } from './values.ts';
+
+type SetupFlags = FlagsOf<typeof setup & typeof sizeOptions>;
+
+interface OtherFlags {
+  cluster?: string | undefined;
+  parallel?: number | undefined;
+  maxOutage?: number | undefined;
+}
+
+export type WorkloadOptions = WorkloadFlags & SetupFlags & MirrorFlags & OtherFlags;
+
+interface TeamWorkload extends Pick<TeamClients, 'notChecked'> {
+  /** The names of the team's client libraries. */
+  clients: string[];
+  addWorkload(experiment: Experiment): Experiment;
+}
+
+/**
+ * @param options.isWatched `watch` uses no Docker, and the application may be running already
+ * @throws UsageError for what is no client library, is not installed, or is no record
+ */
+export async function readWorkloadFlags(
+  flags: WorkloadOptions,
+  say: Say = () => {},
+  { isWatched = false } = {},
+): Promise<TeamWorkload> {
+  if (flags.app !== undefined && (flags.parallel ?? 1) > 1) {
+    throw new UsageError(
+      'runs with --app cannot be parallel, because all copies of your application would use the same address; remove --parallel',
+    );
+  }
+  // Without --client, a watch needs the client configuration only to log in.
+  const {
+    client,
+    configure: configureClients,
+    notChecked,
+  } = readTeamClients(isWatched && flags.client === undefined ? {} : flags, say);
+  const applications = readApplications(client).filter(
+    (choice) => !isWatched || client !== 'all' || findLibrary(choice)!.javaVersion === undefined,
+  );
+  const { acks, intervalMs: probeIntervalMs, partitions } = flags;
+  const app = readApp(flags, { mayRunAlready: isWatched });
+  // An open transaction would stop the readers of a topic that others use.
+  const ofWatch = isWatched && flags.input !== undefined && { abortedInput: false };
+  const changePipeline = readPipelineFlags({ ...flags, client, ...ofWatch }, { mayRunAlready: isWatched });
+  if (flags.record !== undefined) await loadRecord(flags.record);
+  const changeMirror = readMirrorFlags(flags, say);
+  const changeLoad = readLoadFlags(flags);
+  const addWorkload = (experiment: Experiment): Experiment =>
+    changeLoad({
+      ...experiment,
+      // A cluster that runs already has its own settings, and so has a team.
+      ...((app ?? flags.input) !== undefined &&
+        (flags.cluster ?? flags.brokerConfig ?? flags.topics) === undefined && {
+          settings: {
+            ...experiment.settings,
+            broker: {
+              ...replicateTopics(flags.brokers ?? experiment.sizes.brokers),
+              ...experiment.settings.broker,
+            },
+          },
+        }),
+      topic: { ...experiment.topic, ...(partitions !== undefined && { partitions }) },
+      workload: {
+        ...configureClients(withApplications(fitToLimit(experiment.workload, flags.maxOutage), applications)),
+        ...(probeIntervalMs !== undefined && { intervalMs: probeIntervalMs }),
+        ...(acks !== undefined && { acks }),
+        ...(app !== undefined && { app }),
+        ...changeMirror(experiment.workload),
+        ...changePipeline(
+          experiment.workload.pipeline,
+          experiment.workload.isLight ? lightRates.inputsPerSecond : undefined,
+        ),
+      },
+    });
+  return { addWorkload, clients: applications.map((each) => each.client), notChecked };
+}
+
+function readApplications(client: string | undefined): (ClientChoice & { intervalMs?: number })[] {
+  const choices = client === 'all' ? listInstalled() : (client?.split(',').map(readClient) ?? []);
+  const intervalMs = choices.length > fewClients ? { intervalMs: sharedIntervalMs } : {};
+  return choices.map((choice) => ({ ...choice, ...intervalMs }));
+}
+
+/** More of them would overload a machine of two processors with 10 records a second for each partition. */
+const fewClients = 2;
+
+const sharedIntervalMs = 250;
+
+const listInstalled = (): ClientChoice[] => listInstalledLibraries().map(({ name }) => ({ client: name }));
+
+/** A name of `list clients`, or the path of a program; `java@b` runs in zone b. */
+function readClient(text: string): ClientChoice & { zone?: string } {
+  const [, name, zone] = /^([\w-]+)@(\w+)$/.exec(text) ?? [];
+  if (name !== undefined) return { ...readClient(name), zone: zone! };
+  const choice = isPath(text)
+    ? { client: nameProgram(text), program: text }
+    : { client: oneOf(libraryNames)(text, '--client') };
+  findLibrary(choice)!.requireInstalled?.();
+  return choice;
+}
+
+function readApp(flags: WorkloadFlags, { mayRunAlready = false } = {}): Workload['app'] {
+  const { appHealth } = flags;
+  // A pipeline starts its application itself.
+  const isPipeline = (flags.input ?? flags.output ?? flags.pipeline) !== undefined;
+  const app = isPipeline ? undefined : flags.app;
+  if (app === undefined && appHealth === undefined) return undefined;
+  if (flags.app === undefined && !mayRunAlready)
+    throw new UsageError('--app-health requires --app with the command that starts your application');
+  if (appHealth === undefined) {
+    throw new UsageError(
+      '--app requires either --app-health with a URL such as http://127.0.0.1:3000/health, or --input and --output',
+    );
+  }
+  const workload = workloadSchema.safeParse({ app: { command: app, health: appHealth } });
+  if (workload.success) return workload.data.app;
+  throw new UsageError(`--app-health ${appHealth} is not a URL such as http://127.0.0.1:3000/health`);
+}

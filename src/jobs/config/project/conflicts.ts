@@ -1,0 +1,77 @@
+/** Which values of the project file give way, because they contradict what the user asked for. */
+import { chooseKafkaVersion, explainUnsupported, type Mode } from '../../../model/cluster/mode.ts';
+import { isVersion } from '../options/bisect-candidates.ts';
+import {
+  application,
+  bothModes,
+  type ClusterFlags,
+  clusterSetup,
+  load,
+  pipeline,
+  testCluster,
+} from '../options/shared-options.ts';
+
+/** Arguments and options, by their names in the request. */
+export type Values = ClusterFlags & { from?: string; good?: string; study?: string; [name: string]: unknown };
+
+export const omit = (values: Values, names: readonly string[]): Values =>
+  Object.fromEntries(Object.entries(values).filter(([name]) => !names.includes(name)));
+
+const ofPipeline = Object.keys(pipeline);
+const ofApplication = Object.keys(application);
+
+/** An option replaces these, besides itself. */
+const replaces: Readonly<Record<string, readonly string[]>> = {
+  experiment: ['suite', 'study'],
+  against: ['study'],
+  study: ['against', 'measure'],
+  kafka: ['image'],
+  image: ['kafka'],
+  pipeline: [...ofApplication, ...ofPipeline],
+  app: ['pipeline', 'parallel'],
+  input: ['pipeline'],
+  since: ['keep', 'explain'],
+  keep: ['since'],
+  explain: ['since', 'json'],
+  json: ['explain'],
+  alerts: ['clusters'],
+  // The earlier results are those of another cluster.
+  cluster: ['since'],
+  to: ['then', 'toImage'],
+  // biome-ignore lint/suspicious/noThenProperty: a list is no function, so nothing waits for it
+  then: ['toImage'],
+};
+
+/** Returns the values of `lower` that remain valid beside those of `upper`, which have precedence. */
+export function giveWay(lower: Values, upper: Values): Values {
+  const names = Object.keys(upper).flatMap((name) =>
+    upper[name] === undefined ? [] : (replaces[name] ?? []),
+  );
+  // Together they describe another application.
+  if (upper.app && upper.appHealth && !upper.input) names.push(...ofPipeline);
+  if (upper.app && upper.input) names.push('appHealth');
+  if (upper.set?.some((each) => each.startsWith('cluster:security='))) names.push('security');
+  if (upper.good !== undefined) names.push(isVersion(upper.good) ? 'kafka' : 'brokerConfig');
+  if (!canRun(upper, lower)) names.push('kafka', 'image');
+  if (!canRun(lower, upper)) names.push('mode');
+  return omit(lower, names);
+}
+
+/** An invalid version counts as fitting, so that the command reports it. */
+function canRun({ mode = [] }: Values, { kafka, from, image }: Values): boolean {
+  const version = kafka ?? from ?? chooseKafkaVersion(mode, image);
+  const supports = (each: Mode): boolean => explainUnsupported(each, version) === undefined;
+  return !supports('kraft') || mode.every(supports);
+}
+
+/** In an existing cluster, only typed options may start an application or add traffic. */
+export function fitToExistingCluster(values: Values, typed: Values): Values {
+  return omit(values, [
+    ...Object.keys({ ...bothModes, ...testCluster, ...clusterSetup }),
+    ...['keep', 'parallel', 'clusters', 'alerts'],
+    ...ofApplication,
+    ...(typed.input === undefined ? ofPipeline : ['output']),
+    ...Object.keys(load),
+    ...(typed.load === undefined ? ['loadImage'] : []),
+  ]);
+}

@@ -1,0 +1,35 @@
+/** The experiments that a project file can refer to. */
+
+import { UsageError } from '../../../base/errors.ts';
+import { suggestNames } from '../../../base/text/suggest.ts';
+import type { Experiment } from '../../../runner/experiment/experiment.ts';
+import { loadAllExperiments } from '../../../runner/experiment/load.ts';
+import { loadExperiments } from '../options/arguments.ts';
+import type { Project } from './project.ts';
+import { plannedChanges } from './project.ts';
+
+/** The built-in experiments, and those that the suites of the project file name. */
+export async function loadKnownExperiments(project: Project | undefined): Promise<Experiment[]> {
+  return [
+    ...(await loadAllExperiments()),
+    ...(await loadExperiments(Object.values(project?.suites ?? {}).flat())),
+  ];
+}
+
+/** @throws UsageError if `accept` has a misspelt name, which would accept nothing */
+export async function checkAcceptedNames(
+  project: Project | undefined,
+  selected: readonly Experiment[],
+): Promise<void> {
+  const general = ['all', ...plannedChanges];
+  const others = Object.keys(project?.accept ?? {}).filter(
+    (name) => !general.includes(name) && selected.every((each) => each.name !== name),
+  );
+  if (project === undefined || others.length === 0) return;
+  const names = [...general, ...(await loadKnownExperiments(project)).map(({ name }) => name)];
+  const unknown = others.find((name) => !names.includes(name));
+  if (unknown === undefined) return;
+  throw new UsageError(
+    `${project.path}: "accept" names ${unknown}, but there is no such experiment; ${suggestNames(unknown, names) || 'if it is your own, add its file to "suites"'}`,
+  );
+}

@@ -1,0 +1,49 @@
+/** The keys `limits` and `accept` of the project file. */
+import { UsageError } from '../../../base/errors.ts';
+import { parseBytes, parseRate } from '../../../base/text/bytes.ts';
+import { lineError } from '../../../base/text/parse-yaml.ts';
+import { explainUnknownMeasure, getTraits } from '../../../judge/results/measures.ts';
+import { decimal, duration } from '../options/values.ts';
+import { type Field, readMap, readNames, readProse, readValue, refuse, refuseUnknown } from './field.ts';
+import type { Acceptance, Limits } from './project.ts';
+
+export function readLimits(field: Field): Limits {
+  return Object.fromEntries(
+    readMap(field).map((limit) => {
+      const problem = explainUnknownMeasure(limit.key);
+      if (problem !== undefined) throw lineError(limit.line, problem);
+      return [limit.key, readValue(limit, readLimit)];
+    }),
+  );
+}
+
+function readLimit(text: string, measure: string): number {
+  const { unit } = getTraits(measure);
+  if (unit === undefined || text === '0') return decimal(text, measure);
+  if (unit === 'ms') return duration(text, measure);
+  const value = unit === 'bytes' ? parseBytes(text) : parseRate(text);
+  if (value !== undefined) return value;
+  const expected = unit === 'bytes' ? 'a size such as 500MB' : 'a rate such as 10MB/s';
+  throw new UsageError(`${measure} ${text} is not ${expected}`);
+}
+
+export const acceptanceKeys = ['why', 'max-outage', 'limits', 'topics'] as const;
+
+export function readAcceptance(field: Field): Acceptance {
+  const fields = readMap(field);
+  const unknown = fields.find(({ key }) => !acceptanceKeys.some((each) => each === key));
+  if (unknown !== undefined) throw refuseUnknown(unknown, acceptanceKeys, `use ${acceptanceKeys.join(', ')}`);
+  const [why, maxOutage, limits, topics] = acceptanceKeys.map((each) =>
+    fields.find(({ key }) => key === each),
+  );
+  if (why === undefined) throw refuse(field, 'is accepted without a reason; add the key "why"');
+  const acceptance: Acceptance = {
+    why: readProse(why).replaceAll(/\s+/g, ' '),
+    maxOutageMs: maxOutage && readValue(maxOutage, duration),
+    limits: limits === undefined ? {} : readLimits(limits),
+    topics: topics === undefined ? [] : readNames(topics),
+  };
+  if (maxOutage === undefined && Object.keys(acceptance.limits).length + acceptance.topics.length === 0)
+    throw refuse(field, 'does not say what is accepted; add max-outage, limits or topics');
+  return acceptance;
+}

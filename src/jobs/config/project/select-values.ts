@@ -1,0 +1,191 @@
+/** What a command gets from the project file. Precedence: typed options, its section, the top level. */
+import { UsageError } from '../../../base/errors.ts';
+import type { Mode } from '../../../model/cluster/mode.ts';
+import { workloadRoles } from '../../../model/cluster/settings.ts';
+import { loadStudy } from '../../sweep/study.ts';
+import { fitToExistingCluster, giveWay, omit, type Values } from './conflicts.ts';
+import type { Project } from './project.ts';
+import { comparisons, plannedChanges } from './project.ts';
+import type { Entry, ProjectFile } from './read-file.ts';
+
+/** Other commands have options with these names, but with another purpose. */
+const onlyForRun = ['suite', 'repeat', 'out', 'json', 'cluster'];
+
+export interface Selection {
+  /** The file's values for the request, before typed options override them. */
+  values: Values;
+  project: Project;
+  /** The entries that take effect. */
+  used: Entry[];
+}
+
+/** @param names of the command's options */
+export async function selectValues(
+  file: ProjectFile,
+  command: string,
+  names: readonly string[],
+  typed: Values,
+): Promise<Selection> {
+  const own = file.entries.filter(({ name, section }) => section === command && names.includes(name));
+  const given = { ...toValues(own), ...typed };
+  const planned = findPlannedLimit(file, command, given);
+  const inherited = listInherited(file, command, given, planned).filter(({ name }) => names.includes(name));
+  const [top, section] = [toValues(inherited), giveWay(toValues(own), typed)];
+  const upper = { ...section, ...typed };
+  const implied = await findImplied(command, upper);
+  const remaining = omit(giveWay(top, { ...implied, ...upper }), Object.keys(implied));
+  const fitted = command === 'upgrade' ? fitToUpgrade(remaining, top, upper, file) : remaining;
+  let values = omit({ ...fitted, ...section }, ['set']);
+  const request = { ...implied, ...values, ...typed };
+  // `explore` cannot measure a pipeline.
+  const canMeasureAll = names.includes('input') && names.includes('appHealth');
+  if (!canMeasureAll && !request.input && !request.appHealth && !section.app) values = omit(values, ['app']);
+  values = request.cluster === undefined ? omit(values, ['loadImage']) : fitToExistingCluster(values, typed);
+
+  // For `sweep`, the option has the values to compare.
+  if (command === 'sweep' && !typed.study) values.set = section.set;
+  const written = [...(top.set ?? []), ...(command === 'sweep' ? [] : (section.set ?? []))];
+  const missingRoles = listMissingRoles(command, request, top.mode);
+  const set = written.filter((each) => !missingRoles.includes(each.split(':')[0]!));
+
+  const entries = [...inherited.filter(({ name }) => name === 'set' || !(name in section)), ...own].filter(
+    ({ name, value }) => name === 'set' || (value !== undefined && !(name in typed)),
+  );
+  const isUsed = ({ name, value }: Entry): boolean =>
+    name === 'set' || name in values || (['kafka', 'mode'].includes(name) && `${value}` === request.from);
+  const foreign = file.entries.filter(
+    ({ name, key, value, section = command }) =>
+      section === command &&
+      value !== undefined &&
+      !(name in upper) &&
+      key !== planned?.key &&
+      [...inherited, ...own].every((each) => each.key !== key),
+  );
+  const unused = [
+    ...[...foreign, ...entries.filter((entry) => !isUsed(entry))]
+      .sort((a, b) => a.line - b.line)
+      .map(({ key }) => key),
+    ...listUnusedObjectives(file, command, names),
+    ...written.filter((each) => !set.includes(each)).map((each) => each.split('=')[0]!),
+  ];
+  const unset = Object.keys(values).filter((name) => values[name] === undefined);
+  const { path, suites, limits, accept } = file;
+  return {
+    values: omit(values, unset),
+    used: entries.filter(isUsed),
+    project: {
+      path,
+      set,
+      suites,
+      limits,
+      accept,
+      maxPlannedOutageMs: planned?.value as number | undefined,
+      unused,
+    },
+  };
+}
+
+/** They say how the service is judged, and neither start it nor write to its topics. */
+const aboutService = ['record', 'expect', 'anyOrder', 'patience', 'inputRate'];
+
+/** A rehearsal with a fault is no planned change, and has the limit for failures. */
+function findPlannedLimit({ entries }: ProjectFile, command: string, upper: Values): Entry | undefined {
+  const applies =
+    ['run', ...plannedChanges].includes(command) && (upper.maxOutage ?? upper.faultIn) === undefined;
+  return applies ? entries.find(({ name }) => name === 'maxPlannedOutage') : undefined;
+}
+
+/** @param upper the values of the command's section and of its typed options */
+function listInherited(
+  { entries }: ProjectFile,
+  command: string,
+  upper: Values,
+  planned: Entry | undefined,
+): Entry[] {
+  const top = entries.filter(({ section }) => section === undefined);
+  const all =
+    planned === undefined || command === 'run'
+      ? top
+      : [...top.filter(({ name }) => name !== 'maxOutage'), { ...planned, name: 'maxOutage' }];
+  if (command !== 'watch') return all.filter(({ name }) => command === 'run' || !onlyForRun.includes(name));
+  const isSameService = upper.input !== undefined && upper.input === toValues(top).input;
+  return all.filter(({ name }) => name === 'maxOutage' || (isSameService && aboutService.includes(name)));
+}
+
+function listUnusedObjectives(file: ProjectFile, command: string, names: readonly string[]): string[] {
+  const judges = ['run', ...plannedChanges];
+  const users = {
+    suites: names.includes('suite') ? ['run'] : [],
+    limits: judges,
+    accept: [...judges, ...comparisons],
+  };
+  const ofOthers = plannedChanges.includes(command)
+    ? Object.keys(file.accept).filter((name) => name !== 'all' && name !== command)
+    : [];
+  const keys = (['suites', 'limits', 'accept'] as const).filter(
+    (key) => Object.keys(file[key]).length > 0 && !users[key].includes(command),
+  );
+  return [...keys, ...ofOthers.map((name) => `accept.${name}`)];
+}
+
+/** What a command says before it starts. */
+export function describeSelection({ project: { path, unused }, used }: Selection, command: string): string[] {
+  const hasLimitOfCrashes =
+    plannedChanges.includes(command) &&
+    !unused.includes('max-planned-outage') &&
+    used.some(({ key, section }) => key === 'max-outage' && section === undefined);
+  return [
+    `using ${path}${unused.length === 0 ? '' : `, except for ${unused.join(', ')}`}`,
+    ...(hasLimitOfCrashes
+      ? [
+          `max-outage is also your limit for crashes, so a broker that is killed instead of shut down can pass; add a stricter max-planned-outage to ${path}`,
+        ]
+      : []),
+  ];
+}
+
+const toValues = (entries: readonly Entry[]): Values =>
+  Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+
+const isMigration = ({ from, to }: Values): boolean => from === 'zk' || to === 'kraft';
+
+/** What a study or a migration decides for itself. */
+async function findImplied(command: string, upper: Values): Promise<Values> {
+  if (command === 'upgrade' && isMigration(upper)) return { mode: ['zk-to-kraft'] };
+  if (upper.study === undefined) return {};
+  const { mode, clients } = await loadStudy(upper.study);
+  return { mode: [mode], ...(clients.length > 0 && { client: clients.join() }) };
+}
+
+/** The top level describes the cluster before the upgrade. */
+function fitToUpgrade(
+  inherited: Values,
+  { mode }: Values,
+  upper: Values,
+  { path, entries }: ProjectFile,
+): Values {
+  // Only the key `kafka` tells whether the image has the version at which the rehearsal starts.
+  const isAtStart = isMigration(upper) || upper.from === undefined || upper.from === inherited.kafka;
+  const values = inherited.kafka !== undefined && isAtStart ? inherited : omit(inherited, ['image']);
+  const { kafka, ...others } = values;
+  if (!isMigration(upper)) return kafka === undefined ? others : { ...others, from: kafka };
+  if (upper.from !== undefined || (mode?.includes('zk') ?? true)) return { ...values, from: 'zk' };
+  const { line } = entries.find(({ value }) => value === mode)!;
+  throw new UsageError(
+    `${path}: line ${line}: the cluster already uses KRaft; pass a version to --to, or add --from zk`,
+  );
+}
+
+/** The roles whose settings the command would refuse. */
+function listMissingRoles(
+  command: string,
+  { cluster, mode }: Values,
+  modeOfFile: Mode[] | undefined,
+): string[] {
+  if (cluster !== undefined) return ['broker', 'controller', 'zookeeper', 'cluster'];
+  const roles = command === 'up' ? [...workloadRoles, 'fault', 'mirror'] : [];
+  // A setting that contradicts the file's own mode is a mistake, which the command reports.
+  if (`${mode}` === `${modeOfFile}`) return roles;
+  if (mode?.every((each) => each === 'zk')) return [...roles, 'controller'];
+  return mode?.some((each) => each.startsWith('zk')) ? roles : [...roles, 'zookeeper'];
+}

@@ -1,0 +1,48 @@
+/** What a search found, and how much it has seen, as Markdown that also reads well on a terminal. */
+
+import { formatCount, formatLongDuration, pluralize } from '../../base/text/words.ts';
+import type { CheckedUse } from '../../runner/fault-use.ts';
+import { createCoverage } from './coverage.ts';
+import type { Counterexample, Search } from './search-file.ts';
+
+/** @param choices everything that a schedule can have */
+export function summarizeSearch(search: Search, choices: readonly CheckedUse[]): string {
+  const { runs, spentMs, seed, kafkaVersion } = search;
+  const coverage = createCoverage();
+  for (const { faults, situations } of runs) coverage.add(faults, situations);
+  const seen = coverage.count(choices);
+  const count = (what: Counterexample['repeats'][number]) =>
+    runs.filter(({ judgement }) => judgement === what).length;
+  const percent = ({ seen, of }: { seen: number; of: number }) =>
+    `${formatCount(seen)} of ${formatCount(of)} (${Math.round((100 * seen) / of)} %)`;
+  const unknown = count('unknown');
+  return [
+    describeFindings(search),
+    [
+      `${pluralize(runs.length, 'schedule')} in ${formatLongDuration(spentMs)} on Kafka ${kafkaVersion}, seed ${seed}` +
+        `${unknown === 0 ? '' : `; ${unknown} had no result because the run was disturbed`}.`,
+      `Coverage: the search tested ${percent(seen.targets)} possible pairs of targets, and ${percent(seen.faults)} possible pairs of faults. A pair is tested if its two faults overlap or follow each other. The same fault on another target counts as a different fault.`,
+      `Distinct cluster states in which a fault was injected: ${formatCount(seen.situations)}.`,
+    ].join('\n'),
+  ].join('\n\n');
+}
+
+function describeFindings({ runs, findings }: Search): string {
+  if (findings.length > 0) return findings.map(describeFinding).join('\n\n');
+  return runs.length === 0 ? 'No schedule has run yet.' : 'No guarantee was violated.';
+}
+
+function describeFinding({ what, shortest, faults, repeats }: Counterexample, index: number): string {
+  const number = index + 1;
+  const nameOf = ({ fault, target }: CheckedUse) =>
+    `${fault} ${typeof target === 'string' ? target : JSON.stringify(target)}`;
+  const broken = repeats.filter((each) => each === 'broken').length;
+  const runs = pluralize(repeats.length, 'run');
+  const how =
+    repeats.length === 0
+      ? 'not minimized yet'
+      : broken === 0
+        ? `not reproduced in ${runs}; the run that found the violation is in the folder found-${number}-first`
+        : `reproduced in ${broken} of ${runs}; to reproduce it yourself, run found-${number}.ts`;
+  return `${number}. ${what}\n   ${(shortest?.faults ?? faults).map(nameOf).join(', then ')}: ${how}`;
+}

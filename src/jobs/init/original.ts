@@ -1,0 +1,46 @@
+/** What is known about the team's own cluster. A field is missing if the source does not tell. */
+
+import { findMode } from '../../kafka/setup/read-setup.ts';
+import type { StandingMode } from '../../model/cluster/mode.ts';
+import type { Draft } from './draft.ts';
+
+export type Properties = Readonly<Record<string, string>>;
+
+export interface Original {
+  /** Such as 3.9 or 3.9.1. */
+  version?: string | undefined;
+  /** What the settings suggest, if the version is unknown. */
+  likelyVersion?: string | undefined;
+  /** `kraft-combined` if at least one broker is also a controller. */
+  mode?: StandingMode | undefined;
+  brokers?: number | undefined;
+  /** The number of controllers or ZooKeeper servers. */
+  voters?: number | undefined;
+  /** The rack of each broker, and null for a broker without one; `unknown` if there are racks. */
+  racks?: readonly (string | null)[] | 'unknown' | undefined;
+  /** As for `--security`, but the mechanism may be missing, or one that test clusters do not have. */
+  security: string;
+}
+
+/** A team's setup, with the files that hold copies of it. */
+export interface FoundSetup extends Draft {
+  original: Original;
+  /** The client library, if the project file has to name it. */
+  client?: string | undefined;
+  /** Relative to the project file. */
+  paths: { [Option in 'brokerConfig' | 'topics' | 'clientConfig']?: string | undefined };
+}
+
+/** What the settings of one broker say about the controllers or ZooKeeper. */
+export function findCoordination(settings: Properties): Pick<Original, 'mode' | 'voters'> {
+  const count = (key: string): number | undefined => settings[key]?.match(/[^\s,]+/g)?.length;
+  // A single address is often a DNS name for all servers, so it says nothing about their number.
+  const countAddresses = (key: string): number | undefined => (count(key) === 1 ? undefined : count(key));
+  const mode = findMode({ settings });
+  if (mode === undefined) return {};
+  if (mode === 'zk') return { mode, voters: countAddresses('zookeeper.connect') };
+  return {
+    mode,
+    voters: count('controller.quorum.voters') ?? countAddresses('controller.quorum.bootstrap.servers'),
+  };
+}

@@ -1,0 +1,98 @@
+/** The text of a new kafka-chaos.yaml. */
+import { stringify } from 'yaml';
+import { docsPath } from '../../base/installation.ts';
+import { pluralize } from '../../base/text/words.ts';
+import { modeNames } from '../../model/cluster/mode.ts';
+import type { Draft } from './draft.ts';
+import type { FoundSetup } from './original.ts';
+import { type Choice, chooseTestCluster, type TestCluster } from './test-cluster.ts';
+
+export const projectPath = 'kafka-chaos.yaml';
+
+export function draftProject({ original, client, paths, files, notes }: FoundSetup): Draft {
+  const cluster = chooseTestCluster(original);
+  const { kafka, mode, brokers, security } = cluster;
+  const summary = `Kafka ${kafka.value}, ${modeNames[mode.value]}, ${pluralize(brokers.value, 'broker')}, ${security.value ?? 'PLAINTEXT'}`;
+  const unread = `The settings of ${mode.value === 'zk' ? 'ZooKeeper itself' : 'the controllers themselves'} were not read. If you have changed any, add them to "set" in ${projectPath}.`;
+  return {
+    files: [{ path: projectPath, text: formatProjectFile(cluster, paths, client), summary }, ...files],
+    notes: [
+      ...Object.values(cluster).flatMap(({ note }) => note ?? []),
+      ...notes,
+      ...(mode.value === 'kraft-combined' ? [] : [unread]),
+    ],
+  };
+}
+
+/** A key without a value is a comment with its example. */
+const examples: Readonly<Record<string, string>> = {
+  zones: '3',
+  client: 'librdkafka',
+  security: 'SASL_SSL:SCRAM-SHA-512',
+  'broker-config': 'server.properties',
+  topics: 'topics.txt',
+  'client-config': 'client.properties',
+};
+
+function formatEntry(key: string, { value, note }: Choice): string {
+  const line =
+    value === undefined ? `# ${key}: ${examples[key]}` : stringify({ [key]: value }, { lineWidth: 0 }).trim();
+  return note === undefined ? line : `# ${note}\n${line}`;
+}
+
+const withZooKeeper = {
+  setting: 'zookeeper:tickTime=2000',
+  maxOutage: {
+    value: '25s',
+    note: 'By default, ZooKeeper needs 18 s to notice a dead broker (zookeeper.session.timeout.ms).',
+  },
+};
+const withKRaft = {
+  setting: 'controller:broker.session.timeout.ms=9000',
+  maxOutage: {
+    value: '15s',
+    note: 'By default, the controller needs 9 s to notice a dead broker (broker.session.timeout.ms).',
+  },
+};
+
+function formatProjectFile(
+  cluster: TestCluster,
+  paths: FoundSetup['paths'],
+  client: string | undefined,
+): string {
+  const { setting, maxOutage } = cluster.mode.value === 'zk' ? withZooKeeper : withKRaft;
+  const entries = Object.entries(cluster).map(([key, choice]) => formatEntry(key, choice));
+  return `# yaml-language-server: $schema=${docsPath('kafka-chaos.schema.json')}
+# "kafka-chaos run" boots a test cluster with this setup, and shows which failures it survives.
+# The keys are the long options of "run", and options override them. Paths are relative to this file.
+
+${entries.join('\n')}
+
+# Your broker settings and topics, and any settings that these files do not have.
+${formatEntry('broker-config', { value: paths.brokerConfig })}
+${formatEntry('topics', { value: paths.topics })}
+# set: [${setting}]
+
+# Your producer and consumer settings. Without "client", their names decide which library is tested.
+${formatEntry('client-config', { value: paths.clientConfig })}
+${formatEntry('client', { value: client })}
+
+# Your service, the topics that it reads and writes, and its guarantee.
+# app: python invoices.py
+# input: orders
+# output: invoices
+# expect: at-least-once
+
+# Your objectives: the longest outage that you accept, and limits for other metrics.
+${formatEntry('max-outage', maxOutage)}
+# The limit for rolling restarts, "upgrade" and "watch". A clean shutdown moves the leaders at once.
+max-planned-outage: 5s
+# limits: { recovery.fullIsrMs: 60s }
+
+# Known weaknesses that you accept, each with its reason.
+# accept: { broker-hangs: { max-outage: 70s, why: our clients keep their timeout of 60 s } }
+
+# Your own suites, such as for "kafka-chaos run --suite merge".
+# suites: { merge: [broker-crashes, broker-hangs] }
+`;
+}

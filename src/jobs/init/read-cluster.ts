@@ -1,0 +1,95 @@
+/** Reads a running cluster. It never looks up a coordinator, because that creates the offsets topic. */
+
+import type { Say } from '../../base/say.ts';
+import { accessAt } from '../../drivers/attached/access.ts';
+import {
+  findNamespaceAccess,
+  type WantedCluster,
+} from '../../drivers/attached/kubernetes/namespace-access.ts';
+import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
+import { type Config, describeConfig, fetchTopicConfigs } from '../../kafka/requests/configuration.ts';
+import { fetchMetadata, ifAvailable, type Request, sendWithRetries } from '../../kafka/requests/request.ts';
+import { findVisibility } from '../../kafka/requests/visibility.ts';
+import { type FoundCluster, findClusterWith } from '../watch/find-cluster.ts';
+import type { Properties } from './original.ts';
+
+export interface ReadTopic {
+  name: string;
+  isInternal: boolean;
+  /** The broker ids of each partition. */
+  replicas: number[][];
+  /** Its own overrides; undefined if the login may not read them. */
+  config: Properties | undefined;
+}
+
+export interface ClusterContents {
+  /** What is configured on each broker, statically or dynamically; empty if the login may not read it. */
+  brokerSettings: Properties[];
+  topics: ReadTopic[];
+  canSeeAllTopics: boolean;
+}
+
+export type ReadCluster = ClusterContents & Pick<FoundCluster, 'release' | 'topology' | 'access'>;
+
+/** @param wanted has an address or a namespace */
+export async function readCluster(wanted: WantedCluster, say: Say): Promise<ReadCluster> {
+  const { address = '', namespace, clientConfig } = wanted;
+  const { bootstrapServers, ...security } =
+    namespace === undefined
+      ? await accessAt([address], { clientConfig }, say)
+      : (await findNamespaceAccess(namespace, wanted, say)).access;
+  const found = await findClusterWith(bootstrapServers.join(), security, say);
+  await using admin = openAdmin(found.access, 'kafka-chaos-init');
+  const ids = found.brokers.map(({ id }) => id);
+  return { ...found, ...(await readContents(admin, ids)) };
+}
+
+export async function readContents(admin: Admin, brokers: readonly number[]): Promise<ClusterContents> {
+  return {
+    brokerSettings: (await ifAvailable(readBrokerSettings(admin, brokers))) ?? [],
+    topics: await readAllTopics(admin),
+    canSeeAllTopics: (await findVisibility(admin.connections)).allTopics,
+  };
+}
+
+async function readBrokerSettings(admin: Admin, brokers: readonly number[]): Promise<Properties[]> {
+  const ofAll = await ifAvailable(describeConfig(admin, 'all-brokers'));
+  const settings: Properties[] = [];
+  for (const broker of brokers) {
+    const config = await describeConfig(admin, { broker });
+    settings.push(selectValues(config, (key) => Boolean(config.get(key)!.isStatic || ofAll?.has(key))));
+  }
+  return settings;
+}
+
+/** Kafka describes every setting of each topic, so this keeps a response to some thousand entries. */
+const topicsPerRequest = 100;
+
+async function readAllTopics({ connections }: Admin): Promise<ReadTopic[]> {
+  const ask = <T>(request: Request<T>): Promise<T> =>
+    sendWithRetries(connections, 'any', 'the topics cannot be read', request);
+  const metadata = await ask((connection) => fetchMetadata(connection, null));
+  // A topic has no partitions while it is being created or deleted.
+  const listed = metadata.topics.filter(({ partitions }) => partitions.length > 0);
+  const topics: ReadTopic[] = [];
+  for (let at = 0; at < listed.length; at += topicsPerRequest) {
+    const batch = listed.slice(at, at + topicsPerRequest);
+    const names = batch.map(({ name }) => name!);
+    const configs = await ask((connection) => fetchTopicConfigs(connection, names));
+    for (const { name, isInternal, partitions } of batch) {
+      const config = configs.get(name!);
+      const replicas = partitions.map(({ replicaNodes }) => replicaNodes);
+      topics.push({ name: name!, isInternal, replicas, config: config && selectValues(config) });
+    }
+  }
+  return topics;
+}
+
+/** Selects the overrides. Kafka returns no value for a secret, or for a setting of a plug-in. */
+function selectValues(config: Config, isAlsoWanted: (key: string) => boolean = () => false): Properties {
+  return Object.fromEntries(
+    [...config].flatMap(([key, { value, isOverridden }]) =>
+      value !== null && (isOverridden || isAlsoWanted(key)) ? [[key, value]] : [],
+    ),
+  );
+}

@@ -1,0 +1,57 @@
+/** A setup from the team's own files. They are not copied, so that later runs see every edit. */
+
+import { statSync } from 'node:fs';
+import { relative } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { readClientSettings } from '../../kafka/access/client-settings.ts';
+import type { BrokerFile } from '../../kafka/setup/broker-file.ts';
+import { findProtocol, findSecurity } from '../../kafka/setup/broker-security.ts';
+import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
+import { type FoundSetup, findCoordination, type Original } from './original.ts';
+
+/** @throws UsageError for a file that `run` could not read */
+export function referToFiles(
+  { brokerConfig, topics, clientConfig }: FoundSetup['paths'],
+  say: Say,
+): FoundSetup {
+  const { brokerConfig: broker, topics: listed = [] } = readSetup({ brokerConfig, topics }, say);
+  const mostReplicas = listed.reduce((most, { replicationFactor }) => Math.max(most, replicationFactor), 1);
+  if (clientConfig !== undefined) readClientSettings(clientConfig, say);
+  const paths = {
+    brokerConfig: refer(brokerConfig),
+    topics: refer(topics),
+    clientConfig: refer(clientConfig),
+  };
+  const notes = Object.values(paths)
+    .filter((path) => path?.startsWith('../'))
+    .map((path) => `${path} is outside this folder. Make sure that your CI job has it, too.`);
+  if (broker?.cluster !== undefined)
+    notes.push(`Strimzi's resources do not list the racks. If you have several, set "zones".`);
+  return { original: describeOriginal(broker ?? { settings: {} }, mostReplicas), paths, files: [], notes };
+}
+
+function refer(path: string | undefined): string | undefined {
+  if (path === undefined) return undefined;
+  if (statSync(path).isFile()) return relative('', path);
+  throw new UsageError(
+    `${path} is not a regular file, so later runs cannot read it; save it as a file first`,
+  );
+}
+
+function describeOriginal({ settings, cluster }: BrokerFile, mostReplicas: number): Original {
+  const { mode = cluster?.mode, voters } = findCoordination(settings);
+  const protocolVersion = settings['inter.broker.protocol.version']?.match(/^\d+\.\d+/)?.[0];
+  return {
+    version: cluster?.version,
+    // KRaft ignores the value, but Kafka 4.0 has removed the setting.
+    likelyVersion: protocolVersion && (mode === 'zk' ? protocolVersion : defaultKafkaVersion),
+    mode,
+    brokers:
+      cluster?.brokers ?? (mode === 'kraft-combined' && voters ? Math.max(voters, mostReplicas) : undefined),
+    voters,
+    racks: settings['broker.rack'] ? 'unknown' : undefined,
+    security: findSecurity(settings) ?? findProtocol(settings),
+  };
+}

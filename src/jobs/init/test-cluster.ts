@@ -1,0 +1,119 @@
+/** Chooses a test cluster that runs on two CPU cores, and still has the weaknesses of the team's cluster. */
+
+import { pluralize } from '../../base/text/words.ts';
+import { mechanisms } from '../../model/cluster/access.ts';
+import {
+  chooseKafkaVersion,
+  compareVersions,
+  completeVersion,
+  defaultSizes,
+  explainUnsupported,
+  kafkaReleases,
+  type StandingMode,
+} from '../../model/cluster/mode.ts';
+import type { Original } from './original.ts';
+
+export interface Choice<Value = string | number | undefined> {
+  /** Undefined if the option is not needed. */
+  value: Value;
+  /** Says that the value is a guess, or why it differs from the team's cluster. */
+  note?: string;
+}
+
+/** By the keys of the project file. */
+export type TestCluster = {
+  kafka: Choice<string>;
+  mode: Choice<StandingMode>;
+  brokers: Choice<number>;
+  controllers?: Choice<number>;
+  zookeepers?: Choice<number>;
+  zones: Choice;
+  security: Choice;
+};
+
+const usualNodes = defaultSizes.brokers;
+const unevenZones = 'brokers=aabc';
+
+export function chooseTestCluster(original: Original): TestCluster {
+  const mode = chooseMode(original);
+  const zones = chooseZones(original);
+  return {
+    kafka: chooseVersion(original, mode.value),
+    mode,
+    brokers: chooseCount(original.brokers, 'broker', zones.value === unevenZones ? 4 : usualNodes),
+    ...(mode.value === 'kraft' && { controllers: chooseCount(original.voters, 'controller') }),
+    ...(mode.value === 'zk' && { zookeepers: chooseCount(original.voters, 'ZooKeeper server') }),
+    zones,
+    security: chooseSecurity(original.security),
+  };
+}
+
+function chooseMode({ mode, brokers = usualNodes, voters = brokers }: Original): Choice<StandingMode> {
+  if (mode === undefined) return { value: 'kraft', note: 'The mode is unknown, so kraft is a guess.' };
+  if (mode !== 'kraft-combined' || Math.min(voters, usualNodes) === Math.min(brokers, usualNodes))
+    return { value: mode };
+  return {
+    value: 'kraft',
+    note: 'Only some of your nodes are both broker and controller, so the test cluster separates the roles.',
+  };
+}
+
+function chooseVersion({ version, likelyVersion }: Original, mode: StandingMode): Choice<string> {
+  const wanted = completeVersion(version ?? likelyVersion ?? chooseKafkaVersion([mode]));
+  const oldest = kafkaReleases[0]!;
+  const closest = compareVersions(wanted, oldest) < 0 ? oldest : chooseKafkaVersion([mode]);
+  const value = explainUnsupported(mode, wanted) === undefined ? wanted : closest;
+  if (version === undefined) return { value, note: `The Kafka version is unknown, so ${value} is a guess.` };
+  if (value === version) return { value };
+  if (value !== wanted)
+    return { value, note: `kafka-chaos cannot boot Kafka ${version}, so the test cluster runs ${value}.` };
+  // These two releases offer the same requests.
+  const release = version === '3.3' ? '3.3 or 3.4' : version;
+  return { value, note: `Your brokers look like Kafka ${release}; the exact version ${value} is a guess.` };
+}
+
+function chooseCount(count: number | undefined, noun: string, most = usualNodes): Choice<number> {
+  if (!count) return { value: most, note: `The number of ${noun}s is unknown, so ${most} is a guess.` };
+  if (count <= most) return { value: count };
+  return {
+    value: most,
+    note: `You have ${pluralize(count, noun)}; the test cluster has ${most}, so that it runs on two CPU cores.`,
+  };
+}
+
+function chooseZones({ racks = [], brokers = usualNodes }: Original): Choice {
+  if (racks === 'unknown') {
+    const value = Math.min(brokers, usualNodes);
+    if (value < 2) return { value: undefined };
+    return { value, note: `The number of racks is unknown, so ${value} zones are a guess.` };
+  }
+  if (racks.every((rack) => rack === null)) return { value: undefined };
+  const sizes = Array.from(Map.groupBy(racks, (rack) => rack).values(), ({ length }) => length);
+  if (sizes.length === 1)
+    return {
+      value: undefined,
+      note: 'Your nodes are in a single rack, so the loss of a zone is not tested.',
+    };
+  if (sizes.length === 2)
+    return {
+      value: 2,
+      note: `Your brokers are in two racks, and the quorum is assumed to be there too. If it has a third site, set "zones" to brokers=aabb,controllers=abc (or zookeepers=abc), and "brokers" to 4.`,
+    };
+  // With three brokers, either the large zone or the third zone would be missing.
+  if (Math.max(...sizes) * 2 >= racks.length)
+    return {
+      value: unevenZones,
+      note: 'One of your racks has at least half of the nodes, so zone a has two of four brokers.',
+    };
+  return chooseCount(sizes.length, 'rack');
+}
+
+function chooseSecurity(security: string): Choice {
+  const [protocol = '', mechanism] = security.split(':');
+  if (protocol === 'PLAINTEXT') return { value: undefined };
+  if (protocol === 'SSL' || mechanisms.some((each) => each === mechanism)) return { value: security };
+  return {
+    value: `${protocol}:PLAIN`,
+    note: `The test cluster does not support ${mechanism ?? 'your SASL mechanism'}, so it uses PLAIN.`,
+  };
+}

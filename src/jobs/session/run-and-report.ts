@@ -1,0 +1,117 @@
+/** Executes the runs of a session, and writes their reports. */
+
+import { availableParallelism } from 'node:os';
+import { exitStatus } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
+import { storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
+import { getNightOutcome, needsRepetition } from '../../judge/analysis/gate/gate.ts';
+import type { Results } from '../../judge/results/results.ts';
+import { progress } from '../../reports/suite/progress.ts';
+import { releaseSpace, reserveSpace, writeReports } from '../../reports/write-reports.ts';
+import { observeOtherClusters } from '../../runner/disturbances/other-clusters.ts';
+import { listOtherVersions } from '../../runner/experiment/experiment.ts';
+import { loadAbout } from '../../runner/experiment/load.ts';
+import { runSuite, type Suite, type SuiteReporter, storeResults } from '../../runner/suite/run-suite.ts';
+import { display } from './display.ts';
+import { type Gate, planRepetition } from './gate-options.ts';
+import { writeInto } from './results-folder.ts';
+
+export interface EndedSuite {
+  suite: Results;
+  folder: string;
+  hasReports: boolean;
+  /** With a gate: the results against their baseline. */
+  compared?: ComparedFolders | undefined;
+  /**
+   * The exit status: that of the gate or else the worst outcome, or inconclusive after an interruption or
+   * without reports.
+   */
+  status: number;
+}
+
+/**
+ * @param begin shows each run; by default in the terminal
+ * @throws UsageError for a broken experiment file, or if the first run shows that the request is invalid
+ * @throws EnvironmentError if the folder is not writable, or an image is missing
+ */
+export async function runAndReport(
+  { gate, ...request }: Suite & { gate?: Gate | undefined },
+  say: Say,
+  signal: AbortSignal,
+  begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
+): Promise<EndedSuite> {
+  const { planned, about, folder, completed = [] } = request;
+  const { parallel } = about;
+  // Before the first run, so that a broken file costs no time.
+  const experiments = await loadAbout(
+    planned.map(({ experiment }) => experiment),
+    planned.map(({ experiment, set }) => ({ experiment: experiment.name, set })),
+  );
+  await addVersions(request, say, signal);
+  warnIfTooParallel(parallel, say);
+  await observeOtherClusters(request.driver, say)();
+
+  writeInto(folder, () => {
+    if (gate !== undefined) storeBaseline(folder, gate.baseline);
+    storeResults(request, completed);
+    reserveSpace(folder);
+  });
+  const reporter: SuiteReporter = {
+    begin,
+    stored(newest, results) {
+      if (planned.length > 1) say(progress(newest, results, { planned: planned.length, parallel }));
+    },
+  };
+  const findRepetition: Suite['findRepetition'] = (each, newest, results) =>
+    gate && needsRepetition(gate.baseline, { ...about, results: [...results] }, newest)
+      ? planRepetition(each, gate)
+      : undefined;
+  const results = await runSuite({ ...request, findRepetition }, reporter, signal);
+  const suite = { ...about, results };
+
+  const hasReports = tryToWrite(() => {
+    releaseSpace(folder);
+    storeResults(request, results);
+    writeReports(folder, suite, { experiments, previous: gate?.baseline });
+  }, say);
+  const isComplete = hasReports && !signal.aborted;
+  const compared = gate && compareFolders(gate.baseline, suite);
+  const status = isComplete ? exitStatus[getNightOutcome(suite, compared)] : exitStatus.inconclusive;
+  return { suite, folder, hasReports, compared, status };
+}
+
+/** Provides all Kafka versions that the experiments use, before a cluster boots. */
+async function addVersions({ planned, driver }: Suite, say: Say, signal: AbortSignal) {
+  const versions = planned.flatMap(({ experiment }) => listOtherVersions(experiment, driver.kafkaVersion));
+  for (const version of new Set(versions)) {
+    await driver.addVersion(version, say);
+    signal.throwIfAborted();
+  }
+}
+
+/** A cluster under load needs two processors together with its clients. */
+const processorsPerRun = 2;
+
+function warnIfTooParallel(parallel: number, say: Say): void {
+  const processors = availableParallelism();
+  const most = Math.max(1, Math.floor(processors / processorsPerRun));
+  if (parallel <= most) return;
+  say(
+    `--parallel ${parallel} is too high for ${processors} CPUs, so runs may be inconclusive; use at most ${most}`,
+  );
+}
+
+/**
+ * Returns whether the files could be written. If not, the results remain, and `report` can write the reports
+ * later.
+ */
+export function tryToWrite(write: () => void, say: Say): boolean {
+  try {
+    write();
+    return true;
+  } catch (error) {
+    say(`the reports could not be written: ${(error as Error).message}`);
+    return false;
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * What every command that runs experiments needs: a folder for the results, a driver for the clusters, and
+ * the runs with their reports. Dispose a session to remove its last clusters and to unlock its folder.
+ */
+
+import { resolve } from 'node:path';
+import type { Say } from '../../base/say.ts';
+import type { ClusterFile } from '../../drivers/attached/cluster-file.ts';
+import { attachedDriver } from '../../drivers/attached/driver.ts';
+import type { DockerDriver } from '../../drivers/docker/driver.ts';
+import { prepareEnvironment } from '../../drivers/docker/environment.ts';
+import { readDocumentedSettings } from '../../drivers/docker/image-facts.ts';
+import type { Results } from '../../judge/results/results.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
+import type { DocumentedSettings } from '../../model/cluster/settings.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import { dryRun } from '../../runner/suite/dry-run.ts';
+import type { Planned } from '../../runner/suite/plan.ts';
+import type { Suite, SuiteReporter } from '../../runner/suite/run-suite.ts';
+import { type Sharing, shareClusters } from '../../runner/suite/share-clusters.ts';
+import type { Gate } from './gate-options.ts';
+import { prepareWorkers } from './parallel/workers.ts';
+import { type DriverRequest, prepareDriver } from './prepare-driver.ts';
+import { createResultsFolder, lockResultsFolder, refuseUsedFolder, shortenPath } from './results-folder.ts';
+import { type EndedSuite, runAndReport } from './run-and-report.ts';
+
+export interface SessionRequest {
+  /** What the session does, such as `kill-leader`. It names the folder if the user does not. */
+  what: string;
+  /** The folder that the user names. */
+  out: string | undefined;
+  /** Of random choices, such as "one follower". */
+  seed: number;
+  /** Whether `out` has the results of the same request, which was interrupted. */
+  isResumed?: boolean;
+}
+
+/**
+ * By default, a suite has the name, the folder and the start of the session, and its runs are not parallel.
+ */
+type SuiteOptions = {
+  [Name in 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep' | 'skipped']?: Results[Name] | undefined;
+} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
+    folder?: string;
+    gate?: Gate | undefined;
+    retry?: boolean | undefined;
+    /** Shows each run; by default in the terminal. */
+    begin?: SuiteReporter['begin'];
+  };
+
+export type Session = Awaited<ReturnType<typeof openSession>>;
+
+/** @throws UsageError if the folder cannot be used */
+export async function openSession(request: SessionRequest, say: Say, signal: AbortSignal) {
+  const { out, seed, isResumed } = request;
+  const now = new Date();
+  const cleanUp = new AsyncDisposableStack();
+  const { path } = cleanUp.use(
+    isResumed && out !== undefined
+      ? await lockResultsFolder(resolve(out))
+      : await createResultsFolder(out, request.what.replaceAll(/[^\w.-]+/g, '-'), now),
+  );
+  return {
+    folder: path,
+    seed,
+    say,
+    signal,
+    howToResume: `after an interruption, run the same command with --out ${shortenPath(path)}`,
+    /** A driver that boots a cluster for each run. */
+    boot: (cluster: WantedCluster): Promise<DockerDriver> => prepareEnvironment(cluster, say, signal),
+    /** Lets runs that leave no traces use the same clusters. */
+    share: (driver: Driver, sharing: Sharing): Driver => cleanUp.use(shareClusters(driver, say, sharing)),
+    /** A driver for a cluster that runs already. */
+    attach: (file: ClusterFile): Promise<Driver> => attachedDriver(file, say),
+    /** @param source a driver, or the request for one. Other processes can only use a request. */
+    async run(
+      planned: readonly Planned[],
+      source: Driver | DriverRequest,
+      options: SuiteOptions = {},
+    ): Promise<EndedSuite> {
+      const { what = request.what, startedAt = now.toISOString(), parallel = 1, ...others } = options;
+      const { shard, sweep, skipped = [], folder = path, retry = true, begin, ...rest } = others;
+      const about = {
+        ...{ what, startedAt, seed, parallel },
+        ...(shard && { shard }),
+        ...(sweep && { sweep }),
+        ...(skipped.length > 0 && { skipped }),
+        ...(rest.gate && { isGated: true, accepted: rest.gate.accepted }),
+      };
+      const isRequest = 'cluster' in source;
+      const driver = isRequest ? await prepareDriver(source, cleanUp, say, signal) : source;
+      const openExecutor = isRequest && parallel > 1 ? prepareWorkers(source, say) : undefined;
+      const suite = { ...rest, planned, driver, about, folder, retry, openExecutor };
+      return await runAndReport(suite, say, signal, begin);
+    },
+    [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
+  };
+}
+
+/**
+ * What a session would do, instead of opening it.
+ * @throws UsageError for what the session would refuse
+ */
+export function describeSession(
+  { out, seed, isResumed }: SessionRequest,
+  planned: readonly Planned[],
+  cluster: WantedCluster,
+): string {
+  if (out !== undefined && !isResumed) refuseUsedFolder(out);
+  return dryRun(planned, cluster, seed);
+}
+
+/** The settings that this version of Kafka has, for a plan that depends on them. */
+export async function readKnownSettings(
+  cluster: WantedCluster,
+  say: Say,
+  signal: AbortSignal,
+): Promise<DocumentedSettings> {
+  const { docker, image } = await prepareEnvironment(cluster, say, signal);
+  return await readDocumentedSettings(docker, image);
+}

@@ -1,0 +1,116 @@
+/**
+ * Resolves a team's setup: its files, its clients, its service and its objectives. Every command and the
+ * library get theirs here, so that they all test and judge the same system.
+ */
+
+import type { Say } from '../../base/say.ts';
+import type { Gap } from '../../features/statement.ts';
+import { isDuration } from '../../judge/results/measures.ts';
+import type { Objectives } from '../../judge/results/objectives/schema.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { appOutage } from '../../runner/experiment/expectation.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import type { EquippedExperiment } from '../../runner/suite/plan.ts';
+import type { WorkloadOptions } from '../config/options/workload.ts';
+import { readWorkloadFlags } from '../config/options/workload.ts';
+import type { Acceptance, Project } from '../config/project/project.ts';
+import { comparisons, plannedChanges } from '../config/project/project.ts';
+
+/** Longer than any leader election, shorter than the retries of most clients. */
+export const defaultPlannedOutageMs = 10_000;
+
+/** The options of a command, with the values of the project file. */
+export type SetupOptions = WorkloadOptions & { suite?: string | undefined; faultIn?: string[] | undefined };
+
+export interface TeamSetup {
+  /** The broker configuration and the topics. */
+  files: SetupFiles;
+  /** The names of its client libraries. */
+  clients: readonly string[];
+  /** Gives an experiment the team's clients, service, load, mirror and objectives. */
+  equip(experiment: Experiment): EquippedExperiment;
+}
+
+/** @throws UsageError if a file cannot be read, or options contradict each other */
+export async function resolveSetup(
+  command: string,
+  options: SetupOptions,
+  { project, say }: { project?: Project | undefined; say: Say },
+): Promise<TeamSetup> {
+  const files = readSetup(options, say);
+  const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
+    isWatched: command === 'watch',
+  });
+  const { suite, brokerConfig, topics, clientConfig } = options;
+  const isChange = plannedChanges.includes(command);
+  const isOfTeam =
+    isChange ||
+    suite === 'essentials' ||
+    suite === 'timeout-advice' ||
+    (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
+  const accept = new Map(Object.entries(project?.accept ?? {}));
+  const gaps = [...listUnusedParts(command, options, project), ...notChecked];
+
+  const addObjectives = (experiment: Experiment): EquippedExperiment => {
+    const { name, workload, expectations, forcesOutage } = experiment;
+    const plannedMs = isRollingRestart(experiment) ? project?.maxPlannedOutageMs : undefined;
+    const maxOutageMs = plannedMs ?? options.maxOutage;
+    const isPlanned = isChange ? options.faultIn === undefined : plannedMs !== undefined;
+    const general = [accept.get('all') ?? []]
+      .flat()
+      .map((each) => (isPlanned ? { ...each, isGeneral: true } : each));
+    const accepted = [...general, accept.get(isChange ? command : name) ?? []].flat();
+    if (comparisons.includes(command)) return { ...experiment, ...acceptInComparison(accepted) };
+    if (!isOfTeam && maxOutageMs === undefined) return experiment;
+    // Scripts rely on --max-outage with a health check to limit only the application.
+    if (!isOfTeam && workload.app !== undefined)
+      return { ...experiment, expectations: [...expectations, { ...appOutage, atMost: maxOutageMs }] };
+    const objectives = { maxOutageMs, limits: project?.limits ?? {}, clients, forcesOutage, accepted };
+    return {
+      ...experiment,
+      objectives: {
+        ...objectives,
+        ...(isPlanned && { isPlanned }),
+        ...(gaps.length > 0 && { notChecked: gaps }),
+      },
+    };
+  };
+  const acceptedTopics = ['all', command].flatMap((key) => accept.get(key)?.topics ?? []);
+  return {
+    files: { ...files, acceptedTopics },
+    clients,
+    equip: (experiment) => addObjectives(addWorkload(experiment)),
+  };
+}
+
+const isRollingRestart = ({ method }: Experiment): boolean =>
+  method.length > 0 && method.every((step) => step.do === 'restart-brokers');
+
+/** A comparison limits no duration, so an accepted duration must not become a limit either. */
+function acceptInComparison(all: readonly Acceptance[]): { objectives?: Objectives } {
+  const accepted = all
+    .map(({ why, topics, limits }) => ({
+      why,
+      topics,
+      limits: Object.fromEntries(Object.entries(limits).filter(([measure]) => !isDuration(measure))),
+    }))
+    .filter(({ topics, limits }) => topics.length + Object.keys(limits).length > 0);
+  if (accepted.length === 0) return {};
+  return { objectives: { limits: {}, clients: [], forcesOutage: false, accepted, isComparison: true } };
+}
+
+/** The parts of the project that a verdict would seem to cover. */
+function listUnusedParts(command: string, options: SetupOptions, project: Project | undefined): Gap[] {
+  const isUnused = (key: string): boolean => project?.unused.includes(key) ?? false;
+  const reason =
+    command === 'watch'
+      ? 'not named in the section "watch" of the project file'
+      : 'the project file does not start it with these options';
+  const lacksService = isUnused('app') && (options.input ?? options.appHealth) === undefined;
+  const lacksClients = isUnused('client-config') || (isUnused('client') && options.client === undefined);
+  return [
+    ...(lacksService ? [{ subject: 'your service', reason }] : []),
+    ...(lacksClients ? [{ subject: 'your client settings', reason }] : []),
+  ];
+}

@@ -1,0 +1,96 @@
+/** The test cluster of a command: what its options say, on top of the team's setup. */
+import type { Say } from '../../base/say.ts';
+import { wrapParagraph } from '../../base/text/words.ts';
+import type { DockerDriver } from '../../drivers/docker/driver.ts';
+import { prepareEnvironment } from '../../drivers/docker/environment.ts';
+import { readDocumentedSettings } from '../../drivers/docker/image-facts.ts';
+import { listDifferences } from '../../kafka/setup/describe-setup.ts';
+import {
+  copyInternalReplicas,
+  describeLeftOut,
+  fitSetup,
+  type KnownSettings,
+  keepMinIsr,
+} from '../../kafka/setup/fit-setup.ts';
+import { findMode, type SetupFiles } from '../../kafka/setup/read-setup.ts';
+import type { Mode } from '../../model/cluster/mode.ts';
+import { chooseKafkaVersion } from '../../model/cluster/mode.ts';
+import { formatSettings } from '../../model/cluster/settings.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import { readClusterFlags } from '../config/options/cluster.ts';
+import type { ClusterFlags } from '../config/options/shared-options.ts';
+import type { Project } from '../config/project/project.ts';
+
+interface Surroundings {
+  say: Say;
+  signal: AbortSignal;
+  dryRun?: boolean | undefined;
+}
+
+/**
+ * The mode and the version come from the broker configuration, unless an option sets them.
+ * @param surroundings.otherModes further modes that the default version must have
+ */
+export async function chooseTestCluster(
+  flags: ClusterFlags & Pick<Surroundings, 'dryRun'>,
+  files: SetupFiles,
+  defaultModes: readonly Mode[],
+  { say, signal, otherModes = [] }: Surroundings & { otherModes?: readonly Mode[] },
+): Promise<WantedCluster> {
+  const mode = files.brokerConfig && findMode(files.brokerConfig);
+  const kafka = flags.kafka ?? (flags.image === undefined ? files.brokerConfig?.cluster?.version : undefined);
+  const cluster = readClusterFlags({ ...flags, kafka }, mode === undefined ? defaultModes : [mode]);
+  if (cluster.isVersionOpen && otherModes.length > 0)
+    cluster.kafkaVersion = chooseKafkaVersion([...cluster.modes, ...otherModes], cluster.image);
+  return await addSetup(cluster, files, { say, signal, dryRun: flags.dryRun });
+}
+
+/**
+ * Says where the test cluster differs from the files. Except in a dry run, this needs the Kafka image.
+ * @throws UsageError for a value that the Kafka version refuses
+ */
+export async function addSetup(
+  wanted: WantedCluster,
+  files: SetupFiles,
+  { say, signal, dryRun }: Surroundings,
+): Promise<WantedCluster> {
+  if ((files.brokerConfig ?? files.topics) === undefined) return wanted;
+  const cluster = addSecurity(wanted, files);
+  const known = dryRun ? undefined : await readKnown(await prepareEnvironment(cluster, say, signal), files);
+  const fitted = fitSetup(files, known, cluster.sizes.brokers);
+  const remarks = [...listDifferences(files.brokerConfig, cluster), ...describeLeftOut(fitted)];
+  for (const remark of remarks) say(wrapParagraph(remark));
+  const settings = { ...fitted.brokerConfig.kept, ...copyInternalReplicas(files, cluster.sizes.brokers) };
+  const brokerSettings = files.brokerConfig || Object.keys(settings).length > 0 ? settings : undefined;
+  return { ...cluster, setup: { brokerSettings, topics: keepMinIsr(fitted, files) } };
+}
+
+/** `--security` overrides the listeners of the file. */
+export function addSecurity(cluster: WantedCluster, { brokerConfig }: SetupFiles): WantedCluster {
+  const { settings } = cluster;
+  const security = brokerConfig?.security;
+  if (security === undefined) return cluster;
+  return { ...cluster, settings: { ...settings, cluster: { security, ...settings.cluster } } };
+}
+
+export async function readKnown(
+  { docker, image, kafkaVersion }: Pick<DockerDriver, 'docker' | 'image' | 'kafkaVersion'>,
+  { topics = [] }: SetupFiles,
+): Promise<KnownSettings> {
+  return {
+    kafkaVersion,
+    nodes: await readDocumentedSettings(docker, image, 'nodes'),
+    topics: topics.length === 0 ? new Map() : await readDocumentedSettings(docker, image, 'topics'),
+  };
+}
+
+/** The team's own settings and security are the same in all runs, and would only make their names long. */
+export function listNamingSettings(
+  { settings, setup }: WantedCluster,
+  project: Project | undefined,
+): string[] {
+  const isOfTeam = (setting: string): boolean =>
+    project?.set.includes(setting) ||
+    ((project ?? setup) !== undefined && setting.startsWith('cluster:security='));
+  return formatSettings(settings).filter((setting) => !isOfTeam(setting));
+}

@@ -1,0 +1,51 @@
+/**
+ * The plan of a sweep: every point with every experiment. The order is random, so that changes of the machine
+ * affect all points equally.
+ */
+
+import type { Say } from '../../base/say.ts';
+import { maskData } from '../../base/secrets/mask-data.ts';
+import type { Result } from '../../judge/results/results.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { createRandom } from '../../runner/random.ts';
+import { hasSameSettings, type Planned, plan } from '../../runner/suite/plan.ts';
+import type { Axis, Combination } from './grid.ts';
+
+interface SweepOptions {
+  /** Hidden values are numbered in the order of their axis. */
+  axes?: readonly Axis[];
+  points: readonly Combination[];
+  repeat: number;
+  seed: number;
+  say?: Say;
+}
+
+/** @throws UsageError if an experiment cannot run as requested */
+export function planSweep(
+  experiments: readonly Experiment[],
+  cluster: WantedCluster,
+  { axes = [], points, repeat, seed, say }: SweepOptions,
+): Planned[] {
+  const { set: names } = maskData({ axes, set: points });
+  const all = points.flatMap((set, i) =>
+    // All points skip the same clients.
+    plan(experiments, cluster, { repeat, set, say: i === 0 ? say : undefined }).map((run) => ({
+      ...run,
+      set: names[i]!,
+    })),
+  );
+  return createRandom(seed)
+    .shuffle(all)
+    .map((planned, index) => ({ ...planned, index }));
+}
+
+/** A point is skipped after this many runs if none of them could be executed. */
+const maxFailedStarts = 2;
+
+/** @returns why a run of a sweep should be skipped; undefined if it should not */
+export function findSkipReason({ set }: Planned, results: readonly Result[]): string | undefined {
+  const tried = results.filter((result) => hasSameSettings(result, { set }) && result.tookMs > 0);
+  if (tried.length < maxFailedStarts || tried.some(({ run }) => run !== undefined)) return undefined;
+  return `no run could be completed with ${(set ?? []).join(' ')}: ${tried.at(-1)!.reason}`;
+}

@@ -1,0 +1,68 @@
+/**
+ * A study: a sweep as data, with a name. Some of its experiments measure how fast the cluster recovers from a
+ * fault; others keep all nodes alive and count false failovers.
+ */
+import { basename, resolve } from 'node:path';
+import { z } from 'zod';
+import { parseData } from '../../base/text/parse-data.ts';
+import { explainUnknownMeasure, type Measure } from '../../judge/results/measures.ts';
+import { usualMeasures } from '../../judge/results/results.ts';
+import { libraryNames } from '../../kafka/clients/index.ts';
+import { modes } from '../../model/cluster/mode.ts';
+import { findByName, isPath, kebabCase, loadDefaultExport } from '../../runner/experiment/data-file.ts';
+import { studyFiles } from '../../runner/experiment/load.ts';
+
+const measure = z.string().refine((text) => explainUnknownMeasure(text) === undefined, {
+  error: ({ input }) => explainUnknownMeasure(String(input)),
+}) as unknown as z.ZodType<Measure, Measure>;
+
+export const studySchema = z.strictObject({
+  name: kebabCase,
+  /** One sentence: what the study compares, and what it shows. */
+  shows: z.string().min(1),
+  mode: z.enum(modes),
+  /** The settings with the values to try, each `role:key=value,value`, like `--set` of a sweep. */
+  set: z.array(z.string()).nonempty(),
+  /** Kafka's defaults, each `role:key=value`. All other points are compared with this one. */
+  defaults: z.array(z.string()).optional(),
+  /** Experiments that break something. Their outage is measured. */
+  speed: z.array(z.string()).nonempty(),
+  /** The field of run.json with the length of the outage. */
+  measure: measure.default(usualMeasures.outage),
+  /** Client libraries of the applications that run besides the probe. */
+  clients: z.array(z.enum(libraryNames)).default([]),
+  /** Experiments that keep all nodes alive: every failover is false. */
+  steadiness: z.array(z.string()).default([]),
+  /** The fields of run.json that count false failovers. Their sum is used. */
+  alarms: z
+    .array(measure)
+    .nonempty()
+    .default([...usualMeasures.alarms]),
+  /** How many times each experiment runs with each value. */
+  repeat: z.int().positive().default(5),
+});
+
+/** A sweep with a name. docs/reference/experiment-format.md lists its fields. */
+export type StudyInput = z.input<typeof studySchema>;
+export type Study = z.output<typeof studySchema>;
+
+/** For the default export of a study file. It only gives the editor the types. */
+export function defineStudy(study: StudyInput): StudyInput {
+  return study;
+}
+
+export async function loadStudies(): Promise<Study[]> {
+  const all = await Promise.all(studyFiles().map(loadFile));
+  return all.sort((a, b) => a.name.localeCompare(b.name, 'en'));
+}
+
+/** @throws UsageError if there is no such study, or the file is not a valid one */
+export async function loadStudy(nameOrPath: string): Promise<Study> {
+  if (isPath(nameOrPath)) return await loadFile(resolve(nameOrPath));
+  return findByName(await loadStudies(), nameOrPath, 'study');
+}
+
+async function loadFile(path: string): Promise<Study> {
+  const data = await loadDefaultExport(path, 'write `export default defineStudy({…})`');
+  return parseData(studySchema, data, basename(path), 'study');
+}

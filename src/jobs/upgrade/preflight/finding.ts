@@ -1,0 +1,66 @@
+/** What the checks before a rehearsal get, and what they find. */
+
+import { maskSetting } from '../../../base/secrets/mask-settings.ts';
+import { shortenList } from '../../../base/text/words.ts';
+import type { TopicSpec } from '../../../kafka/requests/topics.ts';
+import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import type { Mode } from '../../../model/cluster/mode.ts';
+
+export type Properties = Readonly<Record<string, string>>;
+
+/** New values by key; null removes a setting. */
+export type Edit = Readonly<Record<string, string | null>>;
+
+export interface Upgrade {
+  from: string;
+  to: string;
+  mode: Mode;
+}
+
+export interface Finding {
+  /** `blocking` is a no-go. A go depends on the `required` changes, but not on the `optional` ones. */
+  severity: 'blocking' | 'required' | 'optional';
+  /** A phrase without secrets, like `remedy`. */
+  problem: string;
+  remedy: string;
+  /** Can contain secrets. */
+  edit?: Edit;
+  /** The topics to which the edit applies, instead of the brokers. */
+  topics?: ReadonlySet<string>;
+}
+
+export interface Unchecked {
+  subject: string;
+  reason: string;
+}
+
+export interface Inspection {
+  findings: Finding[];
+  notChecked: Unchecked[];
+}
+
+/** Stands for a value that only the user knows. */
+export const unknownValue = '<your value>';
+
+export const formatSetting = (key: string, value: string): string =>
+  `${key}=${value === unknownValue ? value : maskSetting(key, value)}`;
+
+export const listNames = (names: Iterable<string>): string => shortenList([...names].join(', '), 3);
+
+export const splitList = (value = ''): string[] => value.split(/\s*,\s*/).filter((item) => item !== '');
+
+/** Topics with the same problem share one finding. */
+export function inspectTopics(
+  { topics = [], internalTopics = [] }: SetupFiles,
+  inspect: (config: TopicSpec['config']) => Finding[],
+): Finding[] {
+  const found = [...topics, ...internalTopics].flatMap(({ name, config }) =>
+    inspect(config).map((finding) => ({ name, finding })),
+  );
+  return Array.from(Map.groupBy(found, ({ finding }) => JSON.stringify(finding)).values(), (same) => {
+    const { finding } = same[0]!;
+    const names = new Set(same.map(({ name }) => name));
+    const noun = names.size === 1 ? 'topic' : 'topics';
+    return { ...finding, problem: `${finding.problem} (${noun} ${listNames(names)})`, topics: names };
+  });
+}

@@ -1,0 +1,98 @@
+/** What a migration requires of the brokers before it begins. These checks also work in a dry run. */
+import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
+import { kraftAuthorizer, zooKeeperAuthorizer } from './classes.ts';
+import { type Finding, type Properties, splitList, unknownValue } from './finding.ts';
+
+export const checkMigrationLimits = (settings: Properties, kafkaVersion: string): Finding[] => [
+  ...requireBrokerId(settings),
+  ...requireProtocol(settings, getRelease(kafkaVersion)),
+  ...refuseEarlyRoles(settings),
+  ...refuseTakenId(settings),
+  ...replaceAuthorizer(settings),
+  ...requireControllerLogin(settings),
+  ...removeControlPlane(settings),
+];
+
+function requireBrokerId(settings: Properties): Finding[] {
+  const id = settings['broker.id'] ?? settings['node.id'];
+  const generation = settings['broker.id.generation.enable']?.toLowerCase();
+  if ((id ?? '-1') !== '-1' || generation === 'false') return [];
+  // A file without an id can also be an excerpt, or get its id from the start script.
+  const isCertain = id === '-1' || generation === 'true';
+  if (!isCertain && settings['zookeeper.connect'] === undefined) return [];
+  return [
+    {
+      severity: isCertain ? 'blocking' : 'required',
+      problem:
+        'the file sets no broker.id, and a broker with a generated id does not start in migration mode',
+      remedy: "set broker.id to the id in each broker's meta.properties, and disable the generation of ids",
+      // While ids are generated, Kafka rejects a configured id above reserved.broker.max.id.
+      edit: { 'broker.id': unknownValue, 'broker.id.generation.enable': 'false' },
+    },
+  ];
+}
+
+/** Brokers register with their protocol version, which must equal the metadata version of the controllers. */
+function requireProtocol(settings: Properties, release: string): Finding[] {
+  const key = 'inter.broker.protocol.version';
+  const protocol = /^\d+\.\d+/.exec(settings[key] ?? '')?.[0] ?? release;
+  if (compareVersions(protocol, release) >= 0) return [];
+  const hasSeveralDisks = splitList(settings['log.dirs'] ?? settings['log.dir']).length > 1;
+  const [least, broker] = hasSeveralDisks
+    ? ['3.7', 'a broker with several log directories']
+    : [compareVersions(release, '3.9') < 0 ? '3.4' : '3.6', 'a broker']; // KAFKA-17457
+  const isRefused = compareVersions(protocol, least) < 0;
+  return [
+    {
+      severity: isRefused ? 'blocking' : 'required',
+      problem: isRefused
+        ? `in migration mode, ${broker} needs ${key} ${least} or newer, not ${protocol}`
+        : `controllers with the metadata version ${release} do not accept brokers with ${key}=${protocol}`,
+      remedy: `set ${key}=${release} in a separate rolling restart before the migration`,
+      edit: { [key]: release },
+    },
+  ];
+}
+
+/** A file without `zookeeper.connect` can be the one that the brokers will have after the migration. */
+function refuseEarlyRoles(settings: Properties): Finding[] {
+  if (!settings['process.roles']?.includes('broker') || !settings['zookeeper.connect']) return [];
+  const problem =
+    'with process.roles, a broker does not register in ZooKeeper, so the migration never begins';
+  const remedy = 'remove it until the phase kraft-brokers';
+  return [{ severity: 'blocking', problem, remedy, edit: { 'process.roles': null } }];
+}
+
+function refuseTakenId(settings: Properties): Finding[] {
+  const id = settings['broker.id'];
+  if (!splitList(settings['controller.quorum.voters']).some((voter) => voter.startsWith(`${id}@`))) return [];
+  const problem = `a controller in controller.quorum.voters has the id of broker ${id}`;
+  return [{ severity: 'blocking', problem, remedy: 'give the controllers ids that no broker has' }];
+}
+
+/** The brokers need the old authorizer until they leave ZooKeeper, so the finding has no edit. */
+function replaceAuthorizer(settings: Properties): Finding[] {
+  if (settings['authorizer.class.name'] !== zooKeeperAuthorizer) return [];
+  const problem = 'a broker with AclAuthorizer does not start in KRaft mode';
+  const remedy = `use ${kraftAuthorizer} on the controllers, and on each broker from the phase kraft-brokers on`;
+  return [{ severity: 'required', problem, remedy }];
+}
+
+/** Until a controller has loaded the ACLs, it admits only super users. */
+function requireControllerLogin(settings: Properties): Finding[] {
+  const [listener] = splitList(settings['controller.listener.names']);
+  const isAnonymous = splitList(settings['listener.security.protocol.map']).includes(`${listener}:PLAINTEXT`);
+  const hasAcls = /\.(Acl|Standard)Authorizer$/.test(settings['authorizer.class.name'] ?? '');
+  if (!isAnonymous || !hasAcls || settings['super.users']?.includes('User:ANONYMOUS')) return [];
+  const problem = `all nodes are User:ANONYMOUS on the listener ${listener}, and the controllers will reject them`;
+  const remedy = `use mutual TLS or SASL for ${listener}, and add the users of the nodes to super.users`;
+  return [{ severity: 'required', problem, remedy }];
+}
+
+function removeControlPlane(settings: Properties): Finding[] {
+  const listener = settings['control.plane.listener.name'];
+  if (!listener) return [];
+  const problem = 'a broker with control.plane.listener.name does not start in KRaft mode';
+  const remedy = `remove it in the phase kraft-brokers, and do not name the controller listener ${listener}`;
+  return [{ severity: 'required', problem, remedy }];
+}

@@ -1,0 +1,85 @@
+/**
+ * Makes a complete configuration for Kafka's parser, without the user's secrets, files, plug-ins and hosts.
+ */
+import { isIP } from 'node:net';
+import { isReference } from '../../../kafka/setup/broker-config.ts';
+import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
+import type { Coordination } from '../../../model/cluster/migration.ts';
+import { type DocumentedSetting, reservedKafkaKeys } from '../../../model/cluster/settings.ts';
+import type { Releases } from './ask-kafka.ts';
+import { type Properties, splitList } from './finding.ts';
+
+/** These depend on each other, so the parser gets all of them or none. */
+export const listenerKeys: readonly string[] = [
+  ...[...reservedKafkaKeys].filter((key) => key.includes('listener')),
+  ...['security.inter.broker.protocol', 'process.roles'],
+];
+
+/** A broker needs these until it restarts in KRaft mode. */
+export const zooKeeperKeys =
+  /^(zookeeper|inter\.broker\.protocol|log\.message\.format|password\.encoder|control\.plane)\.|^(broker\.id|reserved\.broker)/;
+
+export const omitKeys = (settings: Properties, isOmitted: (key: string) => boolean): Properties =>
+  Object.fromEntries(Object.entries(settings).filter(([key]) => !isOmitted(key)));
+
+/** Also finds the setting behind the prefix of a listener or a SASL mechanism. */
+export function findDocumented(key: string, { before, after }: Releases): DocumentedSetting | undefined {
+  const name = key.replace(/^listener\.name\.[^.]+\.([^.]+\.(?=sasl\.|connections\.max\.reauth))?/, '');
+  return after.nodes.get(name) ?? before.nodes.get(name);
+}
+
+export function selectParsable(settings: Properties, releases: Releases): Properties {
+  const entries = Object.entries(settings).flatMap(([key, written]): [string, string][] => {
+    const value = key.endsWith('listeners') ? replaceHosts(written) : written;
+    if (isUnresolved(value)) return [];
+    if (listenerKeys.includes(key)) return [[key, value]];
+    if (key === 'log.dirs') return [[key, listDirectories(splitList(value).length)]];
+    const type = findDocumented(key, releases)?.type;
+    if (type === undefined || type === 'password' || type === 'class' || isReference(value)) return [];
+    // The parser itself would load the config providers and the assignors.
+    const isExternal = /\.(providers|assignors|url|dirs|ip\.overrides)$/.test(key);
+    return isExternal || reservedKafkaKeys.has(key) ? [] : [[key, value]];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Kafka has rules about IP addresses, such as 0.0.0.0, and does not look them up. */
+const replaceHosts = (listeners: string): string =>
+  listeners.replaceAll(/(?<=:\/\/)[^,]+(?=:\d+\s*(,|$))/g, (host) =>
+    isIP(host.replaceAll(/[[\]]/g, '')) ? host : 'localhost',
+  );
+
+const listDirectories = (count: number): string =>
+  Array.from({ length: Math.max(1, count) }, (_, index) => `/nonexistent/log-${index}`).join();
+
+/** Adds what a broker needs with ZooKeeper, in migration mode or in KRaft mode. */
+export function completeConfiguration(settings: Properties, coordinatedBy: Coordination): Properties {
+  const common: Properties = { 'log.dirs': listDirectories(1), ...settings };
+  if (coordinatedBy === 'quorum') {
+    const roles = settings['process.roles'] || 'broker';
+    const own = omitKeys(common, (key) => zooKeeperKeys.test(key));
+    return addQuorum({ ...own, 'process.roles': roles, 'node.id': roles.includes('controller') ? '1' : '0' });
+  }
+  const withZooKeeper = {
+    ...omitKeys(common, (key) => key === 'process.roles' || key === 'controller.listener.names'),
+    'broker.id': '0',
+    'zookeeper.connect': 'localhost:2181',
+    'zookeeper.metadata.migration.enable': String(coordinatedBy === 'both'),
+  };
+  return coordinatedBy === 'both' ? addQuorum(withZooKeeper) : withZooKeeper;
+}
+
+const defaultProtocols = 'PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL';
+
+function addQuorum(settings: Properties): Properties {
+  const protocols = settings['listener.security.protocol.map'] ?? defaultProtocols;
+  return {
+    ...settings,
+    'controller.quorum.voters': '1@localhost:9093',
+    // With ZooKeeper, the name CONTROLLER often belongs to the control plane listener.
+    ...(!settings['controller.listener.names'] && {
+      'controller.listener.names': 'KRAFT_QUORUM',
+      'listener.security.protocol.map': `KRAFT_QUORUM:PLAINTEXT,${protocols}`,
+    }),
+  };
+}

@@ -1,0 +1,61 @@
+/** The parts of the user's files that neither the rehearsal nor Kafka's parser can check. */
+import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
+import { securitySettings } from '../../../kafka/setup/broker-security.ts';
+import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import type { Releases } from './ask-kafka.ts';
+import { listClasses } from './classes.ts';
+import { needsDynamicQuorum } from './controller-quorum.ts';
+import { listNames, type Unchecked } from './finding.ts';
+import { findDocumented, selectParsable } from './parser-input.ts';
+
+/** @param leftOut the keys that the test cluster does not use */
+export function listUnchecked(
+  { brokerConfig, topics, internalTopics = [] }: SetupFiles,
+  releases: Releases,
+  leftOut: { ofBrokers: readonly string[]; ofTopics: readonly string[] },
+): Unchecked[] {
+  const settings = brokerConfig?.settings ?? {};
+  const parsed = selectParsable(settings, releases);
+  const skipped = leftOut.ofBrokers.filter(
+    (key) => !(key in parsed || securitySettings.test(key) || listClasses(key, settings[key]!).length > 0),
+  );
+  const explain = (key: string): string => {
+    if (isUnresolved(settings[key]!) || key.startsWith('config.providers'))
+      return 'kafka-chaos does not run config providers';
+    return findDocumented(key, releases)
+      ? 'the test cluster does not have your files and hosts'
+      : 'Kafka itself has no such setting';
+  };
+  const ephemeral = (brokerConfig?.cluster?.pools ?? []).flatMap(({ name, isEphemeral }) =>
+    isEphemeral ? name : [],
+  );
+  const unchecked = [
+    ...Array.from(Map.groupBy(skipped, explain), ([reason, keys]) => ({ subject: listNames(keys), reason })),
+    Object.keys(settings).some((key) => securitySettings.test(key)) && {
+      subject: 'your own certificates, logins and permissions',
+      reason: 'the test cluster does not use them',
+    },
+    settings['remote.log.storage.system.enable']?.toLowerCase() === 'true' && {
+      subject: 'tiered storage',
+      reason: 'the test cluster has no remote storage',
+    },
+    needsDynamicQuorum(settings) && {
+      subject: 'whether your controllers start without controller.quorum.voters',
+      reason: 'they do only if kafka-features.sh describe shows the finalized level 1 for kraft.version',
+    },
+    ephemeral.length > 0 && {
+      subject: `restarts with an empty disk (node pool ${listNames(ephemeral)})`,
+      reason: 'these pods have ephemeral storage, but the nodes of the test cluster keep their disks',
+    },
+    leftOut.ofTopics.length > 0 && {
+      subject: `${listNames(leftOut.ofTopics)} of your topics`,
+      reason: 'the test cluster cannot use these settings',
+    },
+    topics !== undefined &&
+      internalTopics.length === 0 && {
+        subject: 'your internal topics',
+        reason: 'the file of --topics does not list __consumer_offsets',
+      },
+  ];
+  return unchecked.filter((each) => each !== false);
+}

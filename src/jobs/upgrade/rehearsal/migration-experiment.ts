@@ -1,0 +1,124 @@
+/** Makes the experiment for a migration from ZooKeeper to KRaft, with rollbacks and failures on request. */
+
+import { renameFields } from '../../../base/compatibility/names.ts';
+import { UsageError } from '../../../base/errors.ts';
+import type { TopicSpec } from '../../../kafka/requests/topics.ts';
+import {
+  type MigrationPhase,
+  migrationPhases,
+  type ReversiblePhase,
+} from '../../../model/cluster/migration.ts';
+import { explainUnsupported } from '../../../model/cluster/mode.ts';
+import { planMigration } from '../../../model/cluster/upgrade-plan.ts';
+import {
+  type Experiment,
+  type ExperimentInput,
+  parseExperiment,
+} from '../../../runner/experiment/experiment.ts';
+import type { StepInput } from '../../../runner/method.ts';
+import { createMethod } from './rehearsal-method.ts';
+import { unchangedInventory, upgradeExpectations, usualTopic } from './upgrade-experiment.ts';
+
+export interface MigrationOptions {
+  /** The version of Kafka during the migration. */
+  kafka: string;
+  /** Roll back to ZooKeeper after this phase, then migrate completely. */
+  rollbackAfter?: ReversiblePhase | undefined;
+  /** The version to upgrade to after the migration. */
+  thenUpgradeTo?: string | undefined;
+  /** Steps to execute during a phase of the final migration. */
+  meanwhile?: Partial<Record<MigrationPhase, StepInput[]>>;
+  /** Steps to execute during a phase before the rollback. */
+  meanwhileFirst?: Partial<Record<ReversiblePhase, StepInput[]>>;
+  /** Nodes that are not restarted in a phase, so that it gets stuck. */
+  skippedNodes?: Partial<Record<MigrationPhase, string[]>>;
+  /** Begin with a migration that gets stuck in this phase, because nodes are not restarted. */
+  stuck?: { phase: ReversiblePhase; skippedNodes: string[]; withinMs: number } | undefined;
+  /** Topics to seed the cluster with, instead of the default ones. */
+  topics?: TopicSpec[] | undefined;
+  /** The longest acceptable time without writes, in addition to the objectives of the run. */
+  maxOutageMs?: number | undefined;
+  /** How many nodes have to crash because of the injected faults; 0 by default. */
+  crashes?: number;
+}
+
+/** The last release with ZooKeeper. Older ones cannot do the whole migration. */
+const bridgeRelease = '3.9';
+
+/** @throws UsageError if Kafka does not support the migration */
+export function migrationExperiment({ kafka, ...request }: MigrationOptions): Experiment {
+  refuseUnsupported(kafka, request.thenUpgradeTo);
+  const shows =
+    'Migrates a cluster under load from ZooKeeper to KRaft, as an operator would, and checks that no data is lost.';
+  return parseExperiment(
+    migration({ name: 'rehearsed-migration', shows, suites: [], ...request }),
+    'upgrade',
+  );
+}
+
+export type MigrationInput = Pick<ExperimentInput, 'name' | 'shows' | 'suites' | 'workload' | 'settings'> &
+  Omit<MigrationOptions, 'kafka'>;
+
+/** The same for the default export of an experiment file. */
+export function migration(input: MigrationInput): ExperimentInput {
+  const {
+    rollbackAfter,
+    thenUpgradeTo,
+    meanwhile = {},
+    meanwhileFirst = {},
+    skippedNodes = {},
+    stuck,
+    topics,
+    maxOutageMs,
+    crashes,
+    ...about
+  } = renameFields(input);
+  const method = createMethod(planMigration({ rollbackAfter, thenUpgradeTo }), {
+    first: { meanwhile: meanwhileFirst },
+    meanwhile,
+    skippedNodes,
+    isCompared: true,
+  });
+  return {
+    suites: ['upgrades'],
+    ...about,
+    modes: ['zk-to-kraft'],
+    // A fault can strike at any moment of a phase.
+    variesByChance: Object.keys({ ...meanwhile, ...meanwhileFirst }).length > 0,
+    workload: { administer: { intervalMs: 1_000 }, newClients: { intervalMs: 1_000 }, ...about.workload },
+    ...(topics !== undefined && { topic: usualTopic }),
+    method: [
+      { do: 'seed', ...(topics !== undefined && { topics }) },
+      ...(stuck === undefined ? [] : getStuck(stuck)),
+      ...method,
+      { do: 'wait', durationMs: 5_000 },
+    ],
+    expectations: [...upgradeExpectations(maxOutageMs, crashes), unchangedInventory],
+  };
+}
+
+function getStuck({ phase, ...stuck }: NonNullable<MigrationOptions['stuck']>): StepInput[] {
+  const before = migrationPhases.slice(0, migrationPhases.indexOf(phase));
+  return [
+    ...before.map((phase): StepInput => ({ do: 'migrate', phase })),
+    { do: 'migrate', phase, ...stuck, expectStuck: true },
+    { do: 'compare-inventory' },
+  ];
+}
+
+function refuseUnsupported(kafka: string, thenUpgradeTo: string | undefined): void {
+  const reason =
+    explainUnsupported('zk-to-kraft', kafka) ??
+    (thenUpgradeTo === undefined ? undefined : explainUnsupported('kraft', thenUpgradeTo));
+  if (reason !== undefined) throw new UsageError(reason);
+  if (!kafka.startsWith(`${bridgeRelease}.`)) {
+    throw new UsageError(
+      `a migration needs Kafka ${bridgeRelease}, the last release with ZooKeeper, not ${kafka}; first upgrade the brokers to that release, following its upgrade notes`,
+    );
+  }
+  if (thenUpgradeTo !== undefined && !/^4\./.test(thenUpgradeTo)) {
+    throw new UsageError(
+      `--then ${thenUpgradeTo}: after the migration on Kafka ${kafka}, only an upgrade to 4.x is possible`,
+    );
+  }
+}

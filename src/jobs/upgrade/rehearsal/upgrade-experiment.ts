@@ -1,0 +1,168 @@
+/** Makes the experiment for a rolling upgrade in KRaft mode. */
+
+import { UsageError } from '../../../base/errors.ts';
+import { comparedMs } from '../../../features/load/measure/phase.ts';
+import type { TopicSpec } from '../../../kafka/requests/topics.ts';
+import { compareVersions, explainUnsupported, type Mode } from '../../../model/cluster/mode.ts';
+import {
+  planRollingUpgrade,
+  type RollbackPoint,
+  rollbackPoints,
+} from '../../../model/cluster/upgrade-plan.ts';
+import { intact, type WrittenExpectation } from '../../../runner/experiment/expectation.ts';
+import {
+  type Experiment,
+  type ExperimentInput,
+  parseExperiment,
+} from '../../../runner/experiment/experiment.ts';
+import type { Step, StepInput } from '../../../runner/method.ts';
+import { createMethod } from './rehearsal-method.ts';
+
+export const upgradeParts = [...rollbackPoints, 'features'] as const;
+type UpgradePart = (typeof upgradeParts)[number];
+
+export interface UpgradeOptions {
+  from: string;
+  to: string;
+  mode: Mode;
+  /** Roll back to the old version when these nodes are upgraded, and then upgrade completely. */
+  rollbackAfter?: RollbackPoint | undefined;
+  /** The longest acceptable time without writes, in addition to the objectives of the run. */
+  maxOutageMs?: number | undefined;
+  /** Topics to create before the upgrade, and to compare after it. */
+  topics?: TopicSpec[] | undefined;
+  /** With a load, a rehearsal with the same version shows the noise, or the effect of new settings. */
+  mayKeepVersion?: boolean;
+  /** Steps to execute during a part of the final upgrade. */
+  meanwhile?: Partial<Record<UpgradePart, StepInput[]>>;
+}
+
+/** @throws UsageError if Kafka does not support the upgrade */
+export function upgradeExperiment(request: UpgradeOptions): Experiment {
+  refuseUnsupported(request);
+  return parseExperiment(rollingUpgrade(request), 'upgrade');
+}
+
+/** The same for the default export of an experiment file. */
+export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
+  const { from, to, mode, topics, meanwhile = {}, maxOutageMs } = request;
+  const inName = (version: string) => version.replaceAll('.', '-');
+  return {
+    name: `upgrade-${inName(from)}-to-${inName(to)}`,
+    shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then upgrades the feature levels.`,
+    modes: [mode],
+    suites: [],
+    workload: { administer: { intervalMs: 1_000 }, newClients: { intervalMs: 1_000 } },
+    ...(topics !== undefined && { topic: usualTopic }),
+    method: [
+      ...(topics === undefined ? [] : [{ do: 'seed' as const, topics }]),
+      ...createMethod(planRollingUpgrade(request), { meanwhile, isCompared: topics !== undefined }),
+      { do: 'wait', durationMs: 5_000 },
+    ],
+    expectations: [
+      ...upgradeExpectations(maxOutageMs),
+      ...(topics === undefined ? [] : [unchangedInventory]),
+    ],
+  };
+}
+
+/** With the user's own topics in the cluster, the measured one need not stand for them. */
+export const usualTopic = { replicationFactor: 3, config: { 'min.insync.replicas': '2' } };
+
+export const unchangedInventory = {
+  name: 'topics, configurations, offsets and ACLs are unchanged',
+  measure: 'inventory.differences',
+  equals: 0,
+} satisfies WrittenExpectation;
+
+/** Replaces the topics with which the experiment seeds its cluster. */
+export function seedTopics(experiment: Experiment, topics: TopicSpec[]): Experiment {
+  const method = experiment.method.map((step) =>
+    step.do === 'seed' && step.topics !== undefined ? { ...step, topics } : step,
+  );
+  return { ...experiment, method };
+}
+
+/** Gives the brokers further settings when they get this version. */
+export function addBrokerSettings(
+  experiment: Experiment,
+  version: string,
+  brokerSettings: Record<string, string>,
+): Experiment {
+  const method = experiment.method.map((step) =>
+    step.do === 'roll' && step.role === 'broker' && step.kafka === version
+      ? { ...step, brokerSettings }
+      : step,
+  );
+  return { ...experiment, method };
+}
+
+/** A restarted broker runs and compiles the code of a leader only once it leads partitions again. */
+const settleMs = 15_000;
+
+/** Makes the speed under load comparable: both periods are long enough, and the same brokers lead in them. */
+export function prepareComparison(experiment: Experiment): Experiment {
+  if (experiment.workload.load === undefined) return experiment;
+  const method: Step[] = [
+    // The seeded topics cost CPU time, so they must be there in both periods.
+    ...experiment.method.flatMap((step): Step[] =>
+      step.do === 'seed' ? [step, { do: 'wait', durationMs: settleMs + comparedMs }] : [step],
+    ),
+    { do: 'await-load', atMostMs: experiment.healAtMostMs, electPreferred: true },
+    { do: 'wait', durationMs: settleMs },
+  ];
+  const steadyMs = method.some((step) => step.do === 'seed') ? experiment.steadyMs : comparedMs;
+  return { ...experiment, method, steadyMs, recoveryMs: comparedMs };
+}
+
+/** What every upgrade and migration has to fulfil. */
+export function upgradeExpectations(
+  maxOutageMs: number | undefined,
+  crashes = 0,
+): ExperimentInput['expectations'] {
+  const ofWrites = {
+    name: 'writes are unavailable only for an acceptable time',
+    measure: 'produce.longestMs',
+  } as const;
+  return [
+    ...(maxOutageMs === undefined ? [] : [{ ...ofWrites, atMost: maxOutageMs }]),
+    {
+      name: 'every topic can be written while one broker restarts',
+      measure: 'topics.fragile',
+      equals: 0,
+    },
+    {
+      name: crashes === 0 ? 'no node crashes' : 'only the expected nodes crash',
+      measure: 'processes.crashes',
+      equals: crashes,
+    },
+    ...intact,
+  ];
+}
+
+function refuseUnsupported({
+  from,
+  to,
+  mode,
+  rollbackAfter,
+  meanwhile,
+  mayKeepVersion,
+}: UpgradeOptions): void {
+  const reason = explainUnsupported('kraft', from) ?? explainUnsupported('kraft', to);
+  if (reason !== undefined) throw new UsageError(reason);
+  if (from === to && (!mayKeepVersion || rollbackAfter !== undefined))
+    throw new UsageError(
+      `--from ${from} --to ${to}: the two versions are the same; specify a newer version with --to`,
+    );
+  if (compareVersions(from, to) > 0)
+    throw new UsageError(`--from ${from} is newer than --to ${to}: Kafka does not support downgrades`);
+  if (mode === 'zk' || mode === 'zk-to-kraft') {
+    throw new UsageError(
+      'upgrades in ZooKeeper mode cannot be rehearsed: upgrade the brokers to 3.9, following its upgrade notes, and then rehearse the migration with --from zk --to kraft --then 4.3.1',
+    );
+  }
+  if (mode !== 'kraft-combined') return;
+  const hint = 'in kraft-combined mode, every node is both a controller and a broker; use "brokers" instead';
+  if (meanwhile?.controllers !== undefined) throw new UsageError(`--fault-in controllers: ${hint}`);
+  if (rollbackAfter === 'controllers') throw new UsageError(`--rollback-after controllers: ${hint}`);
+}

@@ -1,0 +1,150 @@
+/**
+ * Checks the user's broker configuration and topics against an upgrade, and fits them to the test cluster.
+ */
+
+import { basename } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
+import { allSettledOrThrow } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
+import type { DockerDriver } from '../../drivers/docker/driver.ts';
+import { readJavaOutput } from '../../drivers/docker/image-facts.ts';
+import { findKafkaImage, type KafkaImage } from '../../drivers/docker/images/kafka-image.ts';
+import type { ConfigurationSummary, Preflight, UpgradeRequest } from '../../judge/results/upgrade/request.ts';
+import type { TopicSpec } from '../../kafka/requests/topics.ts';
+import {
+  findNewDefaults,
+  findPreparations,
+  hasBrokerSettings,
+  listControllerSettings,
+} from '../../kafka/setup/broker-config.ts';
+import {
+  copyInternalReplicas,
+  describeLeftOut,
+  fitSetup,
+  spreadOverRoles,
+} from '../../kafka/setup/fit-setup.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import { readKnown } from '../session/test-cluster.ts';
+import type { Release } from './preflight/ask-kafka.ts';
+import { applyFindings, writeDiff } from './preflight/edits.ts';
+import type { Inspection } from './preflight/finding.ts';
+import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
+import { listUnchecked } from './preflight/unchecked.ts';
+
+const offsetReplicas = 'offsets.topic.replication.factor';
+
+interface UserConfiguration extends SetupFiles {
+  /** What the brokers get together with the new version. */
+  settingsAfter?: Record<string, string> | undefined;
+  /** How many brokers the test cluster has. */
+  brokers?: number | undefined;
+}
+
+/** Starts the test cluster with the metadata version of the file if that is older, unless `--set` has one. */
+export function addMetadataVersion(cluster: WantedCluster, { brokerConfig }: SetupFiles): WantedCluster {
+  const { settings, kafkaVersion, modes } = cluster;
+  const metadataVersion = brokerConfig?.cluster?.metadataVersion;
+  if (metadataVersion === undefined || modes.includes('zk-to-kraft')) return cluster;
+  if (compareVersions(getRelease(metadataVersion), getRelease(kafkaVersion)) >= 0) return cluster;
+  return { ...cluster, settings: { ...settings, cluster: { metadataVersion, ...settings.cluster } } };
+}
+
+/** What a dry run can find. */
+export function previewConfiguration(request: UpgradeRequest, files: SetupFiles): Preflight {
+  const subject = `whether Kafka ${request.to} accepts your settings, classes and plug-ins`;
+  const hasFiles = (files.brokerConfig ?? files.topics) !== undefined;
+  return summarize(files, {
+    findings: inspectFiles(files, request),
+    notChecked: hasFiles ? [{ subject, reason: 'a dry run does not use the Kafka images' }] : [],
+  });
+}
+
+/**
+ * Finds the image of the new version. If the user names it, the driver's clusters use it too.
+ * @throws UsageError if that image has another version
+ */
+export async function provideNewImage(
+  { from, to, mode }: UpgradeRequest,
+  given: string | undefined,
+  driver: DockerDriver,
+  say: Say,
+): Promise<KafkaImage> {
+  if (to === from) return driver.image;
+  const versionOption = mode === 'zk-to-kraft' ? '--then' : '--to';
+  const image = await findKafkaImage(driver.docker, { version: to, image: given, versionOption, say });
+  if (given !== undefined) driver.addImage(image);
+  return image;
+}
+
+/**
+ * @returns the settings and topics of the test cluster, which already have the changes of the diff
+ * @throws UsageError for values that even the old version refuses
+ */
+export async function checkConfiguration(
+  request: UpgradeRequest,
+  { brokers, settingsAfter = {}, ...original }: UserConfiguration,
+  { docker, image, newImage }: DockerDriver & { newImage: KafkaImage },
+  say: Say,
+): Promise<{ settings: Settings; topics: TopicSpec[]; configuration: ConfigurationSummary }> {
+  const { from, to, mode } = request;
+  const openRelease = async (of: KafkaImage, kafkaVersion: string): Promise<Release> => ({
+    ...(await readKnown({ docker, image: of, kafkaVersion }, original)),
+    runJava: (args, file) => readJavaOutput(docker, of, args, file),
+  });
+  const [before, after] = await allSettledOrThrow([openRelease(image, from), openRelease(newImage, to)]);
+  const unknown = Object.keys(settingsAfter).find((key) => !after.nodes.has(key));
+  // A broker would ignore it, and the rehearsal would seem to have tested it.
+  if (unknown !== undefined) throw new UsageError(`--set-after: Kafka ${to} has no setting "${unknown}"`);
+  // Throws if the files cannot be those of a cluster with the old version.
+  fitSetup(original, before, brokers);
+
+  const { findings, notChecked } = await inspectSetup(original, request, { before, after }, settingsAfter);
+  const files = applyFindings(original, findings);
+  const { brokerConfig, topics = [] } = files;
+  const written = brokerConfig?.settings ?? {};
+  // The diff can remove the only setting of a file.
+  const fitted = fitSetup(hasBrokerSettings(written, before.nodes) ? files : { topics }, before, brokers);
+  for (const line of describeLeftOut(fitted)) say(line);
+  const { kept, security, ...others } = fitted.brokerConfig;
+  const leftOut = { ofBrokers: others.leftOut, ofTopics: fitted.leftOutOfTopics };
+  notChecked.push(...listUnchecked(files, { before, after }, leftOut));
+
+  const internal = copyInternalReplicas(files, brokers);
+  // The user's offsets topic then has a lower minimum of its own, which no broker setting can copy.
+  if (Number(internal[offsetReplicas]) <= Number(kept['min.insync.replicas']))
+    delete internal[offsetReplicas];
+  const hasPreflight = brokerConfig !== undefined || topics.length > 0 || findings.length > 0;
+  return {
+    settings: {
+      ...(security !== undefined && { cluster: { security } }),
+      ...spreadOverRoles({ ...kept, ...internal }, mode),
+    },
+    topics: fitted.topics,
+    configuration: {
+      file: brokerConfig === undefined ? null : basename(brokerConfig.path),
+      kept: Object.keys(kept).length,
+      ...others,
+      ...(security !== undefined && { security }),
+      ...(topics.length > 0 && { topics: { count: topics.length, leftOut: fitted.leftOutOfTopics } }),
+      newDefaults: findNewDefaults(written, before.nodes, after.nodes),
+      preparations: findPreparations(
+        written,
+        request,
+        brokerConfig !== undefined,
+        original.topics !== undefined,
+      ),
+      ...(brokerConfig !== undefined && { controllerSettings: listControllerSettings(written) }),
+      ...(hasPreflight && { preflight: summarize(original, { findings, notChecked }) }),
+    },
+  };
+}
+
+/** Leaves out the edits, which can contain secrets. */
+const summarize = (files: SetupFiles, { findings, notChecked }: Inspection): Preflight => ({
+  findings: findings.map(({ severity, problem, remedy }) => ({ severity, problem, remedy })),
+  diff: writeDiff(files, findings),
+  notChecked,
+});

@@ -1,0 +1,91 @@
+/**
+ * Compares the brokers of a cluster before and after a change: their versions, features and static settings.
+ */
+
+import { shortenList } from '../../base/text/words.ts';
+import { compareItems, type Difference } from '../../kafka/requests/compare-inventory.ts';
+import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
+import { nameBroker } from '../../model/cluster/watched.ts';
+
+const nameBrokers = (ids: readonly number[]) =>
+  shortenList(
+    ids
+      .toSorted((a, b) => a - b)
+      .map(nameBroker)
+      .join(', '),
+    3,
+  );
+
+/** "3.9", or "4.3 on broker-1 and 3.9 on broker-2, broker-3". */
+function describeVersions({ brokers }: ClusterSurvey): { text: string; isMixed: boolean } {
+  const ids = [...brokers.keys()].sort((a, b) => a - b);
+  const byRelease = [...Map.groupBy(ids, (id) => brokers.get(id)!.release)];
+  if (byRelease.length === 1) return { text: byRelease[0]![0], isMixed: false };
+  return {
+    text: byRelease.map(([release, same]) => `${release} on ${nameBrokers(same)}`).join(' and '),
+    isMixed: true,
+  };
+}
+
+export function compareVersions(before: ClusterSurvey, after: ClusterSurvey): string[] {
+  const [was, is] = [describeVersions(before), describeVersions(after)];
+  return was.text === is.text || is.isMixed
+    ? []
+    : [`the Kafka version changed from ${was.text} to ${is.text}`];
+}
+
+/** Such as after a script that has skipped a broker. */
+export function findMixedVersions(before: ClusterSurvey, after: ClusterSurvey): string[] {
+  const { text, isMixed } = describeVersions(after);
+  return isMixed && text !== describeVersions(before).text
+    ? [`the brokers have different versions: ${text}`]
+    : [];
+}
+
+/** Eligible leader replicas replace the value in the brokers' files with that of the controllers. */
+export function findLoweredMinIsr(before: ClusterSurvey, after: ClusterSurvey): Difference[] {
+  const property = 'min.insync.replicas';
+  const [was = 1, is = 1] = [before, after].map(({ brokers, inventory: { brokerConfigs } }) => {
+    const values = Array.from(brokers, ([id, { settings }]) => {
+      const effective = { ...settings, ...brokerConfigs['all brokers'], ...brokerConfigs[`broker ${id}`] };
+      return Number(effective[property] ?? 1);
+    });
+    return Math.max(...values);
+  });
+  const text = `the feature upgrade lowered the brokers' ${property} from ${was} to ${is}`;
+  return is < was ? [{ text, property }] : [];
+}
+
+export function compareFeatures(before: ClusterSurvey, after: ClusterSurvey): string[] {
+  const toItems = ({ features }: ClusterSurvey) => ({ levels: Object.fromEntries(features) });
+  return compareItems('feature', toItems(before), toItems(after)).map(({ text }) =>
+    text.replace(' levels:', ''),
+  );
+}
+
+/**
+ * A restart with other settings is a usual change, so they are only listed. Brokers with the same difference
+ * share a text.
+ */
+export function compareBrokers(before: ClusterSurvey, after: ClusterSurvey): string[] {
+  const findOnlyIn = (one: ClusterSurvey, other: ClusterSurvey) =>
+    [...one.brokers.keys()].filter((id) => !other.brokers.has(id));
+  const [added, removed] = [findOnlyIn(after, before), findOnlyIn(before, after)];
+  const settings = [...before.brokers].flatMap(([id, { settings }]) =>
+    compareItems('', { '': settings }, { '': after.brokers.get(id)?.settings ?? settings }).map(
+      ({ text }) => ({
+        id,
+        text: text.trimStart(),
+      }),
+    ),
+  );
+  return [
+    ...(added.length === 0 ? [] : [`added: ${nameBrokers(added)}`]),
+    ...(removed.length === 0 ? [] : [`gone: ${nameBrokers(removed)}`]),
+    ...Array.from(
+      Map.groupBy(settings, ({ text }) => text),
+      ([text, same]) =>
+        `${same.length === after.brokers.size ? 'all brokers' : nameBrokers(same.map(({ id }) => id))}${text}`,
+    ),
+  ];
+}

@@ -1,0 +1,121 @@
+/**
+ * Finds out which brokers answer. A dead broker stays in the metadata until its session expires, so metadata
+ * alone misses most of the outage that it causes.
+ */
+
+import type { BrokerConnections } from '../../../kafka/requests/broker-connections.ts';
+import { getBudget } from '../../../kafka/requests/budget/broker-budget.ts';
+import { platformaticError } from '../../../kafka/requests/client-errors.ts';
+import { sendHeartbeat } from '../../../kafka/requests/partition-offsets.ts';
+import type { RunClock } from '../../../model/history/clock.ts';
+import type { Snapshot } from './scene.ts';
+
+export interface Silence {
+  /** When the broker last answered, in ns since the run began. */
+  sinceNs: number;
+  /** When that was noticed. */
+  noticedNs: number;
+  /** Whether its port was closed, as that of a stopped process is. */
+  isClosed: boolean;
+  /**
+   * Whether it has joined an ISR since. Then it runs, but cannot be reached from here, like a pod that is not
+   * ready yet.
+   */
+  hasJoinedIsr: boolean;
+}
+
+export interface Heartbeats {
+  /** Sends the requests that are due. It is called every `tickMs`. */
+  tick(brokers: ReadonlyMap<number, string>): void;
+  /** Looks for silent brokers that join an ISR. */
+  add(snapshot: Snapshot): void;
+  /** By broker id. */
+  silent: ReadonlyMap<number, Silence>;
+}
+
+export const tickMs = 100;
+/** Counted in ticks, because no tick happens while this machine stalls. */
+const silentAfterTicks = 5;
+const requestsPerTick = 2;
+
+interface Pulse {
+  answeredNs: number;
+  /** The broker reads no request until then, because of a quota. */
+  mutedUntilNs?: number;
+  isAsking: boolean;
+  /** How many responses the broker had sent to any client of kafka-chaos at the last tick. */
+  responses?: number;
+  /** Since the first request that has not been answered; null if there is none. */
+  waitedTicks: number | null;
+  isClosed: boolean;
+}
+
+/** @param connections must not be used for large requests, behind which a heartbeat would wait */
+export function trackHeartbeats(connections: BrokerConnections, clock: RunClock): Heartbeats {
+  const pulses = new Map<number, Pulse>();
+  const silent = new Map<number, Silence>();
+  /** By broker, the last snapshot before it joined an ISR. */
+  const joinedAfterNs = new Map<number, number>();
+  /** The brokers that have answered since they registered. */
+  const reached = new Set<number>();
+  let previous: Snapshot | undefined;
+  let ticks = 0;
+
+  const hasJoinedIsr = (broker: number, silentSinceNs: number) =>
+    (joinedAfterNs.get(broker) ?? -Infinity) > (reached.has(broker) ? silentSinceNs : -Infinity);
+  const noteAnswer = (broker: number, pulse: Pulse, waitedTicks: Pulse['waitedTicks']) => {
+    Object.assign(pulse, { answeredNs: clock.now(), waitedTicks, isClosed: false });
+    silent.delete(broker);
+    reached.add(broker);
+  };
+
+  const ask = async (broker: number, server: string, pulse: Pulse) => {
+    pulse.isAsking = true;
+    pulse.waitedTicks ??= 0;
+    try {
+      const throttleMs = await connections.send(server, sendHeartbeat);
+      pulse.mutedUntilNs = clock.now() + throttleMs * 1e6;
+      noteAnswer(broker, pulse, null);
+    } catch (error) {
+      pulse.isClosed ||= platformaticError(error as Error).name !== 'CLIENT_TIMEOUT';
+    }
+    pulse.isAsking = false;
+  };
+
+  return {
+    silent,
+    add(snapshot) {
+      for (const { name, isr } of snapshot.partitions.values()) {
+        const before = previous?.partitions.get(name)?.isr ?? isr;
+        for (const id of isr) if (!before.includes(id)) joinedAfterNs.set(id, previous!.askedNs);
+      }
+      for (const [broker, silence] of silent) silence.hasJoinedIsr = hasJoinedIsr(broker, silence.sinceNs);
+      previous = snapshot;
+    },
+    tick(brokers) {
+      ticks++;
+      for (const broker of pulses.keys().filter((id) => !brokers.has(id))) {
+        for (const each of [pulses, silent, reached, joinedAfterNs]) each.delete(broker);
+      }
+      const everyTicks = Math.ceil(brokers.size / requestsPerTick);
+      [...brokers].forEach(([broker, server], turn) => {
+        const first = { answeredNs: clock.now(), isAsking: false, waitedTicks: null, isClosed: false };
+        const pulse: Pulse = pulses.get(broker) ?? first;
+        pulses.set(broker, pulse);
+        // The heartbeat may still be waiting for its turn to reconnect, while the broker already serves the
+        // probe.
+        const { responses } = getBudget(server);
+        if (pulse.waitedTicks !== null && responses > (pulse.responses ?? responses))
+          noteAnswer(broker, pulse, 0);
+        pulse.responses = responses;
+        if (pulse.waitedTicks !== null && ++pulse.waitedTicks >= silentAfterTicks) {
+          const noticedNs = silent.get(broker)?.noticedNs ?? clock.now();
+          const { answeredNs: sinceNs, isClosed } = pulse;
+          silent.set(broker, { sinceNs, noticedNs, isClosed, hasJoinedIsr: hasJoinedIsr(broker, sinceNs) });
+        }
+        const isDue = (ticks + turn) % everyTicks === 0 && clock.now() >= (pulse.mutedUntilNs ?? 0);
+        if (!pulse.isAsking && isDue) void ask(broker, server, pulse);
+      });
+    },
+  };
+}

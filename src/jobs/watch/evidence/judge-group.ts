@@ -1,0 +1,94 @@
+/** Says why a group has not resumed after the change, and how certain that is. */
+
+import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
+import type { Finding } from '../../../model/history/entry.ts';
+import type { Backlog } from './open-transactions.ts';
+import { listNames } from './scene.ts';
+import { fewOffsets, type Position, type TrackedGroup } from './tracked-group.ts';
+
+type Judgement = Omit<Finding, 'statement'>;
+
+const describeLag = (group: TrackedGroup, positions: readonly Position[]): string => {
+  const lag = positions.reduce((sum, each) => sum + group.countUnread(each), 0);
+  return `with ${pluralize(lag, 'record')} waiting`;
+};
+
+const listPartitions = (positions: readonly Position[]): string =>
+  listNames(positions.map(({ partition }) => partition).sort());
+
+export function judgeLostMembers(group: TrackedGroup): Judgement {
+  const text = `group ${group.name} lost all of its members`;
+  const inUse = group.listInUse();
+  const behind = (inUse.length > 0 ? inUse : group.listPositions()).filter(
+    (each) => group.countUnread(each) > 0,
+  );
+  // A job that has finished looks the same as a dead consumer of a quiet topic.
+  if (behind.length === 0) return { state: 'noted', text };
+  // A group that was far behind on all partitions may have been stuck before the change.
+  return { state: inUse.length > 0 ? 'broken' : 'unknown', text: `${text}, ${describeLag(group, behind)}` };
+}
+
+/** Without members, rarer commits can be those of MirrorMaker, which pause at any time. */
+const regularWithinNs = 20e9;
+
+export function judgeCommits(
+  group: TrackedGroup,
+  backlog: Backlog,
+  { sinceNs, nowNs }: { sinceNs: number; nowNs: number },
+): Judgement | undefined {
+  const isOverdue = ({ committedAfterNs, intervalNs }: Position) =>
+    nowNs - Math.max(sinceNs, committedAfterNs) > 3 * intervalNs;
+  const stuck = group
+    .findStuck(sinceNs, backlog)
+    .filter((each) => each.committedAfterNs < sinceNs || isOverdue(each));
+  if (stuck.length === 0) return undefined;
+  const subject = `group ${group.name}`;
+  const judge = (isCertain: boolean, text: string): Judgement => {
+    const hint = 'if such long pauses between commits are normal for this group, pass its name to --allow';
+    return isCertain ? { state: 'broken', text } : { state: 'unknown', text: `${text}; ${hint}` };
+  };
+
+  const leaveUnchecked = (reason: string): Judgement => ({
+    state: 'not-checked',
+    text: `whether ${subject} still reads ${listPartitions(stuck)}`,
+    reason,
+  });
+  const readsOthers = group
+    .listInUse()
+    .some((each) => !stuck.includes(each) && each.committedAfterNs >= sinceNs);
+  const commitsRarely = ({ committedAfterNs, intervalNs, longestPauseNs }: Position) =>
+    nowNs - committedAfterNs < 1.5 * longestPauseNs || (!group.hadMembers && intervalNs >= regularWithinNs);
+  const tooRare = 'it commits too rarely to tell in the time that the watch has waited';
+  if (stuck.every(commitsRarely)) return leaveUnchecked(tooRare);
+
+  const blocked = stuck.filter(
+    ({ partition, offset }) =>
+      Math.abs((backlog.openTransactions.get(partition) ?? Infinity) - offset) <= fewOffsets,
+  );
+  if (blocked.length > 0) {
+    const places = blocked.map(
+      ({ partition }) => `${partition} at offset ${formatCount(backlog.openTransactions.get(partition)!)}`,
+    );
+    const text = `${subject} is blocked by an open transaction in ${listNames(places)}, ${describeLag(group, blocked)}`;
+    // Behind the long transactions of a Flink job, a group waits most of the time.
+    return judge(
+      blocked.some((each) => each.wasCommitting && isOverdue(each)),
+      text,
+    );
+  }
+  if (stuck.every((each) => group.countUnread(each) <= fewOffsets))
+    return leaveUnchecked('the few offsets that it has not committed may be transaction markers');
+  // A sink can flush each partition at another time.
+  if (readsOthers && stuck.every((each) => each.intervalNs === Infinity && !each.wasCommitting))
+    return leaveUnchecked(tooRare);
+  const where = readsOthers ? ` for ${listPartitions(stuck)}` : '';
+  const lastNs = Math.max(sinceNs, ...stuck.map(({ committedAfterNs }) => committedAfterNs));
+  const silence = formatDuration((nowNs - lastNs) / 1e6);
+  const when = lastNs > sinceNs ? `in the last ${silence}` : `in the ${silence} since the change`;
+  const text = `${subject} has not committed${where} ${when}, ${describeLag(group, stuck)}`;
+  // A consumer with a large backlog can stay with one partition for long.
+  return judge(
+    stuck.some((each) => isOverdue(each) && (each.wasCurrent || !readsOthers)),
+    text,
+  );
+}

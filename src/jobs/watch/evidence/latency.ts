@@ -1,0 +1,77 @@
+/** Checks that writes are as fast after the change as before it, on every broker. */
+
+import { formatDuration } from '../../../base/text/words.ts';
+import { computeMedianInterval } from '../../../judge/results/median.ts';
+import { nameBroker } from '../../../model/cluster/watched.ts';
+import type { Operation } from '../../../model/history/entry.ts';
+import { listNames, type Scene } from './scene.ts';
+
+/** Brokers that have just started are somewhat slower, until they have compiled their code. */
+const tooSlow = { factor: 3, ms: 100 };
+const noticeable = { factor: 2, ms: 25 };
+const recentWrites = 20;
+/** A broker without a write in this time leads no probed partition. */
+const leadingWithinNs = 5e9;
+
+export interface Latency {
+  /** @param write an acknowledged write of the probe */
+  add(write: Operation): void;
+  /** Takes the latest writes as those before the change. */
+  rememberBaseline(): void;
+  isTooSlow(): boolean;
+  conclude(): void;
+}
+
+export function trackLatency({ clock, report, isWaived }: Scene): Latency {
+  const recent = new Map<number, Operation[]>();
+  let before = new Map<number, number>();
+
+  /** By broker, in ms. */
+  const getMedians = () =>
+    new Map(
+      [...recent].flatMap(([broker, writes]) => {
+        const isLeading = clock.now() - writes.at(-1)!.completedNs < leadingWithinNs;
+        const times = writes.map(({ invokedNs, completedNs }) => (completedNs - invokedNs) / 1e6);
+        return isLeading ? [[broker, computeMedianInterval(times).median] as const] : [];
+      }),
+    );
+  const findSlower = ({ factor, ms }: typeof tooSlow) =>
+    [...getMedians()]
+      .map(([broker, afterMs]) => ({
+        broker,
+        afterMs,
+        beforeMs: before.get(broker) ?? Math.max(...before.values()),
+      }))
+      .filter(({ beforeMs, afterMs }) => afterMs > Math.max(factor * beforeMs, beforeMs + ms))
+      .sort((a, b) => b.afterMs - a.afterMs);
+  const isTooSlow = () => before.size > 0 && !isWaived('latency') && findSlower(tooSlow).length > 0;
+
+  return {
+    add(write) {
+      if (write.broker === undefined) return;
+      recent.set(write.broker, [...(recent.get(write.broker) ?? []), write].slice(-recentWrites));
+    },
+    rememberBaseline() {
+      before = getMedians();
+    },
+    isTooSlow,
+    conclude() {
+      const statement = 'latency';
+      const measured = getMedians().size;
+      if (before.size === 0 || measured === 0)
+        return report({
+          statement,
+          state: 'not-checked',
+          text: 'latency',
+          reason: 'no write succeeded at the end',
+        });
+      const slower = findSlower(noticeable);
+      if (slower.length === 0) return report({ statement, state: 'proved', text: '' });
+      const where =
+        slower.length === measured ? '' : ` to ${listNames(slower.map(({ broker }) => nameBroker(broker)))}`;
+      const [after, was] = [slower[0]!.afterMs, slower[0]!.beforeMs].map(formatDuration);
+      const text = `writes${where} are slower after the change: the median latency rose from ${was} to ${after}`;
+      report({ statement, state: isTooSlow() ? 'broken' : 'noted', text });
+    },
+  };
+}

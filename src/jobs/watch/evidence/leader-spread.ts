@@ -1,0 +1,67 @@
+/**
+ * Names an uneven spread of leaders after the change. It is no failure: by default, Kafka moves the leaders
+ * back within five minutes.
+ */
+
+import { isOwn } from '../../../kafka/requests/own-resources.ts';
+import type { ClusterState, Partition } from '../../../kafka/requests/partitions.ts';
+import { nameBroker } from '../../../model/cluster/watched.ts';
+import type { Finding } from '../../../model/history/entry.ts';
+import { listNames } from './scene.ts';
+
+export function compareLeaders(
+  before: ClusterState,
+  after: ClusterState,
+  isAllowed: (topic: string) => boolean,
+): Finding[] {
+  const [was, is] = [before, after].map(({ partitions }) =>
+    [...partitions.values()].filter(
+      ({ topic, isInternal }) => !isOwn(topic) && !isInternal && !isAllowed(topic),
+    ),
+  ) as [Partition[], Partition[]];
+  const findLeaders = (partitions: readonly Partition[] = []) =>
+    new Set(partitions.flatMap(({ leader }) => leader ?? []));
+  const topicsBefore = Map.groupBy(was, ({ topic }) => topic);
+  const gathered = [...Map.groupBy(is, ({ topic }) => topic)]
+    .filter(([topic, all]) => findLeaders(all).size === 1 && findLeaders(topicsBefore.get(topic)).size > 1)
+    .map(([topic, all]) => ({ topic, broker: [...findLeaders(all)][0]! }));
+  // A broker that was drained is not the preferred leader of any partition.
+  const preferred = new Set(is.map(({ replicas }) => replicas[0]!));
+  const idle = [...findLeaders(was).difference(findLeaders(is))]
+    .filter((id) => after.brokers.has(id) && preferred.has(id))
+    .sort((a, b) => a - b);
+  const texts = [
+    ...Array.from(
+      Map.groupBy(gathered, ({ broker }) => broker),
+      ([broker, same]) =>
+        `all leaders of ${listNames(same.map(({ topic }) => topic))} are on ${nameBroker(broker)}`,
+    ),
+    ...(idle.length === 0
+      ? []
+      : [
+          `${listNames(idle.map(nameBroker))} no longer ${idle.length > 1 ? 'lead' : 'leads'} any of your partitions`,
+        ]),
+  ];
+  const statement = 'leader-spread';
+  if (texts.length === 0) return [{ statement, state: 'proved', text: '' }];
+  return [
+    {
+      statement,
+      state: 'noted',
+      text: `${texts.join('; ')} (a preferred leader election moves the leaders back)`,
+    },
+  ];
+}
+
+/** Counts the partitions that have another leader on the same replicas. */
+export function countElections(
+  before: ClusterState,
+  after: ClusterState,
+  counts: (partition: Partition) => boolean,
+): number {
+  const isElected = ({ name, leader, replicas }: Partition) => {
+    const was = before.partitions.get(name);
+    return was !== undefined && was.leader !== leader && was.replicas.join() === replicas.join();
+  };
+  return [...after.partitions.values()].filter((each) => counts(each) && isElected(each)).length;
+}

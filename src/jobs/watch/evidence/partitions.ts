@@ -1,0 +1,178 @@
+/** Follows the brokers and partitions of a watched cluster, and feeds the checks that depend on them. */
+
+import { fetchOffer } from '../../../kafka/requests/apis.ts';
+import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
+import { isOwn } from '../../../kafka/requests/own-resources.ts';
+import { namePartition, type Partition } from '../../../kafka/requests/partitions.ts';
+import { fetchMinIsr } from '../../../kafka/requests/topic-limits.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import { inspectPartitions, isWritable } from '../../../kafka/workloads/observers/topic-states.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { Entry, Operation } from '../../../model/history/entry.ts';
+import { isThrottled } from '../../../model/history/measures/outcomes.ts';
+import { getThresholdNs } from '../../../model/history/measures/windows.ts';
+import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
+import type { WatchPlan } from '../plan.ts';
+import { coverBrokers } from './coverage.ts';
+import { trackHandovers } from './handovers.ts';
+import { tickMs, trackHeartbeats } from './heartbeats.ts';
+import type { Latency } from './latency.ts';
+import { compareLeaders, countElections } from './leader-spread.ts';
+import { trackRestarts } from './restarts.ts';
+import { type ConnectedScene, listTopics, type Snapshot } from './scene.ts';
+import type { Snapshots } from './snapshots.ts';
+import { type Probed, trackStalls } from './stalls.ts';
+import { trackTopicOutages } from './topic-outages.ts';
+import type { Truncation } from './truncation.ts';
+
+const heartbeatTimeoutMs = 2_000;
+
+interface Parts {
+  plan: WatchPlan;
+  access: Access;
+  snapshots: Snapshots;
+  truncation: Truncation;
+  latency: Latency;
+  /** Of the probe; Infinity during the warm-up. */
+  getIntervalMs(): number;
+}
+
+export interface PartitionObserver {
+  /** Returns when the scene has ended. */
+  follow(): Promise<void>;
+  notice(entry: Entry): void;
+  conclude(): void;
+}
+
+export async function observePartitions(scene: ConnectedScene, parts: Parts): Promise<PartitionObserver> {
+  const { clock, emit, report, signal, isAllowed } = scene;
+  const { plan, access, snapshots, truncation, latency, getIntervalMs } = parts;
+  const first = snapshots.latest();
+  const topics = listTopics(first);
+  const minIsr = await fetchMinIsr(scene, topics);
+  const inspect = inspectPartitions(minIsr, plan.cluster.release);
+  const isOfUser = ({ topic }: Partition) => !isOwn(topic) && !isAllowed(topic);
+  // The test topic stands in for topics that cannot be seen.
+  const needsStandIn = !plan.visible.allTopics || !first.partitions.values().some(isOfUser);
+  const counts = (each: Partition) => isOfUser(each) || (needsStandIn && each.topic === plan.topic.name);
+
+  /**
+   * By probed partition, its last acknowledged write. Stalls are counted in ticks, as the silence of a broker
+   * is.
+   */
+  const writes = new Map<string, { acknowledgedNs: number; throttledNs?: number; ticks: number }>();
+  const onWrite = (partition: string, write: Operation) => {
+    const last = writes.get(partition);
+    if (last !== undefined && isThrottled(write))
+      writes.set(partition, { ...last, throttledNs: write.completedNs, ticks: 0 });
+    if (write.outcome !== 'ok') return;
+    writes.set(partition, { acknowledgedNs: write.completedNs, ticks: 0 });
+    latency.add(write);
+  };
+  // A little longer than a silence takes to notice, which explains most stalls.
+  const isStalled = (ticks: number) => ticks >= getThresholdNs(getIntervalMs()) / 1e6 / tickMs + 3;
+  const listProbed = ({ partitions }: Snapshot): Probed[] =>
+    [...writes].flatMap(([name, { ticks, ...times }]) => {
+      const partition = partitions.get(name);
+      if (partition === undefined) return [];
+      const looksWritable = isWritable(inspect(partition));
+      return { partition, ...times, isStalled: isStalled(ticks), looksWritable };
+    });
+
+  const forHeartbeats = brokerConnections(access, {
+    clientId: 'kafka-chaos-heartbeat',
+    requestTimeoutMs: heartbeatTimeoutMs,
+    priority: 'urgent',
+  });
+  // A slow first handshake must not count as silence.
+  await Promise.allSettled(first.brokers.values().map((server) => forHeartbeats.send(server, fetchOffer)));
+  const heartbeats = trackHeartbeats(forHeartbeats, clock);
+  const handovers = trackHandovers({ ...scene, connections: forHeartbeats }, first, truncation.isBusy);
+  const findStalls = trackStalls(handovers.watermarks);
+  // A leader learns that its ISR has grown up to half a second before the metadata shows it.
+  const outages = trackTopicOutages(
+    scene,
+    first,
+    inspectPartitions(minIsr, plan.cluster.release, handovers.isAdvancing),
+  );
+  const restarts = trackRestarts(scene, counts);
+  const coverage = coverBrokers(scene, {
+    plan,
+    access,
+    counts: isOfUser,
+    listProbed: () => writes.keys(),
+    onWrite,
+    getIntervalMs,
+  });
+
+  let lastStalls = '';
+  const lookForOutages = (isNewSnapshot: boolean) => {
+    const snapshot = snapshots.latest();
+    const stalls = findStalls(heartbeats.silent, listProbed(snapshot), clock.now());
+    if (!isNewSnapshot && stalls.key === lastStalls) return;
+    if (outages.add(snapshot, stalls) || stalls.key !== lastStalls) snapshots.hurry();
+    lastStalls = stalls.key;
+  };
+  const onSnapshot = (snapshot: Snapshot) => {
+    heartbeats.add(snapshot);
+    handovers.add(snapshot);
+    lookForOutages(true);
+    restarts.add(snapshot, heartbeats.silent);
+    truncation.add(snapshot, heartbeats.silent, (partition) => inspect(partition).needed);
+    if (getIntervalMs() < Infinity) coverage.add(snapshot);
+  };
+  onSnapshot(first);
+
+  const followBrokers = async () => {
+    for (; !signal.aborted; await pause(tickMs, signal)) {
+      for (const write of writes.values()) write.ticks++;
+      heartbeats.tick(snapshots.latest().brokers);
+      lookForOutages(false);
+    }
+  };
+  // A restart can change the brokers' default, and the change can set it for a topic.
+  const followMinIsr = async () => {
+    for (;;) {
+      await pause(Math.max(2_000, 20 * topics.length), signal);
+      if (signal.aborted) return;
+      for (const [topic, value] of await fetchMinIsr(scene, topics).catch(() => [])) minIsr.set(topic, value);
+    }
+  };
+
+  return {
+    async follow() {
+      await using _ = coverage;
+      const isSilent = (broker: number) => heartbeats.silent.has(broker);
+      await Promise.all([
+        snapshots.follow(isSilent, onSnapshot),
+        followBrokers(),
+        followMinIsr(),
+        handovers.follow(() => lookForOutages(false)),
+      ]).finally(forHeartbeats.close);
+    },
+    notice(entry) {
+      restarts.notice(entry);
+      if (entry.type === 'operation' && entry.kind === 'produce' && getWorkload(entry) === probeWorkload)
+        onWrite(namePartition(plan.topic.name, entry.partition), entry);
+    },
+    conclude() {
+      const last = snapshots.latest();
+      restarts.conclude();
+      coverage.conclude();
+      for (const finding of compareLeaders(first, last, isAllowed)) report(finding);
+      const own = [...first.partitions.values()].filter(({ topic }) => topic === plan.topic.name);
+      for (const { broker, fromNs, toNs = null, wasStopped, hadReplicas } of restarts.absences) {
+        const partitions = own.filter(({ replicas }) => replicas.includes(broker)).map(({ index }) => index);
+        if (wasStopped && !hadReplicas)
+          emit({ kind: 'empty-broker-stopped', broker, partitions, fromNs, toNs });
+      }
+      const resolutionMs = Math.ceil(snapshots.getResolutionMs());
+      emit({
+        kind: 'topics-observed',
+        resolutionMs,
+        broken: outages.broken,
+        movedLeaders: countElections(first, last, isOfUser),
+      });
+    },
+  };
+}

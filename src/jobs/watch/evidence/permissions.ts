@@ -1,0 +1,98 @@
+/**
+ * Finds ACLs that were withdrawn during the change and are back at its end, as after a sync that deletes all
+ * rules and adds them again. The probe has another login than the user's applications, so it does not notice
+ * their outage.
+ */
+
+import { formatDuration } from '../../../base/text/words.ts';
+import { fetchAcls, getAclResource, isDeny } from '../../../kafka/requests/inventory.ts';
+import { ifAvailable } from '../../../kafka/requests/request.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import type { ConnectedScene } from './scene.ts';
+
+/** An ACL has about 50 bytes, so this keeps the responses below 5 KB/s. */
+const pausesMs = { shortest: 1_000, perAcl: 10 };
+
+export interface PermissionObserver {
+  /** Returns when the scene has ended. */
+  follow(): Promise<void>;
+  /** @param limitMs the longest outage that the user accepts */
+  conclude(limitMs: number): void;
+}
+
+/** @param whyUnsupported if the brokers cannot list ACLs */
+export async function observePermissions(
+  scene: ConnectedScene,
+  whyUnsupported?: string,
+): Promise<PermissionObserver> {
+  const { connections, clock, report, signal, isAllowed } = scene;
+  const statement = 'permissions-kept';
+  const read = () => connections.sendToAny(fetchAcls);
+  const first = await ifAvailable(read());
+  const withdrawals = trackWithdrawals(first ?? []);
+  const calmPauseMs = Math.max(pausesMs.shortest, pausesMs.perAcl * (first?.length ?? 0));
+  return {
+    async follow() {
+      // Without an authorizer, or the permission to read its rules, there is nothing to follow.
+      while (first != null && !signal.aborted) {
+        await pause(
+          withdrawals.isOngoing() ? Math.max(pausesMs.shortest, calmPauseMs / 10) : calmPauseMs,
+          signal,
+        );
+        const acls = signal.aborted ? null : await read().catch(() => null);
+        if (acls !== null) withdrawals.add(acls, clock.now() / 1e6);
+      }
+    },
+    conclude(limitMs) {
+      if (first === undefined)
+        return report({
+          statement,
+          state: 'not-checked',
+          text: 'ACLs',
+          reason: whyUnsupported ?? 'the Kafka user has no Describe permission',
+        });
+      for (const [acl, ms] of withdrawals.longestMs) {
+        const text = `ACL ${acl} was ${isDeny(acl) ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
+        const resource = getAclResource(acl);
+        if (resource === undefined || !isAllowed(resource))
+          report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
+      }
+      if (calmPauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
+      const text = `whether any ACL was missing for less than ${formatDuration(calmPauseMs)}`;
+      report({
+        statement,
+        state: 'not-checked',
+        text,
+        reason: 'the cluster has too many ACLs to poll them often enough',
+      });
+    },
+  };
+}
+
+/**
+ * `longestMs` has, by ACL, the longest time in which an ALLOW was missing or a new DENY existed. It has only
+ * times that have ended.
+ */
+export function trackWithdrawals(first: readonly string[]): {
+  longestMs: ReadonlyMap<string, number>;
+  add(acls: readonly string[], nowMs: number): void;
+  isOngoing(): boolean;
+} {
+  const before = new Set(first);
+  const sinceMs = new Map<string, number>();
+  const longestMs = new Map<string, number>();
+  return {
+    longestMs,
+    isOngoing: () => sinceMs.size > 0,
+    add(acls, nowMs) {
+      const different = before.symmetricDifference(new Set(acls));
+      const harmful = new Set(different.values().filter((acl) => isDeny(acl) !== before.has(acl)));
+      for (const acl of harmful) if (!sinceMs.has(acl)) sinceMs.set(acl, nowMs);
+      for (const [acl, fromMs] of sinceMs) {
+        if (harmful.has(acl)) continue;
+        longestMs.set(acl, Math.max(longestMs.get(acl) ?? 0, nowMs - fromMs));
+        sinceMs.delete(acl);
+      }
+    },
+  };
+}

@@ -1,0 +1,92 @@
+/** Tells which records the retention of their topic deletes anyway. */
+import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
+import { getTopic, type Partition } from '../../../kafka/requests/partitions.ts';
+import { fetchRetention, type Retention } from '../../../kafka/requests/topic-limits.ts';
+import type { ConnectedScene, Offsets, Snapshot } from './scene.ts';
+
+const lookUpEveryMs = 30_000;
+
+interface LoweredRetention {
+  /** By partition name, the offset below which Kafka will delete at its next check, because of their age. */
+  boundaries: Map<string, number>;
+  /** The topics with a lower retention.bytes. Offsets do not show which records exceed it. */
+  bySize: Set<string>;
+}
+
+export interface Expiry {
+  /**
+   * Looks up the partitions whose last lookup is too old. A lookup by time can reach tiered storage, so name
+   * only those that matter.
+   */
+  refresh(snapshot: Snapshot, partitions: Iterable<string>): Promise<void>;
+  /**
+   * Retention by time may delete the records below this offset before the next refresh. Undefined if that is
+   * unknown.
+   */
+  findBoundary(partition: string): number | undefined;
+  isLimitedBySize(topic: string): boolean;
+  findLowered(snapshot: Snapshot, partitions: Iterable<string>): Promise<LoweredRetention>;
+}
+
+/**
+ * @param retention by topic, as it was before the change
+ * @param getPauseMs the time between two refreshes
+ */
+export function trackExpiry(
+  scene: ConnectedScene,
+  retention: ReadonlyMap<string, Retention>,
+  ends: Offsets,
+  getPauseMs: () => number,
+): Expiry {
+  const { connections, clock } = scene;
+  const lookups = new Map<string, { offset: number | undefined; atMs: number }>();
+  const getRetentionMs = (topic: string) => retention.get(topic)?.ms ?? Infinity;
+  /** Records that expire within this time count as expired. */
+  const getMarginMs = () => 2 * Math.max(lookUpEveryMs, getPauseMs());
+
+  /** @returns by partition name, the first offset that is younger than the age for its topic */
+  const findYounger = async (
+    { brokers }: Snapshot,
+    partitions: Partition[],
+    getAgeMs: (topic: string) => number,
+  ) => {
+    const getTimestampMs = ({ topic }: Partition) => Math.max(0, Date.now() - getAgeMs(topic));
+    const found = await listOffsets({ connections, brokers }, partitions, getTimestampMs);
+    return new Map(
+      [...found].map(([name, { offset }]) => [name, offset < 0 ? (ends.get(name)?.offset ?? 0) : offset]),
+    );
+  };
+
+  return {
+    async refresh(snapshot, names) {
+      const atMs = clock.now() / 1e6;
+      const due = [...names]
+        .filter((name) => atMs - (lookups.get(name)?.atMs ?? -Infinity) > lookUpEveryMs)
+        .flatMap((name) => snapshot.partitions.get(name) ?? [])
+        .filter(({ topic }) => getRetentionMs(topic) < Infinity);
+      const found = await findYounger(snapshot, due, (topic) => getRetentionMs(topic) - getMarginMs());
+      for (const { name } of due) lookups.set(name, { offset: found.get(name), atMs });
+    },
+    findBoundary(name) {
+      if (!retention.has(getTopic(name))) return undefined;
+      if (getRetentionMs(getTopic(name)) <= getMarginMs()) return Infinity;
+      return lookups.has(name) ? lookups.get(name)!.offset : 0;
+    },
+    isLimitedBySize: (topic) => (retention.get(topic)?.bytes ?? Infinity) < Infinity,
+    async findLowered(snapshot, names) {
+      const partitions = [...names].flatMap((name) => snapshot.partitions.get(name) ?? []);
+      const topics = [...new Set(partitions.map(({ topic }) => topic))].filter((topic) =>
+        retention.has(topic),
+      );
+      const now = await fetchRetention(scene, topics).catch(() => retention);
+      const lowered = partitions.filter(
+        ({ topic }) => (now.get(topic)?.ms ?? Infinity) < getRetentionMs(topic),
+      );
+      const isSmaller = (topic: string) => (now.get(topic)?.bytes ?? Infinity) < retention.get(topic)!.bytes;
+      return {
+        boundaries: await findYounger(snapshot, lowered, (topic) => now.get(topic)!.ms),
+        bySize: new Set(topics.filter(isSmaller)),
+      };
+    },
+  };
+}

@@ -1,0 +1,62 @@
+/**
+ * Records when the partitions of the user's topics cannot be written. What was broken before the watch counts
+ * only if it gets worse.
+ */
+import { isOwn } from '../../../kafka/requests/own-resources.ts';
+import type { Partition } from '../../../kafka/requests/partitions.ts';
+import { isSameTopic } from '../../../kafka/requests/topic-ids.ts';
+import {
+  conditions,
+  emitTopicStates,
+  isWritable,
+  type PartitionState,
+} from '../../../kafka/workloads/observers/topic-states.ts';
+import type { Scene, SeenPartition, Snapshot } from './scene.ts';
+import type { Stalls } from './stalls.ts';
+
+export interface TopicOutages {
+  /** @returns whether a partition cannot be written now */
+  add(snapshot: Snapshot, stalls: Stalls): boolean;
+  /** The partitions that could not be written before the watch. */
+  broken: string[];
+}
+
+export function trackTopicOutages(
+  { emit }: Scene,
+  first: Snapshot,
+  inspect: (partition: Partition) => PartitionState,
+): TopicOutages {
+  const ofUser = [...first.partitions.values()].filter(({ topic }) => !isOwn(topic));
+  // Topics that others create meanwhile have no leaders at first, and are not part of the change.
+  const topicIds = new Map(ofUser.map(({ topic, topicId }) => [topic, topicId]));
+  const rank = ({ condition }: PartitionState) => conditions.indexOf(condition);
+  /** The best state that each partition has had, as long as that is not healthy. */
+  const best = new Map(
+    ofUser.map((each) => [each.name, inspect(each)] as const).filter(([, state]) => rank(state) > 0),
+  );
+  const broken = [...best].filter(([, state]) => !isWritable(state)).map(([name]) => name);
+  const emitStates = emitTopicStates(emit);
+
+  const compare = (partition: SeenPartition, stalls: Stalls): PartitionState => {
+    const state = inspect(partition);
+    const before = best.get(partition.name);
+    if (before === undefined || rank(state) > rank(before))
+      return { ...state, waitingSinceNs: stalls.findStart(partition) };
+    best.set(partition.name, state);
+    const waitingSinceNs = isWritable(state) ? stalls.findStart(partition) : undefined;
+    return { ...state, condition: 'healthy', waitingSinceNs };
+  };
+
+  return {
+    add({ partitions }, stalls) {
+      if (topicIds.size === 0) return false;
+      const known = [...partitions.values()].filter(({ topic, topicId }) =>
+        isSameTopic(topicIds.get(topic), topicId),
+      );
+      const states = known.map((each) => compare(each, stalls));
+      emitStates(states);
+      return states.some((each) => !isWritable(each) || each.waitingSinceNs !== undefined);
+    },
+    broken,
+  };
+}

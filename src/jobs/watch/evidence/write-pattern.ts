@@ -1,0 +1,125 @@
+/**
+ * How regularly a topic or a partition gets records, as its offsets show. Times are in ns since the run
+ * began.
+ */
+import { type EpochOffset, listOffsets } from '../../../kafka/requests/partition-offsets.ts';
+import type { Partition } from '../../../kafka/requests/partitions.ts';
+import type { ConnectedScene, Snapshot } from './scene.ts';
+
+/** The first record at or after a time before the watch. */
+export interface Lookup {
+  askedNs: number;
+  /** Infinity if there is none. */
+  foundNs: number;
+}
+
+/** The steps are uneven, so that they do not all fall into the bursts of a periodic job. */
+const recentAgesS = [300, 227, 163, 109, 79, 53, 37, 23, 13, 7, 3];
+const oldAgesS = [3_500, 2_300, 1_100];
+/** A log with longer pauses is not written steadily. */
+const longestSteadyPauseNs = 30e9;
+/** A shorter burst of records is no pattern. */
+const shortestPatternNs = 3e9;
+const fewestWrites = 3;
+const jitterNs = 1e9;
+
+/**
+ * @returns by partition name, the lookups from the oldest to the newest; only for partitions with recent
+ *   records
+ */
+export async function lookUpPastWrites(
+  { connections, clock }: ConnectedScene,
+  { brokers }: Snapshot,
+  partitions: readonly Partition[],
+): Promise<Map<string, Lookup[]>> {
+  const [nowMs, nowNs] = [Date.now(), clock.now()];
+  const lookUp = (wanted: readonly Partition[], ageS: number) =>
+    listOffsets({ connections, brokers }, wanted, () => nowMs - ageS * 1_000);
+  const recent = await lookUp(partitions, recentAgesS[0]!);
+  const active = partitions.filter(({ name }) => (recent.get(name)?.offset ?? -1) >= 0);
+  const past = new Map<string, Lookup[]>(active.map(({ name }) => [name, []]));
+  for (const ageS of [...oldAgesS, ...recentAgesS]) {
+    const found = await lookUp(active, ageS);
+    for (const [name, lookups] of past) {
+      const timestampMs = found.get(name)?.timestampMs;
+      const foundNs = timestampMs === undefined ? Infinity : nowNs + Math.min(0, timestampMs - nowMs) * 1e6;
+      lookups.push({ askedNs: nowNs - ageS * 1e9, foundNs });
+    }
+  }
+  return past;
+}
+
+export class WritePattern {
+  /** When the last new record was seen. */
+  writtenNs = -Infinity;
+  /** That record was written after this time. */
+  writtenAfterNs = -Infinity;
+  /** Pauses with an election in them do not count. */
+  longestPauseNs = 0;
+  /** Whether records came until an election, and none after it. */
+  hasStoppedAtElection = false;
+  /** Whether it was written throughout the hour before the watch, which few batch jobs do. */
+  readonly isLongRunning: boolean;
+
+  #firstNs = Infinity;
+  #writes = 0;
+  #electedNs = -Infinity;
+  #last: (EpochOffset & { sampledNs: number }) | undefined;
+
+  readonly #partitions: number;
+
+  constructor(past: readonly Lookup[] = [], partitions = 1) {
+    this.#partitions = partitions;
+    const isPrompt = ({ askedNs, foundNs }: Lookup) => foundNs - askedNs <= longestSteadyPauseNs;
+    this.isLongRunning = past.length > 0 && past.slice(0, oldAgesS.length + 1).every(isPrompt);
+    for (const { askedNs, foundNs } of past.slice(oldAgesS.length)) {
+      if (foundNs === Infinity || foundNs <= this.writtenNs) continue;
+      this.#addWrite(foundNs, foundNs - askedNs);
+      this.writtenAfterNs = askedNs;
+    }
+  }
+
+  /** Whether it got records again and again, with or without long pauses. */
+  get isRepeated(): boolean {
+    return this.#writes >= fewestWrites && this.writtenNs - this.#firstNs >= shortestPatternNs;
+  }
+
+  get isSteady(): boolean {
+    return this.isRepeated && this.longestPauseNs <= longestSteadyPauseNs;
+  }
+
+  wasSteadyAt(timeNs: number): boolean {
+    return this.isSteady && this.#firstNs <= timeNs;
+  }
+
+  /**
+   * Whether its silence at this time was no longer than its usual pauses, of which samples show only a part.
+   */
+  wasActiveAt(timeNs: number): boolean {
+    return timeNs - this.writtenNs <= 2 * this.longestPauseNs + jitterNs;
+  }
+
+  /** @param end the high watermark that the leader has just reported */
+  add({ offset, leaderEpoch }: EpochOffset, sampledNs: number): void {
+    const last = this.#last;
+    this.#last = { offset, leaderEpoch, sampledNs };
+    if (last === undefined) return;
+    if (offset > last.offset) {
+      const isFirstSinceElection = this.#electedNs >= this.writtenNs;
+      this.#addWrite(sampledNs, isFirstSinceElection ? 0 : last.sampledNs - this.writtenNs);
+      this.writtenAfterNs = last.sampledNs;
+      // Kafka aborts the transaction of a producer that has died, with one marker in each partition.
+      this.hasStoppedAtElection &&= isFirstSinceElection && offset - last.offset <= this.#partitions;
+    }
+    if (leaderEpoch === last.leaderEpoch) return;
+    // The new records of this sample may all be from before the election.
+    this.hasStoppedAtElection ||= this.wasActiveAt(last.sampledNs);
+    this.#electedNs = sampledNs;
+  }
+
+  #addWrite(timeNs: number, pauseNs: number): void {
+    if (this.#writes++ > 0) this.longestPauseNs = Math.max(this.longestPauseNs, pauseNs);
+    this.#firstNs = Math.min(this.#firstNs, timeNs);
+    this.writtenNs = timeNs;
+  }
+}

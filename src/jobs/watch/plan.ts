@@ -1,0 +1,185 @@
+/** What a watch will do in a cluster. Planning only reads, and refuses what cannot work. */
+
+import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import { requireTopic } from '../../features/pipeline/run/topics.ts';
+import type { Objectives } from '../../judge/results/objectives/schema.ts';
+import { openAdmin } from '../../kafka/requests/admin.ts';
+import { mayUseGroup } from '../../kafka/requests/group-offsets.ts';
+import { nameResources, watchPrefix } from '../../kafka/requests/own-resources.ts';
+import { payloadBytes } from '../../kafka/requests/payload.ts';
+import { findVisibility, type Visibility } from '../../kafka/requests/visibility.ts';
+import { nameGroup } from '../../kafka/workloads/consumer.ts';
+import { unknownRelease } from '../../model/cluster/mode.ts';
+import { nameBroker } from '../../model/cluster/watched.ts';
+import { getThresholdNs } from '../../model/history/measures/windows.ts';
+import { intact } from '../../runner/experiment/expectation.ts';
+import { type Experiment, parseExperiment } from '../../runner/experiment/experiment.ts';
+import { describePipelineLoad } from '../../runner/experiment/pipeline.ts';
+import { loadRecord } from '../../runner/experiment/pipeline-record.ts';
+import { refuseTokenlessClients } from '../../runner/experiment/refuse-tokenless-clients.ts';
+import { countProbedPartitions, hasOwnGroup, listLibraries } from '../../runner/experiment/workload.ts';
+import { chooseSlowInterval } from '../../runner/loop/slow-start.ts';
+import type { EquippedExperiment } from '../../runner/suite/plan.ts';
+import type { TeamSetup } from '../session/team-setup.ts';
+import { findTarget, type Target, type WantedTarget } from './find-target.ts';
+import { explainUnsupported } from './needed-requests.ts';
+import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';
+
+export interface WatchRequest extends WantedTarget {
+  /** A topic that exists, instead of a new one. */
+  topic?: string | undefined;
+  /** Records a second, over all partitions. */
+  rate?: number | undefined;
+  /** Without it, outages of any length pass. */
+  maxOutageMs?: number | undefined;
+  /** Names or patterns of what may change or stop. */
+  allowed?: readonly string[] | undefined;
+  /** Whether the watch is inconclusive if Kafka shows no change. */
+  isChangeRequired?: boolean | undefined;
+  /** How long the cluster may need to be healthy after the change. */
+  recoverWithinMs?: number | undefined;
+  setup?: TeamSetup;
+  out?: string | undefined;
+  /** The command that repeats this watch, for the report. */
+  repeatCommand?: string | undefined;
+}
+
+export interface WatchPlan extends Target {
+  topic: WatchedTopic;
+  group: string;
+  /** All groups that will read the topic. */
+  groups: string[];
+  experiment: Experiment;
+  objectives?: Objectives | undefined;
+  /**
+   * The probe begins with this interval, and shortens it to that of the experiment if the cluster stays fast.
+   */
+  firstIntervalMs: number;
+  allowed: readonly string[];
+  visible: Visibility;
+}
+
+export const javaNeedsDocker = 'Java clients run in containers, and "watch" does not use Docker';
+/** Brokers with much data need minutes to catch up. */
+const usualRecoveryMs = 300_000;
+
+const watching = {
+  name: 'watch',
+  shows: 'Measures how your own change to the cluster affects clients.',
+  steadyMs: 2_000,
+  method: [],
+  recoveryMs: 2_000,
+  expectations: intact,
+};
+
+/** @throws UsageError or EnvironmentError with one sentence */
+export async function planWatch(request: WatchRequest, say: Say): Promise<WatchPlan> {
+  const bare = parseExperiment(watching, 'watch');
+  const { workload, objectives }: EquippedExperiment = request.setup?.equip(bare) ?? bare;
+  const { applications, pipeline } = workload;
+  if (listLibraries({ applications }).some(({ javaVersion }) => javaVersion !== undefined))
+    throw new UsageError(`${javaNeedsDocker}; start your Java service with --app`);
+  const target = await findTarget(request, say);
+  const { cluster } = target;
+  refuseTokenlessClients({ ...bare, workload }, cluster.access);
+  await using admin = openAdmin(cluster.access, 'kafka-chaos');
+  const { topic: name, group } = nameResources(watchPrefix);
+  const topic = await (request.topic === undefined
+    ? planNewTopic(admin, cluster, name)
+    : inspectNamedTopic(admin, cluster, request.topic));
+  if (pipeline !== undefined) {
+    await loadRecord(pipeline.record);
+    for (const each of [pipeline.input!, pipeline.output!].flat()) await requireTopic(admin, each);
+  }
+  const consumer =
+    explainUnsupported(cluster.offer, 'ownGroup') === undefined &&
+    (await mayUseGroup(admin.connections, group));
+  const intervalMs = chooseInterval(countProbedPartitions(topic.partitions, cluster.topology), request);
+  const experiment = parseExperiment(
+    {
+      ...watching,
+      topic: { partitions: topic.partitions, replicationFactor: topic.replicationFactor },
+      workload: {
+        ...workload,
+        intervalMs,
+        consumer,
+        applications: applications.map((each) => ({
+          ...each,
+          intervalMs: Math.max(each.intervalMs, intervalMs),
+          reads: consumer,
+        })),
+      },
+      healAtMostMs: request.recoverWithinMs ?? usualRecoveryMs,
+    },
+    'watch',
+  );
+  const readers = experiment.workload.applications.filter(hasOwnGroup);
+  const groups = consumer ? [group, ...readers.map(({ client }) => nameGroup(client, group))] : [];
+  const { allowed = [] } = request;
+  const visible = await findVisibility(admin.connections);
+  const firstIntervalMs =
+    request.rate === undefined ? chooseSlowInterval(intervalMs, request.maxOutageMs) : intervalMs;
+  return { ...target, topic, group, groups, experiment, objectives, firstIntervalMs, allowed, visible };
+}
+
+/** Records a second. Each partition gets at least one. */
+const usualRate = { ofAll: 30, ofOne: 10 };
+const intervalsMs = { shortest: 20, longest: 1_000 };
+
+/** @throws UsageError if an outage above the limit could stay unnoticed */
+export function chooseInterval(
+  partitions: number,
+  { rate, maxOutageMs = Infinity }: Pick<WatchRequest, 'rate' | 'maxOutageMs'>,
+): number {
+  const perSecond = rate ?? Math.max(partitions, Math.min(usualRate.ofAll, usualRate.ofOne * partitions));
+  const intervalMs = Math.max(intervalsMs.shortest, Math.floor((1_000 * partitions) / perSecond));
+  if (intervalMs > intervalsMs.longest)
+    throw new UsageError(
+      `each partition needs at least one record per second; use --rate ${partitions} or more`,
+    );
+  const [noticedMs, finestMs] = [getThresholdNs(intervalMs) / 1e6, getThresholdNs(0) / 1e6];
+  if (maxOutageMs >= noticedMs) return intervalMs;
+  if (maxOutageMs < finestMs)
+    throw new UsageError(`outages shorter than ${finestMs} ms cannot be measured; raise --max-outage`);
+  throw new UsageError(
+    `at ${perSecond} records per second, outages shorter than ${formatDuration(noticedMs)} cannot be detected; to check a --max-outage this short, use --rate ${Math.ceil((perSecond * noticedMs) / maxOutageMs) + 1}`,
+  );
+}
+
+/** What the owner of a cluster wants to know before it begins. */
+export function announceWatch({ cluster, topic, groups, experiment, visible }: WatchPlan): string[] {
+  const { intervalMs = 0, applications, pipeline } = experiment.workload;
+  const invisible = [...(visible.allTopics ? [] : ['topics']), ...(visible.allGroups ? [] : ['groups'])].join(
+    ' and ',
+  );
+  const probed = countProbedPartitions(topic.partitions, cluster.topology);
+  const perSecond = [intervalMs, ...applications.map((each) => each.intervalMs)].reduce(
+    (sum, ms) => sum + (1_000 * probed) / ms,
+    0,
+  );
+  const uncovered = shortenList(topic.uncovered.map(nameBroker).join(', '));
+  const ofGroups = 'Read permission on groups with the prefix kafka-chaos-';
+  const whyNoGroup = explainUnsupported(cluster.offer, 'ownGroup') ?? `that would need ${ofGroups}`;
+  const software =
+    cluster.release === unknownRelease ? 'an unknown version of Kafka' : `Kafka ${cluster.release}`;
+  return [
+    `Watching ${pluralize(cluster.brokers.length, 'broker')} with ${software}. kafka-chaos injects no faults.`,
+    `kafka-chaos writes up to ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
+    ...(pipeline === undefined
+      ? []
+      : [
+          `To test your pipeline, kafka-chaos will also ${describePipelineLoad(pipeline)}. These records are not deleted, and every consumer of these topics will receive them.`,
+        ]),
+    `kafka-chaos needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on the test topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because ${whyNoGroup}.`}`,
+    ...(invisible === ''
+      ? []
+      : [
+          `The Kafka user does not have Describe permission on all ${invisible}, so kafka-chaos checks only the ${invisible} that it can see.`,
+        ]),
+    ...(topic.uncovered.length === 0
+      ? []
+      : [`No partition of the topic has its leader on ${uncovered}, so outages there may go unnoticed.`]),
+  ];
+}

@@ -1,0 +1,119 @@
+/** Measures a change that somebody else makes: an ordinary run, with the change in place of a method. */
+import { unlessAborted } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
+import { formatDuration } from '../../base/text/words.ts';
+import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
+import { type ClusterSurvey, surveyCluster } from '../../kafka/requests/survey.ts';
+import type { Access } from '../../model/cluster/access.ts';
+import { defaultSizes } from '../../model/cluster/mode.ts';
+import type { EventBody } from '../../model/history/entry.ts';
+import type { Change } from '../../runner/change.ts';
+import type { SuiteReporter } from '../../runner/suite/run-suite.ts';
+import { openSession } from '../session/session.ts';
+import { findCommonGround } from './common-ground.ts';
+import { compareSurveys } from './differences.ts';
+import { watchedDriver } from './driver.ts';
+import { collectEvidence } from './evidence/index.ts';
+import { findExpiredGroups } from './expired-offsets.ts';
+import { type FollowedOperator, followOperator } from './follow-operator.ts';
+import { findMarksFile, followMarks } from './marks.ts';
+import type { WatchPlan, WatchRequest } from './plan.ts';
+
+export type Ending = Omit<Extract<EventBody, { kind: 'change-ended' }>, 'kind'>;
+
+/** Who makes the change. */
+export interface Changer {
+  /** For reports; null if there is no command. */
+  command: string | null;
+  /** Is called when all is measured. Returns when the change is over. */
+  act(tools: {
+    marksFile: string;
+    mark(text: string): void;
+    operator?: FollowedOperator | undefined;
+  }): Promise<Ending>;
+  /** Ends the watch at once, with a report. */
+  cutShort: AbortSignal;
+}
+
+interface Surroundings {
+  say: Say;
+  /** Ends the watch without a report. */
+  signal: AbortSignal;
+  begin: SuiteReporter['begin'];
+}
+
+/** Corrections of the system time are smaller. */
+const noticeableSleepMs = 3_000;
+
+/** @throws UsageError if the folder of the results cannot be used */
+export async function watchChange(
+  plan: WatchPlan,
+  { out, maxOutageMs, isChangeRequired, repeatCommand }: WatchRequest,
+  { command, act, cutShort }: Changer,
+  { say, signal, begin }: Surroundings,
+) {
+  await using session = await openSession({ what: 'watch', out, seed: 1 }, say, signal);
+  const { folder } = session;
+  const { allowed } = plan;
+  await using cleanUp = new AsyncDisposableStack();
+  let start: { access: Access; admin: Admin; survey: ClusterSurvey } | undefined;
+  const takeFirstSurvey = async (access: Access) => {
+    const admin = cleanUp.use(openAdmin(access, 'kafka-chaos'));
+    start = { access, admin, survey: await surveyCluster(admin) };
+  };
+  const change: Change = {
+    cutShort,
+    observe: (observation) => collectEvidence(plan, start!.access, observation),
+    async happen({ enter, emit, signal: disturbed }) {
+      const marksFile = findMarksFile(folder);
+      const mark = (text: string) => emit({ kind: 'mark', text });
+      // Marks may follow while the cluster recovers.
+      cleanUp.use(followMarks(marksFile, mark));
+      const [beganMs, runningMs] = [Date.now(), performance.now()];
+      enter('fault');
+      emit({
+        kind: 'change-began',
+        command,
+        maxOutageMs: maxOutageMs ?? null,
+        allowed: [...allowed],
+        ...(isChangeRequired && { isRequired: true }),
+      });
+      const doubt = (what: string) => emit({ kind: 'trouble', what });
+      using operator = plan.operator && followOperator(plan.operator, { mark, doubt });
+      emit({ kind: 'change-ended', ...(await unlessAborted(act({ marksFile, mark, operator }), disturbed)) });
+      // The clock of the run does not advance while the machine is suspended.
+      const sleptMs = Date.now() - beganMs - (performance.now() - runningMs);
+      if (sleptMs > noticeableSleepMs)
+        emit({
+          kind: 'trouble',
+          what: `this machine was asleep for ${formatDuration(sleptMs)} and measured nothing in that time`,
+        });
+    },
+    async compare() {
+      const { admin, survey } = start!;
+      try {
+        const { before, after, unsupported } = findCommonGround(survey, await surveyCluster(admin));
+        const expired = await findExpiredGroups(admin, before, after);
+        return { ...compareSurveys(before, after, allowed, expired), unsupported };
+      } catch (error) {
+        return {
+          kind: 'trouble',
+          what: `the cluster could not be compared with its state before the change: ${(error as Error).message}`,
+        };
+      }
+    },
+  };
+  const { experiment, objectives, cluster } = plan;
+  const run = {
+    index: 0,
+    n: 1,
+    experiment,
+    objectives,
+    mode: cluster.topology.mode,
+    sizes: defaultSizes,
+    settings: experiment.settings,
+    command: repeatCommand,
+  };
+  const driver = watchedDriver(plan, { folder, onProvided: takeFirstSurvey }, say);
+  return await session.run([run], driver, { change, retry: false, begin });
+}

@@ -1,0 +1,66 @@
+/** The known reasons for which an outage can be longer than in earlier runs, although nothing got worse. */
+import { variedByChance } from '../../../base/compatibility/names.ts';
+import { getValue } from '../../results/measures.ts';
+import type { Metric } from '../../results/metrics.ts';
+import type { Run } from '../../results/run-json.ts';
+
+export interface Sides {
+  base: readonly Run[];
+  head: readonly Run[];
+  /** Whether the Kafka version or a setting differs. */
+  hasChanged: boolean;
+}
+
+/** @returns by how much chance alone can exceed the usual limit of the outage, in ms */
+export function getNaturalSpreadMs(metric: Metric, sides: Sides): number {
+  if (sides.head.some((run) => run.variesByChance ?? variedByChance(run.experiment))) return Infinity;
+  return (
+    (metric.chanceMs ?? 0) +
+    allowForLeadership(metric, sides) +
+    // Either a session timeout or the healing ends an outage, but not both.
+    Math.max(allowForHeartbeat(metric, sides), allowForHealing(metric, sides))
+  );
+}
+
+const luckyBaseline = { mostRuns: 2, share: 0.15 };
+
+/**
+ * A session ends up to a third earlier if the last heartbeat was long ago. A repetition cannot show that the
+ * only earlier runs had such luck. After a change, however, that change is the likelier cause.
+ */
+function allowForHeartbeat({ measure }: Metric, { base, hasChanged }: Sides): number {
+  if (hasChanged || base.length > luckyBaseline.mostRuns) return 0;
+  return luckyBaseline.share * Math.min(...base.map((run) => getValue(run, measure) ?? 0));
+}
+
+/**
+ * A coordinator or a controller leads a partition in some runs only. Then reads stop for as long as writes.
+ */
+function allowForLeadership({ measure }: Metric, { base, head }: Sides): number {
+  if (!head.some(hasHitLeader)) return 0;
+  const spared = base.filter((run) => !hasHitLeader(run) && getValue(run, measure) === 0);
+  return 1.5 * Math.max(0, ...spared.map(({ produce }) => produce.longestMs ?? 0));
+}
+
+const hasHitLeader = ({ faults }: Run): boolean => faults.some(({ evidence }) => evidence['partitions led']);
+
+/**
+ * An outage that lasts until nodes have started again is longer on a machine that starts them more slowly.
+ */
+function allowForHealing({ measure }: Metric, { base, head }: Sides): number {
+  const beforeMs = Math.max(...base.map(getBlockingHealingMs));
+  // Writes can continue while admin requests wait for the controllers to start.
+  const hasWaited = beforeMs > 0 && base.some((run) => (getValue(run, measure) ?? 0) >= beforeMs / 2);
+  return hasWaited ? Math.max(0, Math.min(...head.map(getBlockingHealingMs)) - beforeMs) : 0;
+}
+
+/** How long it took to heal the faults, if the cluster was still unavailable when that began. */
+function getBlockingHealingMs({ phases, faults, produce, admin }: Run): number {
+  const outages = [...produce.partitions, ...(admin?.partitions ?? [])].flatMap(({ windows }) => windows);
+  const healing = phases.find(
+    ({ name, atMs }) =>
+      name === 'healing' && outages.some(({ fromMs, toMs }) => fromMs < atMs && atMs < (toMs ?? Infinity)),
+  );
+  if (healing === undefined) return 0;
+  return Math.max(0, ...faults.map(({ healedAtMs }) => (healedAtMs ?? 0) - healing.atMs));
+}

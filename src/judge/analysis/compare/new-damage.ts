@@ -1,0 +1,90 @@
+/** Guarantees and statements that HEAD breaks and BASE did not. */
+
+import { hasMinimum } from '../../../base/text/quantity.ts';
+import { getValue } from '../../results/measures.ts';
+import { listMetrics, type Metric } from '../../results/metrics.ts';
+import type { Run } from '../../results/run-json.ts';
+import type { Cell } from './cells.ts';
+
+export interface Violations {
+  count: number;
+  affectedRuns: number;
+  /** The runs that checked the guarantee. */
+  runs: number;
+}
+
+export interface BrokenGuarantee {
+  violation: string;
+  base: Violations;
+  head: Violations;
+}
+
+/** How many records a known defect damages depends on timing, so only a much larger number is news. */
+const muchMore = { ratio: 10, records: 100 };
+
+/**
+ * They need no statistics: one lost record is proof. The opposite proves nothing, so HEAD is never better.
+ */
+export function findBrokenGuarantees({ base, head }: Pick<Cell, 'base' | 'head'>): BrokenGuarantee[] {
+  // Without a baseline, nothing says what is usual, so the run's own verdict stands.
+  const judged = base.length > 0 ? head : head.filter(({ outcome }) => outcome === 'failed');
+  const violated = new Map(judged.flatMap(listViolated).map(({ measure, label }) => [measure, label]));
+  return [...violated].flatMap(([measure, violation]) => {
+    const readCounts = (runs: readonly Run[]) => runs.flatMap((run) => getValue(run, measure) ?? []);
+    const [before, now] = [readCounts(base), readCounts(head)];
+    const known = Math.max(0, ...before);
+    const isNew =
+      known === 0 || Math.max(...now) >= Math.max(muchMore.ratio * known, known + muchMore.records);
+    return isNew ? { violation, base: addUp(before), head: addUp(now) } : [];
+  });
+}
+
+const addUp = (counts: readonly number[]): Violations => ({
+  count: counts.reduce((a, b) => a + b, 0),
+  affectedRuns: counts.filter((count) => count > 0).length,
+  runs: counts.length,
+});
+
+/**
+ * The guarantees that a run violated, without the damage that its experiment causes on purpose.
+ *
+ * An experiment declares such damage by expecting it. It has side effects: after records are lost, consumers
+ * skip others. So for the same records, only the guarantees that the experiment still expects to hold count.
+ */
+export function listViolated(run: Run): Metric[] {
+  const metrics = listMetrics(run).filter(({ role }) => role === 'guarantee');
+  const findExpectation = ({ measure }: Metric) => run.expectations.find((each) => each.measure === measure);
+  const intended = metrics.filter((metric) => hasMinimum(findExpectation(metric)?.bound ?? ''));
+  return metrics.filter((metric) => {
+    if (!getValue(run, metric.measure) || intended.includes(metric)) return false;
+    const expectation = findExpectation(metric);
+    // The experiment tolerates this much.
+    if (expectation?.outcome === 'passed' && expectation.measured) return false;
+    return expectation !== undefined || !intended.some((damaged) => haveSameRecords(damaged, metric));
+  });
+}
+
+const haveSameRecords = (one: Metric, other: Metric): boolean =>
+  one.owner === other.owner || one.owner === undefined || other.owner === undefined;
+
+export interface NewFailure {
+  name: string;
+  /** In how many runs of HEAD it failed. */
+  runs: number;
+}
+
+/** Statements that failed in HEAD, and in no run of BASE. */
+export function findNewFailures({ base, head }: Pick<Cell, 'base' | 'head'>): NewFailure[] {
+  const known = new Set(base.flatMap(listFailed));
+  const failed = head.flatMap(listFailed).filter((name) => !known.has(name));
+  return [...Map.groupBy(failed, (name) => name)].map(([name, { length }]) => ({ name, runs: length }));
+}
+
+/** The names of the statements that a run broke. */
+export function listFailed({ expectations, decision }: Run): string[] {
+  const names = [
+    ...expectations.filter(({ outcome }) => outcome === 'failed').map(({ name }) => name),
+    ...(decision?.checklist ?? []).filter(({ passed }) => passed === false).map(({ title }) => title),
+  ];
+  return [...new Set(names)];
+}

@@ -1,0 +1,38 @@
+/**
+ * The gate of `run --since` and `compare --gate`: red if something got worse, and undecided if runs are
+ * missing.
+ */
+import type { Outcome } from '../../../model/history/checkers/checker.ts';
+import { getFinalResults, getSuiteOutcome, isTooSlowForBaseline } from '../../results/outcomes.ts';
+import type { Result, Results } from '../../results/results.ts';
+import { type ComparedFolders, compareFolders, isWorse } from '../compare/compare.ts';
+import { againstChance } from '../compare/usual-range.ts';
+
+export function getGateOutcome(compared: ComparedFolders): Outcome {
+  if (isWorse(compared)) return 'failed';
+  return compared.gaps.length > 0 ? 'inconclusive' : 'passed';
+}
+
+/** The gate decides for results of `run --since`. For all others, the worst run does. */
+export const getNightOutcome = (
+  { isGated, results }: Results,
+  compared: ComparedFolders | undefined,
+): Outcome => (isGated && compared ? getGateOutcome(compared) : getSuiteOutcome(results));
+
+/** Whether the newest run of a night looks worse, so that its experiment has to run again. */
+export function needsRepetition(baseline: Results, night: Results, newest: Result): boolean {
+  const select = ({ results, ...about }: Results): Results => ({
+    ...about,
+    results: getFinalResults(results).filter(({ experiment }) => experiment === newest.experiment),
+  });
+  const { cells, newCells } = compareFolders(select(baseline), select(night));
+  const own = [...cells, ...newCells].find(({ cell }) => cell.head.some((run) => run === newest.run));
+  // Damaged records are proof, even if the next run damages none.
+  if (own === undefined || own.isAccepted || own.brokenGuarantees.length > 0) return false;
+  const { head } = own.cell;
+  const states = own.longerOutages.map(({ state }) => state);
+  if (head.length === 1) return own.newFailures.length > 0 || states.some((state) => state !== 'erratic');
+  if (head.length >= againstChance.runs) return false;
+  const isSingle = head.filter((run) => !isTooSlowForBaseline(run)).length === 1;
+  return states.includes('worse') ? isSingle : states.includes('suspect');
+}

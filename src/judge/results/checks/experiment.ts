@@ -1,0 +1,89 @@
+/** The statements about the run of an experiment: nothing disturbed it, and it met each expectation. */
+
+import { explainReads, explainWrites } from '../../../base/compatibility/names.ts';
+import { pluralize } from '../../../base/text/words.ts';
+import type { Statement } from '../../../features/statement.ts';
+import { weighEvidence } from '../../../features/statement.ts';
+import { merge, toSpan } from '../../../model/history/measures/time.ts';
+import type { Window } from '../../../model/history/measures/windows.ts';
+import { askFeatures, splitMeasure } from '../features.ts';
+import { formatBound, formatMeasure } from '../format-measure.ts';
+import type { Measure, UndecidedRun } from '../measures.ts';
+import { isDuration } from '../measures.ts';
+import type { Run } from '../run-json.ts';
+import { explainMachineLimit } from '../strain.ts';
+import { nameExpectation } from '../test-records.ts';
+import { explainInexactness } from './inexactness.ts';
+import { weaknesses } from './weaknesses.ts';
+
+export function listExperimentStatements(run: UndecidedRun): Statement[] {
+  return [checkUndisturbed(run), ...run.expectations.map((each) => stateExpectation(each, run))];
+}
+
+function checkUndisturbed(run: UndecidedRun): Statement {
+  const { troubles, noiseBeforeFault } = run.harness;
+  const doubts = [
+    ...explainMachineLimit(run),
+    ...troubles.map(({ what }) => what),
+    ...(noiseBeforeFault.length === 0 ? [] : [describeNoise(noiseBeforeFault)]),
+  ];
+  const finding = doubts.join('; ') || 'yes';
+  return { title: 'Nothing disturbed the run', ...weighEvidence([], doubts), finding };
+}
+
+function stateExpectation(expectation: Run['expectations'][number], run: UndecidedRun): Statement {
+  const { name: title, outcome, measured } = expectation;
+  if (outcome === 'passed') return { title, state: 'proved', finding: 'yes' };
+  const finding = explainUnmet(expectation, run);
+  if (outcome === 'failed') return { title, state: 'broken', finding, reasons: [finding] };
+
+  const { troubles, noiseBeforeFault } = run.harness;
+  // What broke the run off explains all that was not measured.
+  const isBrokenOff =
+    troubles.some(({ task }) => task === 'environment') || explainMachineLimit(run).length > 0;
+  const isInexact = measured !== null && troubles.length + noiseBeforeFault.length === 0;
+  const doubt = isInexact ? `${finding}, but ${explainInexactness(run, expectation)}` : finding;
+  return { title, state: 'inconclusive', finding, reasons: isBrokenOff ? [] : [doubt] };
+}
+
+/** In the words of the feature that measured it, or else with its number. */
+export function explainUnmet(expectation: Run['expectations'][number], run: UndecidedRun): string {
+  const explainWeakness = weaknesses[expectation.measure as Measure];
+  if (explainWeakness !== undefined && expectation.measured) return explainWeakness(run);
+  const { part, field } = splitMeasure(expectation.measure);
+  const [explanation] = askFeatures(run, (feature, result, name) =>
+    name === part ? feature.explainUnmet?.(result, { name: expectation.name, field }) : undefined,
+  );
+  return (
+    explanation ??
+    describeExpectation({ ...expectation, name: nameExpectation(expectation, run) }, run.errors)
+  );
+}
+
+/** Outages of several partitions at the same time count once. */
+function describeNoise(windows: readonly Window[]): string {
+  const outages = merge(windows.map(toSpan));
+  return `the test machine was too busy: ${pluralize(outages.length, 'outage')} before any fault`;
+}
+
+/**
+ * "writes continue: measured 1.6 s, expected ≤ 1.0 s".
+ * @param errors of the run, which can explain why an expected error is missing
+ */
+export function describeExpectation(
+  { name, measure, bound, measured }: Run['expectations'][number],
+  { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
+): string {
+  const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
+  if (measured === null) return `${name}: not measured, ${expected}`;
+  const { part, field: error } = splitMeasure(measure);
+  if (part !== 'errors') {
+    // A duration needs no further name.
+    const of = measure === undefined || isDuration(measure) ? '' : ` (${measure})`;
+    return `${name}: measured ${formatMeasure(measure, measured)}${of}, ${expected}`;
+  }
+  // A busy broker can close its connections before it answers with the error.
+  const instead =
+    measured === 0 && closed > 0 ? `; ${closed} failed because the broker closed the connection` : '';
+  return `${name}: ${pluralize(measured, 'write')} failed with ${error}, ${expected}${instead}`;
+}

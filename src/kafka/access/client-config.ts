@@ -1,0 +1,53 @@
+/** `client.properties`: how clients get in, as people have it for Java clients, or for librdkafka. */
+
+import { dirname, resolve } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import type { Access } from '../../model/cluster/access.ts';
+import { readLogin, readMechanism } from './login.ts';
+import { readPropertiesFile } from './properties-file.ts';
+import { readTls, type Trust } from './tls.ts';
+import { readTokenLogin } from './tokens/index.ts';
+
+/**
+ * No message has a value that could be a secret, also not if the file is garbled.
+ * @param say gets a warning if Java reads other characters than an editor shows
+ * @param servers the addresses of brokers, from which a login with AWS IAM takes the region
+ * @param defaultTrust for a file without a trust store
+ * @throws UsageError with one sentence that names the setting
+ */
+export async function readClientConfig(
+  path: string,
+  say: Say,
+  servers: readonly string[] = [],
+  defaultTrust?: Trust,
+): Promise<Omit<Access, 'bootstrapServers'>> {
+  const settings = readPropertiesFile(path, say);
+  try {
+    const protocol = (settings.get('security.protocol') ?? 'PLAINTEXT').toUpperCase();
+    const parts = /^(SASL_)?(?:(SSL)|PLAINTEXT)$/.exec(protocol);
+    if (parts === null) {
+      throw new UsageError(
+        'security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, without quotes',
+      );
+    }
+    const [, sasl, ssl] = parts;
+    const jaas = 'sasl.jaas.config';
+    if (sasl !== undefined && settings.get(jaas) !== settings.getAsJava(jaas)) {
+      // The example is always the same: the real characters are perhaps those of the password.
+      say(
+        `${path}: kafka-chaos reads ${jaas} as ISO-8859-1, like Kafka's Java clients, so a UTF-8 character such as ä becomes Ã¤; if the broker rejects the login, write \\u00e4 instead of ä`,
+      );
+    }
+    const warn: Say = (line) => say(`${path}: ${line}`);
+    const encryption = ssl === undefined ? {} : { tls: await readTls(settings, warn, defaultTrust) };
+    if (sasl === undefined) return encryption;
+    const mechanism = readMechanism(settings);
+    if (mechanism !== 'OAUTHBEARER' && mechanism !== 'AWS_MSK_IAM')
+      return { ...encryption, login: readLogin(settings, mechanism) };
+    const surroundings = { folder: dirname(resolve(path)), servers, say: warn };
+    return { ...encryption, tokenLogin: await readTokenLogin(settings, mechanism, surroundings) };
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${path}: ${error.message}`) : error;
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * The way into a cluster, as other programs read it: `client.properties`, certificates in files, and
+ * environment variables.
+ */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { stringify } from 'dot-properties';
+import { rememberNamedSecrets } from '../../base/secrets/known-secrets.ts';
+import { type Access, getProtocol, type Mechanism } from '../../model/cluster/access.ts';
+import { formatJaas } from './jaas.ts';
+
+const loginModules: Record<Mechanism, string> = {
+  PLAIN: 'org.apache.kafka.common.security.plain.PlainLoginModule',
+  'SCRAM-SHA-256': 'org.apache.kafka.common.security.scram.ScramLoginModule',
+  'SCRAM-SHA-512': 'org.apache.kafka.common.security.scram.ScramLoginModule',
+};
+
+/** The settings of a Java client, without any other file. None for an open cluster. */
+export function javaSecurity(access: Access): Record<string, string> {
+  const { tls, login, tokenLogin } = access;
+  const protocol = getProtocol(access);
+  // Programs that get the login may print it.
+  rememberNamedSecrets({ password: login?.password, privateKey: tls?.key });
+  return {
+    ...(protocol !== 'PLAINTEXT' && { 'security.protocol': protocol }),
+    ...(login !== undefined && {
+      'sasl.mechanism': login.mechanism,
+      'sasl.jaas.config': formatJaas(loginModules[login.mechanism], {
+        username: login.username,
+        password: login.password,
+      }),
+    }),
+    ...tokenLogin?.getClientSettings('java'),
+    ...(tls !== undefined && {
+      'ssl.truststore.type': 'PEM',
+      'ssl.truststore.certificates': tls.ca,
+    }),
+    ...(tls?.certificate !== undefined && {
+      'ssl.keystore.type': 'PEM',
+      'ssl.keystore.certificate.chain': tls.certificate,
+      'ssl.keystore.key': tls.key!,
+    }),
+    ...(tls?.checksHostName === false && { 'ssl.endpoint.identification.algorithm': '' }),
+  };
+}
+
+/** Only ASCII: some programs read such files as ISO 8859-1, and others as UTF-8. */
+export const formatProperties = (properties: Readonly<Record<string, string>>): string =>
+  `${stringify(properties, { keySep: '=', lineWidth: null })}\n`.replaceAll(
+    /[\u0080-\u00ff]/g,
+    (character) => `\\u00${character.charCodeAt(0).toString(16)}`,
+  );
+
+export interface ClientFiles extends Disposable {
+  /** For programs that find the cluster through their environment. */
+  environment: Record<string, string>;
+  /** The path of `client.properties`; null for an open cluster. */
+  properties: string | null;
+}
+
+/** Where the files of a cluster are that may outlive its program. */
+const folderOf = (cluster: string) => join(tmpdir(), `kafka-chaos-client-${cluster}`);
+
+export function removeClientFiles(cluster: string): void {
+  try {
+    rmSync(folderOf(cluster), { recursive: true, force: true });
+  } catch {
+    // Another user booted the cluster. Only that one can read and remove the files, and their login is of no
+    // use any more.
+  }
+}
+
+/**
+ * Writes the files into a folder that only this user can read. They are removed when the result is disposed
+ * of.
+ * @param keptCluster the id of a cluster that keeps running, so that `removeClientFiles` finds them, too
+ */
+export function writeClientFiles(access: Access, keptCluster?: string): ClientFiles {
+  const { bootstrapServers, tls, login, tokenLogin } = access;
+  const servers = { KAFKA_BOOTSTRAP_SERVERS: bootstrapServers.join(',') };
+  if (getProtocol(access) === 'PLAINTEXT') {
+    return { environment: servers, properties: null, [Symbol.dispose]() {} };
+  }
+  const folder = keptCluster === undefined ? mkdtempSync(folderOf('')) : folderOf(keptCluster);
+  if (keptCluster !== undefined) mkdirSync(folder, { mode: 0o700 });
+  const write = (name: string, content: string) => {
+    const path = join(folder, name);
+    writeFileSync(path, content, { mode: 0o600 });
+    return path;
+  };
+  const settings = { 'bootstrap.servers': bootstrapServers.join(','), ...javaSecurity(access) };
+  const properties = write('client.properties', formatProperties(settings));
+  const environment = {
+    ...servers,
+    KAFKA_CLIENT_PROPERTIES: properties,
+    KAFKA_SECURITY_PROTOCOL: getProtocol(access),
+    ...(login !== undefined && {
+      KAFKA_SASL_MECHANISM: login.mechanism,
+      KAFKA_SASL_USERNAME: login.username,
+      KAFKA_SASL_PASSWORD: login.password,
+    }),
+    ...toVariables(tokenLogin?.getClientSettings('librdkafka') ?? {}),
+    ...(tls !== undefined && { KAFKA_SSL_CA_LOCATION: write('ca.pem', tls.ca) }),
+    // librdkafka refuses an empty value, which Java wants.
+    ...(tls?.checksHostName === false && { KAFKA_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM: 'none' }),
+    ...(tls?.trustsAnybody && { KAFKA_ENABLE_SSL_CERTIFICATE_VERIFICATION: 'false' }),
+    ...(tls?.certificate !== undefined && {
+      KAFKA_SSL_CERTIFICATE_LOCATION: write('certificate.pem', tls.certificate),
+      KAFKA_SSL_KEY_LOCATION: write('key.pem', tls.key!),
+    }),
+  };
+  return {
+    environment,
+    properties,
+    [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }),
+  };
+}
+
+const toVariables = (settings: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(settings).map(([name, value]) => [
+      `KAFKA_${name.toUpperCase().replaceAll('.', '_')}`,
+      value,
+    ]),
+  );
+
+/** The reverse of `writeClientFiles`, for programs of kafka-chaos that are started like those of users. */
+export function readEnvironmentAccess(environment: NodeJS.ProcessEnv): Access {
+  const get = (name: string) => environment[`KAFKA_${name}`];
+  const read = (name: string) => readFileSync(get(`SSL_${name}_LOCATION`)!, 'utf8');
+  const mechanism = get('SASL_MECHANISM') as Mechanism | undefined;
+  return {
+    bootstrapServers: get('BOOTSTRAP_SERVERS')!.split(','),
+    ...(mechanism && {
+      login: { mechanism, username: get('SASL_USERNAME')!, password: get('SASL_PASSWORD')! },
+    }),
+    ...(get('SSL_CA_LOCATION') && {
+      tls: {
+        ca: read('CA'),
+        ...(get('SSL_KEY_LOCATION') && { certificate: read('CERTIFICATE'), key: read('KEY') }),
+        checksHostName: get('SSL_ENDPOINT_IDENTIFICATION_ALGORITHM') !== 'none',
+        trustsAnybody: get('ENABLE_SSL_CERTIFICATE_VERIFICATION') === 'false',
+      },
+    }),
+  };
+}

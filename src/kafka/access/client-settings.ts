@@ -1,0 +1,102 @@
+/** The settings of a client's configuration file that decide how clients behave: timeouts, retries, acks. */
+import { nameInErrors, UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { shortenList } from '../../base/text/words.ts';
+import { type PropertiesFile, readPropertiesFile } from './properties-file.ts';
+
+/** What belongs to one cluster, to one application, or to Java. */
+const ofOthers =
+  /^(bootstrap\.servers|metadata\.broker\.list|client\.(id|rack)|group\.(id|instance\.id)|(transactional|application)\.id|metric)|^(security|sasl|ssl|schema\.registry|(basic|bearer)\.auth|spring)\.|serializer|serde|password|secret|\.class(es|name)?$|^(config|auto\.include\.jmx)/;
+
+/** Those of them that change how a client behaves in a failure. */
+const ofApplication =
+  /^(client\.rack|group\.instance\.id|transactional\.id|partitioner\.class|interceptor\.classes)$/;
+
+const clientPrefix = /^(streams\.)?((producer|admin|((main|restore|global)\.)?consumer)\.)?/;
+const ofUntestedClients = /^(streams\.)?(admin|(restore|global)\.consumer)\./;
+
+const isRelevant = (name: string): boolean => !ofOthers.test(name.replace(clientPrefix, ''));
+const isOfOneClient = (name: string): boolean => /^(producer|consumer)\./.test(name);
+
+/** What the names in a file tell about the application. */
+export interface ClientTraits {
+  isStreams: boolean;
+  hasTransactionalId: boolean;
+  /** The prefixes that a new line needs so that no other line of the file overrides it. */
+  prefixes: Readonly<Record<'producer' | 'consumer', string>>;
+}
+
+export function findClientTraits({ names, prefixes }: PropertiesFile, isOfSpring: boolean): ClientTraits {
+  const hasPrefixes = names.filter(isRelevant).some(isOfOneClient);
+  const isStreams = isOfSpring
+    ? !hasPrefixes && names.some((name) => name.startsWith('streams.'))
+    : names.includes('application.id');
+  const main = names.some((name) => name.includes('main.consumer.')) ? 'main.' : '';
+  return {
+    isStreams,
+    hasTransactionalId: names.some((name) => name.endsWith('transactional.id')),
+    prefixes:
+      prefixes ??
+      (isStreams || (hasPrefixes && !isOfSpring)
+        ? { producer: 'producer.', consumer: `${main}consumer.` }
+        : { producer: '', consumer: '' }),
+  };
+}
+
+export interface ClientFile extends PropertiesFile {
+  /**
+   * Settings that only producers or only consumers get begin with `producer.` or `consumer.`. It never has
+   * `acks` or `enable.idempotence` both with and without the prefix.
+   */
+  settings: Record<string, string>;
+  /** Names that are left out of `settings`, because they configure other clients. */
+  otherClients: readonly string[];
+  /** Names that are left out although they matter, because only the team's application can use them. */
+  applicationOnly: readonly string[];
+}
+
+export const otherClientsReason = 'kafka-chaos uses only the settings of the main producer and consumer';
+
+export const readClientSettings = (path: string, say?: Say): Record<string, string> =>
+  readClientFile(path, say).settings;
+
+/**
+ * @param say gets what the user may not expect, such as the Spring profile that is used
+ * @throws UsageError if the file cannot be read, has no settings, or has a timeout that is not a number
+ */
+export function readClientFile(path: string, say?: Say): ClientFile {
+  const file = readPropertiesFile(path, say);
+  const { names, get } = file;
+  const read = (name: string): string => {
+    const value = get(name)!;
+    // Most libraries would silently use their default.
+    if (name.endsWith('.ms') && Number.isNaN(Number(value)))
+      throw new UsageError(`${name} must be a number of milliseconds, without a unit, quotes or a comment`);
+    return value;
+  };
+  const relevant = names.filter(isRelevant);
+  // A mix of their settings with those of Kafka Streams would be a client that the application does not have.
+  const hasPlainClients = relevant.some(isOfOneClient);
+  const { used = [], ignored = [] } = Object.groupBy(relevant, (name) =>
+    ofUntestedClients.test(name) || (hasPlainClients && name.startsWith('streams.')) ? 'ignored' : 'used',
+  );
+  const otherClients = [...ignored, ...(file.otherClients ?? [])];
+  if (otherClients.length > 0)
+    say?.(`${path}: ignoring ${shortenList(otherClients.join(', '))}, because ${otherClientsReason}`);
+  const settings = Object.fromEntries(
+    used
+      // The more specific name wins, wherever it is in the file.
+      .sort((a, b) => Number(a.includes('main.consumer.')) - Number(b.includes('main.consumer.')))
+      .map((name) => [toClientName(name), nameInErrors(path, () => read(name))]),
+  );
+  for (const name of ['acks', 'enable.idempotence'])
+    if (`producer.${name}` in settings) delete settings[name];
+  const applicationOnly = names.filter((name) => ofApplication.test(name.replace(clientPrefix, '')));
+  return { ...file, settings, otherClients, applicationOnly };
+}
+
+const toClientName = (name: string): string =>
+  name
+    .replace(/^(streams\.)?(main\.(?=consumer\.))?/, '')
+    // librdkafka has both names.
+    .replace(/request\.required\.acks$/, 'acks');

@@ -1,0 +1,36 @@
+/** Parses Spring Boot's application.yml and application.properties into the same documents. */
+import { parse } from 'dot-properties';
+import { isMap, isYaml, parseYaml } from '../../../base/text/parse-yaml.ts';
+
+export interface SpringProperty {
+  /** The parts of the name as they are written: `a.b[c.d]` has the parts a, b and c.d. */
+  parts: string[];
+  value: string;
+}
+
+/** The properties of a document, by their relaxed names. */
+export type SpringDocument = Map<string, SpringProperty>;
+
+const splitName = (name: string): string[] =>
+  Array.from(name.matchAll(/\[([^\]]*)\]|[^.[]+/g), ([part, inBrackets]) => inBrackets ?? part);
+
+/**
+ * Spring's relaxed binding: `max-poll-records`, `maxPollRecords` and `max_poll_records` are the same name.
+ */
+export const relaxName = (name: string): string =>
+  splitName(name).join('.').toLowerCase().replaceAll(/[-_]/g, '');
+
+/** @throws UsageError if the text is not valid YAML */
+export function parseSpringFile(text: string, path: string): SpringDocument[] {
+  const documents = isYaml(text, path)
+    ? parseYaml(text, { isYaml11: true }).map(({ data }) => data)
+    : text.split(/^[#!]---[ \t]*$/m).map((part) => parse(part));
+  return documents.map(
+    (data) => new Map(flatten(data, []).map((property) => [relaxName(property.parts.join('.')), property])),
+  );
+}
+
+function flatten(data: unknown, parts: string[]): SpringProperty[] {
+  if (!isMap(data) && !Array.isArray(data)) return [{ parts, value: String(data) }];
+  return Object.entries(data).flatMap(([key, value]) => flatten(value, [...parts, ...splitName(key)]));
+}

@@ -1,0 +1,103 @@
+/** Merges the documents and files of a Spring Boot application for its active profiles. */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { Say } from '../../../base/say.ts';
+import { relaxName, type SpringDocument } from './config-files.ts';
+import { resolvePlaceholders } from './placeholders.ts';
+
+/** Later documents override earlier ones. */
+const merge = (documents: readonly SpringDocument[]): SpringDocument =>
+  new Map(documents.flatMap((document) => [...document]));
+
+/** Reads a list in both forms: with commas, and with one property for each item. */
+function readList(document: SpringDocument, name: string): string[] {
+  return [...document]
+    .filter(([key]) => key.replace(/\.\d+$/, '') === relaxName(name))
+    .flatMap(([, { value }]) => resolvePlaceholders(value, name, document).split(','))
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
+}
+
+/** Before Spring Boot 2.4, the name was `spring.profiles`. */
+const readConditions = (document: SpringDocument): string[] =>
+  ['spring.config.activate.on-profile', 'spring.profiles'].flatMap((name) => readList(document, name));
+
+/**
+ * Like Spring, reads application.yml together with application.properties and the application-PROFILE files
+ * beside it.
+ * @param readFile parses a file of the application
+ * @param say gets the profiles and the other files, if they matter
+ */
+export function mergeProfiles(
+  path: string,
+  readFile: (path: string) => SpringDocument[],
+  say: Say,
+): SpringDocument {
+  const [isStandardName, ownProfile] =
+    /^application(?:-(.+))?\.(?:ya?ml|properties)$/.exec(basename(path)) ?? [];
+  const findFiles = (name: string) =>
+    ['yaml', 'yml', 'properties']
+      .map((extension) => `${name}.${extension}`)
+      .map((file) => (file === basename(path) ? path : join(dirname(path), file)))
+      .filter((file) => isStandardName && existsSync(file));
+  const baseFiles = isStandardName ? findFiles('application') : [path];
+  const base = baseFiles.flatMap(readFile);
+  const profiles = findActiveProfiles(
+    merge(base.filter((each) => readConditions(each).length === 0)),
+    ownProfile,
+  );
+  const profileFiles = profiles.flatMap((profile) => findFiles(`application-${profile}`));
+  const documents = [...base, ...profileFiles.flatMap(readFile)];
+
+  const others = [...baseFiles, ...profileFiles]
+    .filter((file) => file !== path)
+    .map((file) => basename(file));
+  const conditional = documents.filter((document) => readConditions(document).length > 0);
+  if (others.length + conditional.length > 0) {
+    const also = others.length === 0 ? '' : `, and also reading ${others.join(', ')}`;
+    const choice = ownProfile === undefined ? '; to choose another profile, set SPRING_PROFILES_ACTIVE' : '';
+    say(`using the Spring profile ${profiles.join(', ')}${also}${choice}`);
+  }
+  const isActive = (document: SpringDocument) =>
+    !conditional.includes(document) || readConditions(document).some((each) => matches(each, profiles));
+  const platform = relaxName('spring.config.activate.on-cloud-platform');
+  if (documents.some((document) => document.has(platform)))
+    say('ignoring the documents with spring.config.activate.on-cloud-platform');
+  return merge(documents.filter((document) => isActive(document) && !document.has(platform)));
+}
+
+/** @param ownProfile the profile in the name of the file that the user chose */
+function findActiveProfiles(properties: SpringDocument, ownProfile: string | undefined): string[] {
+  const read = (name: string) => readList(properties, `spring.profiles.${name}`);
+  const chosen = (ownProfile ?? process.env.SPRING_PROFILES_ACTIVE)?.match(/[^\s,]+/g) ?? read('active');
+  const profiles = [[...read('include'), ...chosen], read('default'), ['default']].find(
+    ({ length }) => length > 0,
+  )!;
+  const expand = (profile: string, outer: string[]): string[] =>
+    outer.includes(profile)
+      ? []
+      : [profile, ...read(`group.${profile}`).flatMap((member) => expand(member, [...outer, profile]))];
+  return [...new Set(profiles.flatMap((profile) => expand(profile, [])))];
+}
+
+/**
+ * Evaluates an expression such as `prod & !(eu | us)`. Spring does not allow & and | together without
+ * parentheses.
+ */
+function matches(expression: string, profiles: readonly string[]): boolean {
+  const tokens: string[] = expression.match(/[()&|!]|[^\s()&|!]+/g) ?? [];
+  const readOperand = (): boolean => {
+    const token = tokens.shift() ?? '';
+    if (token === '!') return !readOperand();
+    return token === '(' ? readGroup() : profiles.includes(token);
+  };
+  const readGroup = (): boolean => {
+    let result = readOperand();
+    for (let token = tokens.shift(); token === '&' || token === '|'; token = tokens.shift()) {
+      const operand = readOperand();
+      result = token === '&' ? result && operand : result || operand;
+    }
+    return result;
+  };
+  return readGroup();
+}

@@ -1,0 +1,100 @@
+/** Access control lists: who may do what. */
+import {
+  type Acl,
+  AclOperations,
+  AclPermissionTypes,
+  ResourcePatternTypes,
+  ResourceTypes,
+} from '@platformatic/kafka';
+import type { Access } from '../../model/cluster/access.ts';
+import { type Admin, openAdmin } from './admin.ts';
+import { sendRequest } from './apis.ts';
+import { errorNamesOf, fetchMetadata, type Request, sendWithRetries } from './request.ts';
+
+const { LITERAL, PREFIXED } = ResourcePatternTypes;
+type Operation = keyof typeof AclOperations;
+type Resource = keyof typeof ResourceTypes;
+
+export const acl = (
+  principal: string,
+  [permission, operation]: [keyof typeof AclPermissionTypes, Operation],
+  [resource, resourceName]: [Resource, string],
+  { isPrefix = false, host = '*' }: { isPrefix?: boolean; host?: string } = {},
+): Acl => ({
+  principal: `User:${principal}`,
+  host,
+  resourceType: ResourceTypes[resource],
+  resourceName,
+  resourcePatternType: isPrefix ? PREFIXED : LITERAL,
+  operation: AclOperations[operation],
+  permissionType: AclPermissionTypes[permission],
+});
+
+/** What applications do with their own data. The cluster and its brokers are not among it. */
+const operationsOfApplications: readonly [Resource, readonly Operation[]][] = [
+  ['TOPIC', ['READ', 'WRITE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'CREATE', 'DELETE']],
+  // Where a share group begins to read is a setting of the group, which consumers change.
+  ['GROUP', ['READ', 'DESCRIBE', 'DELETE', 'ALTER_CONFIGS']],
+  ['TRANSACTIONAL_ID', ['WRITE', 'DESCRIBE']],
+];
+
+export const aclsOfApplications = (principal: string): Acl[] =>
+  operationsOfApplications.flatMap(([resource, operations]) =>
+    operations.map((operation) => acl(principal, ['ALLOW', operation], [resource, '*'])),
+  );
+
+const topicAuthorizationFailed = 29;
+
+/** Brokers report this if their version of Metadata has no permissions. */
+const notReported = -(2 ** 31);
+
+/**
+ * What the client may do with a topic, by Kafka's names of the operations. If the broker does not say, that
+ * is everything.
+ */
+export async function listAllowed(access: Access, topic: string): Promise<Operation[]> {
+  await using admin = openAdmin(access, 'kafka-chaos-access');
+  const bits = await admin.connections.sendToAny(async (connection) => {
+    const { topics } = await fetchMetadata(connection, [topic], { listAllowed: true });
+    const [found] = topics;
+    // Every other permission for a topic includes this one: to describe it. The topic need not exist.
+    return found === undefined || found.errorCode === topicAuthorizationFailed
+      ? 0
+      : found.topicAuthorizedOperations;
+  });
+  return (Object.keys(AclOperations) as Operation[]).filter(
+    (operation) => bits === notReported || bits & (1 << AclOperations[operation]),
+  );
+}
+
+/** Whether every broker has the rule. From then on, each of them applies it. */
+export async function isAclKnown({ connections, topicState }: Admin, rule: Acl): Promise<boolean> {
+  try {
+    const { brokers } = await topicState('');
+    const answers = brokers.map(({ server }) =>
+      connections.send(server, (connection) => sendRequest(connection, 'DescribeAcls', rule)),
+    );
+    return (await Promise.all(answers)).every(({ resources }) => resources.length > 0);
+  } catch {
+    // Another fault may keep a broker from answering.
+    return false;
+  }
+}
+
+/** @returns false if the cluster has no authorizer */
+export const createAcls = (admin: Admin, acls: Acl[]): Promise<boolean> =>
+  changeAcls(admin, 'created', (connection) => sendRequest(connection, 'CreateAcls', acls));
+
+/** @returns false if the cluster has no authorizer */
+export const deleteAcls = (admin: Admin, acls: Acl[]): Promise<boolean> =>
+  changeAcls(admin, 'deleted', (connection) => sendRequest(connection, 'DeleteAcls', acls));
+
+async function changeAcls(admin: Admin, change: string, request: Request<unknown>): Promise<boolean> {
+  try {
+    await sendWithRetries(admin.connections, 'controller', `ACLs cannot be ${change}`, request);
+    return true;
+  } catch (error) {
+    if (errorNamesOf((error as Error).cause).includes('SECURITY_DISABLED')) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,183 @@
+/**
+ * Fits the user's broker configuration to the test cluster, and compares it with the defaults of another
+ * Kafka version.
+ */
+import { UsageError } from '../../base/errors.ts';
+import { listMaskedSettings, maskSetting } from '../../base/secrets/mask-settings.ts';
+import { defaultSizes, type Mode, reachesVersion } from '../../model/cluster/mode.ts';
+import {
+  authorizerKeys,
+  type DocumentedSettings,
+  findBrokenRule,
+  reservedKafkaKeys,
+  selectControllerSettings,
+  topicDefaultKeys,
+} from '../../model/cluster/settings.ts';
+import { findSecurity, securitySettings } from './broker-security.ts';
+
+export interface BrokerConfig {
+  /** Settings that the test cluster uses too. */
+  kept: Record<string, string>;
+  /** Keys for which the test cluster has its own values: addresses, ids, folders. */
+  replaced: string[];
+  /** Keys that the test cluster cannot use, and those that this Kafka version does not know. */
+  leftOut: string[];
+  /** Protocol and login of the brokers, as `--security` takes them; missing if the test cluster is open. */
+  security?: string;
+}
+
+/**
+ * The test cluster has no plug-ins, no storage for tiers, small disks, and cannot resolve the names of hosts.
+ */
+const unavailable =
+  /^(config|security)\.providers|^zookeeper\.clientCnxnSocket|^remote\.log\.|^log\.preallocate$|^max\.connections\.per\.ip\.overrides$/;
+/** A value of another system (`${file:…}`), the path of a file, or a class that is not Kafka's own. */
+export const isReference = (value: string): boolean =>
+  /\$\{[\w-]+:|^(file:)?\/|^[A-Za-z]:[\\/]|(?<![\w.])(?!org\.apache\.kafka\.)([a-z]\w*\.)+[A-Z]/.test(value);
+
+/** One broker's rack would put all brokers into one zone, and a migration is switched on phase by phase. */
+const alsoReplaced = ['broker.rack', 'zookeeper.metadata.migration.enable'];
+
+/** The brokers of the test cluster have 1 GB of memory each. */
+const mostBufferBytes = 2 ** 27;
+
+/** A value that is no number stays in the configuration, where it is refused as Kafka refuses it. */
+const isAbove = (value: string | number, most: number): boolean => Number(value) > most;
+
+function isUsable(key: string, value: string, brokers: number): boolean {
+  if (unavailable.test(key) || isReference(value)) return false;
+  if (/\.buffer\.(size|bytes)$/.test(key)) return !isAbove(value, mostBufferBytes);
+  const countsReplicas = /\.(replication\.factor|min\.isr)$|^min\.insync\.replicas$/.test(key);
+  return !countsReplicas || !isAbove(value, brokers);
+}
+
+/**
+ * Fits the replicas of new topics to a smaller test cluster. The number of brokers that can be away before
+ * writes stop remains.
+ * @returns the settings that change
+ */
+function fitReplicas(settings: Readonly<Record<string, string>>, brokers: number): Record<string, string> {
+  const [replicas, minIsr] = ['default.replication.factor', 'min.insync.replicas'].map((key) =>
+    Number(settings[key] ?? 1),
+  ) as [number, number];
+  if (!isAbove(replicas, brokers)) return {};
+  return {
+    'default.replication.factor': String(brokers),
+    ...(minIsr > 1 && { 'min.insync.replicas': String(Math.max(1, brokers - (replicas - minIsr))) }),
+  };
+}
+
+const isKnown = (key: string, known?: DocumentedSettings): boolean =>
+  authorizerKeys.has(key) || (known?.has(key) ?? /^[a-z]+(\.[\w-]+)+$/.test(key));
+
+export const hasBrokerSettings = (written: object, known?: DocumentedSettings): boolean =>
+  Object.keys(written).some((key) => reservedKafkaKeys.has(key) || isKnown(key, known));
+
+/**
+ * @param written all settings of the user's file
+ * @param known the settings of the brokers' Kafka version; without them, all keys that look like a setting
+ *   count as known
+ * @param brokers how many the test cluster has
+ * @throws UsageError if the file has no setting of Kafka
+ */
+export function fitBrokerConfig(
+  written: Readonly<Record<string, string>>,
+  known?: DocumentedSettings,
+  brokers = defaultSizes.brokers,
+): BrokerConfig {
+  const config: BrokerConfig = { kept: {}, replaced: [], leftOut: [] };
+  const fitted = fitReplicas(written, brokers);
+  config.replaced.push(...Object.keys(fitted));
+  const settings = Object.entries({ ...written, ...fitted });
+  if (!hasBrokerSettings(written, known)) {
+    throw new UsageError('the file contains no Kafka settings, such as num.io.threads=16');
+  }
+  const security = findSecurity(Object.fromEntries(settings));
+  if (security !== undefined) config.security = security;
+  for (const [key, value] of settings) {
+    if (reservedKafkaKeys.has(key) || alsoReplaced.includes(key)) config.replaced.push(key);
+    // Certificates, passwords and users belong to a cluster.
+    else if (securitySettings.test(key))
+      (security === undefined ? config.leftOut : config.replaced).push(key);
+    else if (isKnown(key, known) && isUsable(key, value, brokers)) config.kept[key] = value;
+    else config.leftOut.push(key);
+  }
+  return config;
+}
+
+/** The keys whose default changes, and that the user's file does not set. */
+export function findNewDefaults(
+  written: Readonly<Record<string, string>>,
+  before: DocumentedSettings,
+  after: DocumentedSettings,
+): { key: string; before: string | null; after: string | null }[] {
+  return [...before]
+    .filter(([key]) => after.has(key) && !(key in written) && !reservedKafkaKeys.has(key))
+    .map(([key, setting]) => ({ key, before: setting.default, after: after.get(key)?.default ?? null }))
+    .filter((setting) => (setting.before ?? '""') !== (setting.after ?? '""'));
+}
+
+/** The values that a version refuses: "log.segment.bytes=524288 is less than 1048576". */
+export function findRefusedValues(
+  used: Readonly<Record<string, string>>,
+  documented: DocumentedSettings,
+): string[] {
+  return Object.entries(used).flatMap(([key, value]) => {
+    const setting = documented.get(key);
+    const rule = setting && findBrokenRule(value, setting);
+    return rule === undefined ? [] : [`${key}=${maskSetting(key, value)} ${rule}`];
+  });
+}
+
+/** Controllers read these too, but those of the test cluster do not get them. */
+const alsoOfControllers =
+  /^(delete\.topic|principal\.builder|delegation\.token|password\.encoder)\.|\.policy\.class\.name$|^(ssl|sasl\.kerberos)\.principal\./;
+
+/** The settings of a broker's file that separate controllers need too, as `key=value` without secrets. */
+export function listControllerSettings(written: Readonly<Record<string, string>>): string[] {
+  const others = Object.entries(written).filter(
+    ([key]) => topicDefaultKeys.includes(key) || alsoOfControllers.test(key),
+  );
+  return listMaskedSettings({ ...Object.fromEntries(others), ...selectControllerSettings(written) });
+}
+
+/**
+ * What the user has to change before the upgrade although no broker would refuse to start without it, as
+ * phrases.
+ */
+export function findPreparations(
+  written: Readonly<Record<string, string>>,
+  { from, to, mode }: { from: string; to: string; mode: Mode },
+  hasFile = true,
+  hasTopics = false,
+): string[] {
+  const moved = mode === 'zk-to-kraft' ? listControllerSettings(written).join(', ') : '';
+  return [
+    ...(moved === '' ? [] : [`set ${moved} on the new controllers, which do not use the brokers' values`]),
+    ...(reachesVersion({ from, to }, '4.1') && mode !== 'kraft-combined'
+      ? keepMinIsr(written, hasFile, hasTopics)
+      : []),
+  ];
+}
+
+/**
+ * The features of Kafka 4.1 set it for all brokers, to the value of the controllers (KIP-966). That precedes
+ * the brokers' own files.
+ */
+function keepMinIsr(
+  written: Readonly<Record<string, string>>,
+  hasFile: boolean,
+  hasTopics: boolean,
+): string[] {
+  const [minIsr = 1, replicas = Infinity] = ['min.insync.replicas', 'default.replication.factor'].map(
+    (key) => (written[key] === undefined ? undefined : Number(written[key])),
+  );
+  // Without the user's topics, the test topic has these defaults, and too few replicas are a no-go.
+  const isAtRisk = !hasFile || (minIsr > 1 && (hasTopics || minIsr < replicas));
+  const value = hasFile ? `=${minIsr}` : '';
+  return isAtRisk
+    ? [
+        `set min.insync.replicas${value} as a cluster-wide dynamic default, because otherwise the feature upgrade may lower this setting to 1`,
+      ]
+    : [];
+}

@@ -1,0 +1,80 @@
+/** Reads the output of `kafka-configs.sh` for one or more brokers. */
+import { UsageError } from '../../base/errors.ts';
+import { lineError } from '../../base/text/parse-yaml.ts';
+import { shortenList } from '../../base/text/words.ts';
+import { type BrokerSettings, isSiteSpecific } from './broker-properties.ts';
+
+/** The values that somebody has set. Kafka hides those that it considers sensitive: they are null. */
+type Values = Record<string, string | null>;
+
+interface Section {
+  scope: string;
+  /** Such as `broker 1` or `topic orders`. */
+  entity: string;
+  values: Values;
+}
+
+const command = 'kafka-configs.sh --describe --all --entity-type brokers';
+const heading = /^[ \t]*(All|Dynamic|Default) configs for (.+) are:/m;
+const entry = /^[ \t]*([\w.-]+)=(.*?) sensitive=(true|false) synonyms=\{(.*)\}[ \t]*$/m;
+/** Other lines are prompts, warnings and log lines. */
+const partOfEntry = /^[a-z][\w.-]*=|^(?!#).*(synonyms=|_CONFIG:)/;
+
+export const isBrokerDescription = (text: string): boolean => heading.test(text) || entry.test(text);
+
+/** @throws UsageError if a line is incomplete, or the output is not about brokers */
+export function readBrokerDescription(text: string): BrokerSettings {
+  const sections = readSections(text).filter(({ entity }) => /^brokers? /.test(entity));
+  if (sections.length === 0)
+    throw new UsageError(`this output of kafka-configs.sh contains no broker; pass the output of ${command}`);
+  const defaults = sections.findLast(({ scope }) => scope === 'Default')?.values ?? {};
+  const brokers = new Map<string, Values>();
+  for (const { scope, entity, values } of sections)
+    if (scope !== 'Default') brokers.set(entity, { ...defaults, ...brokers.get(entity), ...values });
+
+  const all = [...brokers.values()];
+  const different = [...new Set(all.flatMap(Object.keys))].filter(
+    (key) => !isSiteSpecific(key) && all.some((values) => values[key] !== all[0]![key]),
+  );
+  // Settings depend on each other, so they all come from one broker, of the most common kind.
+  const kinds = Map.groupBy(brokers, ([, values]) => JSON.stringify(different.map((key) => values[key])));
+  const [broker, values = defaults] = [...kinds.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? [];
+  const hidden = Object.keys(values).filter((key) => values[key] === null && !isSiteSpecific(key));
+  const notes = [
+    different.length > 0 &&
+      `the brokers differ in ${shortenList(different.join(', '))}; all test brokers use the settings of ${broker}`,
+    hidden.length > 0 && `ignoring settings whose values Kafka hides: ${shortenList(hidden.join(', '))}`,
+    !sections.some(({ scope }) => scope === 'All') &&
+      `this output has only the dynamic settings; to include those of server.properties, pass the output of ${command}`,
+    values['process.roles'] === 'broker' &&
+      'this output does not show the settings of your controllers, such as their broker.session.timeout.ms; to add one, use --set controller:KEY=VALUE',
+  ];
+  return {
+    settings: Object.fromEntries(
+      Object.entries(values).filter((setting): setting is [string, string] => setting[1] !== null),
+    ),
+    notes: notes.filter((note) => note !== false),
+  };
+}
+
+function readSections(text: string): Section[] {
+  const sections: Section[] = [];
+  for (const [index, untrimmed] of text.split('\n').entries()) {
+    const line = untrimmed.trim();
+    const [, scope, entity] = heading.exec(line) ?? [];
+    if (scope !== undefined) sections.push({ scope, entity: entity!, values: {} });
+    if (scope !== undefined || !partOfEntry.test(line)) continue;
+    const [, key, value, sensitive, synonyms = ''] = entry.exec(line) ?? [];
+    if (key === undefined || synonyms.includes(' synonyms={'))
+      throw lineError(
+        index + 1,
+        `this line is not one complete setting; redirect the output of ${command} to a file, and pass that file unchanged`,
+      );
+    // grep removes the heading.
+    if (sections.length === 0) sections.push({ scope: 'All', entity: 'broker without an id', values: {} });
+    // Synonyms are in the order of precedence, so the first one is the source of the value.
+    if (/^\w+_BROKER_CONFIG:([^=]+)/.exec(synonyms)?.[1] === key)
+      sections.at(-1)!.values[key] = sensitive === 'true' || value === 'null' ? null : value!;
+  }
+  return sections;
+}

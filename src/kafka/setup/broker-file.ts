@@ -1,0 +1,34 @@
+/** Recognizes the format of the user's broker configuration, and reads it. */
+import { UsageError } from '../../base/errors.ts';
+import { isYaml, parseYaml } from '../../base/text/parse-yaml.ts';
+import { isBrokerDescription, readBrokerDescription } from './broker-description.ts';
+import { isBrokerEnvironment, readBrokerEnvironment } from './broker-environment.ts';
+import { type BrokerSettings, readBrokerProperties } from './broker-properties.ts';
+import { explainSecurity } from './broker-security.ts';
+import { readMskRevision } from './msk-revision.ts';
+import { readStrimziKafka, type StrimziCluster } from './strimzi/kafka.ts';
+
+export interface BrokerFile extends BrokerSettings {
+  /** Only Strimzi's resources describe the whole cluster. */
+  cluster?: StrimziCluster;
+}
+
+/** @throws UsageError for a template, and for YAML or JSON of an unknown format */
+export function parseBrokerFile(text: string, path?: string): BrokerFile {
+  // The parser of properties reads a key that continues after a Windows line end as two keys.
+  const { notes: ofFormat = [], ...file } = readAnyFormat(text.replaceAll(/\r\n?/g, '\n'), path);
+  const notes = [...ofFormat, ...explainSecurity(file.settings)];
+  return { ...file, ...(notes.length > 0 && { notes }) };
+}
+
+function readAnyFormat(text: string, path?: string): BrokerFile {
+  if (isBrokerDescription(text)) return readBrokerDescription(text);
+  if (!isYaml(text, path))
+    return isBrokerEnvironment(text) ? readBrokerEnvironment(text) : readBrokerProperties(text);
+  const documents = parseYaml(text, { isYaml11: true });
+  const file = readStrimziKafka(documents) ?? readMskRevision(documents);
+  if (file !== undefined) return file;
+  throw new UsageError(
+    'this is YAML or JSON without a Kafka resource of Strimzi or a configuration revision of Amazon MSK; pass one of these, a server.properties file, or the output of kafka-configs.sh --describe --all --entity-type brokers',
+  );
+}

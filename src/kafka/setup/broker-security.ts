@@ -1,0 +1,60 @@
+/** The security of the user's brokers, so that the test cluster has the same protocol and login. */
+import { mechanisms } from '../../model/cluster/access.ts';
+
+/**
+ * Settings that name certificates, logins and permissions. The test cluster has its own values for all of
+ * them.
+ */
+export const securitySettings =
+  /^(ssl|sasl|delegation\.token|password\.encoder|principal)\.|^listener\.name\.|^zookeeper\.(ssl|set\.acl)|^(authorizer|super\.users)/;
+
+/**
+ * @param settings of a server.properties file
+ * @returns as `--security` takes it; undefined if the brokers are open, or have a login that the test cluster
+ *   cannot have
+ */
+export function findSecurity(settings: Readonly<Record<string, string>>): string | undefined {
+  const protocol = findProtocol(settings);
+  if (protocol === 'PLAINTEXT') return undefined;
+  const enabled = Object.entries(settings)
+    .filter(([key]) => /(^|\.)sasl\.enabled\.mechanisms$/.test(key))
+    .flatMap(([, value]) => value.toUpperCase().split(/\s*,\s*/));
+  const mechanism = mechanisms.find((each) => enabled.includes(each));
+  if (protocol !== 'SSL') return mechanism && `${protocol}:${mechanism}`;
+  // With TLS on one listener and a login on another, neither may go untested.
+  return mechanism && listProtocols(settings).includes('SASL_PLAINTEXT') ? `SASL_SSL:${mechanism}` : protocol;
+}
+
+/** Says what the test cluster does if no single listener has both the TLS and the login of the brokers. */
+export function explainSecurity(settings: Readonly<Record<string, string>>): string[] {
+  if (findProtocol(settings) !== 'SSL' || !listProtocols(settings).includes('SASL_PLAINTEXT')) return [];
+  return [
+    `your brokers have an SSL and a SASL_PLAINTEXT listener, but the test cluster has only one protocol, which is ${findSecurity(settings)} unless you use --security`,
+  ];
+}
+
+/** The safest first. */
+const protocols = ['SASL_SSL', 'SSL', 'SASL_PLAINTEXT', 'PLAINTEXT'];
+
+/**
+ * The safest protocol of all listeners but those of controllers: the test cluster has one for all. So
+ * permissions and logins are tested even if there is also an open listener.
+ */
+export function findProtocol(settings: Readonly<Record<string, string>>): string {
+  const used = listProtocols(settings);
+  return protocols.find((each) => used.includes(each)) ?? 'PLAINTEXT';
+}
+
+function listProtocols(settings: Readonly<Record<string, string>>): string[] {
+  // Kafka ignores the case of listeners' names, and spaces.
+  const list = (key: string) => (settings[key] ?? '').split(',').map((each) => each.trim().toUpperCase());
+  const ofControllers = list('controller.listener.names');
+  // Container images derive missing listeners from the advertised ones.
+  const listeners = list('listeners' in settings ? 'listeners' : 'advertised.listeners');
+  const names = listeners.flatMap((each) => /^([\w.-]+):\/\//.exec(each)?.[1] ?? []);
+  const mapped = new Map(
+    list('listener.security.protocol.map').map((each) => each.split(/\s*:\s*/) as [string, string]),
+  );
+  // Without an entry, the name of a listener is its protocol.
+  return names.filter((name) => !ofControllers.includes(name)).map((name) => mapped.get(name) ?? name);
+}

@@ -1,0 +1,86 @@
+/** Fits a team's broker settings and topics to a test cluster. */
+import { UsageError } from '../../base/errors.ts';
+import { defaultSizes, type Mode } from '../../model/cluster/mode.ts';
+import {
+  type DocumentedSettings,
+  type Settings,
+  selectControllerSettings,
+} from '../../model/cluster/settings.ts';
+import type { TopicSpec } from '../requests/topics.ts';
+import { type BrokerConfig, findRefusedValues, fitBrokerConfig } from './broker-config.ts';
+import type { SetupFiles } from './read-setup.ts';
+import { findRefusedTopicSettings, selectTopicSettings } from './topic-settings.ts';
+
+/** The settings that a Kafka version has. Only its image knows them. */
+export interface KnownSettings {
+  kafkaVersion: string;
+  nodes: DocumentedSettings;
+  topics: DocumentedSettings;
+}
+
+export interface FittedSetup {
+  brokerConfig: BrokerConfig;
+  topics: TopicSpec[];
+  /** Settings of topics that the test cluster cannot use. */
+  leftOutOfTopics: string[];
+}
+
+/**
+ * @param known is missing in a dry run, which therefore keeps the settings that the version does not have
+ * @throws UsageError for a value that the version refuses
+ */
+export function fitSetup(
+  { brokerConfig: file, topics = [] }: SetupFiles,
+  known: KnownSettings | undefined,
+  brokers: number | undefined,
+): FittedSetup {
+  const brokerConfig = file
+    ? fitBrokerConfig(file.settings, known?.nodes, brokers)
+    : { kept: {}, replaced: [], leftOut: [] };
+  if (known === undefined) return { brokerConfig, topics, leftOutOfTopics: [] };
+  const selected = selectTopicSettings(topics, known.topics);
+  const fitted = { brokerConfig, topics: selected.topics, leftOutOfTopics: selected.leftOut };
+  const [wrong] = listRefused(fitted, known);
+  if (wrong !== undefined) throw new UsageError(`Kafka ${known.kafkaVersion} rejects this setting: ${wrong}`);
+  return fitted;
+}
+
+/** A smaller test cluster can lower the brokers' `min.insync.replicas`. That is meant for new topics only. */
+export function keepMinIsr({ brokerConfig, topics }: FittedSetup, files: SetupFiles): TopicSpec[] {
+  const key = 'min.insync.replicas';
+  const written = files.brokerConfig?.settings[key];
+  if (written === undefined || written === brokerConfig.kept[key]) return topics;
+  return topics.map((topic) => ({ ...topic, config: { [key]: written, ...topic.config } }));
+}
+
+/** Internal topics keep the replicas with which they were created, whatever the brokers' file says today. */
+export function copyInternalReplicas(
+  { internalTopics = [] }: SetupFiles,
+  brokers = defaultSizes.brokers,
+): Record<string, string> {
+  const settings: Record<string, string> = {};
+  for (const { name, replicationFactor, config } of internalTopics) {
+    const replicas = Math.min(replicationFactor, brokers);
+    if (name === '__consumer_offsets') settings['offsets.topic.replication.factor'] = `${replicas}`;
+    if (name !== '__transaction_state' || replicas < replicationFactor) continue;
+    settings['transaction.state.log.replication.factor'] = `${replicas}`;
+    settings['transaction.state.log.min.isr'] = config['min.insync.replicas'] ?? `${Math.min(2, replicas)}`;
+  }
+  return settings;
+}
+
+const listRefused = ({ brokerConfig, topics }: FittedSetup, known: KnownSettings): string[] => [
+  ...findRefusedValues(brokerConfig.kept, known.nodes),
+  ...findRefusedTopicSettings(topics, known.topics),
+];
+
+export function describeLeftOut({ brokerConfig, leftOutOfTopics }: FittedSetup): string[] {
+  const keys = [...brokerConfig.leftOut, ...leftOutOfTopics];
+  return keys.length === 0 ? [] : [`ignoring settings that the test cluster cannot use: ${keys.join(', ')}`];
+}
+
+/** Separate controllers are assumed to have the same values as the brokers' file. */
+export function spreadOverRoles(broker: Readonly<Record<string, string>> = {}, mode: Mode): Settings {
+  const hasControllers = mode === 'kraft' || mode === 'zk-to-kraft';
+  return { broker, ...(hasControllers && { controller: selectControllerSettings(broker) }) };
+}

@@ -1,0 +1,196 @@
+/** Translates Strimzi's Kafka resource into the settings that the operator gives to the brokers. */
+import { z } from 'zod';
+import { UsageError } from '../../../base/errors.ts';
+import type { YamlDocument } from '../../../base/text/parse-yaml.ts';
+import type { StandingMode } from '../../../model/cluster/mode.ts';
+import type { BrokerSettings } from '../broker-properties.ts';
+import {
+  clusterLabel,
+  configSchema,
+  findResources,
+  metadataSchema,
+  misplaced,
+  optionalMap,
+  parseResource,
+} from './resources.ts';
+
+/**
+ * What the resources say about the cluster besides its settings. A field is missing if they do not say it.
+ */
+export interface StrimziCluster {
+  /** The name of the Kafka resource. */
+  name?: string;
+  version?: string | undefined;
+  metadataVersion?: string | undefined;
+  mode?: StandingMode | undefined;
+  brokers?: number | undefined;
+  pools?: NodePool[];
+  /** Keys of `spec.kafka.config` that the operator does not give to the brokers. */
+  ignored: string[];
+}
+
+export interface NodePool {
+  name: string;
+  replicas: number;
+  isBroker: boolean;
+  isController: boolean;
+  /** Whether a new pod begins with an empty disk. */
+  isEphemeral: boolean;
+}
+
+const count = z.string().regex(/^\d+$/, 'must be a whole number').transform(Number);
+const flag = z.enum(['true', 'false']).transform((text) => text === 'true');
+
+const listenerSchema = z.object({
+  name: z.string(),
+  port: count,
+  tls: flag,
+  authentication: optionalMap(
+    z.object({
+      type: z.enum(['tls', 'scram-sha-512', 'oauth', 'custom']),
+      enablePlain: flag.optional(),
+      sasl: flag.optional(),
+      listenerConfig: optionalMap(z.object({ 'sasl.enabled.mechanisms': z.string().optional() })),
+    }),
+  ),
+});
+type Listener = z.output<typeof listenerSchema>;
+
+const kafkaSchema = z.object({
+  metadata: metadataSchema,
+  spec: z.object({
+    kafka: z.object({
+      version: z.string().optional(),
+      metadataVersion: z.string().optional(),
+      replicas: count.optional(),
+      listeners: z.array(listenerSchema).nonempty(),
+      authorization: optionalMap(z.object({ type: z.string() })),
+      tieredStorage: z.unknown().optional(),
+      config: configSchema,
+    }),
+    zookeeper: z.unknown().optional(),
+    config: misplaced('spec.kafka'),
+    authorization: misplaced('spec.kafka'),
+  }),
+  status: optionalMap(
+    z.object({ kafkaVersion: z.string().optional(), kafkaMetadataVersion: z.string().optional() }),
+  ),
+});
+
+const volumeSchema = z.object({ type: z.string().optional() });
+const poolSchema = z.object({
+  metadata: metadataSchema,
+  spec: z.object({
+    replicas: count,
+    roles: z.array(z.enum(['broker', 'controller'])),
+    storage: optionalMap(volumeSchema.extend({ volumes: optionalMap(z.array(volumeSchema)) })),
+  }),
+});
+
+/** The operator manages these settings itself: see KafkaClusterSpec in Strimzi's API reference. */
+const forbidden =
+  /^(listeners|host\.name|port|inter\.broker\.listener\.name|log\.dir|super\.user|node\.id|process\.roles|metadata\.log\.dir|zookeeper\.(connect$|set\.acl|ssl)|(advertised|broker|listener|sasl|ssl|security|password|authorizer|controller)\.)/;
+const exceptions = new Set([
+  ...['broker.session.timeout.ms', 'broker.heartbeat.interval.ms', 'controller.socket.timeout.ms'],
+  ...['controller.quorum.election.backoff.max.ms', 'controller.quorum.election.timeout.ms'],
+  ...['controller.quorum.fetch.timeout.ms', 'sasl.server.max.receive.size'],
+  ...['ssl.cipher.suites', 'ssl.protocol', 'ssl.enabled.protocols', 'ssl.secure.random.implementation'],
+]);
+/** Limits of a single listener, which newer operators allow. */
+const listenerLimit = /^listener\.name\..*connection/;
+
+/**
+ * @returns undefined if the documents have no Kafka resource
+ * @throws UsageError if they have several, or the resource is not valid
+ */
+export function readStrimziKafka(
+  documents: readonly YamlDocument[],
+): (BrokerSettings & { cluster: StrimziCluster }) | undefined {
+  const all = findResources(documents, 'Kafka').map((resource) => parseResource(kafkaSchema, resource));
+  if (all.length > 1) {
+    throw new UsageError(
+      `the file contains several Kafka resources (${all.map(({ metadata }) => metadata.name).join(', ')}); pass a file with only the cluster that you want to test`,
+    );
+  }
+  if (all[0] === undefined) return undefined;
+  const { metadata, spec, status } = all[0];
+  const { listeners, authorization, tieredStorage, config = {} } = spec.kafka;
+  const ignored = Object.keys(config).filter(
+    (key) => forbidden.test(key) && !exceptions.has(key) && !listenerLimit.test(key),
+  );
+  const pools = findResources(documents, 'KafkaNodePool')
+    .map((resource) => parseResource(poolSchema, resource))
+    .filter((pool) => (pool.metadata.labels?.[clusterLabel] ?? metadata.name) === metadata.name)
+    .map(toNodePool);
+  const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
+  const version = status?.kafkaVersion ?? spec.kafka.version;
+  return {
+    settings: {
+      ...Object.fromEntries(Object.entries(config).filter(([key]) => !ignored.includes(key))),
+      ...translateListeners(listeners),
+      // The test cluster has its own authorizer and no remote storage, so only the names of these two
+      // settings matter.
+      ...(authorization !== undefined && { 'authorizer.class.name': authorization.type }),
+      ...(Boolean(tieredStorage) && { 'remote.log.storage.system.enable': 'true' }),
+    },
+    cluster: {
+      name: metadata.name,
+      version,
+      metadataVersion: status?.kafkaMetadataVersion ?? spec.kafka.metadataVersion,
+      brokers: spec.kafka.replicas,
+      ...describePools(pools),
+      ...(pools.length > 0 && { pools }),
+      ...(hasZooKeeper && { mode: 'zk' }),
+      ignored,
+    },
+  };
+}
+
+function toNodePool({ metadata, spec: { replicas, roles, storage } }: z.output<typeof poolSchema>): NodePool {
+  return {
+    name: metadata.name,
+    replicas,
+    isBroker: roles.includes('broker'),
+    isController: roles.includes('controller'),
+    isEphemeral: (storage?.volumes ?? [storage]).every((volume) => volume?.type === 'ephemeral'),
+  };
+}
+
+function describePools(pools: NodePool[]): Pick<StrimziCluster, 'mode' | 'brokers'> {
+  const ofBrokers = pools.filter(({ isBroker }) => isBroker);
+  if (ofBrokers.length === 0) return {};
+  return {
+    mode: ofBrokers.some(({ isController }) => isController) ? 'kraft-combined' : 'kraft',
+    brokers: ofBrokers.reduce((sum, { replicas }) => sum + replicas, 0),
+  };
+}
+
+/**
+ * Leaves out the operator's own listeners for replication and for the quorum. They always have TLS, but
+ * clients cannot use them.
+ */
+function translateListeners(listeners: readonly Listener[]): Record<string, string> {
+  const translated = listeners.map((listener) => {
+    const mechanisms = findMechanisms(listener);
+    const protocol = `${mechanisms === undefined ? '' : 'SASL_'}${listener.tls ? 'SSL' : 'PLAINTEXT'}`;
+    return { name: `${listener.name}-${listener.port}`, port: listener.port, protocol, mechanisms };
+  });
+  return {
+    listeners: translated.map(({ name, port }) => `${name}://:${port}`).join(),
+    'listener.security.protocol.map': translated.map(({ name, protocol }) => `${name}:${protocol}`).join(),
+    ...Object.fromEntries(
+      translated.flatMap(({ name, mechanisms }) =>
+        mechanisms === undefined ? [] : [[`listener.name.${name}.sasl.enabled.mechanisms`, mechanisms]],
+      ),
+    ),
+  };
+}
+
+/** @returns undefined for a listener without SASL */
+function findMechanisms({ authentication }: Listener): string | undefined {
+  if (authentication?.type === 'scram-sha-512') return 'SCRAM-SHA-512';
+  if (authentication?.type === 'oauth')
+    return authentication.enablePlain ? 'OAUTHBEARER,PLAIN' : 'OAUTHBEARER';
+  if (!authentication?.sasl) return undefined;
+  return authentication.listenerConfig?.['sasl.enabled.mechanisms'] ?? 'GSSAPI';
+}

@@ -1,0 +1,77 @@
+/** Runs a command of the user, and like a supervisor starts it again when it has ended. */
+import { createInterface } from 'node:readline';
+import { type Launched, launch } from '../../base/launch.ts';
+import type { AppInstance } from '../../model/cluster/pipeline-control.ts';
+import { openLogFile } from './log-file.ts';
+
+export interface SuperviseOptions {
+  /** A command line for the shell. */
+  command: string;
+  /** Besides that of this process. */
+  environment: Readonly<Record<string, string>>;
+  /** Gets the output of the program. */
+  logFile?: string | undefined;
+  /** Gets each line of its output. */
+  onLine?: ((line: string) => void) | undefined;
+  /** Is called when the program has ended by itself. @returns whether to start it again */
+  onExit(reason: string): boolean;
+}
+
+export interface Supervised extends AppInstance {
+  /** The ids of the process groups that get its signals. */
+  listGroups(): number[];
+  lastOutput(): readonly string[];
+  /** Ends it for good. */
+  close(): Promise<void>;
+}
+
+const restartAfterMs = 1_000;
+
+export function supervise({ command, environment, logFile, onLine, onExit }: SuperviseOptions): Supervised {
+  const log = openLogFile(logFile);
+  let current: Launched | undefined;
+  /** Also of shells that have ended, and left programs behind. */
+  let groups: Launched[] = [];
+  let restart: NodeJS.Timeout | undefined;
+  let isClosed = false;
+  const start = () => {
+    if (current !== undefined || isClosed) return;
+    const env = { ...process.env, ...environment };
+    const started = launch(command, { group: 'dependent', env, stdio: ['ignore', 'pipe', 'pipe'] });
+    current = started;
+    groups = [...groups.filter((group) => group.signal(0)), started];
+    for (const output of [started.child.stdout!, started.child.stderr!]) {
+      createInterface({ input: output }).on('line', (line) => {
+        log.write(line);
+        onLine?.(line);
+      });
+    }
+    void started.exited.then(({ status, signal, error }) => {
+      if (current !== started) return;
+      current = undefined;
+      if (onExit(error?.message ?? signal ?? `exit code ${status}`))
+        restart = setTimeout(start, restartAfterMs).unref();
+    });
+  };
+  const end = async (signal: 'SIGTERM' | 'SIGKILL', graceMs?: number) => {
+    clearTimeout(restart);
+    const wasRunning = current !== undefined;
+    current = undefined;
+    await Promise.all(groups.map((group) => group.end(signal, graceMs)));
+    return wasRunning;
+  };
+  start();
+  return {
+    pid: () => current?.child.pid,
+    start,
+    end,
+    signal: (name) => current !== undefined && groups.filter((group) => group.signal(name)).length > 0,
+    listGroups: () => groups.flatMap(({ child }) => child.pid ?? []),
+    lastOutput: log.last,
+    async close() {
+      isClosed = true;
+      await end('SIGTERM');
+      log.close();
+    },
+  };
+}

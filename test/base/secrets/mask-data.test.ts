@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { rememberSecret } from '../../../src/base/secrets/known-secrets.ts';
+import { maskData } from '../../../src/base/secrets/mask-data.ts';
+import { maskSetting } from '../../../src/base/secrets/mask-settings.ts';
+import { compareItems } from '../../../src/kafka/requests/compare-inventory.ts';
+import { literalResult } from '../../judge/results/literal-results.ts';
+
+test.each([
+  ['vendor.unlock', 'word', '***'],
+  ['ssl.key.password', '123456', '***'],
+  ['delegation.token.max.lifetime.ms', '1000', '1000'],
+  ['Net.ReadTimeout', '10s', '10s'],
+  ['cleanup.policy', 'compact,delete', 'compact,delete'],
+  ['topology.optimization', 'merge.repartition.topics', 'merge.repartition.topics'],
+  ['schema.registry.url', 'https://me:a@b.invalid', 'https://me:***@b.invalid'],
+  ['fault:as', 'silence', 'silence'],
+  ['sasl.oauthbearer.jwks.endpoint.url', 'https://me:a@b.invalid', 'https://me:***@b.invalid'],
+])('shows %s=%s as %s', (name, value, shown) => {
+  expect(maskSetting(name, value)).toBe(shown);
+});
+
+test('a password that equals an id or a field name leaves the results as they are', () => {
+  for (const password of ['kafka', '1', 'broker-1', 'inconclusive', 'kafkaVersion', 'kafka-chaos/run/3'])
+    rememberSecret(password);
+  const result = literalResult({ outcome: 'inconclusive' });
+  expect(maskData(result)).toEqual(result);
+});
+
+test('a client can have the name of a field with settings', () => {
+  const client = { outcome: 'passed', windows: [{ fromMs: 1 }] };
+  const clients = { config: client, settings: client, axes: client };
+  expect(maskData(clients)).toEqual(clients);
+});
+
+test('reports that a hidden setting has changed, without its values', () => {
+  const differences = compareItems('topic', { a: { 'vendor.x': 'one two' } }, { a: { 'vendor.x': 'three' } });
+  expect(maskData(differences)).toMatchObject([{ text: 'topic a: vendor.x is ***, was ***' }]);
+  expect(maskData({ 'brokers vendor.x before': 'one' })).toEqual({ 'brokers vendor.x before': '***' });
+});

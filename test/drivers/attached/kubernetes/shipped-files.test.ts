@@ -1,0 +1,45 @@
+/** The files of compose/kubernetes. test/live/kubernetes/inside-*.test.ts runs them in pods. */
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { packageFolder } from '../../../../src/base/installation.ts';
+import { goImage } from '../../../../src/drivers/docker/images/toxiproxy-image.ts';
+import { newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
+
+const read = (name: string) => readFileSync(join(packageFolder, 'compose/kubernetes', name), 'utf8');
+
+test('the image has the Java client that "java4" stands for, and the Go of the helper', () => {
+  expect(read('Dockerfile')).toContain(`ARG KAFKA_IMAGE=apache/kafka:${newestKafkaVersion}\n`);
+  expect(read('Dockerfile')).toContain(`ARG GO_IMAGE=${goImage}\n`);
+});
+
+const list = (leader: string, replicas: string, isr: string) =>
+  `echo '\tTopic: orders\tPartition: 1\tLeader: ${leader}\tReplicas: ${replicas}\tIsr: ${isr}\tElr: 1\tLastKnownElr: '`;
+
+test.each([
+  ['all replicas are in sync', 'true', true],
+  ['its own replica is behind', list('0', '0,1,2', '0,2'), false],
+  ['only broker 11 is in sync', list('11', '1,11', '11'), false],
+  ['another replica is behind', list('0', '0,1,2', '0,1'), true],
+  ['brokers 10 and 21 are behind', list('0', '0,10,21', '0'), true],
+  ['the partition waits for another broker to become its leader', list('none', '0,1,2', '2'), true],
+  ['the tool fails', 'false', false],
+])('the probe of broker 1: %s', async (_, tool, isStarted) => {
+  using data = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-probe-'));
+  writeFileSync(join(data.path, 'meta.properties'), 'directory.id=x\nnode.id=1\n');
+  writeFileSync(join(data.path, 'kafka-topics.sh'), `#!/bin/sh\n${tool}`, { mode: 0o755 });
+  await using broker = createServer((socket) => socket.destroy()).listen(0);
+  await once(broker, 'listening');
+  const patch = read('wait-for-isr.yaml').replace(
+    /port=9092 data=\S+/,
+    `port=${(broker.address() as AddressInfo).port} data=${data.path}`,
+  );
+  const [shell, ...args] = parse(patch).spec.template.spec.containers[0].startupProbe.exec.command;
+  const { status } = spawnSync(shell, args, { env: { PATH: `${data.path}:${process.env.PATH}` } });
+  expect(status).toBe(isStarted ? 0 : 1);
+});

@@ -1,0 +1,115 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { UsageError } from '../../../src/base/errors.ts';
+import { compare as command } from '../../../src/entry/commands/compare.ts';
+import type { Request } from '../../../src/entry/commands/definitions/index.ts';
+import type { Results } from '../../../src/judge/results/results.ts';
+import { folder, fourSeconds, nineSeconds, repeats } from '../../judge/analysis/compare/literal-runs.ts';
+import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+let place: string;
+let printed: string;
+
+beforeEach(() => {
+  place = mkdtempSync(join(tmpdir(), 'kafka-chaos-compare-'));
+  printed = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
+    printed += stripVTControlCharacters(String(text));
+    return true;
+  });
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(place, { recursive: true });
+});
+
+function written(results: Results, name: string): string {
+  const path = mkdtempSync(join(place, name));
+  writeResults(path, results);
+  return path;
+}
+
+type Flags = Omit<Request<'compare'>, 'base' | 'head'>;
+const compare = (base: string, head: string, flags: Flags) => command({ base, head, ...flags }, terminalOf());
+
+/** The exit status of comparing runs with these outages. */
+function status(base: readonly number[], head: readonly number[], flags: Flags = {}) {
+  return compare(written(folder(repeats(base)), 'base'), written(folder(repeats(head)), 'head'), flags);
+}
+
+test('reports a longer outage, and fails only with --gate', async () => {
+  expect(await status(fourSeconds, nineSeconds)).toBe(0);
+  expect(printed).toMatch(/writes unavailable +3\.5 s +8\.4 s .* worse\n/);
+  expect(await status(fourSeconds, nineSeconds, { gate: true })).toBe(1);
+});
+
+test('passes the gate for better, equal and inconclusive results', async () => {
+  expect(await status(nineSeconds, fourSeconds, { gate: true })).toBe(0);
+  expect(await status(nineSeconds, nineSeconds, { gate: true })).toBe(0);
+  expect(await status([6_000], [10_000], { gate: true })).toBe(0);
+});
+
+test('the gate cannot decide if HEAD has more inconclusive runs', async () => {
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const stuck = repeats(nineSeconds, { experiment: 'kill-controller', outcome: 'inconclusive' });
+  const healthy = repeats(nineSeconds, { experiment: 'kill-controller' });
+  const compareWith = (others: typeof stuck) =>
+    compare(
+      written(folder(repeats(nineSeconds), healthy), 'base'),
+      written(folder(repeats(nineSeconds), others), 'head'),
+      { gate: true },
+    );
+  expect(await compareWith(stuck)).toBe(2);
+  expect(await compareWith(healthy)).toBe(0);
+});
+
+test('ignores differences below the thresholds', async () => {
+  const flags = { gate: true, smallestMs: 5_500 };
+  expect(await status(fourSeconds, nineSeconds, flags)).toBe(0);
+  expect(await status(fourSeconds, nineSeconds, { gate: true, smallestPercent: 200 })).toBe(0);
+  expect(
+    await status(fourSeconds, nineSeconds, { gate: true, smallestPercent: 100, smallestMs: 4_500.5 }),
+  ).toBe(1);
+});
+
+test('also writes Markdown', async () => {
+  const file = join(place, 'comparison.md');
+  await status(fourSeconds, nineSeconds, { out: file });
+  expect(readFileSync(file, 'utf8')).toContain('| ❌ worse |');
+});
+
+test('is inconclusive if the folders have no experiment in common', async () => {
+  const base = written(folder(repeats([1])), 'base');
+  const head = written(folder(repeats([1], { mode: 'zk' })), 'head');
+  expect(await compare(base, head, { gate: true })).toBe(2);
+  expect(printed).toContain('0 experiments (counted per mode), 0 comparisons: nothing to compare\n');
+  expect(printed).toContain('only in BASE: kill-leader kraft\n');
+});
+
+test('refuses a file that cannot be written', async () => {
+  const write = () => status([1], [1], { out: 'nowhere/at/all.md' });
+  await expect(write).rejects.toThrow(/^cannot write nowhere/);
+  await expect(write).rejects.toThrow(UsageError);
+});
+
+test('refuses a folder that does not exist', async () => {
+  const there = written(folder(repeats([1])), 'base');
+  await expect(() => compare(there, join(place, 'nowhere'), {})).rejects.toThrow(UsageError);
+  await expect(() => compare(join(place, 'nowhere'), there, {})).rejects.toThrow(/there is no folder/);
+});
+
+test('refuses a folder that contains the other one', async () => {
+  const there = written(folder(repeats([1])), 'base');
+  for (const [base, head] of [
+    [there, there],
+    [place, there],
+  ] as const) {
+    await expect(() => compare(base, head, { gate: true })).rejects.toThrow(
+      /have runs in common, .* specify two separate folders/,
+    );
+  }
+});

@@ -1,0 +1,66 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { commands } from '../../../src/entry/commands/definitions/index.ts';
+import { runProgram } from '../../../src/entry/commands/program.ts';
+import { listOptions, nameOnCommandLine } from '../../../src/jobs/config/options/option.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+async function execute(...args: string[]) {
+  let printed = '';
+  const print = (text: string | Uint8Array) => {
+    printed += text;
+    return true;
+  };
+  for (const stream of [process.stdout, process.stderr]) vi.spyOn(stream, 'write').mockImplementation(print);
+  const status = await runProgram(
+    args,
+    terminalOf((line) => print(`${line}\n`)),
+  );
+  return { status, printed };
+}
+
+test('without arguments, only the help is printed, and the status is that of wrong usage', async () => {
+  const { printed: help } = await execute('--help');
+  expect(await execute()).toEqual({ status: 64, printed: help });
+});
+
+test('the help lists each command once, and the main commands first', async () => {
+  const { printed } = await execute('--help');
+  const listed = printed.match(/(?<=^ {2})[a-z]+(?= {2})/gm)!;
+  expect(listed.slice(0, 5)).toEqual(['init', 'run', 'upgrade', 'watch', 'recommend']);
+  expect(listed.toSorted()).toEqual([...Object.keys(commands), 'help'].sort());
+});
+
+test('the help of "run" lists each option once, and the common options first', async () => {
+  const { printed } = await execute('run', '--help');
+  const listed = printed.match(/(?<=^ {2})--[a-z-]+/gm)!;
+  const common = commands.run.commonOptions.map((name) => nameOnCommandLine(name));
+  const all = listOptions(commands.run.options).map(([name, option]) => nameOnCommandLine(name, option));
+  expect(listed.slice(0, common.length)).toEqual(common);
+  expect(listed.toSorted()).toEqual([...all, '--config', '--no-config'].sort());
+});
+
+test.each([
+  ['help rnu', 'did you mean run?'],
+  ['-v', 'did you mean --version'],
+  ['run -v', 'did you mean --verbose?'],
+  ['--hlep', 'did you mean --help?'],
+  ['--verison', 'did you mean --version?'],
+  ['run --hlep', 'did you mean --help?'],
+])('"%s" gets a suggestion', async (line, suggestion) => {
+  const { status, printed } = await execute(...line.split(' '));
+  expect(status).toBe(64);
+  expect(printed).toContain(suggestion);
+  expect(printed).not.toContain('Usage:');
+});
+
+test.each(['', ...Object.keys(commands)])('the help of "%s" fits 50 columns', async (name) => {
+  vi.stubEnv('COLUMNS', '50');
+  const { status, printed } = await execute(...(name === '' ? [] : [name]), '--help');
+  expect(status).toBe(0);
+  expect(printed.split('\n').filter((line) => line.length > 50)).toEqual([]);
+});

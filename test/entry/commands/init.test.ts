@@ -1,0 +1,100 @@
+import { expect, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import { runProgram } from '../../../src/entry/commands/program.ts';
+import { readCluster } from '../../../src/jobs/init/read-cluster.ts';
+import { createTopology } from '../../../src/model/cluster/topology.ts';
+import { createFolder, readFolder } from '../../jobs/init/folder.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+vi.mock('../../../src/jobs/init/read-cluster.ts', () => ({ readCluster: vi.fn() }));
+
+async function init(line: string, before: Record<string, string> = {}) {
+  const [home, folder] = [process.cwd(), createFolder(before)];
+  const printed: string[] = [];
+  using _ = vi.spyOn(process.stdout, 'write').mockImplementation((text) => printed.push(String(text)) > 0);
+  vi.mocked(readCluster).mockClear();
+  process.chdir(folder);
+  const terminal = terminalOf((text) => printed.push(text));
+  const status = await runProgram(['init', ...line.split(' ')], terminal).finally(() => process.chdir(home));
+  return { status, printed: printed.join(' ').replaceAll(/\s+/g, ' '), files: readFolder(folder) };
+}
+
+const team = {
+  'server.properties':
+    'zookeeper.connect=a:2181,b:2181\ninter.broker.protocol.version=3.6-IV2\nbroker.rack=x\n',
+  '#topics': 'Topic: orders PartitionCount: 3 ReplicationFactor: 3 Configs:\n',
+  'client.properties': 'request.timeout.ms=5000\nsasl.username=alice\nsasl.password=Hunter-2-secret\n',
+};
+const project = { 'kafka-chaos.yaml': 'broker-config: server.properties\n', ...team };
+
+test("the project file refers to the team's files", async () => {
+  const line = '--broker-config ./server.properties --topics #topics --client-config client.properties';
+  const { status, files, printed } = await init(line, team);
+  expect(status, printed).toBe(0);
+  const { 'kafka-chaos.yaml': text = '', ...others } = files;
+  expect(others).toEqual(team);
+  expect(text).toMatch(/^# yaml-language-server: \$schema=.*kafka-chaos\.schema\.json\n/);
+  expect(parse(text)).toEqual({
+    kafka: '3.6.2',
+    mode: 'zk',
+    brokers: 3,
+    zookeepers: 2,
+    zones: 3,
+    'broker-config': 'server.properties',
+    topics: '#topics',
+    'client-config': 'client.properties',
+    'max-outage': '25s',
+    'max-planned-outage': '5s',
+  });
+  expect(printed).toMatch(/3\.6\.2 is a guess.*ZooKeeper itself were not read.* run $/);
+});
+
+test('from a cluster, it copies the client settings without the login', async () => {
+  vi.mocked(readCluster).mockResolvedValue({
+    release: '4.1',
+    topology: createTopology('kraft-combined', { brokers: 1, controllers: 0, zookeepers: 0 }),
+    access: { bootstrapServers: [] },
+    brokerSettings: [{ 'num.partitions': '6' }],
+    topics: [],
+    canSeeAllTopics: true,
+  });
+  const { files } = await init('kafka.invalid:9092 --client-config client.properties --ci gitlab', team);
+  expect(parse(files['kafka-chaos.yaml']!)).toEqual({
+    kafka: '4.1.2',
+    mode: 'kraft-combined',
+    brokers: 1,
+    'broker-config': 'kafka-chaos/server.properties',
+    'client-config': 'kafka-chaos/client.properties',
+    client: 'librdkafka',
+    'max-outage': '15s',
+    'max-planned-outage': '5s',
+  });
+  expect(files['kafka-chaos/client.properties']).toBe('request.timeout.ms=5000\n');
+  expect(files[parse(files['.gitlab-ci.yml']!).include[0]]).toContain('kafka-chaos run');
+});
+
+test.each([
+  ['github', '.github/workflows/kafka-chaos.yml', '"npm pack"'],
+  ['gitlab', '.gitlab/kafka-chaos.yml', 'to "include" in your .gitlab-ci.yml'],
+])('--ci %s adds only the workflow to an existing project', async (service, path, advice) => {
+  const before = { ...project, '.gitlab-ci.yml': 'ours' };
+  const { files, printed } = await init(`--ci ${service}`, before);
+  expect(files).toEqual({ ...before, [path]: expect.stringContaining('--since nights') });
+  expect(printed).toContain(advice);
+});
+
+test.each<[string, Record<string, string>, string]>([
+  ['kafka.invalid:9092 --ci github', project, 'kafka-chaos.yaml already exists'],
+  ['kafka.invalid:9092', { 'kafka-chaos/topics.txt': 'ours' }, 'topics.txt already exists'],
+  ['kafka.invalid:9092 --ci github', { '.github/workflows/kafka-chaos.yml': 'ours' }, '.yml already exists'],
+  ['kafka.invalid:9092 --topics #topics', team, 'but not both'],
+  ['--ci github', {}, 'init needs your setup'],
+  ['--kafka-user admin', {}, 'add --namespace'],
+  ['--topics server.properties', team, '--topics server.properties: '],
+  ['--topics #topics --ci github', { ...team, '.github': 'a file' }, 'cannot write .github/'],
+])('"init %s" is refused without connecting or changing a file (%#)', async (line, before, message) => {
+  const { status, printed, files } = await init(line, before);
+  expect(printed).toContain(message);
+  expect({ status, files }).toEqual({ status: 64, files: before });
+  expect(readCluster).not.toHaveBeenCalled();
+});

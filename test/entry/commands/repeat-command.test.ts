@@ -1,0 +1,133 @@
+/** The command in the report, typed into a real shell, must plan the same run again. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { runProgram } from '../../../src/entry/commands/program.ts';
+import { formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
+import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+vi.mock('../../../src/jobs/session/run-and-report.ts', () => ({
+  runAndReport: vi.fn(),
+  tryToWrite: () => true,
+}));
+vi.mock('../../../src/drivers/docker/environment.ts', () => ({ prepareEnvironment: async () => ({}) }));
+vi.mock('../../../src/jobs/upgrade/upgrade-configuration.ts', () => ({
+  addMetadataVersion: (cluster: unknown) => cluster,
+  provideNewImage: async () => ({}),
+  checkConfiguration: async () => ({ configuration: {}, settings: {} }),
+}));
+
+const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-repeat-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+beforeEach(() => {
+  vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
+  vi.mocked(runAndReport).mockImplementation(async ({ about, folder }) => ({
+    suite: { ...about, results: [] },
+    folder,
+    hasReports: true,
+    status: 0,
+  }));
+  return () => vi.restoreAllMocks();
+});
+
+async function plan(args: readonly string[]) {
+  const said: string[] = [];
+  vi.mocked(runAndReport).mockClear();
+  await runProgram(
+    [...args, '--out', mkdtempSync(join(folder, 'out-'))],
+    terminalOf((line) => said.push(line)),
+  );
+  expect(runAndReport, said.join('\n')).toHaveBeenCalledOnce();
+  return vi.mocked(runAndReport).mock.lastCall![0];
+}
+
+const splitInShell = (command: string) =>
+  execFileSync('sh', ['-c', `printf '%s\\0' ${command}`], { encoding: 'utf8' })
+    .split('\0')
+    .slice(0, -1);
+
+const pipeline = ['--input', 'orders', '--output', 'invoices', '--record', '{"id":"{id}","note":"it\'s $5"}'];
+
+test.each([
+  [
+    'a pipeline',
+    [
+      'run',
+      'kill-leader',
+      '--app',
+      'node "my app.js" && true',
+      ...pipeline,
+      '--no-aborted-input',
+      '--patience=30s',
+    ],
+  ],
+  [
+    'an application',
+    ['run', 'kill-leader', '--app', './app', '--app-health', 'http://127.0.0.1:3000/health?a=1&b=2'],
+  ],
+  [
+    'a suite',
+    [
+      'run',
+      '--suite',
+      'smoke',
+      '--repeat',
+      '2',
+      '--set',
+      'topic:retention.ms=60000',
+      '--security',
+      'SSL',
+      '--zones',
+      '3',
+    ],
+  ],
+  ['a file', ['run', 'kill-leader', './test/live/fixtures/quick-kill.ts', '--mode', 'kraft']],
+  ['an upgrade', ['upgrade', '--from', '3.9.2', '--to', '4.3.1', '--app', './app', ...pipeline]],
+  ['clients', ['clients', '--client', 'kafkajs']],
+])('repeats exactly one run of %s', { timeout: 60_000 }, async (_, args) => {
+  const first = await plan(args);
+  const run = first.planned.at(-1)!;
+  const again = await plan(splitInShell(run.command!));
+  const describe = ({ experiment, mode, sizes, settings, command }: typeof run) =>
+    JSON.stringify({ experiment, mode, sizes, settings, command });
+  expect(again.planned.map(describe)).toEqual([describe(run)]);
+  if (args[0] !== 'clients') expect(again.about.seed).toBe(first.about.seed);
+});
+
+test('asks again before it breaks a cluster, and keeps the command of a watch', () => {
+  const options: [string, string | undefined][] = [
+    ['--yes', undefined],
+    ['--out', 'a'],
+    ['--for', '1m'],
+  ];
+  expect(
+    formatRepeatCommand(
+      { name: 'watch', options, known: [] },
+      { args: ['a:1'], rest: ['./roll', '--out', 'x y'] },
+    ),
+  ).toBe("watch a:1 --for 1m -- ./roll --out 'x y'");
+});
+
+test.each([
+  [
+    ['DB_PASSWORD=hunter2 AWS_SECRET_ACCESS_KEY=abc node app.js'],
+    ['DB_PASSWORD=*** AWS_SECRET_ACCESS_KEY=*** node app.js'],
+  ],
+  [['app --token abc --api-key="a b" --port 80'], ['app --token *** --api-key=*** --port 80']],
+  [
+    ['app', '--password', 'hunter2'],
+    ['app', '--password', '***'],
+  ],
+  [['http://me:hunter2@localhost:3000/?token=abc&b=1'], ['http://me:***@localhost:3000/?token=***&b=1']],
+  [['Module required username="a" password="b";'], ['Module required username="a" password=***;']],
+  [
+    ['PASSWORD=$MINE app --token "$T" --password-file a'],
+    ['PASSWORD=$MINE app --token "$T" --password-file a'],
+  ],
+])('hides the secrets in %j', (rest, hidden) => {
+  const command = formatRepeatCommand({ name: 'watch', options: [], known: [] }, { rest });
+  expect(splitInShell(command)).toEqual(['watch', '--', ...hidden]);
+});

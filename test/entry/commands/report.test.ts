@@ -1,0 +1,66 @@
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { EnvironmentError } from '../../../src/base/errors.ts';
+import { report } from '../../../src/entry/commands/report.ts';
+import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
+import { literalResult, literalResults } from '../../judge/results/literal-results.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+vi.mock('../../../src/runner/experiment/load.ts', () => ({ loadAbout: async () => new Map() }));
+
+let place: string;
+beforeEach(() => {
+  place = mkdtempSync(join(tmpdir(), 'kafka-chaos-report-'));
+});
+afterEach(() => rmSync(place, { recursive: true }));
+
+test('says in one sentence that a report cannot be written', async () => {
+  writeResults(place, literalResults([literalResult()]));
+  mkdirSync(join(place, 'summary.md'));
+  const written = report({ dir: [place] }, terminalOf());
+  await expect(written).rejects.toThrow(EnvironmentError);
+  await expect(written).rejects.toThrow(`results cannot be written to ${place}: EISDIR`);
+});
+
+test('reports the missing shards if only one is combined', async () => {
+  vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
+  const shard = { ...literalResults([literalResult()]), shard: { index: 1, of: 2 } };
+  // As CI unpacks it: the folder that was uploaded, in one of its own.
+  const unpacked = join(place, 'shards', 'shard-1');
+  mkdirSync(unpacked, { recursive: true });
+  writeResults(unpacked, shard);
+  for (const folder of [unpacked, join(place, 'shards')]) {
+    const out = join(place, `whole-${folder.length}`);
+    expect(await report({ dir: [folder], out }, terminalOf())).toBe(2);
+    expect(readFileSync(join(out, 'summary.md'), 'utf8')).toContain(
+      'the results of shard 2 of 2 are missing',
+    );
+  }
+  // Its own pages are those of a shard.
+  expect(await report({ dir: [unpacked] }, terminalOf())).toBe(0);
+  vi.restoreAllMocks();
+});
+
+test('all reports of an upgrade have its verdict, although the run itself passed', async () => {
+  vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
+  cpSync('results/reference/upgrade', place, { recursive: true });
+  const read = (name: string) => readFileSync(join(place, name), 'utf8');
+  const request = { ...JSON.parse(read('upgrade.json')), maxOutageMs: 1, maxGroupWaitMs: 1 };
+  writeFileSync(join(place, 'upgrade.json'), JSON.stringify(request));
+  expect(await report({ dir: [place] }, terminalOf())).toBe(1);
+  expect(read('summary.md')).toMatch(/^# .*: No-go\n/);
+  for (const name of ['report.html', 'upgrade.html']) expect(read(name)).toContain('<title>No-go');
+  vi.restoreAllMocks();
+});
+
+test('writes the documents of an upgrade again', async () => {
+  vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
+  const out = join(place, 'upgrade');
+  expect(await report({ dir: ['results/reference/upgrade'], out }, terminalOf())).toBe(0);
+  expect(readFileSync(join(out, 'upgrade.md'), 'utf8')).toMatch(
+    /^# Go, .*no acknowledged record lost.*A kafkajs consumer group received no records for 33.4 to 35.9 s/s,
+  );
+  vi.restoreAllMocks();
+});

@@ -1,0 +1,155 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { alerts } from '../../../src/entry/commands/alerts.ts';
+import type { TypedCommand } from '../../../src/entry/commands/definitions/definition.ts';
+import type { Request } from '../../../src/entry/commands/definitions/index.ts';
+import { run } from '../../../src/entry/commands/run.ts';
+import type { Alert } from '../../../src/features/alerts/measure.ts';
+import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
+import type { Result } from '../../../src/judge/results/results.ts';
+import { defaultKafkaVersion, newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
+import { literalResult, literalRun } from '../../judge/results/literal-results.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+vi.mock('../../../src/jobs/session/run-and-report.ts', () => ({ runAndReport: vi.fn() }));
+vi.mock('../../../src/drivers/docker/environment.ts', () => ({
+  prepareEnvironment: async () => ({ addMonitoring() {} }),
+}));
+
+type Flags = Partial<Request<'run'>>;
+const endWith = (results: Result[]) =>
+  vi.mocked(runAndReport).mockImplementation(async ({ about, folder }) => ({
+    suite: { ...about, results },
+    folder,
+    hasReports: true,
+    status: 0,
+  }));
+
+let out: string;
+const printed = { stdout: '', stderr: '' };
+beforeEach(() => {
+  out = mkdtempSync(join(tmpdir(), 'kafka-chaos-run-'));
+  for (const name of ['stdout', 'stderr'] as const) {
+    printed[name] = '';
+    vi.spyOn(process[name], 'write').mockImplementation((text) => {
+      printed[name] += text;
+      return true;
+    });
+  }
+  const results = [literalResult(), literalResult({ index: 1, mode: 'zk' })];
+  endWith(results);
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(out, { recursive: true });
+});
+
+const runLeader = (flags: Flags) => run({ experiment: ['kill-leader'], out, ...flags }, terminalOf());
+
+test('prints the summaries, the totals and the path of the report', async () => {
+  await runLeader({});
+  expect(printed.stdout).toMatch(
+    /\n {2}Records lost +0 +0\n.*\n\n {2}Runs {4}2 passed\n {2}Report {2}.*\/report\.html\n$/s,
+  );
+  expect(printed.stderr).toBe('');
+});
+
+test('--max-outage limits the outage of the application', async () => {
+  await runLeader({ app: 'serve', appHealth: 'http://127.0.0.1:3000/', maxOutage: 5_000, dryRun: true });
+  expect(printed.stdout).toContain('app.longestMs ≤ 5.0 s');
+});
+
+test('with --json, standard output is one JSON document', async () => {
+  await runLeader({ json: true });
+  const { folder, results } = JSON.parse(printed.stdout);
+  expect(folder).toBe(out);
+  expect(results[0].run).toMatchObject({ experiment: 'kill-leader', outcome: 'passed' });
+  expect(printed.stderr).toMatch(/report\.html/);
+});
+
+test.each<[string, object, Flags, RegExp]>([
+  ['zones', { zone: 'b' }, { zones: '3' }, /the cluster has no zones; use --zones 3/],
+  ['partitions', { leaderOf: 5 }, { partitions: 6 }, /the topic has only 3 partitions/],
+])('judges an experiment with the option --%s', async (_, target, flags, refusal) => {
+  const file = join(out, 'mine.ts');
+  const experiment = {
+    name: 'mine',
+    shows: 'What happens.',
+    method: [{ do: 'inject', fault: 'kill', target }],
+    expectations: [{ name: 'nothing lost', measure: 'safety.lost', equals: 0 }],
+  };
+  writeFileSync(file, `export default ${JSON.stringify(experiment)};`);
+  const dryRun = (options: Flags) => run({ experiment: [file], dryRun: true, ...options }, terminalOf());
+  expect(await dryRun(flags)).toBe(0);
+  await expect(dryRun({})).rejects.toThrow(refusal);
+});
+
+test.each([
+  ['fails if no alert notices a long outage', 20_000, 'silent', 1],
+  ['passes if an alert notices it', 20_000, 'fired', 0],
+  ['is inconclusive without a long outage', 2_000, 'silent', 2],
+  ['is inconclusive if Prometheus died', 20_000, null, 2],
+] as const)('--gate %s', async (_, outageMs, state, status) => {
+  const rules: Alert[] =
+    state === null ? [] : [{ name: 'Down', state, afterMs: 0, forMs: 0, active: [], missing: [] }];
+  const measured = state === null ? null : { fired: 0, falseAlarms: 0, withoutData: 0, rules };
+  const results = [literalResult({ run: literalRun({ alerts: measured }, outageMs) })];
+  endWith(results);
+  const file = ['docs/alerts/kafka.rules.yml'];
+  expect(await alerts({ file, out, gate: true }, terminalOf())).toBe(status);
+  expect(await alerts({ file, out: join(out, 'without') }, terminalOf())).toBe(0);
+});
+
+test.each<[string[], Flags, string]>([
+  [['kraft'], {}, newestKafkaVersion],
+  [['kraft-combined'], {}, newestKafkaVersion],
+  [['kraft', 'zk-to-kraft'], {}, newestKafkaVersion],
+  [['kraft', 'zk'], {}, defaultKafkaVersion],
+  [['zk-to-kraft'], {}, defaultKafkaVersion],
+  [['kraft'], { kafka: '3.8.1' }, '3.8.1'],
+])('an experiment with the modes %j and the options %j runs on Kafka %s', async (modes, flags, version) => {
+  const file = join(out, 'mine.ts');
+  const experiment = {
+    name: 'mine',
+    shows: 'What happens.',
+    modes,
+    method: [{ do: 'wait', durationMs: 1_000 }],
+    expectations: [{ name: 'nothing lost', measure: 'safety.lost', equals: 0 }],
+  };
+  writeFileSync(file, `export default ${JSON.stringify(experiment)};`);
+  await run({ experiment: [file], dryRun: true, ...flags }, terminalOf());
+  expect(new Set(printed.stdout.match(/(?<=Kafka\s+)\d\S+/g))).toEqual(new Set([version]));
+});
+
+test('an upgrade in KRaft mode does not begin with the newest version', async () => {
+  await run({ experiment: ['rolling-upgrade'], dryRun: true }, terminalOf());
+  expect(printed.stdout.match(/links,\s+Kafka\s+(\d\S+)/)?.[1]).toBe(defaultKafkaVersion);
+});
+
+test('--fault-for is stored with each run, and the result lists the expectations that were not checked', async () => {
+  await runLeader({ faultFor: 20_000 });
+  const { planned } = vi.mocked(runAndReport).mock.lastCall![0];
+  expect(planned.map(({ set }) => set)).toEqual([['fault:forMs=20000'], ['fault:forMs=20000']]);
+  expect(printed.stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /Note kill-leader: with a fault duration of 20 s, .* not checked.*"a new leader is elected"/,
+  );
+});
+
+test('--max-outage is also checked with --fault-for', async () => {
+  const app = { app: 'serve', appHealth: 'http://127.0.0.1:3000/' };
+  await runLeader({ ...app, maxOutage: 5_000, faultFor: 20_000, dryRun: true });
+  expect(printed.stdout).toContain('app.longestMs ≤ 5.0 s');
+});
+
+test('the command that repeats a run sets the fault duration only once', async () => {
+  const typed: TypedCommand = {
+    name: 'run',
+    options: [['--fault-for', '20s']],
+    known: ['--fault-for', '--set'],
+  };
+  await run({ experiment: ['kill-leader'], out, faultFor: 20_000 }, { ...terminalOf(), typed });
+  const { planned } = vi.mocked(runAndReport).mock.lastCall![0];
+  expect(planned[0]!.command).toBe('run kill-leader --fault-for 20s');
+});

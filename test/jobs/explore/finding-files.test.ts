@@ -1,0 +1,25 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readWorkloadFlags } from '../../../src/jobs/config/options/workload.ts';
+import { writeExperiment } from '../../../src/jobs/explore/finding-files.ts';
+import { createExperiment } from '../../../src/jobs/explore/judge.ts';
+import { giveClientsTime } from '../../../src/jobs/explore/missing-client.ts';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
+import { loadExperiment } from '../../../src/runner/experiment/load.ts';
+
+test('the experiment of a client that does not come back waits for it, and expects it', async () => {
+  const { addWorkload: addClient } = await readWorkloadFlags({ client: 'java' });
+  const client = { name: 'java can write again', measure: 'clients.java.produce.longestMs' };
+  const faults = [{ fault: 'kill', target: { leaderOf: 0 }, with: {}, atMs: 0, forMs: 6_000 }] as const;
+  const experiment = giveClientsTime(addClient(createExperiment('found-1', 'x', faults, { client })));
+
+  const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-finding-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'found-1.ts');
+  writeFileSync(file, writeExperiment({ experiment, settings: {}, sizes: defaultSizes }));
+  const { recoveryMs, expectations } = await loadExperiment(file);
+  expect(recoveryMs).toBeGreaterThan(120_000);
+  expect(expectations).toContainEqual({ ...client, atMost: 120_000 });
+});

@@ -1,0 +1,36 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
+import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
+import { loadAbout } from '../../../src/runner/experiment/load.ts';
+
+vi.mock('../../../src/runner/experiment/load.ts', () => ({ loadAbout: vi.fn(async () => new Map()) }));
+
+let place: string;
+beforeEach(() => {
+  place = mkdtempSync(join(tmpdir(), 'kafka-chaos-plan-'));
+});
+afterEach(() => {
+  rmSync(place, { recursive: true });
+});
+
+function perform(folder: string) {
+  const driver = { kafkaVersion: '3.9.2', findOtherClusters: async () => [] };
+  const about = { what: 'nothing', startedAt: new Date(0).toISOString(), seed: 1, parallel: 1 };
+  const request = { planned: [], about, folder, driver, retry: false };
+  return runAndReport(request as never, () => {}, new AbortController().signal);
+}
+
+test('reports a broken experiment file before the first run', async () => {
+  vi.mocked(loadAbout).mockRejectedValueOnce(new UsageError('broken.ts cannot be loaded'));
+  await expect(perform(place)).rejects.toThrow('broken.ts cannot be loaded');
+  expect(readdirSync(place)).toEqual([]);
+});
+
+test('reports an unwritable folder before the first run', async () => {
+  const folder = join(place, 'no', 'such');
+  await expect(perform(folder)).rejects.toThrow(EnvironmentError);
+  await expect(perform(folder)).rejects.toThrow(`results cannot be written to ${folder}: ENOENT`);
+});

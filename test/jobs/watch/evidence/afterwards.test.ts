@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { rememberContents } from '../../../../src/jobs/watch/evidence/emptied-topics.ts';
+import { trackLatency } from '../../../../src/jobs/watch/evidence/latency.ts';
+import { compareLeaders } from '../../../../src/jobs/watch/evidence/leader-spread.ts';
+import type { Operation } from '../../../../src/model/history/entry.ts';
+import { leadersOf } from './logs.ts';
+import { createScene, partition, snapshot } from './scene.ts';
+
+/** @param afterMs the latency of each broker after the change; it was 8 ms before */
+function compareLatency(afterMs: number[], allowed: string[] = []) {
+  const { scene, said } = createScene(allowed);
+  const latency = trackLatency(scene);
+  const write = (times: number[]) => {
+    for (let i = 0; i < 20; i++)
+      for (const [index, ms] of times.entries())
+        latency.add({ broker: index + 1, invokedNs: -ms * 1e6, completedNs: 0 } as Operation);
+  };
+  write([8, 8, 8]);
+  latency.rememberBaseline();
+  write(afterMs);
+  latency.conclude();
+  return said();
+}
+
+test('writes that stay much slower fail, also on a single broker', () => {
+  expect(compareLatency([259, 259, 259])).toEqual([
+    'broken: writes are slower after the change: the median latency rose from 8 ms to 259 ms',
+  ]);
+  expect(compareLatency([8, 259, 8])[0]).toMatch(/^broken: writes to broker-2 are slower/);
+  expect(compareLatency([259, 259, 259], ['latency'])[0]).toMatch(/^noted/);
+});
+
+test('writes that are a little slower do not', () => {
+  expect(compareLatency([20, 20, 20])).toEqual([]);
+  expect(compareLatency([60, 60, 60])[0]).toMatch(/^noted/);
+});
+
+test('names leaders that have gathered on one broker', () => {
+  const orders = (...leaders: number[]) =>
+    snapshot(
+      0,
+      leaders.map((leader, i) => partition(`orders-${i}`, { leader, replicas: [i + 1, 1, 2, 3] })),
+    );
+  const compare = (...leaders: number[]) =>
+    compareLeaders(orders(1, 2, 3), orders(...leaders), () => false)[0]!;
+  expect(compare(1, 1, 1).text).toMatch(
+    /^all leaders of orders are on broker-1; broker-2, broker-3 no longer lead /,
+  );
+  expect(compare(2, 3, 1).state).toBe('proved');
+});
+
+test('names a topic that was emptied, but not one that only lost its oldest records', async () => {
+  const logs = { 'changelog-0': { start: 0, end: 50 }, 'orders-0': { start: 0, end: 50 } };
+  const { scene } = createScene([], leadersOf(logs));
+  const cluster = snapshot(
+    0,
+    Object.keys(logs).map((name) => partition(name)),
+  );
+  const ends = new Map(Object.keys(logs).map((name) => [name, { offset: 50, leaderEpoch: 0 }]));
+  const findEmptied = await rememberContents(scene, cluster, ends, new Map());
+  Object.assign(logs, { 'changelog-0': { start: 50, end: 60 }, 'orders-0': { start: 20, end: 60 } });
+  expect((await findEmptied(cluster)).topics).toEqual(['changelog']);
+});

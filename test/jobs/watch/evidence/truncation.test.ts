@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
+import { type Log, leadersOf } from './logs.ts';
+import { createScene, partition, silence, snapshot } from './scene.ts';
+
+async function follow(states: Log[], allowed: string[] = []) {
+  const logs: Record<string, Log> = {};
+  const { scene, said } = createScene(allowed, leadersOf(logs));
+  const truncation = trackTruncation(scene);
+  const cluster = snapshot(0, [partition('payments-0')]);
+  for (const state of states) {
+    logs['payments-0'] = state;
+    await truncation.sample(cluster);
+  }
+  truncation.conclude(cluster, []);
+  return said();
+}
+
+const lost = (count: string) =>
+  `topic payments lost at least ${count} records: the log of payments-0 was truncated`;
+const cutAt100: Log[] = [
+  { end: 1_100 },
+  {
+    end: 5_000,
+    epochs: [
+      [0, 0],
+      [1, 100],
+    ],
+  },
+];
+
+test('finds a truncation although the log has grown again', async () => {
+  expect((await follow(cutAt100))[0]).toBe(`broken: ${lost('1,000')}`);
+});
+
+test('clean elections lose nothing', async () => {
+  const states: Log[] = [
+    { end: 1_100 },
+    {
+      end: 1_200,
+      epochs: [
+        [0, 0],
+        [3, 1_105],
+      ],
+    },
+  ];
+  expect(await follow(states)).toEqual(['proved: no records lost in 1 topic']);
+});
+
+test('a high watermark that is lower for a moment after a restart is no loss', async () => {
+  const states: Log[] = [
+    { end: 1_100 },
+    {
+      end: 1_000,
+      epochs: [
+        [0, 0],
+        [1, 1_100],
+      ],
+    },
+  ];
+  expect(await follow(states)).toEqual(['proved: no records lost in 1 topic']);
+});
+
+test('finds an empty disk', async () => {
+  expect((await follow([{ end: 70 }, { end: 0, epochs: [[2, 0]] }]))[0]).toBe(`broken: ${lost('70')}`);
+});
+
+test('finds a leader that has a longer log, but of an older epoch', async () => {
+  const second: Log['epochs'] = [
+    [0, 0],
+    [1, 100],
+  ];
+  const states: Log[] = [
+    { end: 100, epochs: second },
+    { end: 500, epochs: second },
+    {
+      end: 1_000,
+      epochs: [
+        [0, 0],
+        [2, 1_000],
+      ],
+    },
+  ];
+  expect((await follow(states))[0]).toBe(`broken: ${lost('400')}`);
+});
+
+test('a topic that may stop may not lose records, unless that is allowed, too', async () => {
+  expect((await follow(cutAt100, ['*']))[0]).toMatch(/^broken/);
+  expect((await follow(cutAt100, ['payments', 'lost-records']))[0]).toMatch(/^noted/);
+});
+
+test('an unclean election is not proved harmless by an old high watermark', () => {
+  const { scene, said } = createScene();
+  const truncation = trackTruncation(scene);
+  truncation.add(snapshot(1, [partition('payments-0', { isr: [1] })]), silence(0, 1));
+  const after = snapshot(9, [partition('payments-0', { isr: [2] })]);
+  truncation.add(after, new Map());
+  truncation.conclude(after, []);
+  expect(said()).toEqual([
+    'unknown: payments-0 may have lost its newest records: broker-2 became the leader without being in the ISR',
+  ]);
+});
+
+test('a partition without a leader is not checked', async () => {
+  const { scene, said } = createScene([], leadersOf({ 'ledger-1': { end: 5 } }));
+  const truncation = trackTruncation(scene);
+  const cluster = snapshot(0, [partition('ledger-0', { leader: null }), partition('ledger-1')]);
+  truncation.conclude(cluster, await truncation.sample(cluster));
+  expect(said()).toEqual(['not-checked: the records of ledger-0', 'proved: no records lost in 1 topic']);
+});

@@ -1,0 +1,91 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { lookUpPastWrites } from '../../../../src/jobs/watch/evidence/write-pattern.ts';
+import { trackWriteProgress } from '../../../../src/jobs/watch/evidence/write-progress.ts';
+import { leadersOf } from './logs.ts';
+import { createScene, partition, snapshot } from './scene.ts';
+
+// The leaders and the lookups must agree on the age of each record, to the millisecond.
+beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
+afterEach(() => void vi.useRealTimers());
+
+/** Whether a partition gets a record in this second. The watch begins at second 0. */
+type Producer = (second: number) => boolean;
+const between =
+  (from: number, to: number): Producer =>
+  (second) =>
+    second >= from && second < to;
+const always = between(-Infinity, Infinity);
+
+/** The change lasts from second 10 to 40, and all leaders change at second 20. */
+async function follow(...producers: Producer[]) {
+  const partitions = producers.map((_, index) => partition(`orders-${index}`));
+  const cluster = snapshot(0, partitions);
+  const logs = producers.map((isWriting, index) => {
+    const seconds = Array.from({ length: 3_600 }, (_, n) => n - 3_600).filter(isWriting);
+    return [
+      `orders-${index}`,
+      { end: seconds.length, ageMs: (at: number) => -1_000 * seconds[at]! },
+    ] as const;
+  });
+  const { scene, time, said } = createScene([], leadersOf(Object.fromEntries(logs)));
+  const ends = new Map(logs.map(([name, { end }]) => [name, { offset: end, leaderEpoch: 0 }]));
+  const writes = trackWriteProgress(
+    scene,
+    partitions,
+    ends,
+    await lookUpPastWrites(scene, cluster, partitions),
+  );
+  for (; time.second < 130; time.second++) {
+    for (const [index, end] of [...ends.values()].entries()) {
+      end.offset += Number(producers[index]!(time.second));
+      end.leaderEpoch = Number(time.second >= 20);
+    }
+    writes.add(cluster, []);
+  }
+  writes.conclude({ beganNs: 10e9, endedNs: 40e9 });
+  return said();
+}
+
+const stopped = (name: string) => [
+  expect.stringMatching(`^broken: writes to ${name} stopped at a leader election`),
+];
+
+test('a producer that resumes after a long outage is fine', async () => {
+  expect(await follow((second) => second < 20 || second > 80)).toEqual([
+    'proved: writes continue in 1 topic',
+  ]);
+});
+
+test('finds a topic, and a single partition, that the new leader never accepts a record for', async () => {
+  expect(await follow(between(-5, 20))).toEqual(stopped('orders'));
+  expect(await follow(always, between(-60, 20))).toEqual(stopped('orders-1'));
+});
+
+test('knows the pace of a slow producer from the time before the watch', async () => {
+  expect(await follow((second) => (second - 5) % 20 === 0 && second < 20)).toEqual(stopped('orders'));
+});
+
+test('a batch job that ends is not blamed', async () => {
+  expect(await follow(between(-200, 30))).toEqual(['not-checked: why writes to orders stopped']);
+  expect(await follow(between(-200, 2))).toEqual([]);
+});
+
+test('a producer that has run for an hour is in doubt, wherever it stops', async () => {
+  expect(await follow(between(-Infinity, 30))).toEqual([expect.stringMatching(/^unknown: writes to orders/)]);
+});
+
+test('a burst that ends at the election is not blamed if there were long pauses before', async () => {
+  expect(await follow((second) => (second + 3_600) % 180 < 20)).toEqual([
+    'not-checked: whether writes to orders resume',
+  ]);
+});
+
+test('a sticky partitioner may move to another partition at the election', async () => {
+  expect(await follow(between(-100, 20), between(20, 200))).toEqual([
+    'not-checked: whether writes to orders-0 resume',
+  ]);
+});
+
+test('the marker that aborts the transaction of a dead producer is no new record', async () => {
+  expect(await follow((second) => second < 20 || second === 80)).toEqual(stopped('orders'));
+});

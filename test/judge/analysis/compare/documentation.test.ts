@@ -1,0 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { runsNeeded } from '../../../../src/judge/analysis/compare/judge.ts';
+import { comparedMeasures } from './literal-runs.ts';
+
+const page = readFileSync(new URL('../../../../docs/reference/comparisons.md', import.meta.url), 'utf8');
+
+test('docs/reference/comparisons.md lists the compared measures', () => {
+  const rows = [...page.matchAll(/^\| ([^|]+) \| `(\w+(?:\.\w+)*)` \|/gm)];
+  expect(rows.map(([, label, measure]) => ({ label, measure }))).toEqual(
+    expect.arrayContaining(comparedMeasures.map(({ label, measure }) => ({ label, measure }))),
+  );
+});
+
+test('docs/reference/comparisons.md lists how many runs the comparisons need', () => {
+  const cells = (head: string) =>
+    page
+      .split('\n')
+      .find((line) => line.startsWith(`| ${head}`))!
+      .split(' | ')
+      .slice(1)
+      .map((cell) => cell.replaceAll(/[,| ]/g, ''));
+  const needed = cells('runs needed').map(Number);
+  for (const [i, range] of cells('comparisons in the report').entries()) {
+    const [from, to = from] = range.split('–').map(Number);
+    expect([runsNeeded(from!), runsNeeded(to!)]).toEqual([needed[i], needed[i]]);
+    expect(runsNeeded(to! + 1)).toBe(needed[i]! + 1);
+  }
+});

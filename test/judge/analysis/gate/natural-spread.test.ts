@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { getNaturalSpreadMs } from '../../../../src/judge/analysis/compare/natural-spread.ts';
+import { literalRun } from '../../results/literal-results.ts';
+
+test('a slower start of the controllers excuses only the outage that waited for it', () => {
+  const run = (healedAtMs: number) => {
+    const { faults, produce: admin } = literalRun({}, healedAtMs - 10_000);
+    const phases = [{ name: 'healing' as const, atMs: 20_000 }];
+    return literalRun({ admin, phases, faults: [{ ...faults[0]!, healedAtMs }] }, 500);
+  };
+  const sides = { base: [run(40_000)], head: [run(47_000)], hasChanged: true };
+  expect(getNaturalSpreadMs({ measure: 'admin.longestMs', label: '', unit: 'ms' }, sides)).toBe(7_000);
+  expect(getNaturalSpreadMs({ measure: 'produce.longestMs', label: '', unit: 'ms' }, sides)).toBe(0);
+});

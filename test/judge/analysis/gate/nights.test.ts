@@ -1,0 +1,202 @@
+/** A team's nightly job, night after night. Only the runs themselves are made up. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { report } from '../../../../src/entry/commands/report.ts';
+import { readGate } from '../../../../src/jobs/session/gate-options.ts';
+import { openSession } from '../../../../src/jobs/session/session.ts';
+import { type Run, serializeRun } from '../../../../src/judge/results/run-json.ts';
+import { defaultSizes } from '../../../../src/model/cluster/mode.ts';
+import { listWorsened } from '../../../../src/reports/compare/worsened.ts';
+import { checkExperiment } from '../../../../src/runner/experiment/validate-mode.ts';
+import { runExperiment } from '../../../../src/runner/run.ts';
+import type { Planned } from '../../../../src/runner/suite/plan.ts';
+import { terminalOf } from '../../../entry/commands/quiet-terminal.ts';
+import { literalRun } from '../../results/literal-results.ts';
+import { withValue } from './worsen.ts';
+
+vi.mock('../../../../src/runner/run.ts', () => ({ runExperiment: vi.fn() }));
+vi.mock('../../../../src/runner/experiment/load.ts', () => ({ loadAbout: async () => new Map() }));
+vi.mock('../../../../src/reports/html/report-html.ts', () => ({ reportHtml: () => '' }));
+
+let nights: string;
+let count: number;
+beforeEach(() => {
+  nights = join(mkdtempSync(join(tmpdir(), 'kafka-chaos-gate-')), 'nights');
+  count = 0;
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(join(nights, '..'), { recursive: true });
+});
+
+const quiet = () => {};
+const expectations = [{ name: 'x', measure: 'safety.lost', equals: 0 }];
+const experiment = checkExperiment({ name: 'kill-leader', shows: 'x', method: [], expectations }, 'test');
+const plan = (index: number): Planned => {
+  return { index, experiment, mode: index === 0 ? 'kraft' : 'zk', n: 1, sizes: defaultSizes, settings: {} };
+};
+
+interface Options {
+  acceptWorse?: string[];
+  set?: string[];
+  /** 1 or 2. */
+  shard?: number;
+}
+
+/**
+ * @param runs all that the night has to execute; a number stands for a run with that write outage, in seconds
+ */
+async function night(runs: (number | Run)[], { acceptWorse, set, shard }: Options = {}) {
+  const left = runs.map((each) => (typeof each === 'number' ? outage(each) : each));
+  vi.mocked(runExperiment)
+    .mockReset()
+    .mockImplementation(async (_, { folder }) => {
+      const run = { ...left.shift()!, startedAt: new Date().toISOString() };
+      writeFileSync(join(folder, 'run.json'), serializeRun(run));
+      return run;
+    });
+  const whole = shard === undefined ? [{ ...plan(0), ...(set && { set }) }] : [plan(0), plan(1)];
+  const gate = readGate({ since: nights, acceptWorse }, whole, quiet);
+  const out = join(nights, shard === undefined ? '.' : '..', `${++count}`);
+  await using session = await openSession(
+    { what: 'ours', out, seed: 1 },
+    quiet,
+    new AbortController().signal,
+  );
+  const driver = { kafkaVersion: '3.9.2', findOtherClusters: async () => [] };
+  const { status, compared } = await session.run([whole[(shard ?? 1) - 1]!], driver as never, {
+    gate,
+    shard: shard === undefined ? undefined : { index: shard, of: 2 },
+    begin: () => ({ say: quiet, progress: quiet, end: quiet }) as never,
+  });
+  expect(runExperiment).toHaveBeenCalledTimes(runs.length);
+  const junit = readFileSync(join(out, 'junit.xml'), 'utf8');
+  expect(junit.includes('<failure') ? 1 : junit.includes('<error') ? 2 : 0).toBe(status);
+  return { status, out, text: listWorsened(compared!).join('\n') };
+}
+
+const merge = (...shards: { out: string }[]) =>
+  report({ dir: shards.map(({ out }) => out), out: join(nights, `${++count}`) }, terminalOf());
+
+const outage = (seconds: number, changes: Partial<Run> = {}) => literalRun(changes, 1_000 * seconds);
+const overloaded = (seconds: number) =>
+  outage(seconds, { harness: { ...literalRun().harness, processors: { busy: 0.99, stolen: 0 } } });
+const failing = (name: string) =>
+  outage(9, { outcome: 'failed', expectations: [{ name, bound: '≤ 1', measured: 2, outcome: 'failed' }] });
+const losing = withValue(failing('nothing is lost'), 'safety.lost', 42);
+const green = (text = '') => ({ status: 0, text: expect.stringContaining(text) });
+const red = (text = '') => ({ status: 1, text: expect.stringContaining(text) });
+
+test('a regression stays red until it is accepted, also if only the last night is kept', async () => {
+  expect(await night([8.6])).toMatchObject(green('There is no baseline yet'));
+  expect(await night([9])).toMatchObject(green('Nothing got worse'));
+  const set = ['controller:broker.session.timeout.ms=14000'];
+  for (let i = 0; i < 12; i++) {
+    rmSync(join(nights, `${count - 1}`), { recursive: true });
+    expect(await night([13.1, 13.6], { set })).toMatchObject(
+      red(`writes unavailable 13.1 to 13.6 s instead of 8.6 to 9.0 s
+Changed since then: controller:broker.session.timeout.ms (default) -> 14000`),
+    );
+  }
+  expect(await night([13.2], { set, acceptWorse: ['kill-leader'] })).toMatchObject(green('Accepted'));
+  expect(await night([13.5], { set })).toMatchObject(green('Nothing got worse'));
+});
+
+test('an outlier is not red, and does not hide the next regression', async () => {
+  await night([9]);
+  expect(await night([30, 9])).toMatchObject(green('9.0 to 30.0 s instead of 9.0 s (not in every run)'));
+  await night([30, 9], { set: ['broker:num.io.threads=4'] });
+  expect(await night([14, 14])).toMatchObject(red());
+  expect(await night([9])).toMatchObject(green());
+});
+
+test('a better setting becomes the new standard', async () => {
+  await night([18]);
+  await night([18]);
+  await night([9], { set: ['broker:replica.lag.time.max.ms=1'] });
+  expect(await night([18, 18])).toMatchObject(red());
+});
+
+test('a loss is red without a repetition, from the first night on, and again after it was fixed', async () => {
+  expect(await night([losing])).toMatchObject(red('acknowledged records lost: 42'));
+  expect(await night([losing])).toMatchObject(red());
+  expect(await night([losing], { acceptWorse: ['all'] })).toMatchObject(green());
+  expect(await night([losing])).toMatchObject(green());
+  await night([9]);
+  expect(await night([losing])).toMatchObject(red('42 instead of 0'));
+});
+
+test('damage that a run tolerates on the first night is listed, and counts only if it is new', async () => {
+  const stopped = withValue(outage(9), 'safety.undelivered', 500);
+  expect(await night([stopped])).toMatchObject(green('never delivered: 500'));
+  expect(await night([stopped])).toMatchObject(green('Known problem'));
+  await night([9]);
+  expect(await night([stopped])).toMatchObject(red());
+});
+
+test('a failure is red if it happens again, and an accepted one hides no other', async () => {
+  await night([9]);
+  expect(await night([failing('a'), 9])).toMatchObject(green('Undecided'));
+  expect(await night([failing('a'), failing('a')])).toMatchObject(red('"a" failed in 2 of 2 runs'));
+  await night([failing('a')], { acceptWorse: ['all'] });
+  expect(await night([failing('a')])).toMatchObject(green('Known problem'));
+  expect(await night([failing('b'), failing('b')])).toMatchObject(red('"b" failed'));
+});
+
+test('an overloaded machine decides nothing, and is no baseline', async () => {
+  expect(await night([overloaded(20)])).toMatchObject({ status: 2 });
+  expect(await night([9])).toMatchObject(green('There is no baseline yet'));
+  expect(await night([overloaded(20), overloaded(20)])).toMatchObject({ status: 2 });
+  expect(await night([overloaded(20), 20, 20])).toMatchObject(red('20.0 s instead of 9.0 s'));
+});
+
+test('a suspicion that cannot be checked is not green', async () => {
+  await night([9]);
+  const inconclusive = outage(9, { outcome: 'inconclusive' });
+  expect(await night([14, inconclusive, inconclusive])).toMatchObject({ status: 2 });
+  expect(await night([14, 14])).toMatchObject(red());
+});
+
+test('the wait of a consumer group needs ten earlier runs, and five that agree', async () => {
+  const waiting = (seconds: number) => outage(9, { groups: { java: outage(seconds).produce } });
+  await night([waiting(1)]);
+  expect(await night([waiting(15)])).toMatchObject(green('by chance'));
+  for (let i = 0; i < 8; i++) await night([waiting(1)]);
+  expect(await night(Array(5).fill(waiting(30)))).toMatchObject(red('java group waited 30.0 s'));
+  expect(await night([30, 30, 1].map(waiting))).toMatchObject(green());
+});
+
+test('shards repeat their own runs, and their report is the baseline of the next night', async () => {
+  expect(await merge(await night([9], { shard: 1 }), await night([18], { shard: 2 }))).toBe(0);
+  expect(await merge(await night([14, 9], { shard: 1 }), await night([30, 30], { shard: 2 }))).toBe(1);
+  expect(await merge(await night([9], { shard: 1 }))).toBe(2);
+  expect(await night([30, 30], { shard: 2 })).toMatchObject(red('instead of 18.0 s'));
+});
+
+test('a shard that could not fetch the baseline does not hide the regression in another shard', async () => {
+  const withoutBaseline = await night([9], { shard: 1 });
+  await merge(await night([9], { shard: 1 }), await night([18], { shard: 2 }));
+  expect(await merge(withoutBaseline, await night([30, 30], { shard: 2 }))).toBe(1);
+  expect(await merge(withoutBaseline, await night([30], { shard: 2, acceptWorse: ['all'] }))).toBe(0);
+});
+
+test('the baseline survives damaged nights, and a night with another probe timeout', async () => {
+  const first = await night([9]);
+  await night([outage(9, { workload: { ...literalRun().workload, probeTimeoutMs: 777 } })]);
+  const last = await night([9]);
+  writeFileSync(join(first.out, 'suite.json'), '');
+  rmSync(join(last.out, 'kill-leader'), { recursive: true });
+  expect(await night([30, 30])).toMatchObject(red());
+});
+
+test.each([
+  [{ acceptWorse: ['all'] }, 'add --since'],
+  [{ since: 'nights', acceptWorse: ['kill-leeder'] }, 'kill-leader'],
+  [{ since: 'nights', keep: true }, 'cannot be combined with --keep'],
+  [{ since: '' }, '--since is empty'],
+])('refuses %j', (flags, message) => {
+  expect(() => readGate(flags, [plan(0)], quiet)).toThrow(message);
+});

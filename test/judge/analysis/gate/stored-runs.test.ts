@@ -1,0 +1,97 @@
+/** The gate on real runs. */
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { compareFolders, listWorse } from '../../../../src/judge/analysis/compare/compare.ts';
+import { getGateOutcome } from '../../../../src/judge/analysis/gate/gate.ts';
+import { getValue } from '../../../../src/judge/results/measures.ts';
+import { listMetrics } from '../../../../src/judge/results/metrics.ts';
+import { isTooSlowForBaseline } from '../../../../src/judge/results/outcomes.ts';
+import { readResults } from '../../../../src/judge/results/read-results.ts';
+import type { Result, Results } from '../../../../src/judge/results/results.ts';
+import type { Run } from '../../../../src/judge/results/run-json.ts';
+import { listWorsened } from '../../../../src/reports/compare/worsened.ts';
+import { withValue } from './worsen.ts';
+
+const read = (name: string) => readResults(join(import.meta.dirname, '../../../../results/reference', name));
+const [fresh, shared] = [read('shared-clusters/fresh'), read('shared-clusters/shared')];
+const only = (...results: Result[]): Results => ({ ...fresh, results });
+
+function judge(base: Results, head: Results) {
+  const compared = compareFolders(base, head);
+  return { outcome: getGateOutcome(compared), text: listWorsened(compared).join('\n') };
+}
+
+test('two unchanged nights pass in both directions, although experiments damage records on purpose', () => {
+  expect([judge(fresh, shared).outcome, judge(shared, fresh).outcome]).toEqual(['passed', 'passed']);
+});
+
+test('a doubled session timeout is worse, with both numbers and the setting', () => {
+  const runs = read('broker-session-timeout').results.filter(
+    ({ experiment }) => experiment === 'kill-leader',
+  );
+  const at = (ms: number) => runs.filter(({ set }) => set!.some((each) => each.endsWith(`timeout.ms=${ms}`)));
+  const { outcome, text } = judge(only(...at(9_000)), only(...at(18_000)));
+  expect(outcome).toBe('failed');
+  expect(text).toContain('writes unavailable 17.1 to 17.6 s instead of 8.6 s');
+  expect(text).toContain('broker.session.timeout.ms 9000 -> 18000');
+  expect(judge(only(at(9_000)[0]!), only(at(18_000)[0]!)).outcome).toBe('failed');
+});
+
+test('a service that had duplicates is worse when it loses orders', () => {
+  const failed = read('pipelines').results.find(({ run }) => run!.pipeline!.lost === 0)!;
+  const run: Run = {
+    ...failed.run!,
+    outcome: 'failed',
+    pipeline: { ...failed.run!.pipeline!, expect: 'exactly-once', duplicated: 2 },
+    expectations: [
+      { name: 'once', measure: 'pipeline.violations', bound: '= 0', measured: 2, outcome: 'failed' },
+    ],
+  };
+  const [before, now] = [run, withValue(run, 'pipeline.lost', 42)].map((run) => only({ ...failed, run }));
+  expect(judge(before!, before!).outcome).toBe('passed');
+  expect(judge(before!, now!)).toEqual({
+    outcome: 'failed',
+    text: expect.stringContaining('inputs lost by the pipeline: 42 instead of 0'),
+  });
+});
+
+test('a night that broke off after two runs is undecided', () => {
+  const done = fresh.results.slice(0, 2);
+  const rest = fresh.results.slice(2).map(({ run: _, ...each }): Result => ({ ...each, outcome: 'not run' }));
+  expect(judge(fresh, only(...done, ...rest)).outcome).toBe('inconclusive');
+  expect(judge(fresh, only(...done)).outcome).toBe('inconclusive');
+});
+
+describe('every declared outage and guarantee turns the gate red when it gets worse:', () => {
+  const stored = ['clients', 'machines', 'groups', 'load', 'upgrade'].flatMap((name) => read(name).results);
+  const usable = [...stored, ...fresh.results].filter(
+    ({ run }) => run?.outcome === 'passed' && !isTooSlowForBaseline(run),
+  );
+  // No stored run has a health check, a check function, or the user's own topics on a quiet machine.
+  const base = usable.find(({ run }) => run!.pipeline !== null)!;
+  const { produce: app, pipeline } = base.run!;
+  const strict = { ...pipeline!, expect: 'exactly-once', duplicated: 0, aborted: 0, problems: [] };
+  const own = { ...base, run: { ...base.run!, app, pipeline: strict, otherTopics: { affected: [] } } };
+  const cases = [...usable, own as unknown as Result].flatMap((result) =>
+    listMetrics(result.run!)
+      .filter(({ role, measure }) => role !== undefined && getValue(result.run!, measure) !== null)
+      .map((metric) => ({ ...metric, result })),
+  );
+  const firsts = Array.from(Map.groupBy(cases, ({ measure }) => measure).values(), ([first]) => first!);
+
+  test('the runs cover all participants', () => {
+    expect([...new Set(firsts.map(({ measure }) => measure.split('.')[0]))].sort().join(' ')).toBe(
+      'admin app clients consume groups load newClients pipeline produce safety topics zones',
+    );
+  });
+
+  test.each(firsts)('$measure', ({ measure, label, role, chanceMs = 0, result }) => {
+    const usual = getValue(result.run!, measure)!;
+    const value = role === 'outage' ? 3 * usual + 10_000 + chanceMs : usual + 1;
+    // Without expectations, only the declaration can make the gate notice it.
+    const run = { ...withValue(result.run!, measure, value), expectations: [] };
+    const compared = compareFolders(only(result), only({ ...result, run }));
+    expect(listWorse(compared.cells[0]!)).toEqual([label]);
+    expect(getGateOutcome(compared)).toBe('failed');
+  });
+});

@@ -1,0 +1,137 @@
+/** From the numbers of a run to the verdict, the table and the gate. */
+import { expect, test } from 'vitest';
+import { compareFolders, isWorse } from '../../../src/judge/analysis/compare/compare.ts';
+import { decideRun } from '../../../src/judge/results/decide-run.ts';
+import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
+import type { Topic } from '../../../src/judge/results/fragile-topics.ts';
+import { addObjectives } from '../../../src/judge/results/objectives/expectations.ts';
+import type { Objectives } from '../../../src/judge/results/objectives/schema.ts';
+import type { Run } from '../../../src/judge/results/run-json.ts';
+import { listWorsened } from '../../../src/reports/compare/worsened.ts';
+import { answerObjectives } from '../../../src/reports/objectives/answer.ts';
+import { summaryMd } from '../../../src/reports/suite/summary-md.ts';
+import { literalResult, literalResults, literalRun } from './literal-results.ts';
+
+const own = [
+  { name: 'recovers', measure: 'outages.untilHealed', equals: 0 },
+  { name: 'nothing lost', measure: 'safety.lost', equals: 0 },
+] as const;
+const usual: Objectives = { maxOutageMs: 15_000, limits: {}, clients: [], forcesOutage: false, accepted: [] };
+const accept = (weakness: Partial<Objectives['accepted'][number]>) => ({
+  accepted: [{ limits: {}, topics: [], why: 'known', ...weakness }],
+});
+
+function judge(outageMs: number, changes: Partial<Run> = {}, objectives: Partial<Objectives> = {}): Run {
+  const ofTeam = { setup: { settings: {}, topics: [] }, objectives: { ...usual, ...objectives } };
+  const run = literalRun({ ...ofTeam, ...changes }, outageMs);
+  return decideRun({ ...run, expectations: judgeExpectations(addObjectives(own, run), run) });
+}
+
+const night = (run: Run) =>
+  literalResults([
+    literalResult({ run, outcome: run.outcome }),
+    literalResult({ index: 1, experiment: 'other', run: judge(0) }),
+  ]);
+const rowOf = (run: Run) => answerObjectives(night(run))!.rows[0]!;
+
+function withTopics(...topics: Partial<Topic>[]): Partial<Run> {
+  const none = { partitions: 0, forMs: 0 };
+  const single = { topic: 'audit', replicationFactor: 1, minIsr: 1, offlineMs: 4_000, refusedMs: 0 };
+  const affected = topics.map((topic) => ({ ...single, ...topic }));
+  return {
+    otherTopics: {
+      partitions: 9,
+      offline: none,
+      underMinIsr: none,
+      underReplicated: none,
+      groups: [],
+      affected,
+    },
+  };
+}
+
+test('the limit does not follow a longer session timeout, and the answer names that setting', () => {
+  const predicted = { atMostMs: 20_200, because: '', setting: 'broker.session.timeout.ms=16000' };
+  expect(summaryMd(night(judge(16_400, { predicted })))).toMatch(
+    /1 of 2 failures is within your objectives.*❌ \| kill-leader \| 16.4 s \| .*broker.session.timeout.ms=16000/s,
+  );
+});
+
+test("only the team's own client libraries are judged and shown", () => {
+  const groups = { kafkajs: literalRun({}, 40_000).produce } as Run['groups'];
+  expect(rowOf(judge(9_000, { groups }))).toMatchObject({ outcome: 'passed', outages: ['9.0 s'] });
+  expect(rowOf(judge(9_000, { groups }, { clients: ['kafkajs'] }))).toMatchObject({
+    outcome: 'failed',
+    outages: ['9.0 s', '40.0 s'],
+  });
+});
+
+test.each([
+  [{}, 'topic audit cannot be written to while a broker is down (only 1 replica)'],
+  [{ replicationFactor: 3, minIsr: 3 }, 'min.insync.replicas=3 with 3 replicas'],
+  [{ replicationFactor: 2, untilHealed: true }, 'topic audit stayed unavailable until the fault was healed'],
+])('a topic with %j fails although its outage was short, unless it is accepted', (topic, reason) => {
+  const changes = { ...withTopics(topic), phases: [{ name: 'healing' as const, atMs: 22_000 }] };
+  expect(rowOf(judge(9_000, changes))).toMatchObject({
+    outcome: 'failed',
+    reasons: [expect.stringContaining(reason)],
+  });
+  expect(rowOf(judge(9_000, changes, accept({ topics: ['aud*'] })))).toMatchObject({ isAccepted: true });
+});
+
+test('an outage that only the healing ends fails without any limit', () => {
+  const run = judge(95_000, { phases: [{ name: 'healing', atMs: 100_000 }] }, { maxOutageMs: undefined });
+  expect(rowOf(run).reasons).toEqual(['writes stayed unavailable until the fault was healed']);
+});
+
+test('an accepted outage has a limit too, and is shown only when it occurs', () => {
+  const rows = [9_000, 40_000, 60_000].map((ms) => rowOf(judge(ms, {}, accept({ maxOutageMs: 50_000 }))));
+  expect(rows).toMatchObject([
+    { outcome: 'passed', isAccepted: false, reasons: [] },
+    { outcome: 'passed', isAccepted: true, reasons: ['accepted: known'] },
+    { outcome: 'failed', isAccepted: false },
+  ]);
+});
+
+test('the row of repeated runs shows the longest of their outages', () => {
+  const repeats = [8_000, 12_000, 9_000].map((ms, index) =>
+    literalResult({ index, n: index + 1, run: judge(ms) }),
+  );
+  const other = literalResult({ index: 3, experiment: 'other', run: judge(0) });
+  expect(answerObjectives(literalResults([...repeats, other]))!.rows[0]!.outages).toEqual(['12.0 s']);
+});
+
+test('any measure can have a limit, and a limit that nothing measured is named', () => {
+  const limits = { 'recovery.fullIsrMs': 10_000, 'load.before.p99Ms': 5 };
+  const { rows, notes } = answerObjectives(night(judge(9_000, {}, { limits })))!;
+  expect(rows[0]!.reasons.join()).toContain('measured 16.3 s, expected ≤ 10.0 s');
+  expect(notes).toContain('Not checked: your limit for load.before.p99Ms, which no run measured.');
+});
+
+const compare = (before: Run, now: Run) => compareFolders(night(before), night(now));
+
+test('of many settings, the gate names the one that changed', () => {
+  const withTimeout = (ms: number) => {
+    const broker = Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`setting.${i}`, '1']));
+    const controller = { 'broker.session.timeout.ms': `${ms}` };
+    return judge(ms, {
+      setup: { settings: { broker: { ...broker, ...controller }, controller }, topics: [] },
+    });
+  };
+  expect(listWorsened(compare(withTimeout(9_000), withTimeout(18_000)))).toContain(
+    'Changed since then: broker.session.timeout.ms 9000 -> 18000',
+  );
+});
+
+test('a known weak topic does not hide a new one from the gate', () => {
+  const known = judge(9_000, withTopics({}));
+  const both = judge(9_000, withTopics({}, { topic: 'ledger' }));
+  expect(isWorse(compare(known, both))).toBe(true);
+  expect(isWorse(compare(both, known))).toBe(false);
+});
+
+test('a new acceptance turns the night green, but an old one excuses no further growth', () => {
+  const accepted = (ms: number) => judge(ms, {}, accept({ maxOutageMs: 70_000 }));
+  expect(isWorse(compare(judge(9_000), accepted(30_000)))).toBe(false);
+  expect(isWorse(compare(accepted(30_000), accepted(60_000)))).toBe(true);
+});

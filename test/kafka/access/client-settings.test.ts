@@ -1,0 +1,71 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { readClientSettings } from '../../../src/kafka/access/client-settings.ts';
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-settings-'));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+function read(...lines: string[]) {
+  const path = join(folder, 'client.properties');
+  writeFileSync(path, lines.join('\n'));
+  return readClientSettings(path);
+}
+
+test('reads how clients behave, and not where they connect', () => {
+  expect(read('bootstrap.servers=a:9092', 'acks=1', 'request.timeout.ms=5000')).toEqual({
+    acks: '1',
+    'request.timeout.ms': '5000',
+  });
+});
+
+test('reads the files of librdkafka', () => {
+  const file = ['metadata.broker.list=a:9092', 'socket.timeout.ms=10000', 'request.required.acks=1'];
+  expect(read(...file)).toEqual({ 'socket.timeout.ms': '10000', acks: '1' });
+  expect(read('schema.registry.url=http://a', 'linger.ms=5')).toEqual({ 'linger.ms': '5' });
+});
+
+test('refuses a timeout that most libraries would ignore', () => {
+  expect(() => read('request.timeout.ms=5s')).toThrow(
+    /request\.timeout\.ms must be a number of milliseconds/,
+  );
+});
+
+test('reads the files of Spring Boot and Kafka Connect', () => {
+  const spring = [
+    'spring.kafka.bootstrap-servers=localhost:9092',
+    'spring.kafka.producer.batch-size=1',
+    'spring.kafka.properties.request.timeout.ms=5000',
+    'spring.kafka.consumer.properties.session.timeout.ms=6000',
+  ];
+  expect(read(...spring)).toEqual({
+    'producer.batch.size': '1',
+    'request.timeout.ms': '5000',
+    'consumer.session.timeout.ms': '6000',
+  });
+  expect(read('bootstrap.servers=a:9092', 'producer.acks=1', 'producer.client.id=x')).toEqual({
+    'producer.acks': '1',
+  });
+});
+
+test('reads a file in which no name has a dot', () => {
+  expect(read('retries=5', 'acks=0')).toEqual({ retries: '5', acks: '0' });
+});
+
+test.each([
+  ['producer.acks=0', 'acks=all', { 'producer.acks': '0' }],
+  ['producer.acks=0', 'request.required.acks=1', { 'producer.acks': '0' }],
+  [
+    'producer.enable.idempotence=false',
+    'enable.idempotence=true',
+    { 'producer.enable.idempotence': 'false' },
+  ],
+  ['producer.override.retries=1', 'producer.retries=2', { 'producer.retries': '1' }],
+  ['main.consumer.max.poll.records=1', 'consumer.max.poll.records=2', { 'consumer.max.poll.records': '1' }],
+])('%s wins over %s in any order', (specific, general, expected) => {
+  expect([read(specific, general), read(general, specific)]).toEqual([expected, expected]);
+});

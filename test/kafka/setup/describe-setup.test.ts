@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { describeUserFiles, listDifferences } from '../../../src/kafka/setup/describe-setup.ts';
+import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
+
+const testCluster = wantCluster(['kraft'], { kafka: '3.9.2' }, {});
+
+test("says where the test cluster differs from the user's cluster", () => {
+  const file = {
+    path: 'kafka.yaml',
+    settings: { listeners: 'SASL_SSL://:9093', 'sasl.enabled.mechanisms': 'OAUTHBEARER' },
+    cluster: { version: '3.8.1', mode: 'kraft-combined' as const, brokers: 5, ignored: ['log.dirs'] },
+  };
+  expect(listDifferences(file, testCluster)).toEqual(
+    [
+      /without TLS and SASL/,
+      /runs Kafka 3.8.1/,
+      /add --mode kraft-combined$/,
+      /has 5 brokers/,
+      /ignoring log.dirs/,
+    ].map((each) => expect.stringMatching(each)),
+  );
+});
+
+test('says nothing if they agree', () => {
+  const cluster = { version: '3.9.2', mode: 'kraft' as const, brokers: 3, ignored: [] };
+  expect(listDifferences({ path: 'kafka.yaml', settings: {}, cluster }, testCluster)).toEqual([]);
+});
+
+test('a dry run shows what was read, but no value that could be a secret', () => {
+  const file = {
+    path: 'server.properties',
+    settings: { 'num.io.threads': '16', 'vendor.license': 's3cret' },
+  };
+  const topics = [
+    { name: 'clicks', partitions: 3, replicationFactor: 1, config: { 'retention.ms': '1000' } },
+  ];
+  expect(describeUserFiles({ brokerConfig: file, topics }).trim().split('\n')).toEqual([
+    '2 broker settings from server.properties',
+    '  num.io.threads=16',
+    '  vendor.license=***',
+    '',
+    '1 topic from --topics',
+    '  clicks: 3 partitions, 1 replica, retention.ms=1000',
+  ]);
+});
