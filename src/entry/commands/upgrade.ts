@@ -13,7 +13,11 @@ import { tryToWrite } from '../../jobs/session/run-and-report.ts';
 import { describeSession, openSession } from '../../jobs/session/session.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../jobs/session/team-setup.ts';
 import { addSecurity } from '../../jobs/session/test-cluster.ts';
-import { prepareComparison, seedTopics } from '../../jobs/upgrade/rehearsal/upgrade-experiment.ts';
+import {
+  prepareComparison,
+  seedTopics,
+  useLightWorkload,
+} from '../../jobs/upgrade/rehearsal/upgrade-experiment.ts';
 import {
   addMetadataVersion,
   checkConfiguration,
@@ -42,13 +46,16 @@ import { readUpgrade } from './upgrade-request.ts';
 export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {
   const signal = handleSignals();
   const { maxOutage = defaultPlannedOutageMs } = flags;
-  const { files, equip } = await resolveSetup('upgrade', { ...flags, maxOutage }, { project, say });
+  const { files, clients, equip } = await resolveSetup('upgrade', { ...flags, maxOutage }, { project, say });
   const { brokerConfig } = files;
   const { request, experiment, settingsAfter } = readUpgrade(flags, files);
   const { mode, from } = request;
   const requested = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
   const cluster = addMetadataVersion(addSecurity(requested, files), files);
-  const changeWorkload = (original: Experiment) => prepareComparison(equip(original));
+  const hasOwnClients = project !== undefined && (clients.length > 0 || flags.input !== undefined);
+  const isLight = hasOwnClients && (flags.load ?? flags.maxGroupWait) === undefined;
+  const changeWorkload = (original: Experiment) =>
+    prepareComparison(equip(isLight ? useLightWorkload(original) : original));
   const planned = plan([changeWorkload(experiment)], cluster, { say });
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
   for (const difference of listDifferences(brokerConfig, cluster, request.to)) say(difference);

@@ -86,7 +86,7 @@ export function judgeExpectations(
       isCausedByStalls ||
       isCausedByCatchUp ||
       (maximum === 0 && hasOnlyBriefDelays(run, measure)) ||
-      isCausedByBusyCpus(run, measure, least, maximum);
+      isCausedByBusyCpus(run, expectation, least, maximum);
     const isCertain =
       outcome === 'failed'
         ? isProof || !isExcusable
@@ -110,8 +110,18 @@ function subtractStalls(run: MeasuredRun, { measure, isOutageLimit }: Expectatio
 }
 
 /** Everything takes longer then, up to twice as long. A watched cluster has its own CPUs. */
-const isCausedByBusyCpus = (run: MeasuredRun, measure: Measure, least: number, maximum: number) =>
-  run.change === null && isDuration(measure) && isOverloaded(run) && least > maximum && least <= 2 * maximum;
+function isCausedByBusyCpus(
+  run: MeasuredRun,
+  { measure, isOutageLimit }: Expectation,
+  least: number,
+  maximum: number,
+): boolean {
+  if (run.change !== null || !isDuration(measure) || !isOverloaded(run) || least <= maximum) return false;
+  // Clients also wait for a write outage that the CPUs may have caused.
+  const writesMs = run.produce.longestMs ?? 0;
+  const isKafkaSlowed = isOutageLimit && writesMs > maximum && writesMs <= 2 * maximum;
+  return least <= 2 * (isKafkaSlowed ? writesMs : maximum);
+}
 
 /**
  * Raises `atMost` to the shortest outage that the run can notice. But a probe that wrote too rarely for the

@@ -98,12 +98,16 @@ function createRow(repeats: readonly Result[], parties: readonly Party[], hasVar
 /** A healthy service has shorter pauses, too. */
 const noticeableMs = 1_000;
 
+const isSparse = (measure: string): boolean => /^(admin|newClients)\./.test(measure);
+
 function formatLongestOutage(runs: readonly Run[], party: Party): string {
   const outages = runs
     .filter(({ objectives }) => !objectives?.forcesOutage)
     .flatMap((run) =>
       listJudgedOutages(run).flatMap((each) => (each.party === party ? { run, ...each } : [])),
-    );
+    )
+    // Admin requests are so far apart that their threshold would hide the outages of writes and reads.
+    .filter(({ run, measure }) => !isSparse(measure) || getValue(run, measure) !== 0);
   if (outages.length === 0) return '–';
   const values = outages.map(({ run, measure }) => getValue(run, measure));
   if (values.includes(null)) return 'unknown';

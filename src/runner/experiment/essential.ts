@@ -6,7 +6,7 @@
 import type { StepInput } from '../method.ts';
 import { intact } from './expectation.ts';
 import type { ExperimentInput } from './experiment.ts';
-import { lightRates } from './workload.ts';
+import { lightWorkload } from './workload.ts';
 
 /** A step that waits until all clients work again, for longer than the default timeout of any library. */
 export const untilClientsResume: StepInput = { do: 'await-clients', atMostMs: 90_000 };
@@ -25,7 +25,7 @@ export function defineEssential(essential: EssentialInput): ExperimentInput {
     suites: ['essentials'],
     ...experiment,
     // Objectives are in seconds, so a slow probe is enough. It leaves the CPUs to the team's own software.
-    workload: { intervalMs: lightRates.intervalMs, consumer: false, isLight: true, ...workload },
+    workload: { ...lightWorkload, ...workload },
     warmUpAtMostMs: 45_000,
     expectations: [
       { name: 'Kafka recovers while the fault lasts', measure: 'outages.untilHealed', equals: 0 },

@@ -139,6 +139,8 @@ export type Workload = z.output<typeof workloadSchema>;
 
 export const lightRates = { intervalMs: 400, inputsPerSecond: 20, inputsInWarmUp: 50 };
 
+export const lightWorkload = { intervalMs: lightRates.intervalMs, consumer: false, isLight: true };
+
 /** Speeds up a light workload until it notices an outage of half the limit. */
 export function fitToLimit(workload: Workload, maxOutageMs = Infinity): Workload {
   const intervalMs = Math.max(50, Math.floor(maxOutageMs / 2 / thresholdIntervals));

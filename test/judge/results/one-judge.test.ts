@@ -225,6 +225,15 @@ test('a stall of the test machine is not a stall of the service', () => {
   });
 });
 
+test('a service that waits for an overloaded test cluster is no reason for a no-go', () => {
+  const harness = { ...sound.harness, processors: { busy: 0.99, stolen: 0 } };
+  const delayed = { ...sound, harness, pipeline: { ...sound.pipeline!, slowestMs: 21_000 } };
+  expect(judge(delayed).upgrade.outcome).toBe('failed');
+  expect(judge({ ...delayed, produce: availability([window(41_000, 16_000)]) }).upgrade.outcome).toBe(
+    'inconclusive',
+  );
+});
+
 test('a limit for the recovery from a fault is not checked in a planned change', () => {
   const { upgrade, watch } = judge(sound, { limits: { 'recovery.fullIsrMs': 1 } });
   for (const { decision } of [upgrade, watch]) {

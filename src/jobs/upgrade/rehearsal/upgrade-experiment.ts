@@ -15,6 +15,7 @@ import {
   type ExperimentInput,
   parseExperiment,
 } from '../../../runner/experiment/experiment.ts';
+import { lightWorkload } from '../../../runner/experiment/workload.ts';
 import type { Step, StepInput } from '../../../runner/method.ts';
 import { createMethod } from './rehearsal-method.ts';
 
@@ -96,6 +97,15 @@ export function addBrokerSettings(
   );
   return { ...experiment, method };
 }
+
+/**
+ * Leaves the CPUs to the team's clients and service, as the essentials do. With the full workload beside
+ * them, a small machine causes the outages that the rehearsal judges.
+ */
+export const useLightWorkload = (experiment: Experiment): Experiment => ({
+  ...experiment,
+  workload: { ...experiment.workload, ...lightWorkload },
+});
 
 /** A restarted broker runs and compiles the code of a leader only once it leads partitions again. */
 const settleMs = 15_000;

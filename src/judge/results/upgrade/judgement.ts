@@ -151,9 +151,17 @@ export function listGroupWaits(run: MeasuredRun): { client: string; longest: Win
   });
 }
 
+/** A slow probe would not have noticed an outage that people do. */
+export const describeNoOutage = (what: string, { thresholdMs }: MeasuredRun['produce']): string =>
+  thresholdMs > 1_000
+    ? `${what} never unavailable for more than ${formatDuration(thresholdMs)}`
+    : `${what} always available`;
+
 function describeWrites({ produce }: MeasuredRun): string {
   const longest = findLongestOutage(produce);
-  return longest === null ? 'writes always available' : `writes unavailable for ${formatWindow(longest)}`;
+  return longest === null
+    ? describeNoOutage('writes', produce)
+    : `writes unavailable for ${formatWindow(longest)}`;
 }
 
 /** Even in a go, people notice a group that waits longer than the producers. */

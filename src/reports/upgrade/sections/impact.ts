@@ -20,7 +20,7 @@ import {
 } from '../../../judge/results/fragile-topics.ts';
 import { listLimits } from '../../../judge/results/objectives/limits.ts';
 import type { listApplications } from '../../../judge/results/services.ts';
-import { listGroupWaits } from '../../../judge/results/upgrade/judgement.ts';
+import { describeNoOutage, listGroupWaits } from '../../../judge/results/upgrade/judgement.ts';
 import type { UpgradeReport } from '../../../judge/results/upgrade/rehearsal.ts';
 import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
 import { findStep } from '../../../judge/results/upgrade/steps.ts';
@@ -41,11 +41,11 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const reads = consume && findLongestOutage(consume);
   const ofProducers =
     writes === null
-      ? 'Writes were always available.'
+      ? `${describeNoOutage('Writes were', produce)}.`
       : `Writes to the test topic were ${describe(writes, limits.get('produce.longestMs'))}. A client that keeps retrying until the outage ends sees a delay instead of an error.`;
   const ofConsumers =
     reads === null
-      ? 'Reads were always available.'
+      ? `${describeNoOutage('Reads were', consume ?? produce)}.`
       : `Reads from the test topic were ${describe(reads, limits.get('consume.longestMs'))}.`;
   const ofData = `${formatKnown(safety.lost, formatCount)} of ${pluralize(safety.acknowledged, 'acknowledged record')} lost, ${formatKnown(safety.duplicates, formatCount)} duplicated.`;
   const rows = [
