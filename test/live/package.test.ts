@@ -73,6 +73,14 @@ test('the package has the pages that its messages name, and every file that its 
   expect(linked.filter((file) => !existsSync(file))).toEqual([]);
 });
 
+test('a copy of a built-in experiment works as it is', () => {
+  cpSync(
+    join(folder, 'node_modules/kafka-chaos/experiments/essentials/broker-hangs.ts'),
+    join(folder, 'copied/ours.ts'),
+  );
+  expect(run('npx', 'kafka-chaos', 'run', './copied/ours.ts', '--dry-run')).toContain('Freezes a broker');
+});
+
 test('recommend finds a stored study', () => {
   const printed = run('npx', 'kafka-chaos', 'recommend', 'broker-session-timeout', '--longest-pause', '5s');
   expect(printed).toContain('broker.session.timeout.ms=9000');

@@ -1,4 +1,4 @@
-/** Real programs print the secrets that they were given. test/base/secrets has the places that need no cluster. */
+/** Real programs print the secrets that they were given. test/base/secrets tests without a cluster. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -18,12 +18,14 @@ export const groupsResume = [
 ] as const;
 
 /** Returns an experiment with a standby cluster and MirrorMaker. Everything else is as small as it can be. */
-export const defineRegionExperiment = (
+export function defineRegionExperiment(
   own: Pick<ExperimentInput, 'name' | 'shows' | 'method' | 'expectations'>,
-): ExperimentInput => ({
-  ...own,
-  suites: ['regions'],
-  sizes: { controllers: 1, zookeepers: 1 },
-  workload: { mirror: {}, consumer: false, intervalMs: 500 },
-  expectations: [...own.expectations, ...intact],
-});
+): ExperimentInput {
+  return {
+    ...own,
+    suites: ['regions'],
+    sizes: { controllers: 1, zookeepers: 1 },
+    workload: { mirror: {}, consumer: false, intervalMs: 500 },
+    expectations: [...own.expectations, ...intact],
+  };
+}

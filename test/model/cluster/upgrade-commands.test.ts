@@ -14,7 +14,7 @@ const known = [
 ].toSorted((a, b) => b.length - a.length);
 const files = globSync(['README.md', 'docs/**/*.{md,yml,yaml}', 'src/**/*.ts'], { cwd: root }).filter(
   // The list itself, and the classes behind the tools.
-  (file) => !/upgrade\/(commands|tools)\.ts$/.test(file),
+  (file) => !/(upgrade-commands|procedures\/tools)\.ts$/.test(file),
 );
 
 /** Of the tools. Another word after a command is prose. */

@@ -159,9 +159,10 @@ describe('a migration', () => {
     ],
     ['an invalid maximum outage', { maxOutageMs: Number.NaN }, /^upgrade: expectations\.0\.atMost/],
   ])('refuses %s', (_, changes, sentence) => {
-    expect(() => steps(changes)).toThrow(UsageError);
-    expect(() => steps(changes)).toThrow(sentence);
-    expect(() => steps(changes)).not.toThrow(/\n/);
+    const check = () => checkExperiment(migrationExperiment({ kafka: '3.9.2', ...changes }), 'upgrade');
+    expect(check).toThrow(UsageError);
+    expect(check).toThrow(sentence);
+    expect(check).not.toThrow(/\n/);
   });
 });
 
