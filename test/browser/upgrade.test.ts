@@ -15,7 +15,7 @@ const reportAgain = (folder: string) =>
 
 const open = pages(async () => {
   const produce = availability([window(41_000, 1_300)], [window(52_000, 400)]);
-  const hostile = { troubles: [{ atMs: 1, what: hostileName }], notes: [] };
+  const hostile = { troubles: [{ atMs: 1, task: 'roll', what: hostileName }], notes: [] };
   const { harness } = literalUpgrade();
   return {
     go: renderHtml(evaluateRehearsal(request, literalUpgrade({ produce }))),

@@ -6,6 +6,7 @@
 import { formatRate } from '../../base/text/bytes.ts';
 import type { Table } from '../../base/text/table.ts';
 import { formatCount, formatKnown, formatLongDuration, formatUtc, pluralize } from '../../base/text/words.ts';
+import { listUncheckedObjectives } from '../../judge/results/objectives/limits.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 import { listApplications } from '../../judge/results/services.ts';
 import type { Rehearsal, UpgradeReport } from '../../judge/results/upgrade/rehearsal.ts';
@@ -65,7 +66,9 @@ const aboutDefaults =
 export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   const { request, report, otherAttempts } = rehearsal;
   const headline = writeHeadline(rehearsal);
-  const preflight = writePreflight(request.configuration?.preflight);
+  const { findings = [], diff = [], notChecked = [] } = request.configuration?.preflight ?? {};
+  const ofObjectives = report === null ? [] : listUncheckedObjectives(report.run);
+  const preflight = writePreflight({ findings, diff, notChecked: [...ofObjectives, ...notChecked] });
   if (report === null) {
     const details =
       preflight.length === 0 ? [] : [writeProductionChecks(request, []), ...writeProcedure(request)];

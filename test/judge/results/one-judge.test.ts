@@ -1,5 +1,7 @@
 /** `run`, `upgrade` and `watch` judge the same numbers alike. The cases come from the declared metrics. */
 import { describe, expect, test } from 'vitest';
+import { judge as judgeSchedule } from '../../../src/jobs/explore/judge.ts';
+import { resolveSetup } from '../../../src/jobs/session/team-setup.ts';
 import { decide } from '../../../src/judge/results/checks/decision.ts';
 import { decideRun } from '../../../src/judge/results/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
@@ -14,6 +16,7 @@ import { listReasons } from '../../../src/judge/results/reasons.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
 import type { MeasuredChange } from '../../../src/model/history/measures/change.ts';
 import { intact } from '../../../src/runner/experiment/expectation.ts';
+import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { availability, literalUpgrade, request, window } from './upgrade/literal-upgrade.ts';
 
 const readRun = (folder: string): Run => readResults(`results/reference/${folder}`).results[0]!.run!;
@@ -232,6 +235,34 @@ test('a service that waits for an overloaded test cluster is no reason for a no-
   expect(judge({ ...delayed, produce: availability([window(41_000, 16_000)]) }).upgrade.outcome).toBe(
     'inconclusive',
   );
+});
+
+test('a limit that is shorter than a probe can notice gets no tick', () => {
+  const { decision } = judge({ ...sound, admin: { ...served, thresholdMs: 15_000 } }).upgrade;
+  expect(decision!.checklist.find(({ title }) => title.includes('administration'))!.passed).toBeNull();
+  expect(decision!.notChecked[0]!.subject).toBe('outages under 15.0 s (administration unavailable)');
+});
+
+test('explore reports a topic with one replica only if the team has not accepted it', async () => {
+  const affected = [{ ...topic, replicationFactor: 1, minIsr: 1, offlineMs: 20_000 }];
+  const explore = async (topics: string[]) => {
+    const project = {
+      path: '',
+      set: [],
+      suites: {},
+      limits: {},
+      unused: [],
+      accept: { all: { limits: {}, topics, why: 'we know' } },
+    };
+    const { equip } = await resolveSetup('explore', {}, { project, say() {} });
+    const run = {
+      ...sound,
+      otherTopics: { ...sound.otherTopics!, affected },
+      objectives: equip(await loadExperiment('none')).objectives,
+    };
+    return judgeSchedule({ ...run, expectations: judgeExpectations(addObjectives([], run), run) }).judgement;
+  };
+  expect([await explore(['audit']), await explore(['orders'])]).toEqual(['broken', 'intact']);
 });
 
 test('a limit for the recovery from a fault is not checked in a planned change', () => {

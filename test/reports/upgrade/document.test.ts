@@ -80,9 +80,7 @@ describe('upgrade.md', () => {
       | ✓ | All replicas in sync after each step | verified after 13 of 13 steps |
       | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
       | – | Topics writable while one broker restarts | unknown |
-      | ✓ | Within the limit: writes unavailable | 700 ms to 1.0 s during broker-1 to 4.3.1 (limit 10.0 s) |
-      | ✓ | Within the limit: reads unavailable | 600 ms to 1.1 s during broker-1 to 4.3.1 (limit 10.0 s) |
-      | ✓ | Within the limit: new clients unavailable | no outage seen (limit 10.0 s) |
+      | ✓ | Within all limits | writes unavailable: 700 ms to 1.0 s during broker-1 to 4.3.1 (limit 10.0 s); reads unavailable: 600 ms to 1.1 s during broker-1 to 4.3.1 (limit 10.0 s) |
       | ✓ | Writes and reads available at the end | 4,812 writes acknowledged, 4,812 reads succeeded |
       | ✓ | Rollback to Kafka 3.9.2 | after controllers: 3 restarts in 30.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |

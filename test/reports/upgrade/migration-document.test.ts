@@ -65,9 +65,7 @@ describe('the document of a migration', () => {
       | ✓ | Topics, configurations, offsets and ACLs unchanged | compared 2 times: 6 topics, 12 configurations, 4 offsets, 3 ACLs |
       | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
       | – | Topics writable while one broker restarts | unknown |
-      | ✓ | Within the limit: writes unavailable | 800 to 900 ms during broker-1 back to ZooKeeper (limit 10.0 s) |
-      | ✓ | Within the limit: reads unavailable | no outage seen (limit 10.0 s) |
-      | ✓ | Within the limit: new clients unavailable | no outage seen (limit 10.0 s) |
+      | ✓ | Within all limits | writes unavailable: 800 to 900 ms during broker-1 back to ZooKeeper (limit 10.0 s) |
       | ✓ | Writes and reads available at the end | 4,812 writes acknowledged, 4,812 reads succeeded |
       | ✓ | Rollback to ZooKeeper | after dual-write: 3 restarts in 32.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |

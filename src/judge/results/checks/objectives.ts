@@ -13,7 +13,7 @@ import { askFeatures, splitMeasure } from '../features.ts';
 import { formatMeasure } from '../format-measure.ts';
 import { getOutageMs, listReplicatedTopics } from '../fragile-topics.ts';
 import type { Measure, MeasuredRun } from '../measures.ts';
-import { findAvailability, getValue, isOutageOngoing } from '../measures.ts';
+import { findAvailability, getThresholdMs, getValue, isOutageOngoing } from '../measures.ts';
 import { listUsedAcceptances } from '../objectives/acceptances.ts';
 import { expectGuarantees, expectLimits } from '../objectives/expectations.ts';
 import { listJudgedOutages, listUncheckedObjectives } from '../objectives/limits.ts';
@@ -36,7 +36,7 @@ const advice: Record<Party, string> = {
   service: 'Read the log of your service at the time of its outage, and check its timeouts.',
 };
 
-/** One statement for each limit, and for each broken guarantee that has no statement of its own. */
+/** The statements about the limits, and about each broken guarantee that has no statement of its own. */
 export function checkObjectives(judged: Judged): Statement[] {
   const { run } = judged;
   const limits = expectLimits(run);
@@ -45,9 +45,24 @@ export function checkObjectives(judged: Judged): Statement[] {
   const others = expectGuarantees(limits, run).filter(
     ({ measure }) => !stated.includes(splitMeasure(measure).part),
   );
+  const checked = limits.map((limit) => ({
+    limit,
+    statement: limit.isOutageLimit ? checkOutage(limit, judged) : checkCount(limit, run),
+  }));
+  const { met = [], open = [] } = Object.groupBy(checked, ({ statement }) =>
+    statement.state === 'proved' ? 'met' : 'open',
+  );
+  // A team has a dozen limits, and the checklist has to fit on one page.
+  const seen = met.flatMap(({ limit: { name, measure }, statement }) =>
+    getValue(run, measure) ? `${name}: ${statement.finding}` : [],
+  );
+  const title = open.length === 0 ? 'Within all limits' : 'Within the other limits';
   return [
     ...others.map((each) => checkCount(each, run)).filter(isObjection),
-    ...limits.map((each) => (each.isOutageLimit ? checkOutage(each, judged) : checkCount(each, run))),
+    ...open.map(({ statement }) => statement),
+    ...(met.length === 0
+      ? []
+      : [{ title, state: 'proved', finding: seen.join('; ') || 'no outage seen' } as const]),
   ];
 }
 
@@ -67,7 +82,8 @@ export const isDisturbed = (run: MeasuredRun): boolean =>
 
 function judge(expectation: Expectation, run: MeasuredRun, reason: string): Standing {
   const { outcome, measured } = judgeExpectations([expectation], run, { isDisturbed: isDisturbed(run) })[0]!;
-  if (outcome === 'passed') return { state: 'proved' };
+  const isNoticeable = getThresholdMs(run, expectation.measure) <= (expectation.atMost ?? Infinity);
+  if (outcome === 'passed') return { state: isNoticeable ? 'proved' : 'not-checked' };
   if (outcome === 'failed') return { state: 'broken', reasons: [reason] };
   if (measured === null) return { state: 'inconclusive', reasons: [reason] };
   // Without a number, a cause that affects several measures is named once.

@@ -155,6 +155,6 @@ export function listBlindSpots(run: MeasuredRun): Gap[] {
     reason: 'the cluster has no controller during a rollback to ZooKeeper',
   };
   const isAdminUnjudged =
-    run.objectives !== undefined && rollsBackToZooKeeper(run) && !limits.has('admin.longestMs');
+    run.objectives?.maxOutageMs !== undefined && rollsBackToZooKeeper(run) && !limits.has('admin.longestMs');
   return [...(run.objectives?.notChecked ?? []), ...tooShort, ...(isAdminUnjudged ? [ofRollback] : [])];
 }

@@ -105,7 +105,7 @@ describe('a long outage of reads', () => {
   it('fails its check, by default above the limit of writes', () => {
     const findCheck = (run: Run, limits = {}) =>
       evaluateRehearsal({ ...request, ...limits }, run).report!.checklist.find(({ title }) =>
-        title.endsWith('reads unavailable'),
+        /reads unavailable|all limits/.test(title),
       );
     expect(findCheck(literalUpgrade())).toMatchObject({ passed: true });
     expect(findCheck(literalUpgrade({ consume }))).toMatchObject({
@@ -115,7 +115,7 @@ describe('a long outage of reads', () => {
     expect(findCheck(literalUpgrade({ consume }), { maxReadOutageMs: 70_000 })).toMatchObject({
       passed: true,
     });
-    expect(findCheck(literalUpgrade({ consume: null }))).toBeUndefined();
+    expect(findCheck(literalUpgrade({ consume: null }))!.finding).not.toContain('reads');
   });
 });
 
