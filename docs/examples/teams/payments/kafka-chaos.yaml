@@ -16,7 +16,7 @@ patience: 50s
 
 # A transaction can wait for the same silent broker as a leader, and again as a coordinator.
 max-outage: 40s
-# A transaction also waits for its coordinators to move, so the limit of 5 s that init writes is too short.
+# Twice the limit that init writes, because a transaction also waits for its coordinators to move.
 max-planned-outage: 10s
 longest-pause: 2s
 
