@@ -2,8 +2,10 @@
  * Loses, delays, repeats or refuses single requests. The worst bugs of clients need no broken broker, only
  * one lost answer at the wrong moment.
  */
+
 import { UsageError } from '../base/errors.ts';
 import { nameApi, type RequestReport } from '../model/cluster/requests.ts';
+import { isService } from '../model/cluster/topology.ts';
 import { applyDamage, type Facts } from './damage.ts';
 import { defineFault, NoEffectError } from './fault.ts';
 import { createRule, isClientOfRun, requestParameters } from './request-rule.ts';
@@ -21,7 +23,12 @@ const fault = defineFault({
   async inject(context, allLinks, parameters) {
     const { cluster, signal, onDamage } = context;
     const { api, do: action, times, delayMs = 0, waits = action !== 'old-answer' } = parameters;
-    const links = allLinks.filter(({ service }) => !service.startsWith('zookeeper'));
+    const hasServiceLinks = allLinks.some(({ source }) => isService(source));
+    const links = allLinks.filter(({ source, service }) =>
+      hasServiceLinks && parameters.client === 'pipeline'
+        ? isService(source)
+        : !service.startsWith('zookeeper'),
+    );
     if (links.length === 0)
       throw new UsageError(
         'request: links to ZooKeeper carry no Kafka requests; choose links to brokers or controllers',

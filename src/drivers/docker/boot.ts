@@ -1,4 +1,5 @@
 /** Boots a cluster: Toxiproxy, the hosts of the nodes, the quorum, and then the brokers. */
+
 import { randomBytes } from 'node:crypto';
 import type Docker from 'dockerode';
 import { causes } from '../../base/errors.ts';
@@ -13,10 +14,14 @@ import { getSecurity } from '../../model/cluster/security.ts';
 import { hasKafkaSettings, rejectUnknownSettings } from '../../model/cluster/settings.ts';
 import {
   clients,
+  decrypted,
+  findNode,
   findNodes,
   getPort,
+  hasLinksFrom,
   hasStandby,
   isClients,
+  isService,
   type Node,
   type Topology,
 } from '../../model/cluster/topology.ts';
@@ -33,6 +38,7 @@ import { followLog } from './logs.ts';
 import { createProcesses } from './processes.ts';
 import { prometheusPort } from './prometheus.ts';
 import { startProxies } from './proxies.ts';
+import { endTls } from './security/end-tls.ts';
 import { applicationUser, protect } from './security/protection.ts';
 import { createZooKeeperUsers } from './security/zookeeper-users.ts';
 
@@ -108,14 +114,25 @@ async function boot(
   const hosts = new Map<string, Host>();
   const otherPorts = monitoring === undefined ? [] : [prometheusPort];
   const proxiesStart = startProxies(docker, id, topology, toxiproxyImage, otherPorts);
-  const clientPorts = proxiesStart.then((proxies) => proxies.clientPorts);
-  clientPorts.catch(() => {});
   const security = getSecurity(settings);
   const protecting =
     security.protocol === 'PLAINTEXT'
       ? Promise.resolve(undefined)
-      : protect(security, topology.nodes, { hasStandby: hasStandby(topology) });
+      : protect(security, topology.nodes, {
+          hasStandby: hasStandby(topology),
+          isDecrypted: hasLinksFrom(topology, decrypted),
+        });
   protecting.catch(() => {});
+  const released = new AbortController();
+  const clientPorts = Promise.all([proxiesStart, protecting]).then(async ([{ clientPorts }, protection]) => {
+    for (const { name, destination } of linksFrom(decrypted)) {
+      const tls = protection!.tlsOf(findNode(topology, destination));
+      const end = AbortSignal.any([failure.signal, released.signal]);
+      clientPorts.set(name, await endTls(tls, clientPorts.get(name)!, end));
+    }
+    return clientPorts;
+  });
+  clientPorts.catch(() => {});
   const { format, sharedFiles, directoryIds } = createFormatter(docker, {
     ...options,
     clusterId,
@@ -207,7 +224,9 @@ async function boot(
   const cluster = createCluster(docker, { ...parts, bootStandby, bootMs: bootTimes.totalMs });
   if (protection !== undefined) {
     await using admin = openAdmin(cluster.access, 'kafka-chaos');
-    await createAcls(admin, aclsOfApplications(applicationUser));
+    // Without TLS, a broker sees no client certificate.
+    const anonymous = topology.links.some(({ source }) => isService(source)) ? ['ANONYMOUS'] : [];
+    await createAcls(admin, [applicationUser, ...anonymous].flatMap(aclsOfApplications));
   }
-  return { ...cluster, bootTimes };
+  return { ...cluster, bootTimes, release: (how) => cluster.release(how).finally(() => released.abort()) };
 }

@@ -10,7 +10,10 @@ import { missingForSecurity } from '../../model/cluster/security.ts';
 import {
   clients,
   clientsIn,
+  composeProject,
+  decrypted,
   findNode,
+  hasLinksFrom,
   hasStandby,
   isClients,
   listZones,
@@ -34,6 +37,7 @@ import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
 import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
+import { startProject } from './project/start-project.ts';
 import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
 import { controlResolver } from './resolver.ts';
@@ -75,6 +79,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const [access, clientAccess] = [accessOf('admin'), accessOf('application')];
   const { bootstrapServers } = access;
   const hasZones = topology.links.some(({ source }) => source.startsWith(clientsIn('')));
+  const hasProject = hasLinksFrom(topology, composeProject);
   const allImages = new Map([...images, [image.kafkaVersion, image]]);
   const damage = controlLinks(proxies, proxies.api.host);
   const holdRules = holdRulesInContainers(docker, { id, image: toxiproxyImage });
@@ -137,7 +142,13 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...(!missingOnEngine.pausing && { pausing: controlPausing(containerOf) }),
     pings: pingHosts(topology, hostNamed, proxies, access.tls !== undefined),
     ...damage,
-    ...(access.tls === undefined && { requests: controlRequests(proxies) }),
+    ...((access.tls === undefined || hasProject) && { requests: controlRequests(proxies) }),
+    ...(hasLinksFrom(topology, decrypted) && {
+      requests: { ...controlRequests(proxies), serviceAccess: accessOf('application', decrypted) },
+    }),
+    ...(hasProject && {
+      compose: { start: (request, observer) => startProject(docker, parts, request, observer) },
+    }),
     links: { ...damage.links, damaged },
     idleConnections: controlIdleConnections(proxies),
     capacity: controlCapacity(topology, proxies),

@@ -9,6 +9,7 @@ import { type Coordination, getInitialCoordination } from '../../model/cluster/m
 import { keysRemovedInKRaft, type Settings, topicDefaultKeys } from '../../model/cluster/settings.ts';
 import {
   clients,
+  composeProject,
   findNodes,
   getPort,
   isClients,
@@ -19,7 +20,7 @@ import {
   type Topology,
 } from '../../model/cluster/topology.ts';
 import { getServerKey } from '../../model/cluster/zookeeper-settings.ts';
-import { ownPeerPort } from './links.ts';
+import { gatewayHost, ownPeerPort } from './links.ts';
 import type { Protection } from './security/protection.ts';
 
 export const dataDirectory = '/var/lib/kafka/data';
@@ -105,6 +106,8 @@ function kafkaProperties(node: Node, context: ConfigurationContext): Record<stri
   const { nodes } = topology;
   const is = (role: Role) => node.roles.includes(role);
   const clientLinks = linksOfClients(topology, node);
+  const advertise = ({ source, name, port }: Link): string =>
+    source === composeProject ? `${gatewayHost}:${port}` : `127.0.0.1:${clientPorts.get(name)}`;
   const listeners = [
     ...clientLinks.map((link) => `${nameListener(link)}://:${link.port}`),
     ...(is('broker') ? [`REPLICATION://:${getPort(nodes, node, 'replication')}`] : []),
@@ -121,7 +124,7 @@ function kafkaProperties(node: Node, context: ConfigurationContext): Record<stri
     'listener.security.protocol.map': mapListeners(topology, context.protection?.protocol ?? 'PLAINTEXT'),
     ...(is('broker') && {
       'advertised.listeners': [
-        ...clientLinks.map((link) => `${nameListener(link)}://127.0.0.1:${clientPorts.get(link.name)}`),
+        ...clientLinks.map((link) => `${nameListener(link)}://${advertise(link)}`),
         `REPLICATION://${address(nodes, node, 'replication')}`,
       ].join(','),
       'inter.broker.listener.name': 'REPLICATION',
@@ -181,7 +184,14 @@ const nameListener = ({ source }: Link) => source.replace(clients, 'CLIENT').rep
 
 function mapListeners({ links }: Topology, protocol: string): string {
   const ofClients = new Set(links.filter(({ source }) => isClients(source)).map(nameListener));
-  return [...ofClients, 'REPLICATION', 'CONTROLLER'].map((name) => `${name}:${protocol}`).join(',');
+  const ofService: Record<string, string> = {
+    // An unchanged Compose project cannot know the certificates and passwords of this cluster.
+    COMPOSE: 'PLAINTEXT',
+    DECRYPTED: protocol.replace('SSL', 'PLAINTEXT'),
+  };
+  return [...ofClients, 'REPLICATION', 'CONTROLLER']
+    .map((name) => `${name}:${ofService[name] ?? protocol}`)
+    .join(',');
 }
 
 /** Enables ACLs, so that a migration has some to copy, and allows everything to everybody. */

@@ -6,7 +6,7 @@ import type { Say } from '../../base/say.ts';
 import type { Driver, RuleFile } from '../../model/cluster/driver.ts';
 import { isInitialNode } from '../../model/cluster/migration.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
-import { hasStandby, listZones } from '../../model/cluster/topology.ts';
+import { composeProject, hasLinksFrom, hasStandby, listZones } from '../../model/cluster/topology.ts';
 import { bootCluster, newClusterId } from './boot.ts';
 import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 import { composeFile } from './compose-file.ts';
@@ -69,7 +69,7 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
     writeComposeFile({ topology, settings }) {
       // The file would show the passwords, and Toxiproxy's file cannot have the distances between zones.
       if (getSecurity(settings).protocol !== 'PLAINTEXT' || listZones(topology).length > 0) return undefined;
-      if (hasStandby(topology)) return undefined;
+      if (hasStandby(topology) || hasLinksFrom(topology, composeProject)) return undefined;
       const { topic: _, producer: __, consumer: ___, ...ofNodes } = settings;
       const references = { kafka: image.reference, toxiproxy: toxiproxyImage };
       return composeFile({

@@ -15,6 +15,7 @@ import {
 import {
   getPort,
   isClients,
+  isService,
   type Link,
   type Node,
   type Service,
@@ -96,7 +97,7 @@ export function pingHosts(
         const { container } = isOutside ? proxies : hostOf(source);
         const pings = own.map(({ destination, port, service }) => ({
           address: `${isOutside ? proxies.clientsAddress : destination}:${port}`,
-          request: encode(request(service), service),
+          request: isService(source) ? request(service) : encode(request(service), service),
         }));
         const answers = await pingFrom(container, pings, times);
         for (const [index, link] of own.entries()) results.set(link, answers[index]!);

@@ -6,6 +6,9 @@ import { getPort, type Link, type Node, type Topology } from '../../model/cluste
 
 export const apiPort = 8474;
 
+/** The name that the brokers advertise to the containers of a Compose project. */
+export const gatewayHost = 'kafka-chaos-gateway';
+
 export const toxiproxyCommand: readonly string[] = ['-host=0.0.0.0'];
 
 /** The toxic that completes faults of requests. It does nothing without one, and stays on its link. */

@@ -47,20 +47,12 @@ async function tryStart(
   image: string,
   ports: readonly number[],
 ): Promise<ToxiproxyServer> {
-  const names = ports.map((port) => `${port}/tcp`);
-  const anyFreePort = [{ HostIp: '127.0.0.1', HostPort: '0' }];
   const container = await startContainer(docker, cluster, 'toxiproxy', {
     Image: image,
     Cmd: [...toxiproxyCommand],
-    ExposedPorts: Object.fromEntries(names.map((name) => [name, {}])),
-    HostConfig: { PortBindings: Object.fromEntries(names.map((name) => [name, anyFreePort])) },
+    ...publishPorts(ports),
   });
-  const { Networks, Ports } = await pRetry(async () => {
-    const { NetworkSettings } = await container.inspect();
-    if (names.every((name) => NetworkSettings.Ports[name]?.length)) return NetworkSettings;
-    throw new EnvironmentError('Docker did not publish the ports of Toxiproxy');
-  }, startRetries);
-  const publishedPort = (port: number) => Number(Ports[`${port}/tcp`]![0]!.HostPort);
+  const { publishedPort, address } = await waitForPorts(container, ports);
   const api = new Toxiproxy(`http://127.0.0.1:${publishedPort(apiPort)}`);
 
   let relay: Relay | undefined;
@@ -78,7 +70,34 @@ async function tryStart(
       { cause },
     );
   });
-  return { container, api, publishedPort, clientsAddress: Object.values(Networks)[0]!.IPAddress, relay };
+  return { container, api, publishedPort, clientsAddress: address, relay };
+}
+
+/** The options of a container that publish each port at a free port of the engine's 127.0.0.1. */
+export function publishPorts(
+  ports: readonly number[],
+): Pick<Docker.ContainerCreateOptions, 'ExposedPorts' | 'HostConfig'> {
+  const anyFreePort = [{ HostIp: '127.0.0.1', HostPort: '0' }];
+  return {
+    ExposedPorts: Object.fromEntries(ports.map((port) => [`${port}/tcp`, {}])),
+    HostConfig: { PortBindings: Object.fromEntries(ports.map((port) => [`${port}/tcp`, anyFreePort])) },
+  };
+}
+
+/** @returns the published ports, and the address of the container in its first network */
+export async function waitForPorts(
+  container: Docker.Container,
+  ports: readonly number[],
+): Promise<{ publishedPort(port: number): number; address: string }> {
+  const { Networks, Ports } = await pRetry(async () => {
+    const { NetworkSettings, Name } = await container.inspect();
+    if (ports.every((port) => NetworkSettings.Ports[`${port}/tcp`]?.length)) return NetworkSettings;
+    throw new EnvironmentError(`Docker did not publish the ports of the container ${Name}`);
+  }, startRetries);
+  return {
+    publishedPort: (port) => Number(Ports[`${port}/tcp`]![0]!.HostPort),
+    address: Object.values(Networks)[0]!.IPAddress,
+  };
 }
 
 /** Then a local port with the same number belongs to another program. */

@@ -2,9 +2,11 @@
  * What a driver can do with the nodes of a cluster. Each ability is small, and optional: a fault names those
  * that it needs. No function waits until a started node is ready.
  */
+
 import type { Header } from 'tar-stream';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Access, Login } from './access.ts';
+import type { ComposeProjects } from './compose-project.ts';
 import type { LoadPods } from './load-control.ts';
 import type { Coordination } from './migration.ts';
 import type { PingOptions, PingResult } from './ping.ts';
@@ -39,6 +41,7 @@ export interface Abilities {
   quotas: Quotas;
   prometheus: PrometheusServer;
   standby: Standby;
+  compose: ComposeProjects;
   helpers: Helpers;
   engine: Engine;
   relay: Relay;
@@ -151,6 +154,8 @@ export interface Toxics {
 
 /** Links that carry Kafka's protocol without TLS. */
 export interface Requests {
+  /** In a cluster with TLS, a service has to connect here, so that its requests can be read. */
+  serviceAccess?: Access;
   add(
     links: readonly Link[],
     rule: RequestRule,

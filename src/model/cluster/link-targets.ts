@@ -18,6 +18,7 @@ import {
   clients,
   clientsIn,
   isClients,
+  isService,
   type Link,
   mirrorMaker,
   type Node,
@@ -108,7 +109,8 @@ export function findLinks(
     const isolated = new Set(selectNames(nodes, selectNodes));
     return ofService.filter(
       ({ source, destination }) =>
-        (hasClients || source !== clients) && isolated.has(source) !== isolated.has(destination),
+        (hasClients || (source !== clients && !isService(source))) &&
+        isolated.has(source) !== isolated.has(destination),
     );
   }
   if ('bridge' in target) {

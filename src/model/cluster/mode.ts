@@ -35,6 +35,8 @@ export interface Sizes {
   zones?: Zones | undefined;
   /** Whether the brokers get links from MirrorMaker. */
   hasStandby?: boolean | undefined;
+  /** The source of the links that only the team's service uses, if it needs such links. */
+  serviceLinks?: 'compose' | 'decrypted' | undefined;
 }
 
 export type RequestedSizes = { [Role in keyof Sizes]?: Sizes[Role] | undefined };

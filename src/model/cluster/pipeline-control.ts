@@ -4,14 +4,14 @@ export interface AppInstance {
   /** undefined while it does not run. */
   pid(): number | undefined;
   /** Starts it, unless it runs. */
-  start(): void;
+  start(): void | Promise<void>;
   /**
    * Returns when it has ended, and whether it ran. It is killed after `graceMs`, and stays down until
    * `start`.
    */
   end(signal: 'SIGTERM' | 'SIGKILL', graceMs?: number): Promise<boolean>;
   /** @returns whether it runs */
-  signal(name: 'SIGSTOP' | 'SIGCONT'): boolean;
+  signal(name: 'SIGSTOP' | 'SIGCONT'): boolean | Promise<boolean>;
 }
 
 export interface PipelineControl {

@@ -40,8 +40,14 @@ export const clients = 'clients';
 export const clientsIn = (zone: string) => `${clients}-${zone}`;
 /** The same for a MirrorMaker in another region. */
 export const mirrorMaker = 'mirror-maker';
+/** The same for the containers of a Compose project. */
+export const composeProject = 'compose';
+/** The same for a service whose TLS ends before the link, so that faults can read its requests. */
+export const decrypted = 'decrypted';
+/** These links never carry TLS. */
+export const isService = (source: string): boolean => source === composeProject || source === decrypted;
 export const isClients = (source: string) =>
-  source === clients || source === mirrorMaker || source.startsWith(clientsIn(''));
+  source === clients || source === mirrorMaker || isService(source) || source.startsWith(clientsIn(''));
 
 /** A connection from a node, or from clients, to one service of another node. */
 export interface Link {
@@ -100,7 +106,11 @@ const firstPortOfZones = 9401;
 
 export function createTopology(mode: Mode, sizes: Sizes): Topology {
   const nodes = createNodes(mode, sizes);
-  const otherClients = [...listZones({ nodes }).map(clientsIn), ...(sizes.hasStandby ? [mirrorMaker] : [])];
+  const otherClients = [
+    ...listZones({ nodes }).map(clientsIn),
+    ...(sizes.hasStandby ? [mirrorMaker] : []),
+    ...(sizes.serviceLinks ? [sizes.serviceLinks] : []),
+  ];
   return linkNodes(
     mode,
     nodes,
@@ -112,8 +122,10 @@ export function createTopology(mode: Mode, sizes: Sizes): Topology {
   );
 }
 
-export const hasStandby = ({ links }: Topology): boolean =>
-  links.some(({ source }) => source === mirrorMaker);
+export const hasLinksFrom = ({ links }: Topology, from: string): boolean =>
+  links.some(({ source }) => source === from);
+
+export const hasStandby = (topology: Topology): boolean => hasLinksFrom(topology, mirrorMaker);
 
 /**
  * @param portOf the port on which a node has a service for the source of a link

@@ -14,10 +14,11 @@ import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import { chooseSizes, validateMode } from '../experiment/validate-mode.ts';
 import type { RunPlan } from '../loop/plan.ts';
-import { listFaultNeeds, listSeededTopics } from '../method.ts';
+import { listSeededTopics } from '../method.ts';
 import { hasService, listDeclarations, participantKinds } from '../participants/index.ts';
 import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
+import { addDecryptedLinks, listClusterNeeds } from './service-requests.ts';
 import { leaveOutUnfitClients } from './unfit-clients.ts';
 
 /** An experiment with the team's clients and objectives. */
@@ -86,11 +87,12 @@ export function plan(
       }
       say(`${experiment.name} overrides your setup with ${overrides}`);
     }
+    const settings = mergeSettings(experiment.settings, requested);
     const common = {
       experiment,
       ...(objectives && { objectives }),
-      sizes: chooseSizes(experiment, cluster.sizes),
-      settings: mergeSettings(experiment.settings, requested),
+      sizes: addDecryptedLinks(chooseSizes(experiment, cluster.sizes), experiment, settings),
+      settings,
     };
     const runs = modes.map((mode) => applySetup({ ...common, mode }, cluster.setup));
     const [obstacle] = runs.flatMap((run) => findObstacle(run, cluster) ?? []);
@@ -120,10 +122,10 @@ function findObstacle(
   { experiment, mode, sizes, settings }: Pick<Planned, 'experiment' | 'mode' | 'sizes' | 'settings'>,
   { kafkaVersion, running, missingOnEngine }: WantedCluster,
 ): { reason: string; refusal: string } | undefined {
-  const { name, workload, method } = experiment;
+  const { name, workload } = experiment;
   const missing =
     explainMissingTransactions(workload, kafkaVersion) ??
-    (running ? undefined : explainUnbootable(settings, listFaultNeeds(method), missingOnEngine));
+    (running ? undefined : explainUnbootable(settings, listClusterNeeds(experiment), missingOnEngine));
   if (missing !== undefined)
     return { reason: missing, refusal: `${name} cannot run on this cluster: ${missing}` };
   const reason = validateMode(mode, { ...experiment, settings }, sizes, running?.topology);

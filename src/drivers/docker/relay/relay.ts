@@ -22,10 +22,15 @@ const longestSilenceMs = 3_000;
  */
 export async function startRelay(
   docker: Docker,
-  { cluster, image, ports }: { cluster: string; image: string; ports: readonly number[] },
+  {
+    cluster,
+    image,
+    ports,
+    name = 'relay',
+  }: { cluster: string; image: string; ports: readonly number[]; name?: string },
 ): Promise<Relay> {
   const container = await docker.createContainer({
-    name: containerName(cluster, 'relay'),
+    name: containerName(cluster, name),
     Image: image,
     Entrypoint: ['/relay'],
     Cmd: ports.map((port) => `127.0.0.1:${port}`),

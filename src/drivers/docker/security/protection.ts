@@ -3,6 +3,7 @@
  * the containers of the cluster and in the memory of this process.
  */
 import { randomBytes } from 'node:crypto';
+import type { TlsOptions } from 'node:tls';
 import type { Listener } from '../../../model/cluster/abilities.ts';
 import type { Access, Login, Mechanism, SecurityProtocol } from '../../../model/cluster/access.ts';
 import type { Coordination } from '../../../model/cluster/migration.ts';
@@ -35,6 +36,8 @@ export interface Protection {
   /** Users that must exist before a broker starts; none without SCRAM. */
   scramUsers: readonly Login[];
   accessOf(user: Exclude<User, 'kafka'>, bootstrapServers: readonly string[]): Access;
+  /** The options of a TLS server that clients cannot tell from this broker. */
+  tlsOf(node: Node): TlsOptions;
   /** Replaces the certificate of one listener. @returns the file that the broker needs */
   replaceKeyStore(
     node: Node,
@@ -46,7 +49,7 @@ export interface Protection {
 export async function protect(
   { protocol, mechanism }: Security,
   nodes: readonly Node[],
-  { hasStandby = false } = {},
+  { hasStandby = false, isDecrypted = false } = {},
 ): Promise<Protection> {
   const hasTls = protocol.endsWith('SSL');
   // Loading it takes a third of a second.
@@ -82,6 +85,7 @@ export async function protect(
     'client',
     ...listZones({ nodes }).map((zone) => `client_${zone}`),
     ...(hasStandby ? ['mirror_maker'] : []),
+    ...(isDecrypted ? ['decrypted'] : []),
   ];
 
   return {
@@ -141,6 +145,10 @@ export async function protect(
         }),
         ...(login !== undefined && { login }),
       };
+    },
+    tlsOf(node) {
+      const pem = keyStores.get(node.name)!.get(keyStorePath(node));
+      return { key: pem, cert: pem, ca: authority!.certificate, requestCert: mechanism === undefined };
     },
     async replaceKeyStore(node, listener, { expiresInMs, isTrusted = true }) {
       const { createAuthority } = await import('./certificates.ts');

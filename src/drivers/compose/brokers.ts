@@ -1,0 +1,102 @@
+/** Finds the Kafka of a Compose project, and the addresses at which its services expect it. */
+import { UsageError } from '../../base/errors.ts';
+import { type ComposeModel, type ComposeService, getImageName, listHostNames } from './model.ts';
+
+export interface ProjectKafka {
+  brokers: string[];
+  /** Its controllers and ZooKeeper servers. */
+  quorum: string[];
+  hostNames: string[];
+  /** Of its listeners without TLS and login. */
+  ports: number[];
+}
+
+interface Listener {
+  port: number;
+  protocol: string;
+}
+
+const brokerImage = /^(kafka(-native)?|cp-(enterprise-)?kafka|cp-server|confluent-local|redpanda)$/;
+const brokerCommand = /kafka-server-start|\bredpanda start\b|\/docker\/run\b|\/kafka\/run\.sh/;
+
+const getCommand = ({ entrypoint, command }: ComposeService): string =>
+  [entrypoint ?? [], command ?? []].flat().join(' ');
+
+const getSetting = ({ environment = {} }: ComposeService, name: string): string | undefined =>
+  environment[`KAFKA_CFG_${name}`] ?? environment[`KAFKA_${name}`] ?? undefined;
+
+/** The image alone is not enough: jobs that create topics use it too. */
+function isKafkaNode(service: ComposeService): boolean {
+  const command = getCommand(service);
+  if (brokerCommand.test(command)) return true;
+  if (/kafka-topics|\brpk topic/.test(command)) return false;
+  const settings = ['ADVERTISED_LISTENERS', 'ADVERTISED_HOST_NAME', 'PROCESS_ROLES'];
+  if (settings.some((name) => getSetting(service, name) !== undefined)) return true;
+  return brokerImage.test(getImageName(service)) && /^(start\b|$)/.test(command);
+}
+
+const isZooKeeper = (service: ComposeService): boolean =>
+  getImageName(service).endsWith('zookeeper') || getCommand(service).includes('zookeeper-server-start');
+
+function listListeners(service: ComposeService): Listener[] {
+  const inCommand = getCommand(service).matchAll(/(?:kafka-addr[ =]|listeners=)(\S+)/g);
+  const written = [
+    getSetting(service, 'LISTENERS'),
+    getSetting(service, 'ADVERTISED_LISTENERS'),
+    ...Array.from(inCommand, ([, value]) => value),
+  ].join();
+  const protocols = getSetting(service, 'LISTENER_SECURITY_PROTOCOL_MAP') ?? '';
+  const ofControllers = getSetting(service, 'CONTROLLER_LISTENER_NAMES')?.split(',') ?? [];
+  const listeners = [...written.matchAll(/(?:(\w+):\/\/)?[\w.-]*:(\d+)/g)]
+    .filter(([, name = '']) => !ofControllers.includes(name))
+    .map(([, name = 'PLAINTEXT', port]) => ({
+      port: Number(port),
+      protocol: new RegExp(`\\b${name}:(\\w+)`).exec(protocols)?.[1] ?? name,
+    }));
+  return listeners.length > 0 ? listeners : [{ port: 9092, protocol: 'PLAINTEXT' }];
+}
+
+const isOpen = ({ protocol }: Listener): boolean => !/SSL|SASL/i.test(protocol);
+
+/** Brokers of one cluster name the same quorum. */
+function identifyCluster(service: ComposeService): string {
+  const quorum = getSetting(service, 'CONTROLLER_QUORUM_VOTERS') ?? getSetting(service, 'ZOOKEEPER_CONNECT');
+  return (quorum ?? '')
+    .split(/\s*,\s*/)
+    .sort()
+    .join();
+}
+
+/** @throws UsageError if the project has no Kafka that a test cluster can replace */
+export function findKafka({ services }: ComposeModel, file: string): ProjectKafka {
+  const all = Object.entries(services);
+  const nodes = all.filter(([, service]) => isKafkaNode(service));
+  const brokers = nodes.filter(([, service]) => getSetting(service, 'PROCESS_ROLES') !== 'controller');
+  const names = brokers.map(([name]) => name);
+  if (names.length === 0)
+    throw new UsageError(
+      `${file} has no Kafka broker to replace; kafka-chaos recognizes a broker by its image, or by KAFKA_ADVERTISED_LISTENERS`,
+    );
+  const started = brokers.filter(([, { profiles }]) => profiles === undefined);
+  if (new Set(started.map(([, service]) => identifyCluster(service))).size > 1)
+    throw new UsageError(
+      `${file} has several Kafka clusters (${names.join(', ')}), but kafka-chaos can replace only one`,
+    );
+  const listeners = brokers.flatMap(([, service]) => listListeners(service));
+  if (!listeners.some(isOpen))
+    throw new UsageError(
+      `${names[0]} in ${file} accepts only ${listeners[0]!.protocol}, but the test cluster does not have your certificates and passwords; use a Compose file with a PLAINTEXT listener`,
+    );
+  const isUsedByKafka = (name: string): boolean =>
+    nodes.some(([, node]) => JSON.stringify(node).includes(name));
+  const zookeepers = all.filter(([name, service]) => isZooKeeper(service) && isUsedByKafka(name));
+  const linkAliases = all
+    .flatMap(([, { links = [] }]) => links.map((link) => link.split(':')))
+    .flatMap(([name, alias]) => (names.includes(name!) && alias ? alias : []));
+  return {
+    brokers: names,
+    quorum: [...nodes, ...zookeepers].map(([name]) => name).filter((name) => !names.includes(name)),
+    hostNames: [...brokers.flatMap(([name, service]) => listHostNames(name, service)), ...linkAliases],
+    ports: [...new Set(listeners.filter(isOpen).map(({ port }) => port))],
+  };
+}

@@ -1,0 +1,45 @@
+/** The fields that kafka-chaos reads or changes in the output of `docker compose config`. */
+
+export interface Mount {
+  type: string;
+  source?: string;
+  target: string;
+  read_only?: boolean;
+}
+
+export interface ComposeService {
+  image?: string | undefined;
+  build?: object | undefined;
+  command?: string[] | null;
+  entrypoint?: string[] | null;
+  environment?: Record<string, string | null>;
+  container_name?: string | undefined;
+  hostname?: string;
+  profiles?: string[] | undefined;
+  depends_on?: Record<string, object>;
+  links?: string[] | undefined;
+  networks?: Record<string, { aliases?: string[]; ipv4_address?: string; ipv6_address?: string } | null>;
+  network_mode?: string;
+  ports?: { target: number }[] | undefined;
+  volumes?: Mount[];
+  volumes_from?: string[];
+  tmpfs?: string[] | undefined;
+  deploy?: object;
+  [field: string]: unknown;
+}
+
+export interface ComposeModel {
+  services: Record<string, ComposeService>;
+  volumes?: Record<string, object>;
+  [field: string]: unknown;
+}
+
+/** The names under which other containers reach a service. */
+export function listHostNames(name: string, service: ComposeService): string[] {
+  const aliases = Object.values(service.networks ?? {}).flatMap((network) => network?.aliases ?? []);
+  return [...new Set([name, service.container_name ?? name, service.hostname ?? name, ...aliases])];
+}
+
+/** "cp-kafka" for confluentinc/cp-kafka:7.9.0. */
+export const getImageName = ({ image = '' }: ComposeService): string =>
+  image.split('/').at(-1)!.split(/[:@]/)[0]!;

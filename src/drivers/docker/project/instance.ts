@@ -1,0 +1,80 @@
+/** Kills, freezes and restarts a container of a Compose project. Every answer is the state that the engine reports. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type Docker from 'dockerode';
+import type { AppInstance } from '../../../model/cluster/pipeline-control.ts';
+import { ignoreStatus } from '../engine/docker-error.ts';
+
+interface Supervision {
+  onExit(reason: string): void;
+  /** Creates the container that follows one which was shut down, as in a deployment. */
+  create(): Promise<Docker.Container>;
+  /** Ends the supervision. */
+  signal: AbortSignal;
+}
+
+const restartAfterMs = 1_000;
+
+/** Starts the container, unless it runs. With `supervision`, it is also started after each of its own exits. */
+export async function controlContainer(
+  first: Docker.Container,
+  supervision?: Supervision,
+): Promise<AppInstance & { getContainer(): Docker.Container }> {
+  let container = first;
+  let pid: number | undefined;
+  let isShutDown = false;
+  let watch = new AbortController();
+  let starting = Promise.resolve();
+  const readState = async () => (await container.inspect()).State;
+  const startProcess = async (): Promise<void> => {
+    await container.start().catch(ignoreStatus(304));
+    pid = (await readState()).Pid || undefined;
+  };
+  const supervise = async (onExit: Supervision['onExit'], signal: AbortSignal): Promise<void> => {
+    while (!signal.aborted) {
+      const { StatusCode } = await container.wait();
+      if (signal.aborted) return;
+      pid = undefined;
+      onExit(`exit code ${StatusCode}`);
+      await sleep(restartAfterMs, undefined, { signal });
+      starting = startProcess();
+      await starting;
+    }
+  };
+  const start = async (): Promise<void> => {
+    if (pid !== undefined || supervision?.signal.aborted) return;
+    watch.abort();
+    watch = new AbortController();
+    if (supervision && isShutDown) {
+      await container.remove({ v: true }).catch(ignoreStatus(404));
+      container = await supervision.create();
+      isShutDown = false;
+    }
+    await startProcess();
+    // It fails when the container is removed, or the engine stops, which the run notices by itself.
+    if (supervision)
+      supervise(supervision.onExit, AbortSignal.any([watch.signal, supervision.signal])).catch(() => {});
+  };
+  await start();
+  return {
+    getContainer: () => container,
+    pid: () => pid,
+    start,
+    async end(signal, graceMs = 0) {
+      watch.abort();
+      await starting;
+      pid = undefined;
+      if (!(await readState()).Running) return false;
+      isShutDown = signal === 'SIGTERM';
+      const ending = isShutDown ? container.stop({ t: Math.ceil(graceMs / 1_000) }) : container.kill();
+      await ending.catch(ignoreStatus(304)).catch(ignoreStatus(409));
+      await container.wait();
+      return !(await readState()).Running;
+    },
+    async signal(name) {
+      const shouldPause = name === 'SIGSTOP';
+      const { Running, Paused } = await readState();
+      if (Running && Paused !== shouldPause) await (shouldPause ? container.pause() : container.unpause());
+      return Running && (await readState()).Paused === shouldPause;
+    },
+  };
+}

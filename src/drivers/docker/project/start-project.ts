@@ -1,0 +1,81 @@
+/** Starts a copy of a team's Compose project. It has the labels of the cluster, so `clean` removes it too. */
+import type Docker from 'dockerode';
+import { StartError } from '../../../base/errors.ts';
+import type {
+  ProjectObserver,
+  ProjectRequest,
+  RunningProject,
+} from '../../../model/cluster/compose-project.ts';
+import { runCompose } from '../../compose/command.ts';
+import { isolateProject } from '../../compose/isolate.ts';
+import { planProject } from '../../compose/plan.ts';
+import { containerName } from '../container.ts';
+import { ownerLabels } from '../engine/ownership.ts';
+import { type GatewayTarget, startGateway } from './gateway.ts';
+import { controlContainer } from './instance.ts';
+import { followProject, listContainers, listNetworks, removeProject } from './resources.ts';
+
+/** All runs of a command test the same images. */
+const builtFiles = new Set<string>();
+/** Compose waits for ever for a job that never ends. */
+const startMinutes = 10;
+
+export async function startProject(
+  docker: Docker,
+  target: GatewayTarget,
+  request: ProjectRequest,
+  observer: ProjectObserver,
+): Promise<RunningProject> {
+  const { file, service, store, urls } = request;
+  const { model, kafka, leftOut } = planProject(request);
+  const name = containerName(target.id, 'project');
+  const copy = isolateProject(model, { name, service, store, labels: ownerLabels(target.id) });
+  const closing = new AbortController();
+  const signal = AbortSignal.any([observer.signal, closing.signal]);
+  if (!builtFiles.has(file)) {
+    for (const line of [...leftOut, `preparing the images of ${file}`]) observer.say(line);
+    await runCompose(copy, ['build'], signal);
+    builtFiles.add(file);
+  }
+
+  await using cleanUp = new AsyncDisposableStack();
+  cleanUp.defer(() => removeProject(docker, name));
+  const gateway = cleanUp.use(await startGateway(docker, target, kafka, urls));
+  cleanUp.use(await followProject(docker, name, { ...observer, signal }));
+  cleanUp.defer(() => closing.abort());
+  await runCompose(copy, ['up', '--no-start'], signal);
+  for (const network of await listNetworks(docker, name)) await gateway.join(network);
+  const limit = AbortSignal.timeout(startMinutes * 60_000);
+  await runCompose(copy, ['up', '--detach', '--no-recreate'], AbortSignal.any([signal, limit])).catch(
+    (error) => {
+      throw limit.aborted ? new StartError(`${file} did not start within ${startMinutes} minutes`) : error;
+    },
+  );
+
+  const create = async (): Promise<Docker.Container> => {
+    const before = await listContainers(docker, name, service);
+    const scale = ['--scale', `${service}=${before.length + 1}`];
+    await runCompose(copy, ['up', '--no-start', '--no-deps', '--no-recreate', ...scale, service], signal);
+    const after = await listContainers(docker, name, service);
+    return docker.getContainer(after.find((id) => !before.includes(id))!);
+  };
+  const unclaimed = (await listContainers(docker, name, service)).map((id) => docker.getContainer(id));
+  const [storeId] = store === undefined ? [] : await listContainers(docker, name, store);
+  const storeInstance =
+    storeId === undefined ? undefined : await controlContainer(docker.getContainer(storeId));
+  const running = cleanUp.move();
+  return {
+    async addInstance(onExit) {
+      const instance = await controlContainer(unclaimed.pop() ?? (await create()), {
+        onExit,
+        create,
+        signal,
+      });
+      return { ...instance, hasConnected: () => gateway.hasSeen(instance.getContainer()) };
+    },
+    store: storeInstance,
+    commandInStore: (command) => ['docker', 'exec', storeId!, 'sh', '-c', command],
+    toLocalUrl: gateway.toLocalUrl,
+    [Symbol.asyncDispose]: () => running.disposeAsync(),
+  };
+}

@@ -1,0 +1,43 @@
+/** A team's Compose project, which runs with a test cluster in the place of its own brokers. */
+import type { Say } from '../../base/say.ts';
+import type { AppInstance } from './pipeline-control.ts';
+
+export interface ProjectRequest {
+  file: string;
+  /** The service that faults kill, freeze and redeploy. */
+  service: string;
+  /** The service that has the results. */
+  store?: string | undefined;
+  /** URLs of its services that kafka-chaos has to reach. */
+  urls: readonly string[];
+}
+
+export interface ProjectObserver {
+  /** Gets each line that a container prints. */
+  onLine(service: string, line: string): void;
+  say: Say;
+  signal: AbortSignal;
+}
+
+export interface ServiceContainer extends AppInstance {
+  /** Whether it has opened a connection to a broker. */
+  hasConnected(): Promise<boolean>;
+}
+
+export interface RunningProject extends AsyncDisposable {
+  /**
+   * Returns the first container of the service, and starts another one for each further call.
+   * @param onExit is called when it has exited by itself; it is then started again
+   */
+  addInstance(onExit: (reason: string) => void): Promise<ServiceContainer>;
+  store: AppInstance | undefined;
+  /** The program and arguments that run a command line in the store. */
+  commandInStore(command: string): string[];
+  /** Translates one of the requested URLs for this machine. */
+  toLocalUrl(url: string): string;
+}
+
+export interface ComposeProjects {
+  /** @throws StartError if Compose cannot build or start the project */
+  start(request: ProjectRequest, observer: ProjectObserver): Promise<RunningProject>;
+}
