@@ -97,7 +97,7 @@ async function listDenials(
     // kafka-chaos may have the same login, and must go on writing the input and reading the output.
     const needed: Denial[] = [
       ...pipeline.input.map((topic) => ({ operation: 'READ', topic }) as const),
-      { operation: 'WRITE', topic: pipeline.output },
+      ...pipeline.output.map((topic) => ({ operation: 'WRITE', topic }) as const),
     ];
     return needed.filter((each) => operation === 'ALL' || operation === each.operation);
   }

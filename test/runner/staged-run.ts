@@ -330,7 +330,8 @@ function replaceWorkloads(
   vi.mocked(startApp).mockImplementation((clock, { record }) => startBusy('app', 'call', clock, record));
   vi.mocked(startPipeline).mockImplementation(async () => ({
     input: [],
-    output: '',
+    output: [],
+    sendOddInput: async () => undefined,
     group: undefined,
     instances: [],
     join: async () => {},

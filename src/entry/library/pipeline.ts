@@ -1,10 +1,12 @@
 /** A pipeline in the test of another program, with the same records and the same verdict as in a run. */
 import { z } from 'zod';
+import { UsageError } from '../../base/errors.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import { formatDuration } from '../../base/text/words.ts';
 import type { FaultKind, ParametersOf } from '../../faults/index.ts';
 import type { Guarantee } from '../../features/pipeline/events.ts';
 import { checkPipeline, type MeasuredPipeline } from '../../features/pipeline/measure/index.ts';
+import { listOutlets } from '../../features/pipeline/run/outputs.ts';
 import { startPipeline } from '../../features/pipeline/run/pipeline.ts';
 import type { RecordFunctions } from '../../features/pipeline/run/records.ts';
 import { usualTemplate, validateTemplate } from '../../features/pipeline/run/template.ts';
@@ -12,7 +14,7 @@ import { describePipeline } from '../../features/pipeline/statements.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import { startClock } from '../../model/history/clock.ts';
 import type { Entry, EventBody, Evidence } from '../../model/history/entry.ts';
-import { pipelineFields } from '../../runner/experiment/pipeline.ts';
+import { pipelineFields, validateEnds } from '../../runner/experiment/pipeline.ts';
 import type { FaultScene, InjectedFault } from './inject.ts';
 
 const optionsSchema = z.strictObject({
@@ -90,6 +92,9 @@ export async function startPipelineTest(
     abortedInput = true,
     ...options
   } = parseData(optionsSchema, written, 'pipeline', 'option');
+  const problem = validateEnds({ input, ...options });
+  if (problem !== undefined) throw new UsageError(problem);
+  const outlets = listOutlets(options).join(', ');
   const clock = startClock();
   const entries: Entry[] = [];
   const emit = (body: EventBody) => entries.push({ type: 'event', timeNs: clock.now(), ...body });
@@ -99,7 +104,7 @@ export async function startPipelineTest(
       ...{ ...scene, clock },
       signal: AbortSignal.any([scene.signal, end.signal]),
       record: (entry) => entries.push(entry),
-      say: (sentence) => process.emitWarning(`pipeline ${options.output}: ${sentence}`),
+      say: (sentence) => process.emitWarning(`pipeline ${outlets}: ${sentence}`),
       logFileOf:
         logFile === undefined ? undefined : (number) => (number === 1 ? logFile : `${logFile}.${number}`),
     },
@@ -118,9 +123,7 @@ export async function startPipelineTest(
     },
     async untilFlowing() {
       if (await pipeline.untilFlowing(options.patienceMs)) return;
-      throw new Error(
-        `no new record from the input topic arrived in the output topic ${options.output} within ${formatDuration(options.patienceMs)}`,
-      );
+      throw new Error(`no new input arrived in ${outlets} within ${formatDuration(options.patienceMs)}`);
     },
     async result(expect = 'exactly-once') {
       finishing ??= pipeline.finish();

@@ -8,6 +8,7 @@ export function answerPipeline(pipeline: MeasuredPipeline): Omit<Answer, 'subjec
   const counts: [count: number | null, finding: string][] = [
     [lost, 'lost'],
     [late, 'still missing'],
+    [pipeline.deadLettered ?? 0, 'in the dead-letter topic'],
     [malformed, 'malformed in the output'],
     [duplicated, 'duplicated'],
     [pipeline.anyOrder ? 0 : reordered, 'out of order'],

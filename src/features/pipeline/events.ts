@@ -19,6 +19,8 @@ export type InputRole = (typeof inputRoles)[number];
 /** What an output lacks that all outputs had before any fault. */
 export const outputDefects = ['empty-value', 'no-id-in-value', 'no-id-in-key'] as const;
 export type OutputDefect = (typeof outputDefects)[number];
+export const oddities = ['invalid', 'repeated'] as const;
+export type Oddity = (typeof oddities)[number];
 
 export type PipelineEventBody =
   /**
@@ -46,10 +48,33 @@ export type PipelineEventBody =
       offset: number;
       key: number;
       defect?: OutputDefect;
+      /** Where it appeared, if the pipeline has several outlets. */
+      outlet?: string;
+      /** For a result of the output command: it appeared after this time, and its position means nothing. */
+      sinceNs?: number;
     }
+  /** The output command has ended. With an `error`, what it printed was ignored. */
+  | { kind: 'output-queried'; startedNs: number; error?: string }
+  /** An input appeared in a dead-letter topic. */
+  | { kind: 'dead-letter'; number: number }
+  /** At the end, an input that was sent over HTTP was found in the partition `source` of the relay. */
+  | { kind: 'input-relayed'; number: number; source: string; offset: number; key: number }
+  /** A fault has written an invalid record with a new number, or a second copy of an input. */
+  | { kind: 'odd-input'; oddity: Oddity; number: number; source: string; offset: number }
   /** An open transaction hid the output of a partition for `waitedMs`, and has now been aborted. */
   | { kind: 'output-blocked'; partition: number; waitedMs: number }
-  | { kind: 'pipeline-began'; input: string[]; output: string; expect: Guarantee; anyOrder: boolean }
+  | {
+      kind: 'pipeline-began';
+      input: string[];
+      output: string;
+      expect: Guarantee;
+      anyOrder: boolean;
+      /** Present if the inputs are HTTP requests. `relay` is the topic to which the API writes them. */
+      http?: { relay?: string };
+      /** With several outlets, those that each input must reach together. */
+      together?: string[];
+      deadLetters?: string[];
+    }
   /** An instance of the application ended by itself. */
   | { kind: 'pipeline-restarted'; instance: number; reason: string }
   /**
@@ -88,6 +113,10 @@ export const events: EventFields<PipelineEventBody> = {
     outcome: outcomes,
   },
   output: { numbers: 'array', partition: 'number', offset: 'number', key: 'number' },
+  'output-queried': { startedNs: 'time' },
+  'dead-letter': { number: 'number' },
+  'input-relayed': { number: 'number', source: 'string', offset: 'number', key: 'number' },
+  'odd-input': { oddity: oddities, number: 'number', source: 'string', offset: 'number' },
   'output-blocked': { partition: 'number', waitedMs: 'number' },
   'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
   'pipeline-restarted': { instance: 'number', reason: 'string' },

@@ -1,6 +1,6 @@
 /** What the evidence about a pipeline shows, and what usually fixes it. */
 
-import { formatCount, formatDuration } from '../../base/text/words.ts';
+import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Guarantee } from './events.ts';
 import type { Cause } from './measure/cause.ts';
 
@@ -36,6 +36,13 @@ function explainKind(cause: Cause): Explanation {
   const offsets = `the group had committed offset ${formatCount(committedOffset)} of ${source}, and the output had reached offset ${formatCount(outputOffset)}`;
   const waited = `stayed in the group for ${formatDuration(waitedMs)}, and its partitions waited for that long`;
   switch (kind) {
+    case 'early-answer':
+      return {
+        summary: 'the API answers before Kafka has safely stored the record',
+        evidence: `the API answers before Kafka has safely stored the record: ${source} lacks ${pluralize(cause.inputs ?? 0, 'input')} that got a 2xx status`,
+        advice:
+          'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox.',
+      };
     case 'early-commit':
       return {
         summary: 'offsets are committed before the output is written, as with enable.auto.commit=true',

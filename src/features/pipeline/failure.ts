@@ -1,4 +1,4 @@
-import { formatCount, pluralize } from '../../base/text/words.ts';
+import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import { explainCause } from './explain-cause.ts';
 import type { Cause } from './measure/cause.ts';
 import type { MeasuredPipeline } from './measure/index.ts';
@@ -24,8 +24,12 @@ const isAboutWaiting = ({ kind }: Cause): boolean =>
 export const explainDamage = ({ causes, expect }: MeasuredPipeline): string[] =>
   causes.filter((each) => !isAboutWaiting(each)).map((each) => explainCause(each, expect).summary);
 
-export function explainSilence({ causes, expect, group, silenceMs }: MeasuredPipeline): string[] {
+export function explainSilence({ causes, expect, group, silenceMs, queries }: MeasuredPipeline): string[] {
   const found = causes.filter(isAboutWaiting).map((each) => explainCause(each, expect).summary);
+  if (queries !== undefined && queries.worstResolutionMs > silenceMs / 2)
+    found.push(
+      `the output command gave no result for up to ${formatDuration(queries.worstResolutionMs)}, so the real delay may be shorter`,
+    );
   if (found.length > 0 || group?.movedMs !== silenceMs) return found;
   return [
     'its partitions waited until a consumer had joined the group again (session.timeout.ms, or a slow start)',

@@ -1,4 +1,4 @@
-/** A pipeline (`--pipeline`, `--input`): an application that reads one topic and writes another. */
+/** A pipeline (`--pipeline`, `--input`): an application that is judged by what becomes of its inputs. */
 import type { Feature } from '../feature.ts';
 import { answerPipeline } from './answer.ts';
 import { drawPipeline } from './draw.ts';
@@ -23,12 +23,17 @@ const slowestInput = {
   role: 'outage',
   party: 'service',
 } as const;
+const apiOutage = { ...slowestInput, field: 'requests.longestMs', label: 'API accepted no request' } as const;
+const deadLetters = { field: 'deadLettered', label: 'valid inputs in the dead-letter topic' } as const;
 
 export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
   events,
   schema: schema.default(null),
   measure: checkPipeline,
-  metrics: ({ state, expect, problems, anyOrder, slowestMs, partitions }, { workload }) => [
+  metrics: (
+    { state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered },
+    { workload },
+  ) => [
     {
       field: 'silenceMs',
       label: 'pipeline without output',
@@ -39,6 +44,8 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
       }),
     },
     ...(slowestMs === undefined ? [] : [slowestInput]),
+    ...(requests === undefined ? [] : [apiOutage]),
+    ...(deadLettered === undefined ? [] : [deadLetters]),
     violation('lost', 'inputs lost by the pipeline'),
     guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
     violation('malformed', 'inputs with malformed output'),
@@ -55,8 +62,10 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
     if (pipeline.violations === null) return `could not check whether ${name}`;
     return describePipelineFailure(pipeline) ?? `expectation not met: ${name}`;
   },
-  causes: (pipeline, field) =>
-    ['silenceMs', 'slowestMs'].includes(field) ? explainSilence(pipeline) : explainDamage(pipeline),
+  causes(pipeline, field) {
+    if (field === apiOutage.field) return [];
+    return ['silenceMs', 'slowestMs'].includes(field) ? explainSilence(pipeline) : explainDamage(pipeline);
+  },
   hasOwnRecords: true,
   summary: (pipeline, run) => ({ own: summarizePipeline(pipeline, run) }),
   answer: (pipeline) => ({ subject: 'Pipeline', ...answerPipeline(pipeline) }),

@@ -23,7 +23,7 @@ export function describePipeline(
 function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefined, fault: string): string {
   const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
     pipeline;
-  const { malformed, defect } = pipeline;
+  const { malformed, defect, deadLettered } = pipeline;
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
   if (inputs === 0) return 'not checked: no input record was written';
   if (state === 'caught-up' && problems !== null) {
@@ -46,6 +46,9 @@ function describeOutputs(pipeline: MeasuredPipeline, faultAtMs: number | undefin
     ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
     ...(defect ? [`wrong output: ${ofAll(malformed)} appeared ${defectPhrases[defect]}`] : []),
     ...(lost ? [`${ofAll(lost)} lost, ${describePeriod(lostSent!, faultAtMs, fault)}`] : []),
+    ...(deadLettered
+      ? [`${ofAll(deadLettered)} went to the dead-letter topic${lost === 0 ? ', none lost' : ''}`]
+      : []),
     ...(duplicated > 0 ? [lost === 0 && !defect ? `at least once: ${copies}` : copies] : []),
     ...(reordered && !pipeline.anyOrder
       ? [`out of order: ${ofAll(reordered)} appeared in the output after a later input with the same key`]
@@ -97,7 +100,7 @@ export function listPipelineStatements(
   if ((violations && !hasLimit('violations')) || (lostByKafka > 0 && !hasLimit('lostByKafka')))
     return [{ ...check, state: 'broken', reasons }];
   if (violations === null) return [{ ...check, state: 'inconclusive', reasons }];
-  const state = violations + lostByKafka > 0 ? 'noted' : 'proved';
+  const state = violations + lostByKafka > 0 || pipeline.deadLettered ? 'noted' : 'proved';
   // The summary of a watch has the same words in a row of their own.
   return [{ ...check, state, claims: change === null ? reasons : [] }];
 }

@@ -1,6 +1,6 @@
 /** The rows of a run's summary about its pipeline. */
 
-import { formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
+import { formatCount, formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
@@ -35,9 +35,43 @@ export function summarizePipeline(
         row('pipeline-cause', 'Cause', evidence),
         row('pipeline-advice', 'What to do', advice),
       ]),
+    ...describeInputs(pipeline),
+    ...describeOutlets(pipeline),
     ...describeStalls(pipeline),
     row('pipeline-latency', 'Pipeline latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     row('pipeline-restarts', 'Application', restarts === 0 ? [] : restarted),
+  ];
+}
+
+function describeInputs({ requests, oddInputs = [], deadLettered }: MeasuredPipeline): SummaryRow[] {
+  const rows = oddInputs.map(({ oddity, source, offset, copies, isDeadLetter }) => {
+    const ofOutput = copies === 0 ? 'has no output' : `appeared in the output ${pluralize(copies, 'time')}`;
+    const isDropped = copies === 0 && deadLettered !== undefined;
+    const fate = isDeadLetter
+      ? 'went to the dead-letter topic'
+      : `${ofOutput}${isDropped ? ', and is not in the dead-letter topic' : ''}`;
+    const label = oddity === 'invalid' ? 'Invalid record' : 'Repeated record';
+    return row('pipeline-odd-input', label, `offset ${formatCount(offset)} of ${source} ${fate}`);
+  });
+  if (requests === undefined) return rows;
+  const { accepted, refused, unanswered, longestMs } = requests;
+  const answers = `${formatCount(accepted)} accepted, ${formatCount(refused)} refused, ${formatCount(unanswered)} without an answer; none accepted for up to ${formatDuration(longestMs)}`;
+  return [...rows, row('pipeline-requests', 'HTTP requests', answers)];
+}
+
+function describeOutlets({ output, together, queries }: MeasuredPipeline): SummaryRow[] {
+  const rule = together?.length ? `each of ${together.join(', ')}` : `any of ${output}`;
+  const rows = together === undefined ? [] : [row('pipeline-outlets', 'Expected in', rule)];
+  if (queries === undefined) return rows;
+  const { complete, failed, error, resolutionMs, worstResolutionMs } = queries;
+  const precision = `the times below can be ${formatDuration(resolutionMs)} too long (at worst ${formatDuration(worstResolutionMs)}), because results are polled`;
+  const failures = `ignored ${formatCount(failed)} of ${pluralize(complete + failed, 'run')}: ${error}`;
+  return [
+    ...rows,
+    row('pipeline-queries', 'Output command', [
+      ...(complete > 0 ? [precision] : []),
+      ...(failed > 0 ? [failures] : []),
+    ]),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { EventOf } from '../../model/history/entry.ts';
 import type { Fold } from '../../model/history/measures/fold.ts';
 import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
 import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/time.ts';
-import { createPipelineLedger, type JudgedInput, listGaps } from './measure/ledger.ts';
+import { createPipelineLedger, isMissing, type JudgedInput, listGaps } from './measure/ledger.ts';
 import { isStall } from './measure/stalls.ts';
 
 /** Inputs with the same finding that were sent close together, from the first to the last. */
@@ -40,9 +40,9 @@ export function trackPipeline(): Fold<PipelineOverTime | null> {
   return {
     add(entry) {
       if (entry.type !== 'event') return;
+      ledger.add(entry);
       if (entry.kind === 'pipeline-ended') ended = entry;
       if (entry.kind !== 'input' && entry.kind !== 'output') return;
-      ledger.add(entry);
       if (entry.kind === 'output') outputsNs.push(entry.timeNs);
       lastNs = entry.timeNs;
     },
@@ -66,7 +66,7 @@ export function trackPipeline(): Fold<PipelineOverTime | null> {
           fromMs: floorMs(pause.fromNs),
           toMs: ceilMs(pause.toNs),
         })),
-        missing: clusterInputs(absentOutputs.filter(({ defect }) => defect === undefined)),
+        missing: clusterInputs(named.filter(isMissing)),
         malformed: clusterInputs(absentOutputs.filter(({ defect }) => defect !== undefined)),
         duplicated: clusterInputs(named.filter(({ copies }) => copies > 1)),
       };

@@ -3,7 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
-import { requireTopic } from '../../features/pipeline/run/topics.ts';
+import { listTopics, requireTopic } from '../../features/pipeline/run/topics.ts';
 import type { Objectives } from '../../judge/results/objectives/schema.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { mayUseGroup } from '../../kafka/requests/group-offsets.ts';
@@ -91,7 +91,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
     : inspectNamedTopic(admin, cluster, request.topic));
   if (pipeline !== undefined) {
     await loadRecord(pipeline.record);
-    for (const each of [pipeline.input!, pipeline.output!].flat()) await requireTopic(admin, each);
+    for (const each of listTopics(pipeline)) await requireTopic(admin, each);
   }
   const consumer =
     explainUnsupported(cluster.offer, 'ownGroup') === undefined &&

@@ -14,9 +14,23 @@ export interface AppInstance {
   signal(name: 'SIGSTOP' | 'SIGCONT'): boolean;
 }
 
+/** A record that a fault has written to the input partition `source`. */
+export interface OddInput {
+  id: string;
+  source: string;
+  offset: number;
+}
+
 export interface PipelineControl {
+  /** The topics that it reads. With inputs over HTTP, the topic behind the API; none if that is unknown. */
   input: readonly string[];
-  output: string;
+  /** The topics that it writes. */
+  output: readonly string[];
+  /**
+   * Writes to the first of `input` a record that no parser accepts, or a second copy of a recent input.
+   * @returns undefined if there is no such topic, or if Kafka has not acknowledged the record
+   */
+  sendOddInput(oddity: 'invalid' | 'repeated'): Promise<OddInput | undefined>;
   /** Its consumer group; undefined if it has none, or if that is unknown. */
   group: string | undefined;
   /** None for an application that kafka-chaos has not started. */

@@ -1,10 +1,13 @@
 /** The pipeline of an experiment: a known one, or the application of the user. */
 import { z } from 'zod';
 import type { Say } from '../../base/say.ts';
+import { findEndpoint } from '../../features/pipeline/endpoint.ts';
 import { guarantees } from '../../features/pipeline/events.ts';
 import { findPipeline, pipelineNames } from '../../features/pipeline/run/built-in/index.ts';
+import { listOutlets } from '../../features/pipeline/run/outputs.ts';
 import type { PipelineOptions } from '../../features/pipeline/run/pipeline.ts';
 import { usualTemplate } from '../../features/pipeline/run/template.ts';
+import { listTopics } from '../../features/pipeline/run/topics.ts';
 import { milliseconds } from './data-file.ts';
 import type { WrittenExpectation } from './expectation.ts';
 import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-record.ts';
@@ -12,13 +15,22 @@ import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-reco
 export { maxPartitions } from '../../features/pipeline/run/topics.ts';
 
 const topic = z.string().regex(/^[\w.-]{1,249}$/, 'is not a valid topic name');
+const topics = z.union([topic, z.array(topic).nonempty()], { error: 'is not a valid topic name' });
+const neitherTopicNorUrl = 'is not a valid topic name, or a URL such as http://127.0.0.1:8080/orders';
+const topicOrUrl = z
+  .string()
+  .refine((text) => topic.safeParse(text).success || findEndpoint(text), neitherTopicNorUrl);
 
 /** What experiments, the command line and `cluster.pipeline` have in common. */
 export const pipelineFields = {
-  /** The input topic, or several topics for a join. */
-  input: z.union([topic, z.array(topic).nonempty()], { error: 'is not a valid topic name' }),
-  /** The output topic. */
-  output: topic,
+  /** The input topic, several topics for a join, or a URL to which each input is posted. */
+  input: z.union([topicOrUrl, z.array(topic).nonempty()], { error: neitherTopicNorUrl }),
+  /** The output topic, or several. */
+  output: topics.optional(),
+  /** A shell command that prints all results so far, with the id of one input in each line. */
+  outputCommand: z.string().min(1).optional(),
+  /** The dead-letter topic, or several. Inputs that arrive there are counted, and are not lost. */
+  deadLetters: topics.optional(),
   /** How many processes of the application share the work. */
   instances: z.int().min(1).max(10).default(1),
   /** Input records per second. */
@@ -33,13 +45,25 @@ export const pipelineFields = {
   patienceMs: milliseconds.default(120_000),
 };
 
+type CommonFields = z.output<ReturnType<z.ZodObject<typeof pipelineFields>['partial']>>;
+
+/** @returns what is wrong with the inputs and outputs, as a sentence; undefined if nothing */
+export function validateEnds(fields: CommonFields): string | undefined {
+  const { input, output = [] } = fields;
+  if (input === undefined || listOutlets(fields).length === 0)
+    return 'a pipeline needs an input, and an output topic or an output command';
+  const twice = listTopics(fields).find((name, index, all) => all.indexOf(name) < index);
+  if (twice === undefined) return undefined;
+  return [input, output].every((names) => [names].flat().includes(twice))
+    ? `${twice} cannot be both an input topic and the output topic`
+    : `the topic ${twice} is named twice`;
+}
+
 export const pipelineSchema = z
   .strictObject({
     ...pipelineFields,
-    /** The input topic, or several topics for a join. Required without `known`. */
+    /** The input topic, several topics for a join, or a URL. Required without `known`. */
     input: pipelineFields.input.optional(),
-    /** The output topic. Required without `known`. */
-    output: pipelineFields.output.optional(),
     /** A built-in pipeline, which has its own command and topics. */
     known: z.enum(pipelineNames).optional(),
     /** Whether a similar built-in pipeline over the first library of `--client` replaces `known`. */
@@ -54,16 +78,13 @@ export const pipelineSchema = z
     /** Default: exactly once, or what a known pipeline promises. */
     expect: z.enum(guarantees).optional(),
   })
-  .superRefine(({ known, command, input, output, record }, context) => {
-    const refuse = (message: string) => context.addIssue({ code: 'custom', message });
-    if (known !== undefined && (command ?? input ?? output) !== undefined)
+  .superRefine((fields, context) => {
+    const { known, command, input, output, outputCommand, record } = fields;
+    const refuse = (message?: string) => message && context.addIssue({ code: 'custom', message });
+    if (known === undefined) refuse(validateEnds(fields));
+    else if ((command ?? input ?? output ?? outputCommand) !== undefined)
       refuse('a built-in pipeline has its own command and topics, so you cannot set them');
-    else if (known === undefined && (input === undefined || output === undefined))
-      refuse('a pipeline needs an input topic and an output topic');
-    else if (output !== undefined && [input].flat().includes(output))
-      refuse(`${output} cannot be both an input topic and the output topic`);
-    const problem = validateRecord(record);
-    if (problem !== undefined) refuse(problem);
+    refuse(validateRecord(record));
   });
 export type Pipeline = z.output<typeof pipelineSchema>;
 
@@ -79,16 +100,14 @@ export const expectGuarantee = (pipeline: Pipeline): WrittenExpectation => ({
 
 /** Does what takes time or can fail before a cluster boots: a known pipeline may have to be built. */
 export async function preparePipeline(pipeline: Pipeline, say: Say): Promise<PipelineOptions> {
-  const { known, abortedInput, input, output, command } = pipeline;
+  const { known, abortedInput, input } = pipeline;
   const expect = getGuarantee(pipeline);
   const record = await loadRecord(pipeline.record);
   // Throws if the user's functions make no record.
   if (input !== undefined) describeFirstRecord(pipeline.record, [input].flat());
   return {
     ...pipeline,
-    ...(known === undefined
-      ? { input: [input!].flat(), output: output!, command }
-      : await findPipeline(known).prepare(say)),
+    ...(known === undefined ? { input: [input!].flat() } : await findPipeline(known).prepare(say)),
     record,
     expect,
     abortedInput: abortedInput ?? expect === 'exactly-once',
@@ -97,18 +116,20 @@ export async function preparePipeline(pipeline: Pipeline, say: Say): Promise<Pip
 
 /** A line for a dry run. @throws UsageError if the user's functions make no record */
 export function describePipelineLoad(pipeline: Pipeline): string {
-  const {
-    known,
-    command,
-    instances,
-    rate,
-    input = 'its input topic',
-    output = 'its output topic',
-  } = pipeline;
+  const { known, command, instances, rate, input = 'its input topic', outputCommand, deadLetters } = pipeline;
   const program = known === undefined ? command : `the pipeline ${known}`;
   const start = program === undefined ? '' : `run ${program}${instances > 1 ? ` ${instances} times` : ''}, `;
   const guarantee = getGuarantee(pipeline).replaceAll('-', ' ');
   const first = describeFirstRecord(pipeline.record, [input].flat());
   const example = first === undefined ? '' : `; a sample record has ${first}`;
-  return `${start}write ${rate} records per second to ${[input].flat().join(', ')}, and expect each record ${guarantee} in ${output}${example}`;
+  const endpoint = findEndpoint(input);
+  const send =
+    endpoint === undefined
+      ? `write ${rate} records per second to ${[input].flat().join(', ')}`
+      : `send ${rate} ${endpoint.method} requests per second to ${endpoint.url}`;
+  const outlets = listOutlets(pipeline).join(', ') || 'its output topic';
+  const query = outputCommand === undefined ? '' : ` (${outputCommand})`;
+  const orDead =
+    deadLetters === undefined ? '' : `, or as a dead letter in ${[deadLetters].flat().join(', ')}`;
+  return `${start}${send}, and expect each record ${guarantee} in ${outlets}${query}${orDead}${example}`;
 }

@@ -2,6 +2,7 @@
 import { join as joinPath } from 'node:path';
 import { findPipeline } from '../../features/pipeline/run/built-in/index.ts';
 import { type PipelineOptions, startPipeline } from '../../features/pipeline/run/pipeline.ts';
+import { listTopics } from '../../features/pipeline/run/topics.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
 import { toOwnNames } from '../../kafka/clients/library-settings.ts';
@@ -26,7 +27,7 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
       extraMs: 25_000,
       leaves: isLight ? 'topics and groups' : 'anything',
       isService: true,
-      topics: [pipeline.input ?? [], pipeline.output ?? []].flat(),
+      topics: listTopics(pipeline),
       libraries: listOwnLibrary(pipeline),
       refusals: {
         tokens:

@@ -1,5 +1,6 @@
 /** The whole check of a pipeline, with topics in memory and a simulated clock. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Oddity } from '../../../src/features/pipeline/events.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import { type PipelineOptions, startPipeline } from '../../../src/features/pipeline/run/pipeline.ts';
 import type { PipelineRecord } from '../../../src/features/pipeline/run/records.ts';
@@ -26,7 +27,9 @@ interface World {
   blocked?: 'in' | 'out';
   /** Kafka's error for all further inputs. */
   refusal?: string;
-  write(output: Partial<PipelineRecord>, afterMs?: number): void;
+  /** What the fault writes to the input topic. */
+  oddity?: Oddity;
+  write(output: Partial<PipelineRecord>, afterMs?: number, topic?: string): void;
 }
 type Application = (input: PipelineRecord & RawRecord, world: World) => void;
 
@@ -46,7 +49,7 @@ async function judge(
   options: Partial<PipelineOptions> = {},
   start: Partial<World> = {},
 ): Promise<string> {
-  const logs: Record<string, RawRecord[]> = { in: [], out: [] };
+  const logs: Record<string, RawRecord[]> = { in: [], out: [], audit: [], dead: [] };
   const hiddenFrom: Record<string, number> = {};
   const append = (topic: string, record: Partial<PipelineRecord>) => {
     const offset = logs[topic]!.length;
@@ -55,14 +58,14 @@ async function judge(
     logs[topic]!.push(raw);
     return raw;
   };
-  let onOutput: (record: RawRecord, partition: number) => void;
+  const followers: Record<string, (record: RawRecord, partition: number) => void> = {};
   const world: World = {
     isChanged: false,
     ...start,
-    write: (output, afterMs = 10) =>
+    write: (output, afterMs = 10, topic = 'out') =>
       setTimeout(() => {
-        const raw = append('out', output);
-        if (world.blocked !== 'out') onOutput(raw, 0);
+        const raw = append(topic, output);
+        if (world.blocked !== 'out') followers[topic]!(raw, 0);
       }, afterMs),
   };
   vi.mocked(openTopic).mockImplementation(async (_, name) => ({
@@ -74,8 +77,8 @@ async function judge(
       for (const record of logs[name]!.slice(0, end)) onRecord(record, 0);
     },
   }));
-  vi.mocked(followTopic).mockImplementation(async (_source, _offsets, onRecord) => {
-    onOutput = onRecord;
+  vi.mocked(followTopic).mockImplementation(async ({ topic }, _offsets, onRecord) => {
+    followers[topic] = onRecord;
     return { hasReached: () => world.blocked !== 'out', include() {}, async stop() {} };
   });
   vi.mocked(openKeyedProducer).mockResolvedValue({
@@ -103,9 +106,12 @@ async function judge(
   const rules = { expect: 'exactly-once', anyOrder: true, abortedInput: false, patienceMs: 120_000 } as const;
   await using pipeline = await passTime(startPipeline(scene as never, { ...defaults, ...rules, ...options }));
   world.isChanged = true;
+  if (world.oddity) await pipeline.sendOddInput(world.oddity);
   await vi.advanceTimersByTimeAsync(5_000);
   await passTime(pipeline.finish());
-  return [...said, describePipeline(checker.result()!)].join('\n');
+  const result = checker.result()!;
+  const odd = result.oddInputs?.map((each) => JSON.stringify(each)) ?? [];
+  return [...said, describePipeline(result), ...odd].join('\n');
 }
 
 const text = (value: string) => ({ value: Buffer.from(value) });
@@ -225,6 +231,66 @@ test('the application is not blamed if Kafka refuses every input', async () => {
   await expect(judge(copy, {}, { refusal: 'MESSAGE_TOO_LARGE' })).rejects.toThrow(
     /^Kafka acknowledged no input within .*: MESSAGE_TOO_LARGE$/,
   );
+});
+
+const withAudit =
+  (countCopies: (offset: number) => number): Application =>
+  (input, { write, isChanged }) => {
+    write(input);
+    for (let n = isChanged ? countCopies(input.offset) : 1; n > 0; n--) write(input, 3_000, 'audit');
+  };
+
+test.each<[string, Application, RegExp]>([
+  ['one copy in each is right', withAudit(() => 1), /^exactly once/],
+  [
+    'a gap in one of them is a loss',
+    withAudit((offset) => Math.sign(offset % 10)),
+    /^10 of \d+ inputs lost[^;]*$/,
+  ],
+  ['two copies in one are duplicates', withAudit(() => 2), /^at least once/],
+  [
+    'a router may choose either',
+    (input, { write }) => write(input, 10, input.offset % 3 ? 'out' : 'audit'),
+    /^exactly once/,
+  ],
+  ['a fallback may be new', changeTo((input, { write }) => write(input, 10, 'audit')), /^exactly once/],
+])('with two output topics, %s', async (_, application, answer) => {
+  expect(await judge(application, { output: ['out', 'audit'] })).toMatch(answer);
+});
+
+const deadLetters = 'dead';
+const rejectIf =
+  (isRejected: (input: RawRecord) => boolean): Application =>
+  (input, { write }) =>
+    write(input, 10, isRejected(input) ? deadLetters : 'out');
+const rejectAll = rejectIf(() => true);
+
+test('dead letters are counted, and are not lost', async () => {
+  expect(await judge(changeTo(rejectIf(({ offset }) => offset % 10 === 0)), { deadLetters })).toMatch(
+    /^10 of \d+ inputs went to the dead-letter topic, none lost$/,
+  );
+});
+
+test('an application that has only dead letters does not work', async () => {
+  expect(await judge(changeTo(rejectAll), { deadLetters })).toMatch(/^stuck: .*; 100 of \d+ inputs went to/);
+  await expect(judge(rejectAll, { deadLetters })).rejects.toThrow('describe a valid record with --record');
+});
+
+test('an invalid record belongs in the dead-letter topic', async () => {
+  const application = rejectIf(({ value }) => !String(value).startsWith('{'));
+  expect(await judge(application, { deadLetters }, { oddity: 'invalid' })).toMatch(
+    /^exactly once.*\n.*"source":"in-0".*"copies":0,"isDeadLetter":true/,
+  );
+});
+
+test('a repeated record is a duplicate, unless the application is idempotent', async () => {
+  const seen = new Set<string>();
+  const copyOnce: Application = (input, { write }) => {
+    if (!seen.has(String(input.value))) write(input);
+    seen.add(String(input.value));
+  };
+  expect(await judge(copy, {}, { oddity: 'repeated' })).toMatch(/^at least once: 1 of .*\n.*"copies":2/);
+  expect(await judge(copyOnce, {}, { oddity: 'repeated' })).toMatch(/^exactly once.*\n.*"copies":1/);
 });
 
 const check = (inputs: readonly unknown[], outputs: readonly unknown[]) =>

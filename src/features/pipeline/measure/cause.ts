@@ -4,6 +4,7 @@ import type { GroupHistory } from './group-history.ts';
 import type { Gap, JudgedInput } from './ledger.ts';
 
 export const causeKinds = [
+  'early-answer',
   'early-commit',
   'no-commit-on-shutdown',
   'no-commit-on-rebalance',
@@ -19,7 +20,8 @@ export const cause = z.object({
   kind: z
     .enum(causeKinds)
     .describe('What the evidence shows; docs/reference/pipelines.md explains each kind'),
-  source: z.string().optional().describe('The input partition that shows it most clearly'),
+  source: z.string().optional().describe('The input partition or topic that shows it most clearly'),
+  inputs: z.int().optional().describe('How many inputs it explains'),
   committedOffset: z.int().optional().describe('The committed offset of that partition at that time'),
   outputOffset: z.int().optional().describe('The offset after the last input that had been output by then'),
   instance: z.int().optional().describe('The instance that was shut down, killed or frozen'),
@@ -36,4 +38,6 @@ export interface CauseEvidence extends GroupHistory {
   lost: readonly JudgedInput[];
   stalls: readonly Gap[];
   isStuck: boolean;
+  /** The topic behind the HTTP API, if it is known. */
+  relay?: string | undefined;
 }

@@ -33,9 +33,16 @@ export function trackOtherFaults(): Fold<OtherFaults> {
   };
 }
 
+/** The API accepted inputs that are not in the topic behind it. */
+function findEarlyAnswers({ lost, relay }: CauseEvidence): Cause[] {
+  const { length } = lost.filter(({ isRelayed }) => !isRelayed);
+  return relay === undefined || length === 0 ? [] : [{ kind: 'early-answer', source: relay, inputs: length }];
+}
+
 /** @returns at most one cause of each kind, the most harmful first */
 export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExactlyOnce: boolean): Cause[] {
   const found = [
+    ...findEarlyAnswers(evidence),
     ...findEarlyCommits(evidence),
     ...findMissingCommits(evidence),
     ...findRemovedMembers(evidence),
@@ -45,7 +52,7 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
   ];
   const isSlow = found.some(({ kind }) => kind === 'slow-handler');
   const isProved = (kind: Cause['kind']): boolean => {
-    if (kind === 'consumer-stopped') return true;
+    if (kind === 'consumer-stopped' || kind === 'early-answer') return true;
     if (faults.ofCluster) return false;
     // A consumer that has dropped out of its group cannot commit, and may crash because of that.
     if (isSlow && (kind === 'crash-before-commit' || kind === 'no-commit-on-rebalance')) return false;

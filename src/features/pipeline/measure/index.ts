@@ -5,11 +5,13 @@ import { trackInjection } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, countOrNull, findings, ms, msOrNull } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
-import { guarantees, outputDefects, pipelineStates } from '../events.ts';
+import { guarantees, oddities, outputDefects, pipelineStates } from '../events.ts';
 import { cause } from './cause.ts';
 import { findCauses, trackOtherFaults } from './find-causes.ts';
 import { trackGroupHistory } from './group-history.ts';
-import { createPipelineLedger, type JudgedInput, listGaps } from './ledger.ts';
+import { createPipelineLedger, isMissing, type JudgedInput, listGaps } from './ledger.ts';
+import { measureQueries, queries } from './queries.ts';
+import { measureRequests, requests } from './requests.ts';
 import {
   getLongestMs,
   isStall,
@@ -28,11 +30,29 @@ const period = z.object({
   fromMs: ms('When the first lost input was sent, counted from the start of the run'),
   toMs: ms('When the last lost input was sent, counted from the start of the run'),
 });
+const oddInput = z.object({
+  oddity: z.enum(oddities).describe('Whether the record was invalid, or a second copy of an input'),
+  source: z.string().describe('The partition to which it was written'),
+  offset: z.int().describe('Its offset'),
+  copies: count('How often its id appeared in the output'),
+  isDeadLetter: z.boolean().describe('Whether it appeared in a dead-letter topic'),
+});
 
 export const pipeline = z
   .object({
-    input: z.array(z.string()).describe('The topics that the pipeline reads'),
-    output: z.string().describe('The topic that the pipeline writes to'),
+    input: z.array(z.string()).describe('The topics that the pipeline reads, or the URL of its API'),
+    output: z.string().describe('Where the results of the pipeline appear'),
+    together: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'If results appear in several places: those that each input must reach; empty if any one is enough',
+      ),
+    requests: requests
+      .optional()
+      .describe('The answers of the API; missing unless the inputs are HTTP requests'),
+    queries: queries.optional().describe('The runs of the output command; missing without one'),
+    oddInputs: z.array(oddInput).optional().describe('The records that faults wrote to the input topic'),
     expect: z.enum(guarantees).describe('The delivery guarantee that the pipeline must meet'),
     anyOrder: z.boolean().describe('Whether the pipeline may reorder records with the same key'),
     state: z
@@ -45,6 +65,9 @@ export const pipeline = z
     lost: countOrNull(
       'Number of input records that never appeared in the output; null if the pipeline had not caught up with its input by the end of the run',
     ),
+    deadLettered: count(
+      'Valid inputs that appeared in a dead-letter topic instead of the output. They do not count as lost; missing without such a topic',
+    ).optional(),
     lostByKafka: count('Acknowledged inputs that Kafka lost before the pipeline read them'),
     late: count(
       'Number of input records that were not yet in the output when the run ended; 0 if the pipeline had caught up, because missing records then count as lost',
@@ -104,6 +127,8 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
   const injection = trackInjection();
   const group = trackGroupHistory();
   const otherFaults = trackOtherFaults();
+  const [answers, polls] = [measureRequests(), measureQueries()];
+  const odd: EventOf<'odd-input'>[] = [];
   let began: EventOf<'pipeline-began'> | undefined;
   let ended: EventOf<'pipeline-ended'> | undefined;
   let restarts = 0;
@@ -116,11 +141,12 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
       otherFaults.add(entry);
       if (began !== undefined && ended === undefined) group.add(entry);
       if (entry.type !== 'event') return;
+      for (const fold of [ledger, answers, polls]) fold.add(entry);
+      if (entry.kind === 'odd-input') odd.push(entry);
       if (entry.kind === 'pipeline-began') began = entry;
       if (entry.kind === 'pipeline-ended') ended = entry;
       if (entry.kind === 'pipeline-restarted' && began !== undefined && ended === undefined) restarts++;
       if (entry.kind !== 'input' && entry.kind !== 'output') return;
-      ledger.add(entry);
       lastNs = entry.timeNs;
       if (entry.kind === 'output' || began === undefined) anyOutput.lastNs = entry.timeNs;
       else if (entry.role === 'judged')
@@ -128,12 +154,12 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
     },
     result() {
       if (began === undefined) return null;
-      const { input, output, expect, anyOrder, timeNs: warmNs } = began;
+      const { input, output, expect, anyOrder, http, together, deadLetters, timeNs: warmNs } = began;
       const { state = 'behind', absent = [], problems = null } = ended ?? {};
       // Without an ending, nobody has looked for the inputs that have no acknowledgement.
       const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
       const named = problems === null ? inputs : [];
-      const missing = named.filter(({ copies, defect }) => copies === 0 && defect === undefined);
+      const missing = named.filter(isMissing);
       const malformed = named.filter(({ copies, defect }) => copies === 0 && defect !== undefined);
       const isCaughtUp = state === 'caught-up';
       const found = {
@@ -168,9 +194,21 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
         lost: isCaughtUp ? missing : [],
         stalls: gaps.filter(isStall),
         isStuck: state === 'stuck',
+        relay: http?.relay,
       };
+      const deadLettered = inputs.filter(({ copies, isDeadLetter }) => copies === 0 && isDeadLetter).length;
+      const oddInputs = odd.map(({ oddity, number, source, offset }) => {
+        const { copies, isDeadLetter = false } = ledger.find(number);
+        return { oddity, source, offset, copies, isDeadLetter };
+      });
+      const queried = polls.result();
       return {
         ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
+        ...(together && { together }),
+        ...(http && { requests: answers.result() }),
+        ...(queried && { queries: queried }),
+        ...(deadLetters && { deadLettered }),
+        ...(odd.length > 0 && { oddInputs }),
         inputs: inputs.length,
         lostByKafka: ledger.countAcknowledged(absent),
         violations: violations > 0 || (isCaughtUp && inputs.length > 0) ? violations : null,
@@ -198,10 +236,12 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
  * count.
  */
 function countReordered(inputs: readonly JudgedInput[]): number | null {
-  const placed = inputs.filter(({ offset, first }) => offset !== undefined && first !== undefined);
+  const placed = inputs.filter(
+    ({ offset, first }) => offset !== undefined && first !== undefined && first.sinceNs === undefined,
+  );
   const groups = Map.groupBy(
     placed,
-    ({ source, key, first }) => `${source} ${key} ${first!.partition} ${first!.key}`,
+    ({ source, key, first }) => `${source} ${key} ${first!.outlet} ${first!.partition} ${first!.key}`,
   );
   if (groups.size === placed.length) return null;
   let reordered = 0;

@@ -2,8 +2,9 @@
  * Joins the inputs of a pipeline with their outputs, by number. An output can come before the acknowledgement
  * of its input.
  */
-import type { EventOf } from '../../../model/history/entry.ts';
+import type { Entry, EventOf } from '../../../model/history/entry.ts';
 import type { Span } from '../../../model/history/measures/time.ts';
+import { isPartial } from '../outlets.ts';
 
 type Input = EventOf<'input'>;
 type Output = EventOf<'output'>;
@@ -11,16 +12,24 @@ type Output = EventOf<'output'>;
 export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   /** Missing without an acknowledgement. */
   offset?: number | undefined;
-  /** How often it came out. */
+  /** Whether it was sent over HTTP, and `source`, `key` and `offset` are those in the topic behind the API. */
+  isRelayed?: boolean;
+  /** Whether it appeared in a dead-letter topic. */
+  isDeadLetter?: boolean;
+  /** How often it came out, in the outlet with the most copies; 0 while it is missing in a required outlet. */
   copies: number;
-  first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key'>;
+  first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key' | 'outlet' | 'sinceNs'>;
   /** When it came out for the second time. */
   secondNs?: number;
   /** Of an output that names it, and is no copy of it. */
   defect?: Output['defect'];
 }
 
-type TrackedInput = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>>;
+type TrackedInput = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>> & { outlets?: string[] };
+
+/** Whether it has appeared nowhere. */
+export const isMissing = ({ copies, defect, isDeadLetter }: JudgedInput): boolean =>
+  copies === 0 && defect === undefined && !isDeadLetter;
 
 export function createPipelineLedger() {
   const rows = new Map<number, TrackedInput>();
@@ -29,34 +38,49 @@ export function createPipelineLedger() {
     rows.set(number, row);
     return row;
   };
+  let began: EventOf<'pipeline-began'> | undefined;
+  const addOutput = (row: TrackedInput, output: Output): void => {
+    const { timeNs, defect, outlet = '' } = output;
+    if (defect !== undefined) {
+      row.defect ??= defect;
+      return;
+    }
+    row.outlets = [...(row.outlets ?? []), outlet];
+    if (isPartial(row.outlets, began?.together ?? [])) return;
+    row.copies = Math.max(
+      ...Map.groupBy(row.outlets, String)
+        .values()
+        .map(({ length }) => length),
+    );
+    if (row.copies > 1) row.secondNs ??= timeNs;
+    row.first ??= output;
+  };
   return {
-    add(event: Input | Output) {
+    add(event: Entry) {
+      if (event.kind === 'pipeline-began') began = event;
+      if (event.kind === 'dead-letter') rowOf(event.number).isDeadLetter = true;
+      if (event.kind === 'output') for (const number of event.numbers) addOutput(rowOf(number), event);
       if (event.kind === 'input') {
         const { source, key, sentNs, offset, role, outcome } = event;
         Object.assign(rowOf(event.number), { source, key, sentNs, offset, role, outcome });
-        return;
       }
-      const { timeNs, partition, offset, key, defect } = event;
-      for (const row of event.numbers.map(rowOf)) {
-        if (defect !== undefined) {
-          row.defect ??= defect;
-          continue;
-        }
-        row.copies++;
-        if (row.copies === 2) row.secondNs = timeNs;
-        row.first ??= { timeNs, partition, offset, key };
+      if (event.kind === 'input-relayed') {
+        const { source, key, offset } = event;
+        Object.assign(rowOf(event.number), { source, key, offset, isRelayed: true });
       }
     },
+    /** What became of an input, whatever its role. */
+    find: (number: number): JudgedInput => rowOf(number),
     /**
      * The inputs that have to come out, in the order in which they were sent.
      * @param absent those that were not found in the log
      * @param isLogRead whether all others without an acknowledgement were found there
      */
     listJudged(absent: ReadonlySet<number>, isLogRead: boolean): JudgedInput[] {
-      const exists = (number: number, { outcome, copies, defect }: TrackedInput) =>
-        copies > 0 ||
-        defect !== undefined ||
-        (!absent.has(number) && (outcome === 'ok' || (outcome === 'unknown' && isLogRead)));
+      const isUnknownStored = isLogRead && began?.http === undefined;
+      const exists = (number: number, row: TrackedInput) =>
+        !isMissing(row) ||
+        (!absent.has(number) && (row.outcome === 'ok' || (row.outcome === 'unknown' && isUnknownStored)));
       // The others need not come out, but none may come out twice.
       const isJudged = ({ role, copies }: TrackedInput) =>
         role === 'judged' || ((role === 'trailing' || role === 'left-out') && copies > 1);
@@ -77,12 +101,24 @@ export function createPipelineLedger() {
 /** The time between two outputs for the input partition `source`. */
 export interface Gap extends Span {
   source: string;
+  /** If the output command showed the second output: until when it certainly did not exist. */
+  certainToNs?: number | undefined;
 }
 
 /** @param openUntilNs until when inputs that are missing were waited for */
 export function listGaps(inputs: readonly JudgedInput[], openUntilNs: number | undefined): Gap[] {
   return [...Map.groupBy(inputs, ({ source }) => source)].flatMap(([source, own]) => {
-    const timesNs = own.flatMap(({ first }) => first?.timeNs ?? openUntilNs ?? []).sort((a, b) => a - b);
-    return timesNs.map((toNs, index) => ({ source, fromNs: timesNs[index - 1] ?? own[0]!.sentNs, toNs }));
+    const ends = own
+      .flatMap((input) => {
+        const toNs = input.first?.timeNs ?? (input.isDeadLetter ? undefined : openUntilNs);
+        return toNs === undefined ? [] : { input, toNs };
+      })
+      .sort((a, b) => a.toNs - b.toNs);
+    return ends.map(({ input, toNs }, index) => {
+      const previousNs = ends[index - 1]?.toNs ?? own[0]!.sentNs;
+      // An API need not write to its partitions in turn, so a partition can be idle.
+      const fromNs = input.isRelayed ? Math.max(previousNs, input.sentNs) : previousNs;
+      return { source, fromNs, toNs, certainToNs: input.first?.sinceNs };
+    });
   });
 }

@@ -11,7 +11,8 @@ import type { Gap } from './ledger.ts';
 const minStallNs = 1_000 * nsPerMs;
 
 const getLengthNs = ({ fromNs, toNs }: Span): number => toNs - fromNs;
-export const isStall = (gap: Span): boolean => getLengthNs(gap) > minStallNs;
+export const isStall = ({ fromNs, toNs, certainToNs = toNs }: Omit<Gap, 'source'>): boolean =>
+  certainToNs - fromNs > minStallNs;
 export const getLongestMs = (gaps: readonly Span[]): number =>
   ceilMs(gaps.reduce((longest, gap) => Math.max(longest, getLengthNs(gap)), 0));
 

@@ -27,7 +27,7 @@ const briefWaitMs = 3_000;
  * @param isBrief whether only missing records are worth a long wait, and duplicates are not
  */
 export async function catchUp(parts: PipelineParts, isBrief = false): Promise<Ending> {
-  const { inputs, outputs, progress, patienceMs, signal } = parts;
+  const { inputs, outputs, progress, isHttp, patienceMs, signal } = parts;
   await outputs.followNewPartitions();
   const [first, beganMs] = [progress.next(), performance.now()];
   inputs.write('trailing');
@@ -39,7 +39,7 @@ export async function catchUp(parts: PipelineParts, isBrief = false): Promise<En
   };
   const state = (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
   const behind = progress.listBehind(first);
-  if (state === 'stuck' && !progress.hasAcknowledged(behind))
+  if (state === 'stuck' && !isHttp && !progress.hasAcknowledged(behind))
     throw new EnvironmentError(
       `Kafka accepts no writes to ${behind.join(', ')}, so it is unknown whether the pipeline has caught up`,
     );
@@ -48,13 +48,15 @@ export async function catchUp(parts: PipelineParts, isBrief = false): Promise<En
     // An inner step can still be stopped for a part of the records.
     const isWhole = async () =>
       progress.listMissing().every((number) => hopeless.has(number)) || progress.hasRow(first, inputsInRow);
-    await waitUntil(isWhole, { atMostMs: patienceMs, pollMs: 250, signal });
+    const rowMs = isHttp ? (1_000 * inputsInRow) / parts.rate : 0;
+    await waitUntil(isWhole, { atMostMs: patienceMs + rowMs, pollMs: 250, signal });
   }
   await inputs.pause();
 
   const absent = await findAbsent(parts);
   for (const number of absent) progress.forget(number);
   const ending = { absent: [...absent], problems: null };
+  if (state === 'stuck') await requireVisible(parts);
   if (state !== 'caught-up') return { ...ending, state };
 
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
@@ -65,16 +67,28 @@ export async function catchUp(parts: PipelineParts, isBrief = false): Promise<En
   while (await waitUntil(hasFewer, { atMostMs: getWaitMs(), pollMs: 250, signal }));
   // An open transaction can hide missing records, and duplicates.
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
-  const stillMissing = new Set(progress.listMissing());
-  if (stillMissing.size > 0) await outputs.searchAgain(stillMissing);
+  if (progress.listMissing().length === 0) return { ...ending, state };
+  if (!progress.hasRow(first, inputsInRow)) {
+    await requireVisible(parts);
+    // Behind an API, a partition that stands still shows only as gaps among the new inputs.
+    if (isHttp) return { ...ending, state: 'stuck' };
+  }
+  await outputs.searchAgain(progress.listMissing());
   return { ...ending, state };
+}
+
+/** @throws EnvironmentError if the output command, and not the pipeline, may be why results are missing */
+async function requireVisible({ outputs, patienceMs, signal }: PipelineParts): Promise<void> {
+  if (outputs.getLagMs() > 0) await outputs.reachEnd(patienceMs, signal);
+  const problem = outputs.findProblem();
+  if (problem !== undefined) throw new EnvironmentError(problem);
 }
 
 /**
  * Without an acknowledgement, and after a loss in Kafka, only the log knows whether a missing input exists.
  */
-async function findAbsent({ inputTopics, progress, format }: PipelineParts): Promise<Set<number>> {
-  const absent = new Set(progress.listMissing());
+async function findAbsent({ isHttp, inputTopics, progress, format }: PipelineParts): Promise<Set<number>> {
+  const absent = new Set(isHttp ? [] : progress.listMissing());
   // An open transaction of others would hide the inputs behind it from a reader of committed records.
   for (const topic of absent.size === 0 ? [] : inputTopics)
     await topic.read('read_uncommitted', (record) =>

@@ -10,26 +10,30 @@ import type { Emit } from '../../../model/history/clock.ts';
 
 const pollMs = 250;
 
+interface NewGroups {
+  /** The topics that they read. */
+  listTopics(): Promise<string[]>;
+  /** The group that reads the input; undefined unless there is exactly one. */
+  findReader(input: readonly string[]): Promise<string | undefined>;
+}
+
 /**
- * Call it before the application starts, because other applications may read the same topics.
- * @returns a function that finds the group whose members are all new, and read the input; undefined unless
- *   there is exactly one
+ * Finds the groups whose members are all new. Call it before the application starts, because other
+ * applications may read the same topics.
  */
-export async function expectGroup(
-  admin: Admin,
-  input: readonly string[],
-): Promise<() => Promise<string | undefined>> {
+export async function expectGroups(admin: Admin): Promise<NewGroups> {
   const oldMembers = (await listForeignGroups(admin)).flatMap(({ members }) => members);
   const oldIds = new Set(oldMembers.map(({ id }) => id));
-  return async () => {
-    const found = (await listForeignGroups(admin))
-      .map((group) => selectInput(group, input))
-      .filter(
-        ({ members }) =>
-          members.every(({ id }) => !oldIds.has(id)) &&
-          members.some(({ partitions }) => partitions.length > 0),
-      );
-    return found.length === 1 ? found[0]!.id : undefined;
+  const listNew = async (): Promise<GroupMembers[]> =>
+    (await listForeignGroups(admin)).filter(({ members }) => members.every(({ id }) => !oldIds.has(id)));
+  const listTopics = ({ members }: GroupMembers): string[] =>
+    members.flatMap(({ partitions }) => partitions.map(getTopic));
+  return {
+    listTopics: async () => [...new Set((await listNew()).flatMap(listTopics))],
+    async findReader(input) {
+      const found = (await listNew()).filter((group) => listTopics(selectInput(group, input)).length > 0);
+      return found.length === 1 ? found[0]!.id : undefined;
+    },
   };
 }
 

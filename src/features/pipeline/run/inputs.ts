@@ -4,20 +4,19 @@
  */
 import { crc32 } from 'node:zlib';
 import { writeAborted } from '../../../kafka/requests/aborted-records.ts';
-import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { type Schedule, startSchedule } from '../../../kafka/workloads/schedule.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import type { InputRole } from '../events.ts';
+import type { Entrance } from './entrance.ts';
 import type { RecordFormat } from './records.ts';
 
 export type Input = BodyOf<'input'>;
 
 interface InputOptions {
   access: Access;
-  /** The number of partitions, by topic. */
-  topics: ReadonlyMap<string, number>;
+  entrance: Entrance;
   format: RecordFormat;
   /** Records a second. */
   rate: number;
@@ -27,14 +26,10 @@ interface InputOptions {
   onError(error: unknown): void;
 }
 
-/** Each attempt needs a connection. In an outage, further inputs are left out. */
-const maxInFlight = 16;
+export type Inputs = ReturnType<typeof openInputs>;
 
-export type Inputs = Awaited<ReturnType<typeof openInputs>>;
-
-export async function openInputs(clock: RunClock, options: InputOptions) {
-  const { access, topics, format, rate, onSend, onResult, onError } = options;
-  const producer = await openKeyedProducer(access, 'kafka-chaos-input', topics);
+export function openInputs(clock: RunClock, options: InputOptions) {
+  const { access, entrance, format, rate, onSend, onResult, onError } = options;
   const inFlight = new Map<Promise<void>, string>();
   let next = 0;
   let schedule: Schedule | undefined;
@@ -43,9 +38,9 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
   const prepare = (wanted: InputRole) => {
     const number = next++;
     const record = format.create(number);
-    const partition = producer.choosePartition(record);
+    const { source, partition } = entrance.place(record);
     const role = wanted !== 'aborted' && format.leavesOut(number) ? 'left-out' : wanted;
-    const input = { number, role, source: `${record.topic}-${partition}`, key: crc32(record.key) };
+    const input = { number, role, source, key: crc32(record.key) };
     return {
       record: { ...record, partition },
       input: { kind: 'input', ...input, sentNs: clock.now() } as const,
@@ -53,9 +48,10 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
   };
   const send = (role: InputRole) => {
     const { record, input } = prepare(role);
-    if ([...inFlight.values()].filter((source) => source === input.source).length >= maxInFlight) return;
+    if ([...inFlight.values()].filter((source) => source === input.source).length >= entrance.maxInFlight)
+      return;
     onSend(input);
-    const sending = producer.send(record).then(({ outcome, offset, error }) => {
+    const sending = entrance.send(record, input.number).then(({ outcome, offset, error }) => {
       inFlight.delete(sending);
       hasAcknowledged ||= outcome === 'ok';
       lastError = error?.name;
@@ -93,11 +89,16 @@ export async function openInputs(clock: RunClock, options: InputOptions) {
       for (const { input } of all) onResult({ ...input, outcome: 'ok' });
     },
     pause,
-    /** Kafka's last error, if it has acknowledged no input at all. */
-    findRefusal: (): string | undefined => (hasAcknowledged ? undefined : lastError),
+    /** For a record that is written in another way. */
+    takeNumber: (): number => next++,
+    /** A sentence with the last error, if no input at all was acknowledged. */
+    explainRefusal: (within: string): string | undefined =>
+      hasAcknowledged
+        ? undefined
+        : lastError && `${entrance.name} acknowledged no input ${within}: ${lastError}`,
     async close() {
       await pause();
-      await producer.close();
+      await entrance.close();
     },
   };
 }

@@ -1,69 +1,112 @@
-/** Reads the output of a pipeline with `read_committed`, and finds the inputs in it. */
+/** Follows the results and the dead letters of a pipeline, and finds the inputs in them. */
 import { crc32 } from 'node:zlib';
-import { waitUntil } from '../../../base/promises.ts';
-import { followTopic } from '../../../kafka/requests/follow-topic.ts';
-import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
+import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { Access } from '../../../model/cluster/access.ts';
-import type { BodyOf } from '../../../model/history/entry.ts';
+import type { Emit, RunClock } from '../../../model/history/clock.ts';
+import { commandOutlet, isPartial } from '../outlets.ts';
+import { openCommandOutlet } from './command-outlet.ts';
+import type { OnResult, Outlet } from './outlet.ts';
+import type { Progress } from './progress.ts';
+import type { ServiceReach } from './reach.ts';
 import type { PipelineRecord, RecordFormat } from './records.ts';
-import type { Shape } from './shape.ts';
-import { type PipelineTopic, toPipelineRecord } from './topics.ts';
+import { trackShape } from './shape.ts';
+import { openTopicOutlet } from './topic-outlet.ts';
+import { openTopic } from './topics.ts';
 
-interface OutputOptions {
-  access: Access;
-  topic: PipelineTopic;
-  format: RecordFormat;
-  shape: Shape;
-  onOutput(output: BodyOf<'output'>): void;
-  /** For a record without the id of an input. */
-  onForeign(): void;
-  onBlocked(blocked: BodyOf<'output-blocked'>): void;
+export interface OutputOptions {
+  /** The topics with the results. */
+  output?: string | readonly string[] | undefined;
+  /** A command line that prints all results so far. */
+  outputCommand?: string | undefined;
+  /** The topics for inputs that the application gives up on. */
+  deadLetters?: string | readonly string[] | undefined;
 }
+
+interface OutputScene {
+  access: Access;
+  admin: Admin;
+  format: RecordFormat;
+  progress: Progress;
+  reach: ServiceReach;
+  clock: RunClock;
+  emit: Emit;
+}
+
+export const listOutlets = ({ output = [], outputCommand }: OutputOptions): string[] =>
+  [output, outputCommand === undefined ? [] : commandOutlet].flat();
 
 export type Outputs = Awaited<ReturnType<typeof followOutputs>>;
 
-export async function followOutputs(options: OutputOptions) {
-  const { access, topic, format, shape, onOutput, onForeign, onBlocked } = options;
+export async function followOutputs(scene: OutputScene, options: OutputOptions) {
+  const { admin, format, progress, emit } = scene;
+  const names = listOutlets(options);
+  const shapes = new Map(names.map((name) => [name, trackShape()]));
   /** Only for a function that checks them. */
   const kept: PipelineRecord[] = [];
-  const lastOffsets = new Map<number, number>();
+  const lastOffsets = new Map<string, number>();
+  /** The outlets in which each input has appeared. */
+  const reached = new Map<number, string[]>();
+  /** The outlets that each input must reach together. The warm-up adds them. */
+  const together: string[] = [];
   /**
    * The user's function may fail for records of others, such as tombstones. `ownCount` are those with the id
    * of an input.
    */
   const unreadable: { count: number; ownCount: number; error?: unknown } = { count: 0, ownCount: 0 };
-  const report = (raw: RawRecord, partition: number, wanted?: ReadonlySet<number>) => {
-    const record = toPipelineRecord(raw);
-    // Histories are shared, so they get nothing of the content.
-    const output = { kind: 'output', partition, offset: raw.offset, key: crc32(raw.key) } as const;
-    if (format.check !== undefined) {
-      kept.push(record);
-      return onOutput({ ...output, numbers: [] });
-    }
-    const numbers = format.findInOutput(record).filter((number) => wanted?.has(number) ?? true);
-    if (numbers.length === 0) return onForeign();
-    const defect = shape.inspect(record, numbers, format.hasFind ? undefined : format.findPlace(record));
-    onOutput({ ...output, numbers, ...(defect && { defect }) });
-  };
-  const source = { access, topic: topic.name, clientId: 'kafka-chaos-output-observer' };
-  const onRecord = (raw: RawRecord, partition: number) => {
-    lastOffsets.set(partition, raw.offset);
-    try {
-      report(raw, partition);
-    } catch (error) {
-      unreadable.count++;
-      unreadable.error ??= error;
-      if (format.findPlace(toPipelineRecord(raw)) === undefined) onForeign();
-      else unreadable.ownCount++;
+
+  const reportDeadLetter: OnResult = (record) => {
+    for (const number of format.findInCopy(record)) {
+      progress.receiveDeadLetter(number);
+      emit({ kind: 'dead-letter', number });
     }
   };
-  const follower = await followTopic(source, topic.firstOffsets, onRecord, (waitedMs, partition) =>
-    onBlocked({ kind: 'output-blocked', partition, waitedMs: Math.ceil(waitedMs) }),
-  );
+  const reportOutput =
+    (outlet: string, isWanted: (number: number) => boolean = () => true): OnResult =>
+    (record, position) => {
+      // Histories are shared, so they get nothing of the content.
+      const output = { ...position, key: crc32(record.key), ...(names.length > 1 && { outlet }) };
+      if (format.check !== undefined) {
+        kept.push(record);
+        return emit({ kind: 'output', ...output, numbers: [] });
+      }
+      const numbers = format.findInOutput(record).filter(isWanted);
+      if (numbers.length === 0) return progress.receiveForeign();
+      const place = format.hasFind ? undefined : format.findPlace(record);
+      const defect = shapes.get(outlet)!.inspect(record, numbers, place);
+      for (const number of numbers) {
+        reached.set(number, [...(reached.get(number) ?? []), outlet]);
+        if (!isPartial(reached.get(number)!, together)) progress.receive(number);
+      }
+      emit({ kind: 'output', ...output, numbers, ...(defect && { defect }) });
+    };
+  const follow =
+    (outlet: string): OnResult =>
+    (record, position) => {
+      if (!names.includes(outlet)) return reportDeadLetter(record, position);
+      lastOffsets.set(`${outlet} ${position.partition}`, position.offset);
+      try {
+        reportOutput(outlet)(record, position);
+      } catch (error) {
+        unreadable.count++;
+        unreadable.error ??= error;
+        if (format.findPlace(record) === undefined) progress.receiveForeign();
+        else unreadable.ownCount++;
+      }
+    };
+
+  await using opening = new AsyncDisposableStack();
+  const outlets: (Outlet & { name: string })[] = [];
+  for (const name of [names, options.deadLetters ?? []].flat()) {
+    const outlet =
+      name === commandOutlet
+        ? openCommandOutlet(options.outputCommand!, scene, follow(name))
+        : await openTopicOutlet(await openTopic(admin, name), scene, follow(name));
+    opening.defer(outlet.stop);
+    outlets.push({ ...outlet, name });
+  }
+  const opened = opening.move();
   return {
-    topic: topic.name,
-    kept,
-    unreadable,
+    ...{ name: names.join(', '), shapes, together, kept, unreadable },
     hasAny: () => lastOffsets.size > 0,
     /** @returns a function that says whether each partition with outputs has got a new one since */
     expectEverywhere() {
@@ -71,26 +114,25 @@ export async function followOutputs(options: OutputOptions) {
       return async () =>
         lastOffsets.size > 0 && before.every(([partition, offset]) => lastOffsets.get(partition)! > offset);
     },
-    /** An application can add partitions when it starts, and a change can, too. */
-    async followNewPartitions() {
-      follower.include((await topic.findEnds()).keys());
+    async followNewPartitions(): Promise<void> {
+      for (const outlet of outlets) await outlet.followNewPartitions?.();
     },
-    /**
-     * An open transaction hides the committed records behind it.
-     * @returns whether all records until now were read in time
-     */
     async reachEnd(atMostMs: number, signal: AbortSignal): Promise<boolean> {
-      const ends = await topic.findEnds();
-      follower.include(ends.keys());
-      return await waitUntil(async () => follower.hasReached(ends), { atMostMs, signal });
+      for (const outlet of outlets) if (!(await outlet.reachEnd(atMostMs, signal))) return false;
+      return true;
     },
+    findProblem: (): string | undefined => outlets.flatMap((outlet) => outlet.findProblem?.() ?? [])[0],
+    getLagMs: (): number => Math.max(...outlets.map((outlet) => outlet.getLagMs?.() ?? 0)),
     /** After an unclean election, new records can have offsets that were read before. */
-    async searchAgain(numbers: ReadonlySet<number>): Promise<void> {
-      await follower.stop();
+    async searchAgain(numbers: readonly number[]): Promise<void> {
       // The function may have failed for the missing ones.
       if (unreadable.count > 0) throw unreadable.error;
-      await topic.read('read_committed', (raw, partition) => report(raw, partition, numbers));
+      for (const { name, readAgain } of outlets) {
+        const wanted = new Set(numbers.filter((number) => !reached.get(number)?.includes(name)));
+        const isWanted = (number: number): boolean => wanted.has(number);
+        await readAgain?.(names.includes(name) ? reportOutput(name, isWanted) : reportDeadLetter);
+      }
     },
-    stop: follower.stop,
+    stop: (): Promise<void> => opened.disposeAsync(),
   };
 }

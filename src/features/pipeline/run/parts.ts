@@ -3,7 +3,6 @@ import type { Instances } from './instances.ts';
 import type { Outputs } from './outputs.ts';
 import type { Progress } from './progress.ts';
 import type { RecordFormat } from './records.ts';
-import type { Shape } from './shape.ts';
 import type { PipelineTopic } from './topics.ts';
 
 /** What the warm-up and the catch-up of a pipeline work with. */
@@ -12,10 +11,11 @@ export interface PipelineParts {
   app?: Instances | undefined;
   inputs: Inputs;
   outputs: Outputs;
+  /** Whether the inputs are HTTP requests. Then there are no input topics, and their partitions are unknown. */
+  isHttp: boolean;
   inputTopics: readonly PipelineTopic[];
   progress: Progress;
   format: RecordFormat;
-  shape: Shape;
   /** Inputs a second. */
   rate: number;
   /** After this time without any output, the pipeline is stuck. */

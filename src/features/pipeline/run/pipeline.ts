@@ -12,21 +12,25 @@ import type { Cluster } from '../../../model/cluster/cluster.ts';
 import type { PipelineControl } from '../../../model/cluster/pipeline-control.ts';
 import { createEmit, type RunClock } from '../../../model/history/clock.ts';
 import type { Entry } from '../../../model/history/entry.ts';
+import { findEndpoint } from '../endpoint.ts';
 import type { Guarantee } from '../events.ts';
 import { catchUp, catchUpWithCheck } from './catch-up.ts';
-import { expectGroup, observeGroup } from './group.ts';
+import { openHttpEntrance, openTopicEntrance } from './entrance.ts';
+import { expectGroups, observeGroup } from './group.ts';
 import { openInputs } from './inputs.ts';
 import { startInstances } from './instances.ts';
-import { followOutputs } from './outputs.ts';
+import { sendOddInput } from './odd-inputs.ts';
+import { followOutputs, type OutputOptions } from './outputs.ts';
 import { trackProgress } from './progress.ts';
+import { localReach, type ServiceReach } from './reach.ts';
 import { createRecordFormat, type RecordFunctions } from './records.ts';
-import { trackShape } from './shape.ts';
-import { openTopic, requireTopic } from './topics.ts';
+import { findRelay, recordRelay } from './relay.ts';
+import { listTopics, openTopic, requireTopic } from './topics.ts';
 import { learnShape, requireFlowing, untilDelivered, untilFlowing } from './warm-up.ts';
 
-export interface PipelineOptions {
+export interface PipelineOptions extends OutputOptions {
+  /** Topics, or one URL. */
   input: readonly string[];
-  output: string;
   /** A command line for the shell. Missing for an application that runs already. */
   command?: string | undefined;
   instances: number;
@@ -48,6 +52,8 @@ interface PipelineScene {
   clock: RunClock;
   /** For topics that do not exist. Without it, they have to. */
   shape?: Omit<TopicSpec, 'name'> | undefined;
+  /** For a service that does not run on this machine. */
+  reach?: ServiceReach | undefined;
   logFileOf?: ((instance: number) => string) | undefined;
   /** The application gets them in its environment. */
   clientSettings?: Record<ClientRole, ClientSettings>;
@@ -75,45 +81,44 @@ export async function startPipeline(
   scene: PipelineScene,
   options: PipelineOptions,
 ): Promise<RunningPipeline> {
-  const { cluster, admin, clock } = scene;
+  const { cluster, admin, clock, reach = localReach } = scene;
   const { access } = cluster;
-  const { input, output, command, rate, expect, anyOrder, patienceMs } = options;
+  const { input, command, rate, expect, anyOrder, patienceMs } = options;
+  const [output, deadLetters] = [[options.output ?? []].flat(), [options.deadLetters ?? []].flat()];
+  const endpoint = findEndpoint(input);
+  const isHttp = endpoint !== undefined;
   const emit = createEmit(clock, scene.record);
   const failure = new AbortController();
   const onError = (error: unknown) => failure.abort(error);
   const signal = AbortSignal.any([scene.signal, failure.signal]);
   await using cleanUp = new AsyncDisposableStack();
 
-  for (const name of [...input, output]) await requireTopic(admin, name, scene.shape);
-  const inputTopics = await Promise.all(input.map((name) => openTopic(admin, name)));
-  const topics = new Map(inputTopics.map(({ name, firstOffsets }) => [name, firstOffsets.size]));
-  const partitions = Math.max(...topics.values());
+  for (const name of listTopics(options)) await requireTopic(admin, name, scene.shape);
+  const openTopics = (names: readonly string[] = []) =>
+    Promise.all(names.map((name) => openTopic(admin, name)));
+  const inputTopics = await openTopics(listTopics({ input }));
+  const partitions = Math.max(1, ...inputTopics.map(({ firstOffsets }) => firstOffsets.size));
   const format = createRecordFormat(options.record, input, partitions);
+  if (format.check !== undefined && (isHttp || options.outputCommand !== undefined))
+    throw new UsageError('a "check" function needs topics as the input and the output');
   const progress = trackProgress();
-  const shape = trackShape();
-  const outputs = await followOutputs({
-    ...{ access, format, shape },
-    onBlocked: emit,
-    onForeign: progress.receiveForeign,
-    topic: await openTopic(admin, output),
-    onOutput(event) {
-      for (const number of event.numbers) progress.receive(number);
-      emit(event);
-    },
-  });
+  const outputs = await followOutputs({ access, admin, format, progress, reach, clock, emit }, options);
   cleanUp.defer(outputs.stop);
-  const inputs = await openInputs(clock, {
-    ...{ access, topics, format, rate, onError },
+  const entrance = isHttp
+    ? openHttpEntrance(endpoint, format, reach, signal)
+    : await openTopicEntrance(access, inputTopics);
+  const inputs = openInputs(clock, {
+    ...{ access, entrance, format, rate, onError },
     onSend: progress.send,
     onResult(event) {
-      if (event.offset !== undefined) progress.acknowledge(event.number, event.offset);
-      if (event.outcome === 'fail') progress.forget(event.number);
+      if (event.outcome === 'ok') progress.acknowledge(event.number, event.offset);
+      else if (event.outcome === 'fail' || isHttp) progress.forget(event.number);
       emit(event);
     },
   });
   cleanUp.defer(inputs.close);
   // If the application is already running, its consumer group cannot be distinguished from other groups.
-  const findGroup = command === undefined ? undefined : await expectGroup(admin, input);
+  const groups = command === undefined ? undefined : await expectGroups(admin);
   const app =
     command === undefined
       ? undefined
@@ -123,7 +128,7 @@ export async function startPipeline(
           access: cluster.clientAccess,
           environment: {
             KAFKA_CHAOS_INPUT: input.join(','),
-            KAFKA_CHAOS_OUTPUT: output,
+            KAFKA_CHAOS_OUTPUT: output.join(','),
             KAFKA_CHAOS_CONSUMER_SETTINGS: JSON.stringify(scene.clientSettings?.consumer ?? {}),
             KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(scene.clientSettings?.producer ?? {}),
           },
@@ -131,11 +136,12 @@ export async function startPipeline(
         });
   cleanUp.defer(async () => await app?.close());
 
-  const parts = { app, inputs, outputs, inputTopics, progress, format, shape, rate, patienceMs, signal };
+  const parts = { app, inputs, outputs, inputTopics, progress, format, isHttp, rate, patienceMs, signal };
   inputs.write('warm-up', options.warmUpRate);
   await requireFlowing(parts);
+  const consumed = isHttp ? await openTopics(await groups?.listTopics()) : [];
   await app?.startOthers();
-  if (options.abortedInput) await unlessAborted(inputs.writeAborted(partitions, signal), signal);
+  if (options.abortedInput && !isHttp) await unlessAborted(inputs.writeAborted(partitions, signal), signal);
   await requireFlowing(parts);
   inputs.write('judged', options.warmUpRate);
   // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
@@ -143,14 +149,27 @@ export async function startPipeline(
   if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
   if (fanOut) scene.say(fanOut);
   if (options.warmUpRate !== undefined) inputs.write('judged');
-  const group = await findGroup?.();
-  emit({ kind: 'pipeline-began', input: [...input], output, expect, anyOrder });
-  if (group !== undefined) cleanUp.use(observeGroup(admin, group, input, emit));
+  const relay = await findRelay(
+    consumed.filter(({ name }) => !listTopics(options).includes(name)),
+    format,
+  );
+  const read = relay === undefined ? inputTopics : [relay];
+  const readNames = read.map(({ name }) => name);
+  const group = await groups?.findReader(readNames);
+  emit({
+    kind: 'pipeline-began',
+    ...{ input: [...input], output: outputs.name, expect, anyOrder },
+    ...(isHttp && { http: { ...(relay && { relay: relay.name }) } }),
+    ...(outputs.shapes.size > 1 && { together: outputs.together }),
+    ...(deadLetters.length > 0 && { deadLetters }),
+  });
+  if (group !== undefined) cleanUp.use(observeGroup(admin, group, readNames, emit));
 
   const running = cleanUp.move();
   return {
-    input,
-    output,
+    input: readNames,
+    output: relay === undefined ? output : [relay.name, ...output],
+    sendOddInput: (oddity) => sendOddInput(oddity, read[0], { ...parts, access, emit }),
     group,
     instances: app?.instances ?? [],
     canSignal: async (instance) => (await app?.canSignal(instance)) ?? false,
@@ -160,6 +179,7 @@ export async function startPipeline(
     async finish() {
       const isBrief = options.isLight && expect === 'at-least-once';
       const ending = await (format.check === undefined ? catchUp(parts, isBrief) : catchUpWithCheck(parts));
+      if (relay !== undefined) await recordRelay(relay, format, emit);
       emit({ kind: 'pipeline-ended', ...ending });
     },
     [Symbol.asyncDispose]: () => running.disposeAsync(),

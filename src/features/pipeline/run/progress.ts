@@ -8,8 +8,9 @@ export type Progress = ReturnType<typeof trackProgress>;
 
 interface SentInput extends Pick<Input, 'role' | 'source'> {
   sentMs: number;
-  /** Missing without an acknowledgement. */
-  offset?: number;
+  isAcknowledged?: boolean;
+  /** Missing without an acknowledgement of Kafka. */
+  offset?: number | undefined;
 }
 
 interface InputPartition {
@@ -27,6 +28,8 @@ const backlogMs = 10_000;
 export function trackProgress() {
   const waiting = new Map<number, SentInput>();
   const received = new Map<number, SentInput>();
+  /** They are not missing, but they do not show that the pipeline works either. */
+  const deadLetters = new Set<number>();
   const sources = new Map<string, InputPartition>();
   /** Outputs without the id of an input. */
   const foreign = { count: 0, atMs: -Infinity };
@@ -49,23 +52,23 @@ export function trackProgress() {
       waiting.set(number, { role, source, sentMs: performance.now() });
       if (!sources.has(source)) markOutput(source, -1);
     },
-    acknowledge(number: number, offset: number) {
+    acknowledge(number: number, offset?: number) {
       const input = getInput(number);
-      if (input !== undefined) input.offset = offset;
+      if (input !== undefined) Object.assign(input, { offset, isAcknowledged: true });
     },
     /** Whether any of these input partitions certainly has work for the pipeline. */
     hasAcknowledged: (some: readonly string[]) =>
       waiting
         .values()
         .some(
-          ({ role, source, offset }) => role !== 'warm-up' && offset !== undefined && some.includes(source),
+          ({ role, source, isAcknowledged }) => role !== 'warm-up' && isAcknowledged && some.includes(source),
         ),
-    /** The judged inputs that Kafka has acknowledged. */
+    /** The judged inputs that were acknowledged. */
     listAcknowledged: (): number[] =>
-      [...received, ...waiting].flatMap(([number, { role, offset }]) =>
-        role === 'judged' && offset !== undefined ? number : [],
+      [...received, ...waiting].flatMap(([number, { role, isAcknowledged }]) =>
+        role === 'judged' && isAcknowledged ? number : [],
       ),
-    /** For an input that is not in the log. */
+    /** For an input that need not come out. */
     forget: (number: number) => void waiting.delete(number),
     receive(number: number) {
       const input = waiting.get(number);
@@ -75,6 +78,8 @@ export function trackProgress() {
       if (performance.now() - input.sentMs > backlogMs) busyAtMs = performance.now();
       markOutput(input.source, Math.max(number, sources.get(input.source)!.newest));
     },
+    receiveDeadLetter: (number: number) => void deadLetters.add(number),
+    deadLetters: deadLetters as ReadonlySet<number>,
     receiveForeign() {
       foreign.count++;
       foreign.atMs = performance.now();
@@ -104,11 +109,14 @@ export function trackProgress() {
     hasRow(from: number, length: number): boolean {
       let inRow = 0;
       for (let number = from; number < sent && inRow < length; number++) {
-        if (waiting.has(number)) inRow = 0;
+        if (waiting.has(number) && !deadLetters.has(number)) inRow = 0;
         else if (received.has(number)) inRow++;
       }
       return inRow === length;
     },
-    listMissing: () => [...waiting].flatMap(([number, { role }]) => (role === 'judged' ? number : [])),
+    listMissing: () =>
+      [...waiting].flatMap(([number, { role }]) =>
+        role === 'judged' && !deadLetters.has(number) ? number : [],
+      ),
   };
 }

@@ -99,6 +99,11 @@ export function createRecordFormat(
         ?.map((id) => Number(id.slice(prefix.length))) ?? []
     );
   };
+  const toNumbers = (found: Found | readonly Found[] | null | undefined): number[] => [
+    ...new Set([found ?? []].flat().flatMap(readNumber)),
+  ];
+  const findInOutput = (output: PipelineRecord): number[] =>
+    blame('find', () => toNumbers(requireSync((functions.find ?? search)(output))));
   return {
     /** After so many inputs, each key has had one. */
     round: keys.length * inputsInRow,
@@ -116,13 +121,23 @@ export function createRecordFormat(
           headers: Object.fromEntries(all.map(([name, bytes]) => [name, toBuffer(`header ${name}`, bytes)])),
         };
       }),
+    /** Its value is neither JSON, nor Protobuf, nor in the format of a schema registry. */
+    createInvalid(number: number): PipelineRecord {
+      const { id, key } = describe(number);
+      const value = Buffer.from(`// invalid record ${id}, written by kafka-chaos`);
+      return { key: Buffer.from(key), value, headers: { [idHeader]: Buffer.from(id) } };
+    },
+    fill: (text: string, number: number): string => fillTemplate(text, describe(number)),
     leavesOut: (number: number) =>
       blame('leavesOut', () => requireSync(functions.leavesOut?.(describe(number))) ?? false),
     /** The numbers of the inputs for which an output stands. */
-    findInOutput: (output: PipelineRecord): number[] =>
-      blame('find', () => [
-        ...new Set([requireSync((functions.find ?? search)(output)) ?? []].flat().flatMap(readNumber)),
-      ]),
+    findInOutput,
+    /** The same for a line of the output command. */
+    findInText: (line: string): number[] =>
+      functions.find === undefined ? toNumbers(line) : findInOutput(toLineRecord(line)),
+    /** For a record that passes an input on, such as a dead letter. The user's function knows only outputs. */
+    findInCopy: (record: PipelineRecord): number[] => toNumbers(search(record)),
+    listIds: (text: string): string[] => text.match(ids) ?? [],
     hasFind: functions.find !== undefined,
     /** Where an output has an id, whatever the user's function says. */
     findPlace(output: PipelineRecord): IdPlace | undefined {
@@ -139,6 +154,12 @@ export function createRecordFormat(
         )) satisfies RecordFunctions['check']),
   };
 }
+
+export const toLineRecord = (line: string): PipelineRecord => ({
+  key: Buffer.of(),
+  value: Buffer.from(line),
+  headers: {},
+});
 
 const syncAdvice =
   'make the function synchronous. If it needs to load something, such as a schema, use await at the top level of the file';

@@ -9,6 +9,7 @@ import type { LogRecord } from '../../../kafka/requests/partition-reader.ts';
 import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
 import { errorNamesOf, retryRequest } from '../../../kafka/requests/request.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
+import { findEndpoint } from '../endpoint.ts';
 import type { PipelineRecord } from './records.ts';
 
 export interface PipelineTopic {
@@ -26,6 +27,14 @@ export const maxPartitions = 200;
 const knownWithinMs = 30_000;
 /** Each attempt looks up the leaders again, and resumes where the previous one stopped. */
 const readAttempts = 3;
+
+/** All topics that the user has named. */
+export function listTopics(
+  named: Partial<Record<'input' | 'output' | 'deadLetters', string | readonly string[] | undefined>>,
+): string[] {
+  const { input = [], output = [], deadLetters = [] } = named;
+  return [findEndpoint(input) === undefined ? input : [], output, deadLetters].flat();
+}
 
 /**
  * @param shape for a topic that does not exist

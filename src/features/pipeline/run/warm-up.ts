@@ -5,6 +5,7 @@
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
+import { commandOutlet } from '../outlets.ts';
 import type { PipelineParts } from './parts.ts';
 
 const defaultStartMs = 60_000;
@@ -12,21 +13,26 @@ const defaultStartMs = 60_000;
 const sampleSize = 200;
 /** At a low rate, the sample is smaller. */
 const sampleWithinMs = 10_000;
+/** An API chooses the partitions itself. So many inputs in a row have very likely reached each consumer. */
+const requestsInRow = 20;
 
 /** Waits until a new input of each partition has come out. @returns whether that happened in time */
 export async function untilFlowing(
-  { outputs, progress, format, signal }: PipelineParts,
+  { outputs, progress, format, isHttp, rate, signal }: PipelineParts,
   atMostMs: number,
   check?: () => void,
 ): Promise<boolean> {
   const [first, hasNewOutputs] = [progress.next(), outputs.expectEverywhere()];
   const isFlowing = async () => {
     check?.();
+    if (isHttp) return progress.hasRow(first, requestsInRow);
     // Before that, some partitions have had no input.
     if (progress.next() <= format.round) return false;
     return format.check === undefined ? progress.listBehind(first).length === 0 : await hasNewOutputs();
   };
-  return await waitUntil(isFlowing, { atMostMs, signal });
+  // Otherwise a short wait would end before even a healthy pipeline could be seen to work.
+  const lagMs = outputs.getLagMs() + (isHttp ? (1_000 * requestsInRow) / rate : 0);
+  return await waitUntil(isFlowing, { atMostMs: atMostMs + lagMs, signal });
 }
 
 /** Waits until the inputs that Kafka has acknowledged so far have come out, too. Lost inputs never do. */
@@ -58,14 +64,18 @@ export async function requireFlowing(parts: PipelineParts): Promise<void> {
 }
 
 function explainSilence({ inputs, outputs, progress, format }: PipelineParts, within: string): string {
-  const refusal = inputs.findRefusal();
-  if (refusal !== undefined) return `Kafka acknowledged no input ${within}: ${refusal}`;
+  const problem = inputs.explainRefusal(within) ?? outputs.findProblem();
+  if (problem !== undefined) return problem;
+  if (progress.deadLetters.size > 0 && !progress.hasAny())
+    return `the application sent ${pluralize(progress.deadLetters.size, 'input')} to its dead-letter topic, and processed none ${within}; describe a valid record with --record`;
+  if (!outputs.hasAny() && outputs.name === commandOutlet)
+    return `the output command printed no id of an input ${within}; check that it prints the field with the id, and that the application accepts the input records`;
   if (!outputs.hasAny())
-    return `no output appeared in ${outputs.topic} ${within}; check the topic names, and that the application accepts the input records`;
+    return `no output appeared in ${outputs.name} ${within}; check the topic names, and that the application accepts the input records`;
   const backlog = 'If the application is working through a backlog, raise --patience or lower --input-rate';
   if (format.check === undefined && !progress.hasAny())
-    return `${outputs.topic} receives records, but none contains the id of an input; keep the id in the output, or write a "find" function (--record). ${backlog}`;
-  return `before any fault, new inputs from some partitions did not appear in ${outputs.topic} ${within}. ${backlog}; if the application filters records, write a "leavesOut" function (--record)`;
+    return `${outputs.name} receives records, but none contains the id of an input; keep the id in the output, or write a "find" function (--record). ${backlog}`;
+  return `before any fault, new inputs from some partitions did not appear in ${outputs.name} ${within}. ${backlog}; if the application filters records, write a "leavesOut" function (--record)`;
 }
 
 /**
@@ -74,27 +84,38 @@ function explainSilence({ inputs, outputs, progress, format }: PipelineParts, wi
  * @throws UsageError if it leaves out inputs
  */
 export async function learnShape(parts: PipelineParts): Promise<string | undefined> {
-  const { outputs, progress, shape, patienceMs, signal } = parts;
+  const { outputs, progress, patienceMs, signal } = parts;
   const last = progress.next() + sampleSize;
   await waitUntil(async () => progress.next() >= last, { atMostMs: sampleWithinMs, signal });
   const sample = progress.listAcknowledged();
   await requireFlowing(parts);
-  const isComplete = async () => shape.listMissing(sample).length === 0;
+  const shapes = [...outputs.shapes];
+  const listValid = (): number[] => sample.filter((number) => !progress.deadLetters.has(number));
+  const listMissing = (): number[] =>
+    shapes.reduce((rest, [, shape]) => shape.listMissing(rest), listValid());
+  const isComplete = async () => listMissing().length === 0;
   const isRead =
     (await waitUntil(isComplete, { atMostMs: patienceMs, signal })) ||
     (await outputs.reachEnd(patienceMs, signal));
   if (!isRead)
     throw new EnvironmentError(
-      `before any fault, ${outputs.topic} could not be read to the end; check whether it has an open transaction`,
+      `before any fault, ${outputs.name} could not be read to the end; check whether it has an open transaction`,
     );
-  const missing = shape.listMissing(sample).length;
-  const fanOut = shape.describeFanOut(sample);
-  shape.endLearning();
+  const listFull = (): string[] =>
+    shapes.flatMap(([name, shape]) => (shape.listMissing(listValid()).length === 0 ? name : []));
+  if (shapes.length > 1) {
+    // One outlet can be slower than another.
+    await waitUntil(async () => listFull().length === shapes.length, { atMostMs: sampleWithinMs, signal });
+    if (listFull().length > 1) outputs.together.push(...listFull());
+  }
+  const missing = listMissing().length;
+  const [fanOut] = shapes.flatMap(([, shape]) => shape.describeFanOut(sample) ?? []);
+  for (const [, shape] of shapes) shape.endLearning();
   if (missing === 0) return fanOut;
   const { count, error } = outputs.unreadable;
   throw new UsageError(
-    `before any fault, ${formatCount(missing)} of ${pluralize(sample.length, 'input')} did not appear in ${outputs.topic} within ${formatDuration(patienceMs)}; ` +
-      'if the application filters these inputs, or sends them to a dead-letter topic, write a "leavesOut" function (--record). Otherwise, the application loses records even without a fault' +
+    `before any fault, ${formatCount(missing)} of ${pluralize(sample.length, 'input')} did not appear in ${outputs.name} within ${formatDuration(patienceMs)}; ` +
+      'if the application filters these inputs, write a "leavesOut" function (--record). If it has a dead-letter topic, name it with --dead-letters. Otherwise, the application loses records even without a fault' +
       (count === 0 ? '' : `. For ${pluralize(count, 'record')}, ${(error as Error).message}`),
   );
 }

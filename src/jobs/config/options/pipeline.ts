@@ -13,6 +13,8 @@ const optionOf: Readonly<Record<string, string>> = {
   patienceMs: 'patience',
 };
 
+const splitNames = (text?: string): string[] | undefined => text?.split(',').map((name) => name.trim());
+
 function matchClient(pipeline: Pipeline, client = ''): Pipeline {
   const ofClient = pipelines.filter(
     (each) => pipeline.matchesClient && each.client === client.split(/[,@]/)[0],
@@ -32,9 +34,12 @@ export function readPipelineFlags(
   { mayRunAlready = false } = {},
 ): (ofExperiment: Pipeline | undefined, defaultRate?: number) => { pipeline?: Pipeline } {
   const { pipeline: known, app: command, input, output, record, expect, anyOrder, instances } = flags;
+  const { outputCommand } = flags;
+  const result = output ?? outputCommand;
   const abortedInput = flags.abortedInput === false ? false : undefined;
   const given = {
     record,
+    deadLetters: splitNames(flags.deadLetters),
     expect,
     anyOrder,
     instances,
@@ -43,13 +48,13 @@ export function readPipelineFlags(
     patienceMs: flags.patience,
   };
   const details = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
-  const isChosen = (known ?? input ?? output) !== undefined;
-  if (known !== undefined && (command ?? input ?? output) !== undefined)
+  const isChosen = (known ?? input ?? result) !== undefined;
+  if (known !== undefined && (command ?? input ?? result) !== undefined)
     throw new UsageError(
       '--pipeline selects a built-in application with its own topics, so it cannot be combined with --app, --input or --output',
     );
-  if ((input === undefined) !== (output === undefined))
-    throw new UsageError('--input and --output must be used together');
+  if ((input === undefined) !== (result === undefined))
+    throw new UsageError('--input and --output must be used together; --output-command can replace --output');
   if (input !== undefined && command === undefined && !mayRunAlready)
     throw new UsageError('--input requires --app with the command that starts your application');
   return (ofExperiment, defaultRate) => {
@@ -72,8 +77,9 @@ export function readPipelineFlags(
     const chosen = {
       known,
       command,
-      input: input?.split(',').map((name) => name.trim()),
-      output,
+      input: input?.includes('/') ? input : splitNames(input),
+      output: output?.includes(',') ? splitNames(output) : output,
+      outputCommand,
       instances: needed,
       rate: defaultRate,
     };

@@ -200,17 +200,29 @@ export const application = {
     'health check URL of your application; kafka-chaos polls it to measure outages of the application. The URL must return a success status only while the application works',
   ),
 };
-export const pipelineHeading = 'Your pipeline (from one topic to another):';
+export const pipelineHeading = 'Your pipeline (from a topic or an API to a topic or a store):';
 export const ownPipeline = {
   input: commaSeparated(
     text(
       '<topic>',
-      'the topic that your application reads; kafka-chaos writes test records with unique ids to it',
+      'the topic that your application reads, or the URL of its HTTP API; kafka-chaos sends test records with unique ids to it',
     ),
   ),
-  output: text(
-    '<topic>',
-    'the topic that your application writes; kafka-chaos checks that the id of every test record arrives there',
+  output: commaSeparated(
+    text(
+      '<topic>',
+      'the topics that your application writes; kafka-chaos checks that the id of every test record arrives there',
+    ),
+  ),
+  outputCommand: text(
+    '<command>',
+    `command that prints all results so far, one id in each line, such as psql -Atc 'select order_id from invoices'`,
+  ),
+  deadLetters: commaSeparated(
+    text(
+      '<topic>',
+      "your application's dead-letter topics; test records that arrive there are counted, and are not lost",
+    ),
   ),
   record: text(
     '<template>',

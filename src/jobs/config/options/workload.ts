@@ -133,7 +133,7 @@ function readClient(text: string): ClientChoice & { zone?: string } {
 function readApp(flags: WorkloadFlags, { mayRunAlready = false } = {}): Workload['app'] {
   const { appHealth } = flags;
   // A pipeline starts its application itself.
-  const isPipeline = (flags.input ?? flags.output ?? flags.pipeline) !== undefined;
+  const isPipeline = (flags.input ?? flags.output ?? flags.outputCommand ?? flags.pipeline) !== undefined;
   const app = isPipeline ? undefined : flags.app;
   if (app === undefined && appHealth === undefined) return undefined;
   if (flags.app === undefined && !mayRunAlready)

@@ -30,6 +30,8 @@ const replaces: Readonly<Record<string, readonly string[]>> = {
   pipeline: [...ofApplication, ...ofPipeline],
   app: ['pipeline', 'parallel'],
   input: ['pipeline'],
+  output: ['outputCommand'],
+  outputCommand: ['output'],
   since: ['keep', 'explain'],
   keep: ['since'],
   explain: ['since', 'json'],
@@ -70,7 +72,7 @@ export function fitToExistingCluster(values: Values, typed: Values): Values {
     ...Object.keys({ ...bothModes, ...testCluster, ...clusterSetup }),
     ...['keep', 'parallel', 'clusters', 'alerts'],
     ...ofApplication,
-    ...(typed.input === undefined ? ofPipeline : ['output']),
+    ...(typed.input === undefined ? ofPipeline : ['output', 'outputCommand']),
     ...Object.keys(load),
     ...(typed.load === undefined ? ['loadImage'] : []),
   ]);

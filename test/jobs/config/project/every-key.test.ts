@@ -61,6 +61,8 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   pipeline: ['streams'],
   input: ['payments', service],
   output: ['receipts', service],
+  'output-command': ['cat invoices.txt', service],
+  'dead-letters': ['orders.DLT', service],
   record: ['{"order":"{id}"}', service],
   expect: ['at-least-once', service],
   'any-order': [true, service],

@@ -1,0 +1,12 @@
+/** An input that is an HTTP request, such as `http://shop/orders` or `PUT http://shop/orders/{id}`. */
+export interface Endpoint {
+  method: string;
+  /** A template. */
+  url: string;
+}
+
+/** @returns undefined if the inputs are topics */
+export function findEndpoint(input: string | readonly string[] = []): Endpoint | undefined {
+  const [, method = 'POST', url] = /^(?:(POST|PUT|PATCH) +)?(https?:\/\/\S+)$/.exec(String(input)) ?? [];
+  return url !== undefined && URL.canParse(url) ? { method, url } : undefined;
+}

@@ -1,0 +1,38 @@
+/** How the HTTP API of a pipeline answered its inputs. */
+import { z } from 'zod';
+import type { Fold } from '../../../model/history/measures/fold.ts';
+import { count, ms } from '../../../model/history/measures/schema.ts';
+import { ceilMs } from '../../../model/history/measures/time.ts';
+
+export const requests = z.object({
+  accepted: count('Requests that got a 2xx status'),
+  refused: count('Requests that got another status, or no connection. They never count as lost'),
+  unanswered: count('Requests that timed out, or whose connection broke. They never count as lost'),
+  longestMs: ms('The longest time in which the API accepted no request'),
+});
+
+export function measureRequests(): Fold<z.output<typeof requests>> {
+  const counts = { ok: 0, fail: 0, unknown: 0 };
+  let acceptedNs: number | undefined;
+  let isRefusing = false;
+  let longestNs = 0;
+  return {
+    add(entry) {
+      if (entry.type !== 'event' || entry.kind !== 'input' || entry.role === 'warm-up') return;
+      const { role, outcome, sentNs, timeNs } = entry;
+      if (role === 'judged') counts[outcome]++;
+      acceptedNs ??= sentNs;
+      // At the end, an old request can time out long after the API has accepted the last one.
+      if (outcome !== 'ok' && sentNs < acceptedNs) return;
+      longestNs = Math.max(longestNs, timeNs - (isRefusing ? acceptedNs : Math.max(acceptedNs, sentNs)));
+      isRefusing = outcome !== 'ok';
+      if (!isRefusing) acceptedNs = timeNs;
+    },
+    result: () => ({
+      accepted: counts.ok,
+      refused: counts.fail,
+      unanswered: counts.unknown,
+      longestMs: ceilMs(longestNs),
+    }),
+  };
+}

@@ -1,0 +1,114 @@
+/** Runs the output command again and again. It prints all results so far, and the new ones are reported. */
+import { text } from 'node:stream/consumers';
+import { EnvironmentError } from '../../../base/errors.ts';
+import { launch } from '../../../base/launch.ts';
+import { unlessAborted, waitUntil } from '../../../base/promises.ts';
+import { lastLines, requireSuccess } from '../../../base/run-command.ts';
+import { formatDuration, pluralize, shortenText } from '../../../base/text/words.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import type { Emit, RunClock } from '../../../model/history/clock.ts';
+import { ceilMs } from '../../../model/history/measures/time.ts';
+import type { OnResult, Outlet } from './outlet.ts';
+import type { ServiceReach } from './reach.ts';
+import { type RecordFormat, toLineRecord } from './records.ts';
+
+interface CommandScene {
+  format: RecordFormat;
+  reach: ServiceReach;
+  clock: RunClock;
+  emit: Emit;
+}
+
+const pauseMs = 500;
+const finishWithinMs = 30_000;
+const shownCharacters = 300;
+const printAll = 'it must print all results each time, without a limit';
+
+export function openCommandOutlet(command: string, scene: CommandScene, onResult: OnResult): Outlet {
+  const { format, reach, clock, emit } = scene;
+  const stop = new AbortController();
+  /** How many rows were reported, by the inputs that they name. The rest of a row may change. */
+  const reported = new Map<string, number>();
+  /** The last query that printed everything. */
+  let complete = { startedNs: clock.now(), tookMs: 0, rows: 0 };
+  let problem: string | undefined;
+
+  const query = async (startedNs: number): Promise<void> => {
+    const printed = await runQuery(await reach.mapCommand(command), stop.signal);
+    const rows = splitRows(printed, format);
+    const byInputs = Map.groupBy(rows, (row) => format.findInText(row).join());
+    byInputs.delete('');
+    const { length: gone } = [...reported.keys()].filter((inputs) => !byInputs.has(inputs));
+    if (gone > 0)
+      throw new EnvironmentError(
+        `the output command no longer prints ${pluralize(gone, 'result')} that it printed earlier; ${printAll}. If it does, the store has lost or deleted these results`,
+      );
+    for (const [inputs, copies] of byInputs) {
+      for (const row of copies.slice(reported.get(inputs))) {
+        onResult(toLineRecord(row), { partition: 0, offset: reported.size, sinceNs: complete.startedNs });
+        reported.set(inputs, copies.length);
+      }
+    }
+    complete = { startedNs, tookMs: ceilMs(clock.now() - startedNs), rows: rows.length };
+  };
+  const polling = (async () => {
+    while (!stop.signal.aborted) {
+      const startedNs = clock.now();
+      problem = await query(startedNs).then(
+        () => undefined,
+        ({ message }: Error) => shortenText(message, shownCharacters),
+      );
+      if (stop.signal.aborted) return;
+      emit({ kind: 'output-queried', startedNs, ...(problem !== undefined && { error: problem }) });
+      await pause(pauseMs, stop.signal);
+    }
+  })();
+  return {
+    async reachEnd(atMostMs, signal) {
+      const nowNs = clock.now();
+      if (await waitUntil(async () => complete.startedNs > nowNs, { atMostMs, signal })) return true;
+      throw new EnvironmentError(problem ?? describeTimeout(atMostMs));
+    },
+    findProblem() {
+      const limit = [complete.rows, reported.size].find((rows) => looksLikeLimit(rows, command));
+      if (problem !== undefined || limit === undefined) return problem;
+      return `the output command stopped at exactly ${pluralize(limit, 'result')}; ${printAll}`;
+    },
+    getLagMs: () => pauseMs + 2 * complete.tookMs,
+    async stop() {
+      stop.abort();
+      await polling;
+    },
+  };
+}
+
+const describeTimeout = (ms: number): string =>
+  `the output command did not finish within ${formatDuration(ms)}`;
+
+/** A number in the command, or a common page size. */
+const looksLikeLimit = (rows: number, command: string): boolean =>
+  rows >= 10 && (/^[15]0+$/.test(String(rows)) || new RegExp(`\\b${rows}\\b`).test(command));
+
+/** A line is one result, unless it names several inputs, as a JSON array does. */
+function splitRows(printed: string, format: RecordFormat): string[] {
+  const lines = printed.split(/\r?\n/).filter((line) => line !== '');
+  return lines.flatMap((line) =>
+    format.hasFind || format.findInText(line).length < 2 ? line : format.listIds(line),
+  );
+}
+
+/** @returns the standard output. Error messages can quote ids, so they must not be taken for results. */
+async function runQuery(command: string | readonly string[], stopped: AbortSignal): Promise<string> {
+  const { child, closed, end } = launch(command, { group: 'dependent', stdio: ['ignore', 'pipe', 'pipe'] });
+  const timeout = AbortSignal.timeout(finishWithinMs);
+  try {
+    const finished = Promise.all([closed, text(child.stdout!), text(child.stderr!)]);
+    const [ending, printed, errors] = await unlessAborted(finished, AbortSignal.any([stopped, timeout]));
+    requireSuccess(ending, 'the output command', () => lastLines(errors) || 'it printed no error');
+    return printed;
+  } catch (error) {
+    throw timeout.aborted ? new EnvironmentError(describeTimeout(finishWithinMs)) : error;
+  } finally {
+    await end('SIGKILL');
+  }
+}

@@ -1,0 +1,67 @@
+/** Where the inputs of a pipeline go: to its topics, or to its HTTP API. */
+import { sendHttp } from '../../../base/send-http.ts';
+import { shortenText } from '../../../base/text/words.ts';
+import type { Attempt } from '../../../kafka/requests/attempt.ts';
+import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
+import { namePartition } from '../../../kafka/requests/partitions.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { Endpoint } from '../endpoint.ts';
+import type { ServiceReach } from './reach.ts';
+import type { PipelineRecord, RecordFormat } from './records.ts';
+import type { PipelineTopic } from './topics.ts';
+
+type InputRecord = PipelineRecord & { topic: string };
+
+export interface Entrance {
+  /** Who acknowledges the inputs. */
+  name: string;
+  /** For each source. Each attempt needs a connection, so further inputs are left out in an outage. */
+  maxInFlight: number;
+  place(record: InputRecord): { source: string; partition: number };
+  send(record: InputRecord & { partition: number }, number: number): Promise<Attempt>;
+  close(): Promise<void>;
+}
+
+export async function openTopicEntrance(access: Access, topics: readonly PipelineTopic[]): Promise<Entrance> {
+  const sizes = new Map(topics.map(({ name, firstOffsets }) => [name, firstOffsets.size]));
+  const { choosePartition, send, close } = await openKeyedProducer(access, 'kafka-chaos-input', sizes);
+  const place: Entrance['place'] = (record) => {
+    const partition = choosePartition(record);
+    return { source: namePartition(record.topic, partition), partition };
+  };
+  return { name: 'Kafka', maxInFlight: 16, place, send, close };
+}
+
+/** A correct API waits for Kafka during a leader election. */
+const answerWithinMs = 30_000;
+const shownCharacters = 200;
+
+/** Only a 2xx status is an acknowledgement. Any other status is a refusal, and no answer is neither. */
+export function openHttpEntrance(
+  { method, url }: Endpoint,
+  format: Pick<RecordFormat, 'fill'>,
+  reach: ServiceReach,
+  stopped: AbortSignal,
+): Entrance {
+  return {
+    name: url,
+    maxInFlight: 128,
+    place: () => ({ source: 'HTTP', partition: 0 }),
+    async send(record, number) {
+      const own = Object.entries(record.headers).map(([name, bytes]) => [name, bytes.toString('latin1')]);
+      const headers = { 'content-type': 'application/json', ...Object.fromEntries(own) };
+      const timeout = AbortSignal.timeout(answerWithinMs);
+      const request = { method, headers, body: record.value, signal: AbortSignal.any([stopped, timeout]) };
+      try {
+        const { status, isOk, body } = await sendHttp(await reach.mapUrl(format.fill(url, number)), request);
+        const name = shortenText(`status ${status} ${body}`.replaceAll(/\s+/g, ' ').trim(), shownCharacters);
+        return isOk ? { outcome: 'ok' } : { outcome: 'fail', error: { name } };
+      } catch (error) {
+        const { code, message } = error as NodeJS.ErrnoException;
+        const name = timeout.aborted ? 'the request timed out' : message || String(code);
+        return { outcome: code === 'ECONNREFUSED' ? 'fail' : 'unknown', error: { name } };
+      }
+    },
+    async close() {},
+  };
+}

@@ -1,0 +1,24 @@
+import type { PipelineRecord } from './records.ts';
+
+/** A place where results of a pipeline appear: a topic, or what a command prints. */
+export interface Outlet {
+  /** An application can add partitions when it starts, and a change can, too. */
+  followNewPartitions?(): Promise<void>;
+  /**
+   * @returns whether all results until now were read in time
+   * @throws EnvironmentError if they cannot be read
+   */
+  reachEnd(atMostMs: number, signal: AbortSignal): Promise<boolean>;
+  /** Stops following, and reads everything once more. */
+  readAgain?(onResult: OnResult): Promise<void>;
+  /** Why new results may be invisible at the moment, as a sentence. */
+  findProblem?(): string | undefined;
+  /** How much later than it appeared a result is usually seen. */
+  getLagMs?(): number;
+  stop(): Promise<void>;
+}
+
+export type OnResult = (
+  record: PipelineRecord,
+  position: { partition: number; offset: number; sinceNs?: number },
+) => void;

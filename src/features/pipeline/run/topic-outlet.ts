@@ -1,0 +1,40 @@
+/** Reads a topic that a pipeline writes, with `read_committed`. */
+import { waitUntil } from '../../../base/promises.ts';
+import { followTopic } from '../../../kafka/requests/follow-topic.ts';
+import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { Emit } from '../../../model/history/clock.ts';
+import type { OnResult, Outlet } from './outlet.ts';
+import { type PipelineTopic, toPipelineRecord } from './topics.ts';
+
+const passTo =
+  (onResult: OnResult) =>
+  (raw: RawRecord, partition: number): void =>
+    onResult(toPipelineRecord(raw), { partition, offset: raw.offset });
+
+export async function openTopicOutlet(
+  topic: PipelineTopic,
+  { access, emit }: { access: Access; emit: Emit },
+  onResult: OnResult,
+): Promise<Outlet> {
+  const source = { access, topic: topic.name, clientId: 'kafka-chaos-output-observer' };
+  const follower = await followTopic(source, topic.firstOffsets, passTo(onResult), (waitedMs, partition) =>
+    emit({ kind: 'output-blocked', partition, waitedMs: Math.ceil(waitedMs) }),
+  );
+  return {
+    async followNewPartitions() {
+      follower.include((await topic.findEnds()).keys());
+    },
+    // An open transaction hides the committed records behind it.
+    async reachEnd(atMostMs, signal) {
+      const ends = await topic.findEnds();
+      follower.include(ends.keys());
+      return await waitUntil(async () => follower.hasReached(ends), { atMostMs, signal });
+    },
+    async readAgain(onRead) {
+      await follower.stop();
+      await topic.read('read_committed', passTo(onRead));
+    },
+    stop: follower.stop,
+  };
+}
