@@ -84,6 +84,8 @@ export default defineConfig({
           testTimeout: 4 * liveTimeout,
         },
       },
+      // Services in Compose, with planted bugs.
+      live('services', ['test/live/services/*.test.ts']),
       // Runs with a background load, which need the whole machine.
       live('load', ['test/live/load/*.test.ts']),
       // Two clusters and MirrorMaker.

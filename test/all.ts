@@ -52,6 +52,7 @@ const groups: Record<string, Step[]> = {
   faults: [setUp, ['live tests of faults', vitest('faults')]],
   advice: [setUp, ['live tests of advice', vitest('advice')]],
   teams: [setUp, ['live tests of the example teams', vitest('teams')]],
+  services: [setUp, ['live tests of services', vitest('services')]],
   load: [setUp, ['live tests under load', vitest('load')]],
   regions: [setUp, ['live tests of MirrorMaker', vitest('regions')]],
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],

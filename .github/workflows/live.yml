@@ -18,6 +18,7 @@ jobs:
             faults,
             advice,
             teams,
+            services,
             load,
             regions,
             upgrades,

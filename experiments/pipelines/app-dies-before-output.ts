@@ -16,7 +16,6 @@ export default defineExperiment({
         connection: 'hangs',
         client: 'pipeline',
         waits: false,
-        mayMiss: true,
       },
     },
     // Longer than the interval of automatic commits.

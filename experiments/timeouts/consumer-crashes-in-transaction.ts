@@ -7,12 +7,13 @@ export default defineEssential({
   suites: ['timeout-advice'],
   workload: { pipeline: { known: 'java-transactions', matchesClient: true, instances: 2 } },
   method: [
-    // With slow responses, the instance is almost always inside a transaction.
+    // A transaction whose commit is held back stays open, so the kill cannot fall between two transactions.
     {
       do: 'inject',
       fault: 'request',
-      with: { api: 'Produce', do: 'delay-answer', delayMs: 300, client: 'pipeline' },
+      with: { api: 'EndTxn', do: 'lose-request', client: 'pipeline', waits: false, mayMiss: true },
     },
+    { do: 'wait', durationMs: 1_000 },
     { do: 'inject', fault: 'kill-app' },
     { do: 'heal', only: 'request' },
     untilClientsResume,

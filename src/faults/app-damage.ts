@@ -1,7 +1,9 @@
 /** What the faults of a pipeline's application have in common. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
+import { waitUntil } from '../base/promises.ts';
 import type { AppInstance, PipelineControl } from '../model/cluster/pipeline-control.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
@@ -17,7 +19,9 @@ const parameters = z.strictObject({
 /** Outputs that were on their way. */
 const lastOutputsMs = 500;
 const silenceMs = 1_500;
-const advice = 'start the application directly, not through Docker, ssh, Gradle or another daemon';
+const restartWithinMs = 5_000;
+const advice =
+  'start the application directly, not through Docker, ssh, Gradle or another daemon. For a container, use --compose, and name the Kafka client in --service';
 
 /** Whether new inputs have stopped coming out. */
 export async function hasFallenSilent(pipeline: PipelineControl): Promise<boolean> {
@@ -31,7 +35,7 @@ export function appFault<const Kind extends string>(options: {
   /** @returns false if the instance had ended already */
   apply(instance: AppInstance): Promise<boolean>;
   /** Without it, the instance is started again. */
-  undo?(instance: AppInstance): void;
+  undo?(instance: AppInstance): unknown;
 }): Fault<Kind, 'cluster', typeof parameters> {
   const { kind, summary, apply, undo } = options;
   return defineFault({
@@ -39,7 +43,7 @@ export function appFault<const Kind extends string>(options: {
     summary,
     target: 'cluster',
     needs: [],
-    needsPipeline: true,
+    needsPipeline: 'instance',
     parameters,
     async inject({ pipeline, signal }, _, { instance: number }) {
       const instance = pipeline?.instances[number - 1];
@@ -49,12 +53,14 @@ export function appFault<const Kind extends string>(options: {
         );
       if (!(await pipeline.canSignal(instance)))
         throw new EnvironmentError(
-          `signals would not reach your application, because the connections to Kafka were not found in the process group of instance ${number}; ${advice}`,
+          `signals would not reach your application, because the connections to Kafka were not found in the processes of instance ${number}; ${advice}`,
         );
       let pid: number | undefined;
       return await applyDamage(signal, {
         effect: `${kind} was applied to instance ${number}`,
         async apply() {
+          // While its store is away, a service may exit again and again.
+          await waitUntil(async () => instance.pid() !== undefined, { atMostMs: restartWithinMs, signal });
           pid = instance.pid();
           if (!(await apply(instance))) pid = undefined;
         },
@@ -70,7 +76,7 @@ export function appFault<const Kind extends string>(options: {
           pid === undefined
             ? `instance ${number} had already exited`
             : `the pipeline still produces output, so the signal that the fault sent did not reach the application process; ${advice}`,
-        undo: async () => (undo === undefined ? await pipeline.join(instance) : undo(instance)),
+        undo: async () => (undo === undefined ? await pipeline.join(instance) : await undo(instance)),
         proveHealed: async () => (instance.pid() === undefined ? undefined : { pid: instance.pid() }),
       });
     },

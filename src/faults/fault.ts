@@ -72,10 +72,10 @@ export interface Fault<
   /** What it must be able to do for some parameters, in addition. */
   needsFor?(parameters: z.output<Parameters>): readonly AbilityName[];
   /**
-   * Whether it damages an instance of the run's pipeline. The parameter and the evidence `instance` have its
-   * number.
+   * The part of the run's pipeline that it damages. For an instance, the parameter and the evidence
+   * `instance` have its number.
    */
-  needsPipeline?: true;
+  needsPipeline?: 'instance' | 'store' | 'input';
   /**
    * Whether it affects only the topics and clients of kafka-chaos, and so cannot reach the user's
    * application.

@@ -26,11 +26,13 @@ import { killMirror } from './kill-mirror.ts';
 import { latency } from './latency.ts';
 import { limitData } from './limit-data.ts';
 import { loseMetadata } from './lose-metadata.ts';
+import { oddRecord } from './odd-record.ts';
 import { outOfMemory } from './out-of-memory.ts';
 import { packetLoss } from './packet-loss.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 import { pauseApp } from './pause-app.ts';
+import { pauseStore } from './pause-store.ts';
 import { quota } from './quota.ts';
 import { reassign } from './reassign.ts';
 import { reconfigure } from './reconfigure.ts';
@@ -46,6 +48,7 @@ import { slowClose } from './slow-close.ts';
 import { slowDisk } from './slow-disk.ts';
 import { stop } from './stop.ts';
 import { stopApp } from './stop-app.ts';
+import { stopStore } from './stop-store.ts';
 import { unregister } from './unregister.ts';
 import { wipe } from './wipe.ts';
 import { wrongCertificate } from './wrong-certificate.ts';
@@ -88,6 +91,9 @@ const catalogue = [
   killApp,
   stopApp,
   pauseApp,
+  stopStore,
+  pauseStore,
+  oddRecord,
   killMirror,
   reassign,
   electPreferred,

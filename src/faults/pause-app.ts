@@ -8,5 +8,5 @@ export const pauseApp = appFault({
   kind: 'pause-app',
   summary: 'freezes an instance of the pipeline; healed by resuming it',
   apply: async (instance) => instance.signal('SIGSTOP'),
-  undo: (instance) => void instance.signal('SIGCONT'),
+  undo: (instance) => instance.signal('SIGCONT'),
 });

@@ -16,7 +16,12 @@ export interface Workload {
   applications: readonly { client: string; acks?: string; idempotent?: boolean | undefined }[];
   app?: object | undefined;
   pipeline?:
-    | { known?: string | undefined; command?: string | undefined; rate?: number | undefined }
+    | {
+        known?: string | undefined;
+        command?: string | undefined;
+        service?: string | undefined;
+        rate?: number | undefined;
+      }
     | undefined;
 }
 

@@ -1,4 +1,5 @@
 /** Real processes and connections. The pipeline is always silent, as it is while its requests are dropped. */
+
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -9,6 +10,7 @@ import { killApp } from '../../src/faults/kill-app.ts';
 import { pauseApp } from '../../src/faults/pause-app.ts';
 import { stopApp } from '../../src/faults/stop-app.ts';
 import { startInstances } from '../../src/features/pipeline/run/instances.ts';
+import { runAsProcesses } from '../../src/features/pipeline/run/runtime.ts';
 import { findRemoteControl } from '../../src/kafka/workloads/signal-reach.ts';
 import { createPidFile } from '../processes.ts';
 
@@ -32,21 +34,14 @@ async function start(command: string, { count = 1, clients = 1, runsElsewhere = 
   const { signal } = new AbortController();
   const emit = vi.fn();
   const access = { bootstrapServers: [`127.0.0.1:${environment.PORT}`] };
-  const app = startInstances({
-    command,
-    count: 1,
-    access,
-    environment,
-    clock: performance,
-    emit,
-    signal,
-  } as never);
+  const runtime = runAsProcesses(command, access, environment, { emit });
+  const app = await startInstances(runtime, { count: 1, clock: performance, emit, signal } as never);
   const countConnections = () => sockets.filter(({ destroyed }) => !destroyed).length;
   const disconnect = () => {
     for (const socket of sockets) socket.destroy();
   };
   onTestFinished(async () => {
-    await app.close();
+    await runtime[Symbol.asyncDispose]();
     broker.close();
     disconnect();
   });

@@ -25,6 +25,7 @@ END
 has $POSTGRES_IMAGE || docker build --quiet --tag $POSTGRES_IMAGE - >&2 <<END
 FROM $base
 ENV PATH=/usr/lib/postgresql/17/bin:/usr/bin PGDATA=/var/lib/postgresql/data
+RUN install -d -o postgres /run/postgresql
 USER postgres
 RUN initdb --encoding UTF8 && echo 'host all all samenet trust' >> \$PGDATA/pg_hba.conf
 STOPSIGNAL SIGINT

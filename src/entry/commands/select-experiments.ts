@@ -92,7 +92,8 @@ export function explainUnsuitable(
     (request.zones ?? request.cluster) === undefined
   )
     return 'the cluster has no zones (--zones)';
-  if ((app ?? pipeline) !== undefined && missesApplication(method)) return missedApplication;
+  if ((app ?? pipeline ?? request.compose) !== undefined && missesApplication(method))
+    return missedApplication;
   const reason = findFaultDurationMs(request) === undefined ? undefined : explainFixedDuration(experiment);
   return reason && `--fault-for does not apply (${reason})`;
 }

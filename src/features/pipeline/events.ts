@@ -75,6 +75,8 @@ export type PipelineEventBody =
       together?: string[];
       deadLetters?: string[];
     }
+  /** A service has printed an error. The lower its `rank`, the more it tells. */
+  | { kind: 'pipeline-error'; service: string; line: string; rank: number }
   /** An instance of the application ended by itself. */
   | { kind: 'pipeline-restarted'; instance: number; reason: string }
   /**
@@ -119,6 +121,7 @@ export const events: EventFields<PipelineEventBody> = {
   'odd-input': { oddity: oddities, number: 'number', source: 'string', offset: 'number' },
   'output-blocked': { partition: 'number', waitedMs: 'number' },
   'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
+  'pipeline-error': { service: 'string', line: 'string', rank: 'number' },
   'pipeline-restarted': { instance: 'number', reason: 'string' },
   'pipeline-ended': { state: pipelineStates, absent: 'array' },
   'pipeline-group': { group: 'string', isStable: 'boolean', members: 'array' },

@@ -35,13 +35,46 @@ function explainKind(cause: Cause): Explanation {
   const { kind, source, instance, waitedMs = 0, committedOffset = 0, outputOffset = 0 } = cause;
   const offsets = `the group had committed offset ${formatCount(committedOffset)} of ${source}, and the output had reached offset ${formatCount(outputOffset)}`;
   const waited = `stayed in the group for ${formatDuration(waitedMs)}, and its partitions waited for that long`;
+  const inputs = pluralize(cause.inputs ?? 0, 'input');
   switch (kind) {
     case 'early-answer':
       return {
         summary: 'the API answers before Kafka has safely stored the record',
-        evidence: `the API answers before Kafka has safely stored the record: ${source} lacks ${pluralize(cause.inputs ?? 0, 'input')} that got a 2xx status`,
+        evidence: `the API answers before Kafka has safely stored the record: ${source} lacks ${inputs} that got a 2xx status`,
         advice:
           'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox.',
+      };
+    case 'invalid-record': {
+      const record = `the invalid record at offset ${cause.offset} of ${source}`;
+      const summary = cause.exits
+        ? `the service crashed ${pluralize(cause.exits, 'time')} on ${record}`
+        : `valid records are blocked or dropped together with ${record}`;
+      return {
+        summary,
+        evidence: summary,
+        advice:
+          'Catch errors of parsing for each record, send the record to a dead-letter topic (--dead-letters) or skip it, and continue. In Spring Kafka, use ErrorHandlingDeserializer.',
+      };
+    }
+    case 'swallowed-error':
+      return {
+        summary: 'the service skips a record when the write to its store fails',
+        evidence: `the service skips a record when the write to its store fails: it kept running while the store was away, and lost ${inputs} of that time`,
+        advice: 'Retry the write until it succeeds, or exit without committing the offset.',
+      };
+    case 'commit-before-store':
+      return {
+        summary: 'offsets are committed before the result is in the store',
+        evidence: `offsets are committed before the result is in the store: an instance ended while the store was away, and the next one skipped ${inputs}`,
+        advice:
+          'Commit an offset only after the store has confirmed the write. Set enable.auto.commit=false, or in librdkafka enable.auto.offset.store=false.',
+      };
+    case 'not-idempotent':
+      return {
+        summary: 'the write is not idempotent, so a record that is delivered again has a second result',
+        evidence: `the write is not idempotent: ${inputs} had more than one result`,
+        advice:
+          'Recognize the id of a record that was already handled, for example with a unique key and INSERT … ON CONFLICT DO NOTHING. If duplicates are acceptable, use --expect at-least-once.',
       };
     case 'early-commit':
       return {

@@ -35,3 +35,6 @@ export function explainSilence({ causes, expect, group, silenceMs, queries }: Me
     'its partitions waited until a consumer had joined the group again (session.timeout.ms, or a slow start)',
   ];
 }
+
+export const quoteErrors = ({ errors = [] }: MeasuredPipeline): string[] =>
+  errors.map(({ service, line }) => `${service} printed "${line}"`);

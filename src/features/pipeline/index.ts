@@ -3,7 +3,7 @@ import type { Feature } from '../feature.ts';
 import { answerPipeline } from './answer.ts';
 import { drawPipeline } from './draw.ts';
 import { events } from './events.ts';
-import { describePipelineFailure, explainDamage, explainSilence } from './failure.ts';
+import { describePipelineFailure, explainDamage, explainSilence, quoteErrors } from './failure.ts';
 import { checkPipeline, type MeasuredPipeline, pipeline as schema } from './measure/index.ts';
 import { listPipelineStatements } from './statements.ts';
 import { summarizePipeline } from './summary.ts';
@@ -55,7 +55,7 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
     ...(problems === null ? [] : [guarantee('violations', 'problems found by your check')]),
     ...(anyOrder ? [] : [violation('reordered', 'inputs reordered by the pipeline')]),
   ],
-  identity: (_, { pipeline }) => ({ pipeline: pipeline?.known ?? pipeline?.command }),
+  identity: (_, { pipeline }) => ({ pipeline: pipeline?.known ?? pipeline?.command ?? pipeline?.service }),
   statements: (pipeline, run, hasLimit) => ({ safety: listPipelineStatements(pipeline, run, hasLimit) }),
   explainUnmet(pipeline, { name, field }) {
     if (field !== 'violations') return undefined;
@@ -64,7 +64,9 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
   },
   causes(pipeline, field) {
     if (field === apiOutage.field) return [];
-    return ['silenceMs', 'slowestMs'].includes(field) ? explainSilence(pipeline) : explainDamage(pipeline);
+    return ['silenceMs', 'slowestMs'].includes(field)
+      ? explainSilence(pipeline)
+      : [...explainDamage(pipeline), ...quoteErrors(pipeline).slice(0, 1)];
   },
   hasOwnRecords: true,
   summary: (pipeline, run) => ({ own: summarizePipeline(pipeline, run) }),

@@ -94,7 +94,7 @@ export function listPipelineStatements(
   hasLimit: (field: string) => boolean = () => false,
 ): Statement[] {
   const { expect, violations, lostByKafka } = pipeline;
-  const finding = `${describePipeline(pipeline)} (no output for up to ${formatDuration(pipeline.silenceMs)})`;
+  const finding = `${describePipeline(pipeline)} (${describeWaiting(pipeline)})`;
   const check = { title: `Pipeline: ${expect.replaceAll('-', ' ')}`, finding };
   const reasons = [`pipeline: ${finding}`];
   if ((violations && !hasLimit('violations')) || (lostByKafka > 0 && !hasLimit('lostByKafka')))
@@ -103,4 +103,11 @@ export function listPipelineStatements(
   const state = violations + lostByKafka > 0 || pipeline.deadLettered ? 'noted' : 'proved';
   // The summary of a watch has the same words in a row of their own.
   return [{ ...check, state, claims: change === null ? reasons : [] }];
+}
+
+/** While the records for one broker wait, others can still come out, so the delay can exceed the silence. */
+export function describeWaiting({ silenceMs, slowestMs = 0 }: MeasuredPipeline): string {
+  const delay =
+    slowestMs > silenceMs + 1_000 ? `, records delayed for up to ${formatDuration(slowestMs)}` : '';
+  return `no output for up to ${formatDuration(silenceMs)}${delay}`;
 }

@@ -4,6 +4,7 @@ import { formatCount, formatDuration, formatRange, pluralize } from '../../base/
 import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
+import { quoteErrors } from './failure.ts';
 import type { MeasuredPipeline } from './measure/index.ts';
 import { describePipeline } from './statements.ts';
 
@@ -37,6 +38,7 @@ export function summarizePipeline(
       ]),
     ...describeInputs(pipeline),
     ...describeOutlets(pipeline),
+    row('pipeline-errors', 'Errors', quoteErrors(pipeline)),
     ...describeStalls(pipeline),
     row('pipeline-latency', 'Pipeline latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     row('pipeline-restarts', 'Application', restarts === 0 ? [] : restarted),

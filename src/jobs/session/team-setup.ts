@@ -107,7 +107,8 @@ function listUnusedParts(command: string, options: SetupOptions, project: Projec
     command === 'watch'
       ? 'not named in the section "watch" of the project file'
       : 'the project file does not start it with these options';
-  const lacksService = isUnused('app') && (options.input ?? options.appHealth) === undefined;
+  const lacksService =
+    ['app', 'compose'].some(isUnused) && (options.input ?? options.appHealth) === undefined;
   const lacksClients = isUnused('client-config') || (isUnused('client') && options.client === undefined);
   return [
     ...(lacksService ? [{ subject: 'your service', reason }] : []),

@@ -109,6 +109,7 @@ const workload = z.object({
         .string()
         .optional()
         .describe("The command of the user's application, if kafka-chaos started it"),
+      service: z.string().optional().describe('The service of a Compose project that the faults hit'),
       instances: z.int().describe('Number of application instances that shared the work'),
       rate: z.number().describe('Input records per second'),
     })

@@ -20,6 +20,21 @@ const causePatterns = [
 const noise = /^(\s|$|Node\.js v\d|npm (error|ERR!|notice)|error Command failed|make(\[\d+\])?: \*\*\*)/;
 const maxCauseLength = 200;
 
+/** The most telling first. The last one also matches the warnings of client libraries. */
+const errorPatterns = [
+  ...causePatterns.slice(0, 2),
+  /(?<!\|)\b(ERROR|FATAL|SEVERE|CRITICAL)\b/,
+  causePatterns[2]!,
+];
+
+/** @returns 0 for the lines that tell most about an error; undefined if the line reports none */
+export function rankError(printed: string): number | undefined {
+  const line = stripVTControlCharacters(printed);
+  if (noise.test(line) || /\b(INFO|DEBUG|TRACE)\b/.test(line)) return undefined;
+  const rank = errorPatterns.findIndex((pattern) => pattern.test(line));
+  return rank === -1 ? undefined : rank;
+}
+
 /** @returns undefined if the program printed nothing */
 export function findCause(output: readonly string[]): string | undefined {
   const lines = output.map((line) => stripVTControlCharacters(line).trimEnd());

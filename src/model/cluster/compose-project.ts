@@ -19,7 +19,7 @@ export interface ProjectObserver {
   signal: AbortSignal;
 }
 
-export interface ServiceContainer extends AppInstance {
+export interface ServiceInstance extends AppInstance {
   /** Whether it has opened a connection to a broker. */
   hasConnected(): Promise<boolean>;
 }
@@ -29,11 +29,11 @@ export interface RunningProject extends AsyncDisposable {
    * Returns the first container of the service, and starts another one for each further call.
    * @param onExit is called when it has exited by itself; it is then started again
    */
-  addInstance(onExit: (reason: string) => void): Promise<ServiceContainer>;
+  addInstance(onExit: (reason: string) => void): Promise<ServiceInstance>;
   store: AppInstance | undefined;
   /** The program and arguments that run a command line in the store. */
   commandInStore(command: string): string[];
-  /** Translates one of the requested URLs for this machine. */
+  /** Translates a URL for this machine. It must have the host and the port of a requested URL. */
   toLocalUrl(url: string): string;
 }
 

@@ -35,6 +35,8 @@ export interface PipelineControl {
   group: string | undefined;
   /** None for an application that kafka-chaos has not started. */
   instances: readonly AppInstance[];
+  /** The container that has its results, in a Compose project. */
+  store?: AppInstance | undefined;
   /** Whether the processes that get the signals of an instance were seen with a connection to a broker. */
   canSignal(instance: AppInstance): Promise<boolean>;
   /** Starts an instance. If others share the work with it, this returns when it has joined them. */

@@ -1,6 +1,7 @@
 /** How far a suite is, as a line after each of its runs. */
 
 import { formatDuration, formatLongDuration } from '../../base/text/words.ts';
+import { describeWaiting } from '../../features/pipeline/statements.ts';
 import { hasLeftCluster } from '../../judge/results/features.ts';
 import { getFinalResults, nameVariant, shortenSettings } from '../../judge/results/outcomes.ts';
 import { explainOutcome } from '../../judge/results/reasons.ts';
@@ -20,7 +21,7 @@ export function progress(
   const { experiment, outcome, run } = newest;
   const outage =
     run?.produce.longestMs && !hasLeftCluster(run) ? `, writes unavailable ${formatOutage(run.produce)}` : '';
-  const silence = run?.pipeline?.silenceMs ? `, no output for ${formatDuration(run.pipeline.silenceMs)}` : '';
+  const silence = run?.pipeline?.silenceMs ? `, ${describeWaiting(run.pipeline)}` : '';
   // A run that ended with an error has printed it, or its summary will. So will the table of objectives.
   const isExplained =
     run === undefined ? newest.tookMs > 0 : run.objectives !== undefined && outcome === 'failed';

@@ -1,5 +1,7 @@
 import { findFault } from '../../faults/index.ts';
+import { findEndpoint } from '../../features/pipeline/endpoint.ts';
 import { findRemoteControl } from '../../kafka/workloads/signal-reach.ts';
+import type { CheckedUse } from '../fault-use.ts';
 import { allSteps, listFaults, type Step } from '../method.ts';
 import type { Pipeline } from './pipeline.ts';
 
@@ -12,14 +14,43 @@ export function validatePipelineUse(
   const user = faults[0]?.fault ?? allSteps(method).find((step) => step.do === 'await-output')?.do;
   if (pipeline === undefined)
     return user && `${user} needs a pipeline; add --pipeline, or --app with --input`;
+  const signals = faults.filter(({ fault }) => findFault(fault).needsPipeline === 'instance');
   const remoteControl = findRemoteControl(pipeline.command ?? '');
-  if (faults.length > 0 && remoteControl !== undefined)
-    return `a signal would reach only the ${remoteControl} command, not your application (start the application directly, without ${remoteControl})`;
-  const started = (pipeline.known ?? pipeline.command) === undefined ? 0 : pipeline.instances;
-  for (const { fault, with: parameters } of faults) {
+  if (signals.length > 0 && remoteControl !== undefined)
+    return `a signal would reach only the ${remoteControl} command, not your application (start the application directly, without ${remoteControl}, or use --compose)`;
+  const started =
+    (pipeline.known ?? pipeline.command ?? pipeline.compose) === undefined ? 0 : pipeline.instances;
+  for (const { fault, with: parameters } of signals) {
     const { instance = 1 } = parameters as { instance?: number };
     if (instance > started)
       return `${fault} needs instance ${instance} of the pipeline, but the number of instances that the run starts is ${started}`;
   }
+  return undefined;
+}
+
+const holdsOutput = ({ fault, with: { client, api, do: action } }: CheckedUse): boolean =>
+  fault === 'request' && client === 'pipeline' && api === 'Produce' && action === 'lose-request';
+
+/** If the results go to a store, the store is held back instead of Produce requests. */
+export function aimAtStore(method: Step[], pipeline: Pipeline | undefined): Step[] {
+  const requests = listFaults(method).filter(({ fault }) => fault === 'request');
+  if (pipeline === undefined || !writesOnlyToStore(pipeline) || !requests.every(holdsOutput)) return method;
+  return method.map((step) => {
+    if (step.do === 'inject' && holdsOutput(step))
+      return { do: 'inject', fault: 'pause-store', with: {}, optional: false };
+    return step.do === 'heal' && step.only === 'request' ? { ...step, only: 'pause-store' } : step;
+  });
+}
+
+const writesOnlyToStore = ({ output, outputCommand }: Pipeline): boolean =>
+  outputCommand !== undefined && output === undefined;
+
+/** @returns why a fault of the method cannot hit this pipeline; undefined if all can */
+export function explainMissedPipeline(method: readonly Step[], pipeline: Pipeline): string | undefined {
+  const parts = listFaults(method).map(({ fault }) => findFault(fault).needsPipeline);
+  if (parts.includes('store') && pipeline.store === undefined)
+    return 'kafka-chaos can interrupt a store only with --compose and --store';
+  if (parts.includes('input') && findEndpoint(pipeline.input) && pipeline.outputCommand === undefined)
+    return 'kafka-chaos knows no topic that your service reads (name it in --input)';
   return undefined;
 }

@@ -1,4 +1,5 @@
 /** The pipeline of an experiment: a known one, or the application of the user. */
+
 import { z } from 'zod';
 import type { Say } from '../../base/say.ts';
 import { findEndpoint } from '../../features/pipeline/endpoint.ts';
@@ -8,6 +9,7 @@ import { listOutlets } from '../../features/pipeline/run/outputs.ts';
 import type { PipelineOptions } from '../../features/pipeline/run/pipeline.ts';
 import { usualTemplate } from '../../features/pipeline/run/template.ts';
 import { listTopics } from '../../features/pipeline/run/topics.ts';
+import type { ProjectRequest } from '../../model/cluster/compose-project.ts';
 import { milliseconds } from './data-file.ts';
 import type { WrittenExpectation } from './expectation.ts';
 import { describeFirstRecord, loadRecord, validateRecord } from './pipeline-record.ts';
@@ -59,6 +61,21 @@ export function validateEnds(fields: CommonFields): string | undefined {
     : `the topic ${twice} is named twice`;
 }
 
+function validateCompose(
+  fields: Partial<Record<'compose' | 'service' | 'store' | 'command' | 'known' | 'outputCommand', unknown>>,
+): string | undefined {
+  const { compose, service, store, command, known, outputCommand } = fields;
+  if (compose === undefined)
+    return (service ?? store) ? '--service and --store require --compose' : undefined;
+  if (command ?? known)
+    return '--compose starts your application, so it cannot be combined with --app or --pipeline';
+  if (service === undefined) return '--compose requires --service with the name of the service to break';
+  // On this machine, the command would query the team's running project.
+  if (outputCommand && !store)
+    return 'with --compose, --output-command requires --store with the service in which it runs';
+  return undefined;
+}
+
 export const pipelineSchema = z
   .strictObject({
     ...pipelineFields,
@@ -70,6 +87,12 @@ export const pipelineSchema = z
     matchesClient: z.boolean().optional(),
     /** A shell command. Omit it if the application is already running. */
     command: z.string().min(1).optional(),
+    /** A Compose file that starts the application, instead of `command`. */
+    compose: z.string().min(1).optional(),
+    /** The service of that file that faults kill, freeze and redeploy. */
+    service: z.string().min(1).optional(),
+    /** The service of that file in which `outputCommand` runs, and which faults can stop. */
+    store: z.string().min(1).optional(),
     /**
      * A template with `{id}`, or the path of a file that has one or exports functions
      * (docs/guides/pipelines.md).
@@ -84,9 +107,15 @@ export const pipelineSchema = z
     if (known === undefined) refuse(validateEnds(fields));
     else if ((command ?? input ?? output ?? outputCommand) !== undefined)
       refuse('a built-in pipeline has its own command and topics, so you cannot set them');
+    refuse(validateCompose(fields));
     refuse(validateRecord(record));
   });
 export type Pipeline = z.output<typeof pipelineSchema>;
+
+export function requestProject({ compose, service, store, input }: Pipeline): ProjectRequest | undefined {
+  const urls = [findEndpoint(input)?.url].filter((url) => url !== undefined);
+  return compose === undefined ? undefined : { file: compose, service: service!, store, urls };
+}
 
 const getGuarantee = ({ expect, known }: Pipeline) =>
   expect ?? (known === undefined ? 'exactly-once' : findPipeline(known).promises);
@@ -108,6 +137,7 @@ export async function preparePipeline(pipeline: Pipeline, say: Say): Promise<Pip
   return {
     ...pipeline,
     ...(known === undefined ? { input: [input!].flat() } : await findPipeline(known).prepare(say)),
+    project: requestProject(pipeline),
     record,
     expect,
     abortedInput: abortedInput ?? expect === 'exactly-once',

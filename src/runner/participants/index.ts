@@ -39,7 +39,10 @@ export const hasService = (experiment: Experiment): boolean =>
   listDeclarations(experiment).some(({ isService }) => isService);
 
 /** @returns why a participant cannot run on such a cluster */
-export const findRefusal = (experiment: Experiment, cluster: 'attached' | 'tokens'): string | undefined =>
+export const findRefusal = (
+  experiment: Experiment,
+  cluster: 'any' | 'attached' | 'tokens',
+): string | undefined =>
   listDeclarations(experiment)
     .map(({ refusals }) => refusals?.[cluster] || undefined)
     .find(Boolean);

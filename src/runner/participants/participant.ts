@@ -49,8 +49,8 @@ export interface Declaration {
   libraries?: readonly ClientLibrary[];
   /** The consumer settings that it reads itself. */
   consumerSettings?: readonly string[];
-  /** Why it cannot run on an attached cluster, and on one that requires tokens. */
-  refusals?: { attached?: string | false; tokens?: string | undefined };
+  /** Why it cannot run on any cluster, on an attached one, and on one that requires tokens. */
+  refusals?: { any?: string | undefined; attached?: string | false; tokens?: string | undefined };
   /** @returns why it cannot run with the method, or in a cluster of this size */
   explainUnfit?(brokers: number, replicationFactor: number): string | undefined;
   /** @throws UsageError if it cannot run with these settings */

@@ -1,5 +1,7 @@
 /** An application that reads one topic and writes another. */
+
 import { join as joinPath } from 'node:path';
+import { describeProject, planProject } from '../../drivers/compose/plan.ts';
 import { findPipeline } from '../../features/pipeline/run/built-in/index.ts';
 import { type PipelineOptions, startPipeline } from '../../features/pipeline/run/pipeline.ts';
 import { listTopics } from '../../features/pipeline/run/topics.ts';
@@ -12,17 +14,25 @@ import {
   expectGuarantee,
   type Pipeline,
   preparePipeline,
+  requestProject,
 } from '../experiment/pipeline.ts';
-import { validatePipelineUse } from '../experiment/pipeline-use.ts';
+import { explainMissedPipeline, validatePipelineUse } from '../experiment/pipeline-use.ts';
 import { lightRates, mergeClientSettings } from '../experiment/workload.ts';
 import type { ParticipantKind } from './participant.ts';
 
 export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
   measures: { part: 'pipeline', addedBy: '--pipeline or --input' },
   validate: ({ method, workload }) => validatePipelineUse(method, workload.pipeline),
-  declare: ({ workload: { pipeline, isLight } }) =>
+  declare: ({ method, workload: { pipeline, isLight } }) =>
     pipeline && {
-      describe: () => [describePipelineLoad(pipeline)],
+      describe: () => [
+        ...(pipeline.compose ? describeProject(requestProject(pipeline)!) : []),
+        describePipelineLoad(pipeline),
+      ],
+      ...(pipeline.compose && {
+        sizes: { serviceLinks: 'compose' },
+        checkSettings: () => void planProject(requestProject(pipeline)!),
+      }),
       expectations: [expectGuarantee(pipeline)],
       extraMs: 25_000,
       leaves: isLight ? 'topics and groups' : 'anything',
@@ -30,6 +40,9 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
       topics: listTopics(pipeline),
       libraries: listOwnLibrary(pipeline),
       refusals: {
+        any: explainMissedPipeline(method, pipeline),
+        attached:
+          pipeline.compose !== undefined && 'a Compose project needs a cluster that kafka-chaos boots for it',
         tokens:
           pipeline.known &&
           `the built-in pipeline ${pipeline.known} cannot log in with tokens; test your own application instead`,
@@ -42,7 +55,7 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
     if (wanted === undefined) return;
     const { report, emit, signal } = scene;
     report.progress('starting the pipeline');
-    const logFileOf = (instance: number) => joinPath(scene.logFolder, `pipeline-${instance}.log`);
+    const logFileOf = (name: number | string) => joinPath(scene.logFolder, `pipeline-${name}.log`);
     const clientSettings = mergeClientSettings(scene.experiment.workload, scene.settings);
     const isOwn = scene.experiment.workload.pipeline?.known === undefined;
     // Like a client program, the team's application gets the names as its file has them.
@@ -50,7 +63,9 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
       clientSettings[role] = toOwnNames(programLibrary('pipeline', ''), clientSettings[role]);
     if (isOwn && Object.keys({ ...scene.settings.producer, ...scene.settings.consumer }).length > 0)
       report.say(
-        'consumer and producer settings affect your application only if it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS',
+        wanted.project
+          ? 'consumer and producer settings do not affect the services of a Compose project'
+          : 'consumer and producer settings affect your application only if it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS',
       );
     const { isLight } = scene.experiment.workload;
     const hasLightRate = isLight && wanted.rate === lightRates.inputsPerSecond;

@@ -15,7 +15,7 @@ import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import { chooseSizes, validateMode } from '../experiment/validate-mode.ts';
 import type { RunPlan } from '../loop/plan.ts';
 import { listSeededTopics } from '../method.ts';
-import { hasService, listDeclarations, participantKinds } from '../participants/index.ts';
+import { findRefusal, hasService, listDeclarations, participantKinds } from '../participants/index.ts';
 import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
 import { addDecryptedLinks, listClusterNeeds } from './service-requests.ts';
@@ -123,6 +123,8 @@ function findObstacle(
   { kafkaVersion, running, missingOnEngine }: WantedCluster,
 ): { reason: string; refusal: string } | undefined {
   const { name, workload } = experiment;
+  const refusal = findRefusal(experiment, 'any');
+  if (refusal !== undefined) return { reason: refusal, refusal: `${name} cannot run: ${refusal}` };
   const missing =
     explainMissingTransactions(workload, kafkaVersion) ??
     (running ? undefined : explainUnbootable(settings, listClusterNeeds(experiment), missingOnEngine));

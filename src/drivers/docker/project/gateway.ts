@@ -64,9 +64,11 @@ export async function startGateway(
       const EndpointConfig = { Aliases: [gatewayHost, ...kafka.hostNames] };
       await docker.getNetwork(network).connect({ Container: container.id, EndpointConfig });
     },
-    // `URL` would encode the braces of a template.
-    toLocalUrl: (url) =>
-      url.replace(/(?<=^http:\/\/([^/?]*@)?)[^/?@]+(?=[/?]|$)/i, `127.0.0.1:${ports[urls.indexOf(url)]}`),
+    toLocalUrl(written) {
+      const url = new URL(written);
+      url.host = `127.0.0.1:${ports[urls.findIndex((each) => new URL(each).host === url.host)]}`;
+      return url.href;
+    },
     async hasSeen(client) {
       const [log, { NetworkSettings }] = await Promise.all([readLog(container), client.inspect()]);
       return Object.values(NetworkSettings.Networks).some(({ IPAddress }) =>

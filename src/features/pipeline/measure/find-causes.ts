@@ -2,9 +2,11 @@
  * Why a pipeline lost records, duplicated them, or stalled. A cause is named only if the history of its
  * consumer group or of its output shows it.
  */
+
 import type { Entry } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
+import { findInvalidRecords, findRepeatedWrites, findStoreLosses } from './handler-causes.ts';
 import { findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
 import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';
 import { findOpenTransactions } from './transaction-causes.ts';
@@ -26,6 +28,7 @@ export function trackOtherFaults(): Fold<OtherFaults> {
       if (entry.type !== 'event') return;
       if (entry.kind === 'action' || entry.kind === 'change-began') found.ofCluster = true;
       if (entry.kind !== 'fault-injected' || 'instance' in entry.evidence) return;
+      if (entry.evidence.of === 'store' || entry.evidence.of === 'input') return;
       if (entry.evidence.of !== 'pipeline') found.ofCluster = true;
       else if (entry.evidence.api !== 'Produce') found.ofGroupRequests = true;
     },
@@ -43,6 +46,9 @@ function findEarlyAnswers({ lost, relay }: CauseEvidence): Cause[] {
 export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExactlyOnce: boolean): Cause[] {
   const found = [
     ...findEarlyAnswers(evidence),
+    ...findInvalidRecords(evidence),
+    ...findStoreLosses(evidence),
+    ...findRepeatedWrites(evidence),
     ...findEarlyCommits(evidence),
     ...findMissingCommits(evidence),
     ...findRemovedMembers(evidence),
@@ -50,14 +56,19 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
     ...findOpenTransactions(evidence),
     ...findLateLeaves(evidence),
   ];
-  const isSlow = found.some(({ kind }) => kind === 'slow-handler');
+  const has = (...kinds: Cause['kind'][]): boolean => found.some(({ kind }) => kinds.includes(kind));
+  const isSlow = has('slow-handler');
   const isProved = (kind: Cause['kind']): boolean => {
+    // The crashes at an invalid record explain whatever else happens to the group.
+    if (has('invalid-record')) return kind === 'invalid-record' || kind === 'early-answer';
+    if (kind === 'not-idempotent') return isExactlyOnce;
+    if (kind === 'early-commit' && has('swallowed-error', 'commit-before-store')) return false;
     if (kind === 'consumer-stopped' || kind === 'early-answer') return true;
     if (faults.ofCluster) return false;
     // A consumer that has dropped out of its group cannot commit, and may crash because of that.
     if (isSlow && (kind === 'crash-before-commit' || kind === 'no-commit-on-rebalance')) return false;
     // With at-least-once delivery, duplicates after a crash are no mistake.
-    if (kind === 'crash-before-commit') return isExactlyOnce;
+    if (kind === 'crash-before-commit') return isExactlyOnce && !has('not-idempotent');
     return kind === 'long-session' || kind === 'open-transaction' || !faults.ofGroupRequests;
   };
   return causeKinds.filter(isProved).flatMap((kind) => found.find((each) => each.kind === kind) ?? []);

@@ -1,4 +1,5 @@
 /** Judges a pipeline by its records alone: did each input come out once, more often, or never? */
+
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
@@ -7,8 +8,10 @@ import { count, countOrNull, findings, ms, msOrNull } from '../../../model/histo
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { guarantees, oddities, outputDefects, pipelineStates } from '../events.ts';
 import { cause } from './cause.ts';
+import { selectErrors, serviceError } from './errors.ts';
 import { findCauses, trackOtherFaults } from './find-causes.ts';
 import { trackGroupHistory } from './group-history.ts';
+import { trackHandlerHistory } from './handler-history.ts';
 import { createPipelineLedger, isMissing, type JudgedInput, listGaps } from './ledger.ts';
 import { measureQueries, queries } from './queries.ts';
 import { measureRequests, requests } from './requests.ts';
@@ -113,6 +116,12 @@ export const pipeline = z
       .array(cause)
       .default([])
       .describe('Why records were lost or duplicated, or why the output stalled; empty without evidence'),
+    errors: z
+      .array(serviceError)
+      .optional()
+      .describe(
+        'The most telling error that each service printed from the first fault on; missing if none did',
+      ),
     before: latency('before the first fault'),
     during: latency('during the faults'),
     after: latency('after the last fault was healed'),
@@ -126,6 +135,8 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
   const ledger = createPipelineLedger();
   const injection = trackInjection();
   const group = trackGroupHistory();
+  const handler = trackHandlerHistory();
+  const printed: EventOf<'pipeline-error'>[] = [];
   const otherFaults = trackOtherFaults();
   const [answers, polls] = [measureRequests(), measureQueries()];
   const odd: EventOf<'odd-input'>[] = [];
@@ -139,11 +150,13 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
     add(entry) {
       injection.add(entry);
       otherFaults.add(entry);
+      handler.add(entry);
       if (began !== undefined && ended === undefined) group.add(entry);
       if (entry.type !== 'event') return;
       for (const fold of [ledger, answers, polls]) fold.add(entry);
       if (entry.kind === 'odd-input') odd.push(entry);
       if (entry.kind === 'pipeline-began') began = entry;
+      if (entry.kind === 'pipeline-error' && ended === undefined) printed.push(entry);
       if (entry.kind === 'pipeline-ended') ended = entry;
       if (entry.kind === 'pipeline-restarted' && began !== undefined && ended === undefined) restarts++;
       if (entry.kind !== 'input' && entry.kind !== 'output') return;
@@ -188,8 +201,10 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
       // An application that has only just started can still be slow. Without a fault, all gaps count.
       const sinceFault = gaps.filter(({ toNs }) => toNs > beganNs || beganNs === Infinity);
       const history = group.result();
+      const errors = selectErrors(printed, beganNs);
       const evidence = {
         ...history,
+        ...handler.result(),
         inputs: named,
         lost: isCaughtUp ? missing : [],
         stalls: gaps.filter(isStall),
@@ -223,6 +238,7 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
         partitions: measureStalls(sinceFault),
         group: problems === null ? measureGroup(sinceFault, history) : null,
         causes: findCauses(evidence, otherFaults.result(), expect === 'exactly-once'),
+        ...(errors.length > 0 && { errors }),
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),
         after: sentIn(lastDoneNs, Infinity),

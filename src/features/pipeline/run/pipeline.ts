@@ -2,6 +2,7 @@
  * A pipeline under test: kafka-chaos writes its input, the application does its work, and kafka-chaos reads
  * its output.
  */
+
 import { UsageError } from '../../../base/errors.ts';
 import { unlessAborted } from '../../../base/promises.ts';
 import type { Say } from '../../../base/say.ts';
@@ -9,8 +10,9 @@ import type { ClientRole, ClientSettings } from '../../../kafka/clients/library.
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { Cluster } from '../../../model/cluster/cluster.ts';
+import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
 import type { PipelineControl } from '../../../model/cluster/pipeline-control.ts';
-import { createEmit, type RunClock } from '../../../model/history/clock.ts';
+import { createEmit, type Emit, type RunClock } from '../../../model/history/clock.ts';
 import type { Entry } from '../../../model/history/entry.ts';
 import { findEndpoint } from '../endpoint.ts';
 import type { Guarantee } from '../events.ts';
@@ -22,9 +24,10 @@ import { startInstances } from './instances.ts';
 import { sendOddInput } from './odd-inputs.ts';
 import { followOutputs, type OutputOptions } from './outputs.ts';
 import { trackProgress } from './progress.ts';
-import { localReach, type ServiceReach } from './reach.ts';
+import { localReach } from './reach.ts';
 import { createRecordFormat, type RecordFunctions } from './records.ts';
 import { findRelay, recordRelay } from './relay.ts';
+import { type Runtime, runAsProcesses, runInCompose } from './runtime.ts';
 import { listTopics, openTopic, requireTopic } from './topics.ts';
 import { learnShape, requireFlowing, untilDelivered, untilFlowing } from './warm-up.ts';
 
@@ -33,6 +36,8 @@ export interface PipelineOptions extends OutputOptions {
   input: readonly string[];
   /** A command line for the shell. Missing for an application that runs already. */
   command?: string | undefined;
+  /** Instead of a command. */
+  project?: ProjectRequest | undefined;
   instances: number;
   record: string | RecordFunctions;
   rate: number;
@@ -47,14 +52,12 @@ export interface PipelineOptions extends OutputOptions {
 }
 
 interface PipelineScene {
-  cluster: Pick<Cluster, 'access' | 'clientAccess'>;
+  cluster: Pick<Cluster, 'access' | 'clientAccess' | 'compose' | 'requests'>;
   admin: Admin;
   clock: RunClock;
   /** For topics that do not exist. Without it, they have to. */
   shape?: Omit<TopicSpec, 'name'> | undefined;
-  /** For a service that does not run on this machine. */
-  reach?: ServiceReach | undefined;
-  logFileOf?: ((instance: number) => string) | undefined;
+  logFileOf?: ((name: number | string) => string) | undefined;
   /** The application gets them in its environment. */
   clientSettings?: Record<ClientRole, ClientSettings>;
   record(entry: Entry): void;
@@ -81,9 +84,9 @@ export async function startPipeline(
   scene: PipelineScene,
   options: PipelineOptions,
 ): Promise<RunningPipeline> {
-  const { cluster, admin, clock, reach = localReach } = scene;
+  const { cluster, admin, clock } = scene;
   const { access } = cluster;
-  const { input, command, rate, expect, anyOrder, patienceMs } = options;
+  const { input, rate, expect, anyOrder, patienceMs } = options;
   const [output, deadLetters] = [[options.output ?? []].flat(), [options.deadLetters ?? []].flat()];
   const endpoint = findEndpoint(input);
   const isHttp = endpoint !== undefined;
@@ -101,6 +104,10 @@ export async function startPipeline(
   const format = createRecordFormat(options.record, input, partitions);
   if (format.check !== undefined && (isHttp || options.outputCommand !== undefined))
     throw new UsageError('a "check" function needs topics as the input and the output');
+  // If the application is already running, its consumer group cannot be distinguished from other groups.
+  const groups = (options.command ?? options.project) === undefined ? undefined : await expectGroups(admin);
+  const runtime = cleanUp.use(await openRuntime({ ...scene, emit, signal }, options));
+  const reach = runtime?.reach ?? localReach;
   const progress = trackProgress();
   const outputs = await followOutputs({ access, admin, format, progress, reach, clock, emit }, options);
   cleanUp.defer(outputs.stop);
@@ -117,24 +124,8 @@ export async function startPipeline(
     },
   });
   cleanUp.defer(inputs.close);
-  // If the application is already running, its consumer group cannot be distinguished from other groups.
-  const groups = command === undefined ? undefined : await expectGroups(admin);
   const app =
-    command === undefined
-      ? undefined
-      : startInstances({
-          ...{ command, admin, clock, emit, signal },
-          count: options.instances,
-          access: cluster.clientAccess,
-          environment: {
-            KAFKA_CHAOS_INPUT: input.join(','),
-            KAFKA_CHAOS_OUTPUT: output.join(','),
-            KAFKA_CHAOS_CONSUMER_SETTINGS: JSON.stringify(scene.clientSettings?.consumer ?? {}),
-            KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(scene.clientSettings?.producer ?? {}),
-          },
-          logFileOf: scene.logFileOf,
-        });
-  cleanUp.defer(async () => await app?.close());
+    runtime && (await startInstances(runtime, { admin, clock, emit, signal, count: options.instances }));
 
   const parts = { app, inputs, outputs, inputTopics, progress, format, isHttp, rate, patienceMs, signal };
   inputs.write('warm-up', options.warmUpRate);
@@ -172,6 +163,7 @@ export async function startPipeline(
     sendOddInput: (oddity) => sendOddInput(oddity, read[0], { ...parts, access, emit }),
     group,
     instances: app?.instances ?? [],
+    store: runtime?.store,
     canSignal: async (instance) => (await app?.canSignal(instance)) ?? false,
     join: async (instance) => await app?.join(instance),
     untilFlowing: (atMostMs) => untilFlowing(parts, atMostMs),
@@ -184,4 +176,21 @@ export async function startPipeline(
     },
     [Symbol.asyncDispose]: () => running.disposeAsync(),
   };
+}
+
+/** @returns undefined for an application that runs already */
+async function openRuntime(
+  scene: PipelineScene & { emit: Emit },
+  { project, command, input, output = [] }: PipelineOptions,
+): Promise<Runtime | undefined> {
+  const { cluster, clientSettings } = scene;
+  if (project !== undefined) return await runInCompose(project, cluster.compose, scene);
+  if (command === undefined) return undefined;
+  const variables = {
+    KAFKA_CHAOS_INPUT: input.join(','),
+    KAFKA_CHAOS_OUTPUT: [output].flat().join(','),
+    KAFKA_CHAOS_CONSUMER_SETTINGS: JSON.stringify(clientSettings?.consumer ?? {}),
+    KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(clientSettings?.producer ?? {}),
+  };
+  return runAsProcesses(command, cluster.requests?.serviceAccess ?? cluster.clientAccess, variables, scene);
 }

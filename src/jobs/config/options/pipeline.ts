@@ -38,6 +38,9 @@ export function readPipelineFlags(
   const result = output ?? outputCommand;
   const abortedInput = flags.abortedInput === false ? false : undefined;
   const given = {
+    compose: flags.compose,
+    service: flags.service,
+    store: flags.store,
     record,
     deadLetters: splitNames(flags.deadLetters),
     expect,
@@ -55,8 +58,10 @@ export function readPipelineFlags(
     );
   if ((input === undefined) !== (result === undefined))
     throw new UsageError('--input and --output must be used together; --output-command can replace --output');
-  if (input !== undefined && command === undefined && !mayRunAlready)
-    throw new UsageError('--input requires --app with the command that starts your application');
+  if (input !== undefined && (command ?? flags.compose) === undefined && !mayRunAlready)
+    throw new UsageError(
+      '--input requires --app with the command that starts your application, or --compose',
+    );
   return (ofExperiment, defaultRate) => {
     if (!isChosen && ofExperiment === undefined) {
       if (Object.keys(details).length === 0) return {};

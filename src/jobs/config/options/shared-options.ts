@@ -251,6 +251,15 @@ export const pipeline = {
     'test a built-in pipeline instead of your own, such as streams (see "list pipelines")',
     oneOf(pipelineNames),
   ),
+  compose: text(
+    '<file>',
+    'Compose file that starts your application, instead of --app; a separate copy of the project runs with the test cluster in the place of its broker',
+  ),
+  service: text('<name>', 'the service of the Compose file that faults kill, freeze and redeploy'),
+  store: text(
+    '<name>',
+    'the service of the Compose file that has the results, such as a database; --output-command runs in it, and faults can stop it',
+  ),
   ...ownPipeline,
   instances: option(
     '<n>',

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
+import { findEndpoint } from '../../../features/pipeline/endpoint.ts';
 import {
   type ClientChoice,
   findLibrary,
@@ -9,10 +10,12 @@ import {
   listInstalledLibraries,
   nameProgram,
 } from '../../../kafka/clients/index.ts';
+import { defaultSizes } from '../../../model/cluster/mode.ts';
 import { replicateTopics } from '../../../model/cluster/settings.ts';
 import { isPath } from '../../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import { loadRecord } from '../../../runner/experiment/pipeline-record.ts';
+import { aimAtStore } from '../../../runner/experiment/pipeline-use.ts';
 import {
   fitToLimit,
   lightRates,
@@ -76,7 +79,7 @@ export async function readWorkloadFlags(
   if (flags.record !== undefined) await loadRecord(flags.record);
   const changeMirror = readMirrorFlags(flags, say);
   const changeLoad = readLoadFlags(flags);
-  const addWorkload = (experiment: Experiment): Experiment =>
+  const addClients = (experiment: Experiment): Experiment =>
     changeLoad({
       ...experiment,
       // A cluster that runs already has its own settings, and so has a team.
@@ -86,6 +89,10 @@ export async function readWorkloadFlags(
             ...experiment.settings,
             broker: {
               ...replicateTopics(flags.brokers ?? experiment.sizes.brokers),
+              // The topic behind an API is often created automatically. A fault of one broker could miss a single partition.
+              ...(findEndpoint(flags.input) && {
+                'num.partitions': String(flags.brokers ?? experiment.sizes.brokers ?? defaultSizes.brokers),
+              }),
               ...experiment.settings.broker,
             },
           },
@@ -103,6 +110,10 @@ export async function readWorkloadFlags(
         ),
       },
     });
+  const addWorkload = (experiment: Experiment): Experiment => {
+    const added = addClients(experiment);
+    return { ...added, method: aimAtStore(added.method, added.workload.pipeline) };
+  };
   return { addWorkload, clients: applications.map((each) => each.client), notChecked };
 }
 

@@ -18,6 +18,7 @@ export const omit = (values: Values, names: readonly string[]): Values =>
   Object.fromEntries(Object.entries(values).filter(([name]) => !names.includes(name)));
 
 const ofPipeline = Object.keys(pipeline);
+const ofCompose = ['compose', 'service', 'store'];
 const ofApplication = Object.keys(application);
 
 /** An option replaces these, besides itself. */
@@ -28,7 +29,8 @@ const replaces: Readonly<Record<string, readonly string[]>> = {
   kafka: ['image'],
   image: ['kafka'],
   pipeline: [...ofApplication, ...ofPipeline],
-  app: ['pipeline', 'parallel'],
+  app: ['pipeline', 'parallel', ...ofCompose],
+  compose: ['pipeline', ...ofApplication],
   input: ['pipeline'],
   output: ['outputCommand'],
   outputCommand: ['output'],
@@ -72,6 +74,7 @@ export function fitToExistingCluster(values: Values, typed: Values): Values {
     ...Object.keys({ ...bothModes, ...testCluster, ...clusterSetup }),
     ...['keep', 'parallel', 'clusters', 'alerts'],
     ...ofApplication,
+    ...ofCompose,
     ...(typed.input === undefined ? ofPipeline : ['output', 'outputCommand']),
     ...Object.keys(load),
     ...(typed.load === undefined ? ['loadImage'] : []),

@@ -8,7 +8,7 @@ import {
   formatKnown,
   pluralize,
 } from '../../../base/text/words.ts';
-import { describePipeline } from '../../../features/pipeline/statements.ts';
+import { describePipeline, describeWaiting } from '../../../features/pipeline/statements.ts';
 import { getJudgedReads } from '../../../judge/results/checks/availability.ts';
 import { findLongestOutage, formatWindow } from '../../../judge/results/checks/unavailability.ts';
 import {
@@ -51,12 +51,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const rows = [
     ...(run.pipeline === null
       ? []
-      : [
-          [
-            'Pipeline',
-            `${describePipeline(run.pipeline)}; no output for up to ${formatDuration(run.pipeline.silenceMs)}`,
-          ],
-        ]),
+      : [['Pipeline', `${describePipeline(run.pipeline)}; ${describeWaiting(run.pipeline)}`]]),
     ['Producers', ofProducers],
     ...(consume === null ? [] : [['Consumers', ofConsumers]]),
     ...(isMeasuredTopicFragile(run)

@@ -1,0 +1,12 @@
+kafka: 3.9.2
+mode: kraft-combined
+compose: compose.yaml
+service: worker
+store: db
+input: http://api:8080/orders
+record: '{"id":"{id}","cents":1990}'
+output-command: psql -U postgres -Atc 'select order_id from invoices'
+patience: 40s
+max-outage: 30s
+max-planned-outage: 10s
+upgrade: { to: 4.4.0 }

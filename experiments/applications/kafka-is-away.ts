@@ -1,0 +1,20 @@
+import { defineEssential, intact } from 'kafka-chaos';
+
+const experiment = defineEssential({
+  name: 'kafka-is-away',
+  shows:
+    'Makes all brokers unreachable until producers give up. An API that answers before the acknowledgement loses the requests that it has accepted.',
+  suites: ['applications'],
+  workload: { pipeline: { known: 'java-loop' } },
+  method: [
+    { do: 'inject', fault: 'cut', target: { from: 'clients', to: { allOf: 'broker' } } },
+    // By default, delivery.timeout.ms is 2 minutes in Java, and 5 minutes in librdkafka.
+    { do: 'wait', durationMs: 310_000 },
+    { do: 'heal' },
+    { do: 'await-output', atMostMs: 120_000 },
+  ],
+  forcesOutage: true,
+});
+
+// Kafka cannot recover while this fault lasts.
+export default { ...experiment, expectations: intact };

@@ -1,0 +1,28 @@
+/** Writes a record that a service does not expect. Its offset is the proof. */
+import { z } from 'zod';
+import { EnvironmentError } from '../base/errors.ts';
+import { defineFault } from './fault.ts';
+
+export const oddRecord = defineFault({
+  kind: 'odd-record',
+  summary: 'writes an invalid or a repeated record to the topic that the pipeline reads; needs no healing',
+  target: 'cluster',
+  needs: [],
+  needsPipeline: 'input',
+  isMomentary: true,
+  parameters: z.strictObject({
+    is: z
+      .enum(['invalid', 'repeated'])
+      .default('invalid')
+      .describe('invalid (no parser accepts its value) or repeated (a second copy of a recent input)'),
+  }),
+  async inject({ pipeline }, _, { is }) {
+    if (!pipeline?.input.length)
+      throw new EnvironmentError(
+        'the fault cannot hit your service, because kafka-chaos found no single topic from which it reads the inputs',
+      );
+    const written = await pipeline.sendOddInput(is);
+    if (written === undefined) throw new EnvironmentError(`Kafka did not acknowledge the ${is} record`);
+    return { evidence: { of: 'input', ...written }, undo: async () => {}, awaitHealed: async () => ({}) };
+  },
+});

@@ -1,0 +1,121 @@
+/** How the application of a pipeline runs: as processes of this machine, or in a Compose project. */
+import { StartError, UsageError } from '../../../base/errors.ts';
+import type { Say } from '../../../base/say.ts';
+import { writeClientFiles } from '../../../kafka/access/client-files.ts';
+import { openLogFile } from '../../../kafka/workloads/log-file.ts';
+import { holdsKafkaClients } from '../../../kafka/workloads/signal-reach.ts';
+import { explainFailedStart, findCause } from '../../../kafka/workloads/start-failure.ts';
+import { type Supervised, supervise } from '../../../kafka/workloads/supervise.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type {
+  ComposeProjects,
+  ProjectRequest,
+  RunningProject,
+} from '../../../model/cluster/compose-project.ts';
+import type { Emit } from '../../../model/history/clock.ts';
+import { recordErrors } from './errors.ts';
+import { localReach, type ServiceReach } from './reach.ts';
+
+export interface Runtime extends Pick<RunningProject, 'addInstance' | 'store'>, AsyncDisposable {
+  /** For messages. */
+  name: string;
+  /** After so many exits during startup, the application does not work. */
+  maxStarts: number;
+  reach: ServiceReach;
+  /** Adds to a problem what the application has printed about it. */
+  explain(problem: string): string;
+}
+
+interface RuntimeScene {
+  /** For an instance or a service. Without it, the output is not kept. */
+  logFileOf?: ((name: number | string) => string) | undefined;
+  emit: Emit;
+  say: Say;
+  signal: AbortSignal;
+}
+
+export function runAsProcesses(
+  command: string,
+  access: Access,
+  variables: Readonly<Record<string, string>>,
+  { logFileOf, emit }: Pick<RuntimeScene, 'logFileOf' | 'emit'>,
+): Runtime {
+  const files = writeClientFiles(access);
+  const processes: Supervised[] = [];
+  const onLine = recordErrors('the application', emit);
+  return {
+    name: `the application "${command}"`,
+    maxStarts: 3,
+    reach: localReach,
+    store: undefined,
+    async addInstance(reportExit) {
+      const number = processes.length + 1;
+      const environment = { ...files.environment, ...variables, KAFKA_CHAOS_INSTANCE: String(number) };
+      const onExit = (reason: string): boolean => {
+        reportExit(reason);
+        return true;
+      };
+      const instance = supervise({ command, environment, logFile: logFileOf?.(number), onLine, onExit });
+      processes.push(instance);
+      return {
+        ...instance,
+        hasConnected: () => holdsKafkaClients(instance.listGroups(), access.bootstrapServers),
+      };
+    },
+    explain: (problem) =>
+      explainFailedStart({ problem, output: processes[0]!.lastOutput(), logFile: logFileOf?.(1), access }),
+    async [Symbol.asyncDispose]() {
+      await Promise.all(processes.map((instance) => instance.close()));
+      files[Symbol.dispose]();
+    },
+  };
+}
+
+/** @throws StartError with the output of the services if the project does not start */
+export async function runInCompose(
+  request: ProjectRequest,
+  projects: ComposeProjects | undefined,
+  { logFileOf, emit, say, signal }: RuntimeScene,
+): Promise<Runtime> {
+  if (projects === undefined)
+    throw new UsageError('a Compose project needs a cluster that was booted for it');
+  const logFiles = new DisposableStack();
+  const openLog = (service: string) => ({
+    ...logFiles.adopt(openLogFile(logFileOf?.(service)), (log) => log.close()),
+    recordError: recordErrors(service, emit),
+  });
+  const logs = new Map<string, ReturnType<typeof openLog>>();
+  const onLine = (service: string, line: string): void => {
+    const log = logs.get(service) ?? openLog(service);
+    logs.set(service, log);
+    log.write(line);
+    // A store that a fault stops complains about that.
+    if (service !== request.store) log.recordError(line);
+  };
+  const explain = (problem: string): string =>
+    [
+      problem,
+      ...Array.from(
+        logs,
+        ([service, log]) => `From the output of ${service}: ${findCause(log.last()) ?? ''}`,
+      ),
+      ...(logFileOf && logs.size > 0 ? [`Logs: ${logFileOf('*')}`] : []),
+      'In the test, containers reach only each other and Kafka, volumes are empty, and mounted files are read-only.',
+    ].join('\n');
+  const project = await projects.start(request, { onLine, say, signal }).catch((error) => {
+    logFiles.dispose();
+    throw error instanceof StartError && logs.size > 0 ? new StartError(explain(error.message)) : error;
+  });
+  return {
+    ...project,
+    name: `the service ${request.service}`,
+    // Many services exit until their database is ready, and rely on their restart policy.
+    maxStarts: 20,
+    reach: { mapUrl: project.toLocalUrl, mapCommand: project.commandInStore },
+    explain,
+    async [Symbol.asyncDispose]() {
+      using _ = logFiles;
+      await project[Symbol.asyncDispose]();
+    },
+  };
+}

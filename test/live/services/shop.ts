@@ -1,0 +1,54 @@
+/** Copies of the example shop, and the programs that run in them. */
+import { spawn } from 'node:child_process';
+import { delimiter, dirname, isAbsolute, join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import { createFolder, readFolder } from '../../jobs/init/folder.ts';
+import { userDockerHost } from '../engine.ts';
+import { findCompose } from '../find-compose.ts';
+import { follow, type Running } from '../follow.ts';
+
+/** Replaces a text in a file of the shop. */
+export type Edit = [file: string, before: string, after: string];
+
+export interface Shop {
+  chaos(...args: string[]): Running;
+  /** @returns the standard output */
+  compose(...args: string[]): Promise<string>;
+}
+
+const root = join(import.meta.dirname, '../../..');
+const source = join(root, 'docs/examples/compose-shop');
+
+export async function copyShop(...edits: Edit[]): Promise<Shop> {
+  const found = await findCompose();
+  if ('missing' in found) throw new Error(found.missing);
+  const files = readFolder(source);
+  for (const [file, before, after] of edits) {
+    expect(files[file]).toContain(before);
+    files[file] = files[file]!.replace(before, after);
+  }
+  const cwd = createFolder(files);
+  const PATH = [...found.command.filter(isAbsolute).map(dirname), process.env.PATH].join(delimiter);
+  const wrapper = process.env.KAFKA_CHAOS_IMAGES === 'build' ? join(source, 'without-registry.sh') : 'env';
+  const env = { ...process.env, PATH, DOCKER_HOST: userDockerHost, COMPOSE_PROJECT_NAME: 'original-shop' };
+  const start = (...command: string[]): Running =>
+    follow(spawn(wrapper, command, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] }));
+  return {
+    chaos(...args) {
+      const running = start(process.execPath, join(root, 'src/cli.ts'), ...args);
+      onTestFinished(async () => {
+        running.process.kill();
+        await running.ended;
+      });
+      return running;
+    },
+    compose: (...args) => expectExit(start(...found.command, ...args), 0),
+  };
+}
+
+/** @returns the standard output, on one line */
+export async function expectExit({ ended }: Running, expected: number): Promise<string> {
+  const { status, stdout, stderr } = await ended;
+  expect(status, stderr + stdout).toBe(expected);
+  return stdout.replaceAll(/\s+/g, ' ').trim();
+}
