@@ -23,6 +23,6 @@ export const oddRecord = defineFault({
       );
     const written = await pipeline.sendOddInput(is);
     if (written === undefined) throw new EnvironmentError(`Kafka did not acknowledge the ${is} record`);
-    return { evidence: { of: 'input', ...written }, undo: async () => {}, awaitHealed: async () => ({}) };
+    return { evidence: { of: 'input', is, ...written }, undo: async () => {}, awaitHealed: async () => ({}) };
   },
 });

@@ -17,7 +17,7 @@ interface Listener {
 }
 
 const brokerImage = /^(kafka(-native)?|cp-(enterprise-)?kafka|cp-server|confluent-local|redpanda)$/;
-const brokerCommand = /kafka-server-start|\bredpanda start\b|\/docker\/run\b|\/kafka\/run\.sh/;
+const brokerCommand = /kafka-server-start|\bredpanda start\b/;
 
 const getCommand = ({ entrypoint, command }: ComposeService): string =>
   [entrypoint ?? [], command ?? []].flat().join(' ');

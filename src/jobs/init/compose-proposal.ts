@@ -28,7 +28,7 @@ export function proposeCompose(): ComposeProposal | undefined {
   }
 }
 
-/** @throws UsageError if the project has no Kafka that can be replaced, or no service that uses it */
+/** @throws UsageError if the project has no Kafka that can be replaced, or nothing else */
 export function proposeLines(file: string, model: ComposeModel): ComposeProposal {
   const { brokers, quorum, hostNames } = findKafka(model, file);
   const others = Object.entries(model.services).filter(([name]) => ![...brokers, ...quorum].includes(name));
@@ -37,8 +37,8 @@ export function proposeLines(file: string, model: ComposeModel): ComposeProposal
   const clients = others.filter(([, service]) => hostNames.some((host) => uses(service, host)));
   const built = clients.filter(([, { build }]) => build);
   // A service without a port is more likely to be the consumer.
-  const worker = built.find(([, { ports }]) => !ports) ?? built[0] ?? clients[0];
-  if (worker === undefined) throw new UsageError(`none of them refers to ${brokers[0]}`);
+  const worker = built.find(([, { ports }]) => !ports) ?? built[0] ?? clients[0] ?? others[0];
+  if (worker === undefined) throw new UsageError('the file has only Kafka');
   const api = built.find(([, { ports }]) => ports?.length);
   const stores = others.filter(([, service]) => storeImage.test(getImageName(service)));
   const store = stores.find(([name]) => uses(worker[1], name)) ?? stores[0];

@@ -1,4 +1,5 @@
 /** The text of a new kafka-chaos.yaml. */
+import { proposeCompose } from './compose-proposal.ts';
 import { stringify } from 'yaml';
 import { docsPath } from '../../base/installation.ts';
 import { pluralize } from '../../base/text/words.ts';
@@ -13,12 +14,14 @@ export function draftProject({ original, client, paths, files, notes }: FoundSet
   const cluster = chooseTestCluster(original);
   const { kafka, mode, brokers, security } = cluster;
   const summary = `Kafka ${kafka.value}, ${modeNames[mode.value]}, ${pluralize(brokers.value, 'broker')}, ${security.value ?? 'PLAINTEXT'}`;
+const compose = proposeCompose();
   const unread = `The settings of ${mode.value === 'zk' ? 'ZooKeeper itself' : 'the controllers themselves'} were not read. If you have changed any, add them to "set" in ${projectPath}.`;
   return {
-    files: [{ path: projectPath, text: formatProjectFile(cluster, paths, client), summary }, ...files],
+    files: [{ path: projectPath, text: formatProjectFile(cluster, paths, client, compose?.text), summary }, ...files],
     notes: [
       ...Object.values(cluster).flatMap(({ note }) => note ?? []),
       ...notes,
+...(compose ? [compose.note] : []),
       ...(mode.value === 'kraft-combined' ? [] : [unread]),
     ],
   };
@@ -55,10 +58,17 @@ const withKRaft = {
   },
 };
 
+const exampleService = `# Your service, the topics that it reads and writes, and its guarantee.
+# app: python invoices.py
+# input: orders
+# output: invoices
+# expect: at-least-once`;
+
 function formatProjectFile(
   cluster: TestCluster,
   paths: FoundSetup['paths'],
   client: string | undefined,
+service = exampleService,
 ): string {
   const { setting, maxOutage } = cluster.mode.value === 'zk' ? withZooKeeper : withKRaft;
   const entries = Object.entries(cluster).map(([key, choice]) => formatEntry(key, choice));
@@ -77,11 +87,7 @@ ${formatEntry('topics', { value: paths.topics })}
 ${formatEntry('client-config', { value: paths.clientConfig })}
 ${formatEntry('client', { value: client })}
 
-# Your service, the topics that it reads and writes, and its guarantee.
-# app: python invoices.py
-# input: orders
-# output: invoices
-# expect: at-least-once
+${service}
 
 # Your objectives: the longest outage that you accept, and limits for other metrics.
 ${formatEntry('max-outage', maxOutage)}

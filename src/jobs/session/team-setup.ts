@@ -109,9 +109,11 @@ function listUnusedParts(command: string, options: SetupOptions, project: Projec
       : 'the project file does not start it with these options';
   const lacksService =
     ['app', 'compose'].some(isUnused) && (options.input ?? options.appHealth) === undefined;
+  const lacksLogin = options.compose !== undefined && /SSL|SASL/i.test(`${options.security}`);
   const lacksClients = isUnused('client-config') || (isUnused('client') && options.client === undefined);
   return [
     ...(lacksService ? [{ subject: 'your service', reason }] : []),
+...(lacksLogin ? [{ subject: 'the TLS and login of your service', reason: 'in Compose, it connects without them' }] : []),
     ...(lacksClients ? [{ subject: 'your client settings', reason }] : []),
   ];
 }

@@ -37,7 +37,6 @@ const faultVerbs: Record<string, string> = {
   'stop-app': 'shut down',
   'pause-store': 'froze the store',
   'stop-store': 'shut down the store',
-  'odd-record': 'wrote an invalid or repeated record',
   latency: 'delayed',
   'limit-data': 'limited the bytes per connection of',
   'lose-metadata': 'deleted the metadata log of',
@@ -92,6 +91,7 @@ function describeFault(fault: Run['faults'][number]): string {
   if (hasEffect(kind, 'forgets connections'))
     return `silently dropped connections that were idle for ${formatDuration(Number(evidence['idle ms']))}, on ${nameTargets(fault)}`;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
+  if (evidence.of === 'input') return `wrote one ${evidence.is} record to ${evidence.source}, at offset ${evidence.offset}`;
   const directories = listFailedDirectories(fault);
   if (directories.length > 0) return directories.map(describeDirectory).join('; ');
   const led = Number(evidence['partitions led'] ?? 0);

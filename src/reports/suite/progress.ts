@@ -1,6 +1,6 @@
 /** How far a suite is, as a line after each of its runs. */
 
-import { formatDuration, formatLongDuration } from '../../base/text/words.ts';
+import { formatLongDuration } from '../../base/text/words.ts';
 import { describeWaiting } from '../../features/pipeline/statements.ts';
 import { hasLeftCluster } from '../../judge/results/features.ts';
 import { getFinalResults, nameVariant, shortenSettings } from '../../judge/results/outcomes.ts';

@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest';
+import { findKafka } from '../../../src/drivers/compose/brokers.ts';
+import { isolateProject } from '../../../src/drivers/compose/isolate.ts';
+import type { ComposeModel, ComposeService } from '../../../src/drivers/compose/model.ts';
+import { planProject } from '../../../src/drivers/compose/plan.ts';
+import { proposeLines } from '../../../src/jobs/init/compose-proposal.ts';
+import { createFolder } from '../../jobs/init/folder.ts';
+
+type Services = ComposeModel['services'];
+
+const kafka = { image: 'apache/kafka:4.0.0' };
+const request = { file: 'compose.yaml', service: 'app', urls: [] };
+const plan = (services: Services, changes = {}) => planProject({ ...request, ...changes }, { services: { kafka, app: {}, ...services } });
+const bind = (source: string, target: string) => ({ type: 'bind', source, target });
+
+test.each<[ComposeService, number[]]>([
+  [kafka, [9092]],
+  [{ image: 'redpandadata/redpanda', command: ['redpanda', 'start', '--kafka-addr in://0.0.0.0:7000'] }, [7000]],
+  [
+    {
+      image: 'our/own',
+      environment: {
+        KAFKA_CFG_ADVERTISED_LISTENERS: 'IN://bus:29092,OUT://localhost:9094',
+        KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: 'IN:PLAINTEXT,OUT:SASL_SSL',
+      },
+    },
+    [29092],
+  ],
+])('finds the broker %j among services that look like one', (bus, ports) => {
+  const services = {
+    bus: { ...bus, container_name: 'main-bus', depends_on: { zk: {} } },
+    zk: { image: 'zookeeper' },
+    'solr-keeper': { image: 'zookeeper' },
+    topics: { ...kafka, command: ['sh', 'create.sh'] },
+    connect: { image: 'confluentinc/cp-kafka-connect', command: ['/etc/confluent/docker/run'] },
+    ui: { image: 'kafbat/kafka-ui' },
+  };
+  expect(findKafka({ services }, '')).toEqual({ brokers: ['bus'], quorum: ['zk'], hostNames: ['bus', 'main-bus'], ports });
+});
+
+test.each<[string, Services, object?]>([
+  ['has no Kafka broker', { kafka: { image: 'rabbitmq' } }],
+  ['several Kafka clusters', { other: { ...kafka, environment: { KAFKA_ZOOKEEPER_CONNECT: 'b:2181' } } }],
+  ['accepts only SSL', { kafka: { environment: { KAFKA_ADVERTISED_LISTENERS: 'SSL://kafka:9093' } } }],
+  ['app has network_mode: host', { app: { network_mode: 'host' } }],
+  ['db uses "privileged"', { app: { depends_on: { db: {} } }, db: { privileged: true } }],
+  ['app mounts /srv/db.sock', { app: { volumes: [bind('/srv/db.sock', '/db.sock')] } }],
+  ['volumes of another container', { app: { volumes_from: ['container:db'] } }],
+  ['fixed IP address', { app: { networks: { default: { ipv4_address: '192.0.2.1' } } } }],
+  ['no service db besides Kafka; use one of these: app', {}, { store: 'db' }],
+  ['is not a service of compose.yaml', {}, { urls: ['http://localhost:8080/orders'] }],
+])('refuses a project: %s', (message, services, changes) => {
+  expect(() => plan(services, changes ?? {})).toThrow(message);
+});
+
+test('leaves out other profiles, and what cannot be kept apart and is not needed', () => {
+  const { model, leftOut } = plan({ agent: { pid: 'host' }, debug: { profiles: ['debug'] }, cache: {} });
+  expect(Object.keys(model.services)).toEqual(['app', 'cache']);
+  expect(leftOut).toEqual(['agent does not start, because agent has pid: host']);
+});
+
+test('the copy has none of the names, ports, tags and writable folders of the original', () => {
+  const folder = createFolder();
+  const { model } = plan({
+    app: { image: 'real-app', build: { tags: ['real-tag'] }, depends_on: { kafka: {} }, volumes: [bind(folder, '/app')] },
+    job: { image: 'real-app', labels: { route: 'real-route' }, ports: [{ target: 80 }] },
+    db: { container_name: 'pg', networks: { back: null }, volumes: [bind(folder, '/var/lib/mysql')], tmpfs: ['/wal:size=1g'] },
+  });
+  const volumes = { data: { name: 'real-data', external: true, driver_opts: { device: '/real-disk' } } };
+  const original = { ...model, name: 'real-shop', volumes, networks: { back: { name: 'real-net' } } };
+  const labels = { owner: 'test' };
+  const copy = isolateProject(original, { name: 'copy', service: 'app', store: 'db', labels });
+  expect(JSON.stringify(copy)).not.toMatch(/real-|ports|container_name|tmpfs|"kafka"/);
+  expect(copy).toMatchObject({
+    networks: { back: { internal: true, labels } },
+    volumes: { data: { labels } },
+    services: {
+      app: { labels, restart: 'no', volumes: [{ read_only: true }] },
+      job: { image: copy.services.app!.image },
+      db: { networks: { back: { aliases: ['db', 'pg'] } }, volumes: [{ type: 'volume' }, { type: 'volume' }] },
+    },
+  });
+});
+
+test('init proposes the worker, the API and the database', () => {
+  const client = { build: {}, environment: { BROKERS: 'kafka:9092' } };
+  const pg = { image: 'postgres:17', environment: { POSTGRES_USER: 'shop' } };
+  const services = { kafka, web: { ...client, ports: [{ target: 3000 }] }, billing: client, pg };
+  expect(proposeLines('compose.yaml', { services }).text).toMatch(
+    /service: billing\n# input: http:\/\/web:3000\/.*store: pg\n# output-command: psql -U shop /s,
+  );
+});
