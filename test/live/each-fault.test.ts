@@ -91,9 +91,11 @@ const groups: Group[] = [
 
 test('every fault is in a group', () => {
   const tested = groups.flatMap(({ injections }) => injections.map(({ fault }) => fault));
-  // test/live/kubernetes has the faults of pods, and test/live/regions that of MirrorMaker.
+  // test/live/kubernetes has the faults of pods, test/live/regions that of MirrorMaker, and
+  // test/live/services those of stores and records.
+  const elsewhere = ['kill-mirror', 'stop-store', 'pause-store', 'odd-record'];
   const ofDocker = faults.filter(
-    ({ kind, needs }) => kind !== 'kill-mirror' && !needs.some((each) => podAbilities.includes(each)),
+    ({ kind, needs }) => !elsewhere.includes(kind) && !needs.some((each) => podAbilities.includes(each)),
   );
   expect(tested.sort()).toEqual(ofDocker.map(({ kind }) => kind).sort());
 });

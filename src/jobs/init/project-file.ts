@@ -1,9 +1,10 @@
 /** The text of a new kafka-chaos.yaml. */
-import { proposeCompose } from './compose-proposal.ts';
+
 import { stringify } from 'yaml';
 import { docsPath } from '../../base/installation.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
+import { proposeCompose } from './compose-proposal.ts';
 import type { Draft } from './draft.ts';
 import type { FoundSetup } from './original.ts';
 import { type Choice, chooseTestCluster, type TestCluster } from './test-cluster.ts';
@@ -14,14 +15,17 @@ export function draftProject({ original, client, paths, files, notes }: FoundSet
   const cluster = chooseTestCluster(original);
   const { kafka, mode, brokers, security } = cluster;
   const summary = `Kafka ${kafka.value}, ${modeNames[mode.value]}, ${pluralize(brokers.value, 'broker')}, ${security.value ?? 'PLAINTEXT'}`;
-const compose = proposeCompose();
+  const compose = proposeCompose();
   const unread = `The settings of ${mode.value === 'zk' ? 'ZooKeeper itself' : 'the controllers themselves'} were not read. If you have changed any, add them to "set" in ${projectPath}.`;
   return {
-    files: [{ path: projectPath, text: formatProjectFile(cluster, paths, client, compose?.text), summary }, ...files],
+    files: [
+      { path: projectPath, text: formatProjectFile(cluster, paths, client, compose?.text), summary },
+      ...files,
+    ],
     notes: [
       ...Object.values(cluster).flatMap(({ note }) => note ?? []),
       ...notes,
-...(compose ? [compose.note] : []),
+      ...(compose ? [compose.note] : []),
       ...(mode.value === 'kraft-combined' ? [] : [unread]),
     ],
   };
@@ -68,7 +72,7 @@ function formatProjectFile(
   cluster: TestCluster,
   paths: FoundSetup['paths'],
   client: string | undefined,
-service = exampleService,
+  service = exampleService,
 ): string {
   const { setting, maxOutage } = cluster.mode.value === 'zk' ? withZooKeeper : withKRaft;
   const entries = Object.entries(cluster).map(([key, choice]) => formatEntry(key, choice));

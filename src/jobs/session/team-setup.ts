@@ -21,7 +21,7 @@ import { comparisons, plannedChanges } from '../config/project/project.ts';
 export const defaultPlannedOutageMs = 10_000;
 
 /** The options of a command, with the values of the project file. */
-export type SetupOptions = WorkloadOptions & { suite?: string | undefined; faultIn?: string[] | undefined };
+export type SetupOptions = WorkloadOptions & { suite?: string | undefined; faultIn?: string[] | undefined; security?: string | undefined };
 
 export interface TeamSetup {
   /** The broker configuration and the topics. */
@@ -113,7 +113,9 @@ function listUnusedParts(command: string, options: SetupOptions, project: Projec
   const lacksClients = isUnused('client-config') || (isUnused('client') && options.client === undefined);
   return [
     ...(lacksService ? [{ subject: 'your service', reason }] : []),
-...(lacksLogin ? [{ subject: 'the TLS and login of your service', reason: 'in Compose, it connects without them' }] : []),
+    ...(lacksLogin
+      ? [{ subject: 'the TLS and login of your service', reason: 'in Compose, it connects without them' }]
+      : []),
     ...(lacksClients ? [{ subject: 'your client settings', reason }] : []),
   ];
 }

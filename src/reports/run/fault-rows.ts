@@ -91,7 +91,8 @@ function describeFault(fault: Run['faults'][number]): string {
   if (hasEffect(kind, 'forgets connections'))
     return `silently dropped connections that were idle for ${formatDuration(Number(evidence['idle ms']))}, on ${nameTargets(fault)}`;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the pipeline`;
-  if (evidence.of === 'input') return `wrote one ${evidence.is} record to ${evidence.source}, at offset ${evidence.offset}`;
+  if (evidence.of === 'input')
+    return `wrote one ${evidence.is} record to ${evidence.source}, at offset ${evidence.offset}`;
   const directories = listFailedDirectories(fault);
   if (directories.length > 0) return directories.map(describeDirectory).join('; ');
   const led = Number(evidence['partitions led'] ?? 0);

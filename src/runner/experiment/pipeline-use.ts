@@ -2,7 +2,7 @@ import { findFault } from '../../faults/index.ts';
 import { findEndpoint } from '../../features/pipeline/endpoint.ts';
 import { findRemoteControl } from '../../kafka/workloads/signal-reach.ts';
 import type { CheckedUse } from '../fault-use.ts';
-import { allSteps, listFaults, type Step } from '../method.ts';
+import { allSteps, listFaultNeeds, listFaults, type Step } from '../method.ts';
 import type { Pipeline } from './pipeline.ts';
 
 /** @returns what the method needs of a pipeline and does not get, as a sentence; undefined if nothing */
@@ -48,6 +48,9 @@ const writesOnlyToStore = ({ output, outputCommand }: Pipeline): boolean =>
 /** @returns why a fault of the method cannot hit this pipeline; undefined if all can */
 export function explainMissedPipeline(method: readonly Step[], pipeline: Pipeline): string | undefined {
   const parts = listFaults(method).map(({ fault }) => findFault(fault).needsPipeline);
+  const isAboutSecurity = listFaultNeeds(method).some((need) => ['acls', 'logins', 'certificates'].includes(need));
+  if (isAboutSecurity && pipeline.compose !== undefined)
+    return 'the services of a Compose project connect without TLS and login, so the fault cannot hit them';
   if (parts.includes('store') && pipeline.store === undefined)
     return 'kafka-chaos can interrupt a store only with --compose and --store';
   if (parts.includes('input') && findEndpoint(pipeline.input) && pipeline.outputCommand === undefined)

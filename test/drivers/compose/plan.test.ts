@@ -10,12 +10,16 @@ type Services = ComposeModel['services'];
 
 const kafka = { image: 'apache/kafka:4.0.0' };
 const request = { file: 'compose.yaml', service: 'app', urls: [] };
-const plan = (services: Services, changes = {}) => planProject({ ...request, ...changes }, { services: { kafka, app: {}, ...services } });
+const plan = (services: Services, changes = {}) =>
+  planProject({ ...request, ...changes }, { services: { kafka, app: {}, ...services } });
 const bind = (source: string, target: string) => ({ type: 'bind', source, target });
 
 test.each<[ComposeService, number[]]>([
   [kafka, [9092]],
-  [{ image: 'redpandadata/redpanda', command: ['redpanda', 'start', '--kafka-addr in://0.0.0.0:7000'] }, [7000]],
+  [
+    { image: 'redpandadata/redpanda', command: ['redpanda', 'start', '--kafka-addr in://0.0.0.0:7000'] },
+    [7000],
+  ],
   [
     {
       image: 'our/own',
@@ -35,7 +39,12 @@ test.each<[ComposeService, number[]]>([
     connect: { image: 'confluentinc/cp-kafka-connect', command: ['/etc/confluent/docker/run'] },
     ui: { image: 'kafbat/kafka-ui' },
   };
-  expect(findKafka({ services }, '')).toEqual({ brokers: ['bus'], quorum: ['zk'], hostNames: ['bus', 'main-bus'], ports });
+  expect(findKafka({ services }, '')).toEqual({
+    brokers: ['bus'],
+    quorum: ['zk'],
+    hostNames: ['bus', 'main-bus'],
+    ports,
+  });
 });
 
 test.each<[string, Services, object?]>([
@@ -62,9 +71,19 @@ test('leaves out other profiles, and what cannot be kept apart and is not needed
 test('the copy has none of the names, ports, tags and writable folders of the original', () => {
   const folder = createFolder();
   const { model } = plan({
-    app: { image: 'real-app', build: { tags: ['real-tag'] }, depends_on: { kafka: {} }, volumes: [bind(folder, '/app')] },
+    app: {
+      image: 'real-app',
+      build: { tags: ['real-tag'] },
+      depends_on: { kafka: {} },
+      volumes: [bind(folder, '/app')],
+    },
     job: { image: 'real-app', labels: { route: 'real-route' }, ports: [{ target: 80 }] },
-    db: { container_name: 'pg', networks: { back: null }, volumes: [bind(folder, '/var/lib/mysql')], tmpfs: ['/wal:size=1g'] },
+    db: {
+      container_name: 'pg',
+      networks: { back: null },
+      volumes: [bind(folder, '/var/lib/mysql')],
+      tmpfs: ['/wal:size=1g'],
+    },
   });
   const volumes = { data: { name: 'real-data', external: true, driver_opts: { device: '/real-disk' } } };
   const original = { ...model, name: 'real-shop', volumes, networks: { back: { name: 'real-net' } } };
@@ -77,7 +96,10 @@ test('the copy has none of the names, ports, tags and writable folders of the or
     services: {
       app: { labels, restart: 'no', volumes: [{ read_only: true }] },
       job: { image: copy.services.app!.image },
-      db: { networks: { back: { aliases: ['db', 'pg'] } }, volumes: [{ type: 'volume' }, { type: 'volume' }] },
+      db: {
+        networks: { back: { aliases: ['db', 'pg'] } },
+        volumes: [{ type: 'volume' }, { type: 'volume' }],
+      },
     },
   });
 });

@@ -35,7 +35,10 @@ test.each([
 
 test('an invalid record is the cause only if the service has not passed it', () => {
   const stuckWith = (offset: number) =>
-    listCauses({}, { isStuck: true, oddInputs: [{ oddity: 'invalid', source: 'orders-0', offset } as never] });
+    listCauses(
+      {},
+      { isStuck: true, oddInputs: [{ oddity: 'invalid', source: 'orders-0', offset } as never] },
+    );
   expect([stuckWith(60), stuckWith(20)]).toEqual([['invalid-record'], []]);
 });
 
@@ -44,10 +47,18 @@ test('quotes the exception, and no error that the service also prints without a 
   const print = (timeNs: number, ...lines: string[]) =>
     lines.forEach(recordErrors('worker', (event) => void events.push({ ...event, timeNs } as never)));
   print(1, 'Caused by: no tracing after 1 attempts');
-  print(3, 'Caused by: no tracing after 2 attempts', 'send failed', '  except KeyError: pass', 'ValueError: bad');
+  print(
+    3,
+    'Caused by: no tracing after 2 attempts',
+    'send failed',
+    '  except KeyError: pass',
+    'ValueError: bad',
+  );
   expect(selectErrors(events, 2)).toEqual([{ service: 'worker', line: 'ValueError: bad' }]);
 });
 
 test('names a delay that is longer than the silence', () => {
-  expect(describeWaiting({ silenceMs: 20_000, slowestMs: 45_000 } as never)).toContain('delayed for up to 45.0 s');
+  expect(describeWaiting({ silenceMs: 20_000, slowestMs: 45_000 } as never)).toContain(
+    'delayed for up to 45.0 s',
+  );
 });

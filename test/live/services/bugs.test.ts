@@ -90,7 +90,7 @@ async function countRowsUntilEnd(running: Running): Promise<Record<number, numbe
 }
 
 function listAccepted(out: string): number[] {
-  const history = gunzipSync(readFileSync(globSync(`${out}/*/*/history.ndjson.gz`)[0]!));
+  const history = gunzipSync(readFileSync(globSync(`${out}/**/history.ndjson.gz`)[0]!));
   const entries = String(history)
     .trim()
     .split('\n')
