@@ -7,7 +7,7 @@ import type { Fold } from '../model/history/measures/fold.ts';
 import type { NumberPath } from '../model/history/measures/traits.ts';
 import type { EventFields } from '../model/history/validate.ts';
 import type { JudgedContext, MeasureContext, RunContext, Workload } from './context.ts';
-import type { Statement } from './statement.ts';
+import type { Gap, Statement } from './statement.ts';
 import type { Answer, Drawing, FigureTable, SummaryParts } from './view.ts';
 
 /** `Stored` is its field of run.json, and `OverTime` its field of timeline.json. */
@@ -30,6 +30,8 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
    * @param hasLimit whether a limit of the user replaces the guarantee of a field
    */
   statements?(result: Result, run: RunContext, hasLimit: (field: string) => boolean): Statements;
+  /** What it cannot see, although a reader would take it as checked. It is shown beside every verdict. */
+  gaps?(result: Result, run: RunContext): Gap[];
   /** Says why an expectation about one of its fields was not met, if the number alone does not. */
   explainUnmet?(result: Result, expectation: { name: string; field: string }): string | undefined;
   /** What the evidence says about why this field is so high. */

@@ -4,9 +4,15 @@ import { measureService } from '../../model/history/measures/service.ts';
 import { ignoreWarmUp } from '../../model/history/measures/warm-up.ts';
 import { type Availability, availability } from '../../model/history/measures/windows.ts';
 import type { Feature } from '../feature.ts';
+import type { Gap } from '../statement.ts';
 import type { Drawing } from '../view.ts';
 import { answerApp } from './answer.ts';
 import { summarizeApplication } from './summary.ts';
+
+const unseenRecords: Gap = {
+  subject: "your application's records",
+  reason: 'a health check does not show whether they are lost; add --input, and --output or --output-command',
+};
 
 export const app: Feature<Availability | null> = {
   schema: availability
@@ -17,6 +23,7 @@ export const app: Feature<Availability | null> = {
   metrics: () => [{ field: 'longestMs', label: 'application unavailable', role: 'outage', party: 'service' }],
   // Its command and its address can change with every build, and builds must stay comparable.
   identity: (_, { app }) => ({ app: app && 'yours' }),
+  gaps: (_, { workload }) => (workload.pipeline === undefined ? [unseenRecords] : []),
   hasOwnRecords: true,
   summary: (app, run) => ({ own: summarizeApplication(app, run) }),
   answer: (app, run) => ({ subject: 'Your application', ...answerApp(app, run) }),

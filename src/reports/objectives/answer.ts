@@ -135,7 +135,9 @@ function createHeadline(rows: readonly AnswerRow[], runs: readonly Run[]): strin
   const objectives = [
     maxOutageMs === undefined ? 'no limit for outages' : `no outage over ${formatDuration(maxOutageMs)}`,
     ...(plannedMs === undefined ? [] : [`none over ${formatDuration(plannedMs)} in a rolling restart`]),
-    ...(mayLose ? [] : ['nothing lost']),
+    ...(mayLose
+      ? []
+      : [runs.some(({ app, pipeline }) => app && !pipeline) ? 'no test record lost' : 'nothing lost']),
     ...(further === 0 ? [] : [pluralize(further, 'further limit')]),
   ];
   const verb = (count: number): string => (count === 1 ? 'is' : 'are');

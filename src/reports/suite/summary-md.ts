@@ -17,6 +17,7 @@ import {
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import { findFaultDurationMs } from '../../judge/results/fault-duration.ts';
+import { listBlindSpots } from '../../judge/results/objectives/limits.ts';
 import {
   formatOutcomeCounts,
   getFinalResults,
@@ -89,7 +90,11 @@ function runsMd(suite: Results): string[] {
   const repeats = groupRepeats(sortWorstFirst(last));
   const reasons = explainProblems(sortWorstFirst(suite.results));
   const sweep = sweepMarkdown(suite);
+  const gaps = listRuns(last).flatMap(listBlindSpots);
   return [
+    ...new Set(
+      gaps.map(({ subject, reason }) => escapeMarkdown(`Not checked: ${subject}, because ${reason}.`)),
+    ),
     ...reasons,
     ...sweep,
     ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),

@@ -29,13 +29,24 @@ test('an application that was down twice has a total and no limit, in every kind
       /35\.5 s \(the longest of 2 outages, 50\.0 s in total\).*no limit is set.*--max-outage/,
     );
   }
-  expect(Object.keys(summary({ app })).slice(0, 3)).toEqual(['Fault', 'App unavailable', 'App limit']);
+  expect(Object.keys(summary({ app })).slice(1, 4)).toEqual(['Fault', 'App unavailable', 'App limit']);
 });
 
 test('an application with a limit, or without an outage, needs no advice', () => {
   const limit = { name: 'a', measure: 'app.longestMs', bound: '≤ 60000', measured: 35_500 } as const;
   expect(summary({ app, expectations: [{ ...limit, outcome: 'passed' }] })).not.toHaveProperty('App limit');
   expect(summary({ app: literalRun({}, 0).produce })).not.toHaveProperty('App limit');
+});
+
+test('every kind of summary says that a health check does not check records', () => {
+  const results = inBothModes({ app: literalRun({}, 0).produce });
+  const texts = [results.slice(0, 1), results, Array(4).fill(results).flat()].map((each) =>
+    formatResults(each),
+  );
+  for (const text of [...texts, summaryMd(literalResults(results))])
+    expect(text).toMatch(/Not checked.*your application's records/);
+  const workload = { ...literalRun().workload, pipeline: { instances: 1, rate: 50 } };
+  expect(summary({ app, workload })).not.toHaveProperty('Not checked');
 });
 
 const latency = { medianMs: null, maxMs: null };

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../base/text/words.ts';
 import type { Gap } from '../../../features/statement.ts';
-import { splitMeasure } from '../features.ts';
+import { askFeatures, splitMeasure } from '../features.ts';
 import { getPollingErrorMs } from '../fragile-topics.ts';
 import type { Measure, MeasuredRun } from '../measures.ts';
 import {
@@ -156,5 +156,11 @@ export function listBlindSpots(run: MeasuredRun): Gap[] {
   };
   const isAdminUnjudged =
     run.objectives?.maxOutageMs !== undefined && rollsBackToZooKeeper(run) && !limits.has('admin.longestMs');
-  return [...(run.objectives?.notChecked ?? []), ...tooShort, ...(isAdminUnjudged ? [ofRollback] : [])];
+  const ofFeatures = askFeatures(run, (feature, result) => feature.gaps?.(result, run));
+  return [
+    ...ofFeatures,
+    ...(run.objectives?.notChecked ?? []),
+    ...tooShort,
+    ...(isAdminUnjudged ? [ofRollback] : []),
+  ];
 }
