@@ -2,11 +2,14 @@ import { once } from 'node:events';
 import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
+import { maskText } from './secrets/mask-text.ts';
+import { formatDuration, shortenText } from './text/words.ts';
 
 interface HttpRequest {
   method: string;
   headers: Record<string, string>;
   body: Buffer | string;
+  answerWithinMs: number;
   signal: AbortSignal;
 }
 
@@ -19,11 +22,30 @@ export interface HttpResponse {
 }
 
 /** Sends one request. Unlike `fetch`, it accepts every port and a login in the URL, and follows no redirect. */
-export async function sendHttp(url: string, { body, ...options }: HttpRequest): Promise<HttpResponse> {
-  const request = (url.startsWith('https:') ? https : http).request(url, options);
+export async function sendHttp(
+  url: string,
+  { body, answerWithinMs, signal, ...options }: HttpRequest,
+): Promise<HttpResponse> {
+  const request = (url.startsWith('https:') ? https : http).request(url, {
+    ...options,
+    // Node warns if many requests listen to the same signal.
+    signal: AbortSignal.any([signal]),
+  });
+  const giveUp = (): unknown =>
+    request.destroy(new Error(`no answer within ${formatDuration(answerWithinMs)}`));
+  using _timer = setTimeout(giveUp, answerWithinMs);
   // The connection can also fail after the response has begun.
   request.on('error', () => {}).end(body);
   const [response] = (await once(request, 'response')) as [IncomingMessage];
   const status = response.statusCode!;
   return { status, isOk: status >= 200 && status < 300, body: await text(response).catch(() => '') };
 }
+
+const shownCharacters = 200;
+
+export const describeResponse = ({ status, body }: HttpResponse): string =>
+  shortenText(`status ${status} ${maskText(body)}`.replaceAll(/\s+/g, ' ').trim(), shownCharacters);
+
+/** For a host with several addresses, Node's error has only a code. */
+export const describeRequestError = (error: unknown): string =>
+  (error as Error).message || String((error as NodeJS.ErrnoException).code);

@@ -14,7 +14,7 @@ import { describePipeline } from '../../features/pipeline/statements.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import { startClock } from '../../model/history/clock.ts';
 import type { Entry, EventBody, Evidence } from '../../model/history/entry.ts';
-import { pipelineFields, validateEnds } from '../../runner/experiment/pipeline.ts';
+import { pipelineFields, validateEnds, validateRecordOptions } from '../../runner/experiment/pipeline.ts';
 import type { FaultScene, InjectedFault } from './inject.ts';
 
 const optionsSchema = z.strictObject({
@@ -92,7 +92,7 @@ export async function startPipelineTest(
     abortedInput = true,
     ...options
   } = parseData(optionsSchema, written, 'pipeline', 'option');
-  const problem = validateEnds({ input, ...options });
+  const problem = validateEnds({ input, ...options }) ?? validateRecordOptions({ input, ...options });
   if (problem !== undefined) throw new UsageError(problem);
   const outlets = listOutlets(options).join(', ');
   const clock = startClock();

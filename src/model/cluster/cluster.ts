@@ -95,4 +95,5 @@ export function withAbilities<const Names extends AbilityName>(
 }
 
 /** Whether the cluster is attached or watched. Other clients may depend on it then. */
-export const isExisting = ({ journal, watched }: Cluster): boolean => (journal ?? watched) !== undefined;
+export const isExisting = ({ journal, watched }: Pick<Cluster, 'journal' | 'watched'>): boolean =>
+  (journal ?? watched) !== undefined;

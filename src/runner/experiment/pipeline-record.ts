@@ -4,16 +4,18 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { shortenText } from '../../base/text/words.ts';
+import { findEndpoint } from '../../features/pipeline/endpoint.ts';
 import {
   createRecordFormat,
   functionNames,
   type RecordFunctions,
+  type RecordOptions,
   refuseAsyncFunctions,
 } from '../../features/pipeline/run/records.ts';
 import { validateTemplate } from '../../features/pipeline/run/template.ts';
 import { loadDefaultExport } from './data-file.ts';
 
-const isModule = (record: string): boolean => /\.[mc]?[jt]s$/.test(record) && !record.includes('{id}');
+const isModule = (record: string): boolean => /\.[mc]?[jt]s$/.test(record) && !record.includes('id}');
 const isTemplateFile = (record: string): boolean => /^[^{}]+\.\w+$/.test(record) && !isModule(record);
 
 /** By file. Dry runs are described without waiting, after the options were read. */
@@ -63,13 +65,22 @@ function readTemplate(record: string): string {
 
 /**
  * "the key key-0-4711000 and the value …"; undefined for functions that are not loaded yet.
- * @throws UsageError if the user's functions make no record
+ * @throws UsageError if the user's functions make no record, or if the record does not fit its schema
  */
-export function describeFirstRecord(record: string, topics: readonly string[]): string | undefined {
+export function describeFirstRecord(
+  { record, ...options }: RecordOptions & { record: string },
+  topics: readonly string[],
+): string | undefined {
   const wanted = isModule(record) ? loadedFunctions.get(record) : readTemplate(record);
   if (wanted === undefined) return undefined;
-  const { key, value } = createRecordFormat(wanted, topics, 1, examplePrefix).create(0);
-  return `the key ${formatBytes(key)} and the value ${formatBytes(value)}`;
+  const format = createRecordFormat({ ...options, record: wanted }, topics, 1, examplePrefix);
+  const { key, value, headers } = format.create(0);
+  // Their values can be tokens.
+  const named =
+    options.recordHeaders === undefined ? '' : `, with the headers ${Object.keys(headers).join(', ')}`;
+  return findEndpoint(topics) === undefined
+    ? `the key ${formatBytes(key)} and the value ${formatBytes(value)}${named}`
+    : `the body ${formatBytes(value)}${named}`;
 }
 
 function formatBytes(bytes: Buffer): string {

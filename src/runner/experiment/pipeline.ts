@@ -6,7 +6,7 @@ import { guarantees } from '../../features/pipeline/events.ts';
 import { findPipeline, pipelineNames } from '../../features/pipeline/run/built-in/index.ts';
 import { listOutlets } from '../../features/pipeline/run/outputs.ts';
 import type { PipelineOptions } from '../../features/pipeline/run/pipeline.ts';
-import { usualTemplate } from '../../features/pipeline/run/template.ts';
+import { headerPattern, usualTemplate, validatePlaceholders } from '../../features/pipeline/run/template.ts';
 import { listTopics } from '../../features/pipeline/run/topics.ts';
 import { milliseconds } from './data-file.ts';
 import type { WrittenExpectation } from './expectation.ts';
@@ -31,6 +31,16 @@ export const pipelineFields = {
   outputCommand: z.string().min(1).optional(),
   /** The dead-letter topic, or several. Inputs that arrive there are counted, and are not lost. */
   deadLetters: topics.optional(),
+  /** A template for the key of each input. Default: `{key}`. */
+  recordKey: z.string().min(1).optional(),
+  /** Headers of each input record or HTTP request, as `name: template`. */
+  recordHeaders: z.array(z.string().regex(headerPattern, 'must look like "name: value"')).optional(),
+  /** The path of a schema with which the JSON of `record` is encoded: order.avsc, or shop.proto#Order. */
+  recordSchema: z.string().min(1).optional(),
+  /** The URL of the schema registry that the application uses. It may start after Kafka. */
+  schemaRegistry: z
+    .url({ protocol: /^https?$/, error: 'is not a URL such as http://127.0.0.1:8081' })
+    .optional(),
   /** How many processes of the application share the work. */
   instances: z.int().min(1).max(10).default(1),
   /** Input records per second. */
@@ -59,6 +69,17 @@ export function validateEnds(fields: CommonFields): string | undefined {
     : `the topic ${twice} is named twice`;
 }
 
+/** @returns what is wrong with the keys, headers and schemas, as a sentence; undefined if nothing */
+export function validateRecordOptions(fields: CommonFields): string | undefined {
+  const { input, recordKey, recordHeaders = [], recordSchema, schemaRegistry } = fields;
+  const url = findEndpoint(input)?.url;
+  if (url !== undefined && (recordKey ?? schemaRegistry) !== undefined)
+    return 'an HTTP request has no key and uses no schema registry; remove --record-key and --schema-registry';
+  if (schemaRegistry !== undefined && recordSchema === undefined)
+    return '--schema-registry requires --record-schema with the schema of the inputs; outputs need neither';
+  return validatePlaceholders([url, recordKey, ...recordHeaders].join('\n'));
+}
+
 export const pipelineSchema = z
   .strictObject({
     ...pipelineFields,
@@ -84,7 +105,7 @@ export const pipelineSchema = z
     if (known === undefined) refuse(validateEnds(fields));
     else if ((command ?? input ?? output ?? outputCommand) !== undefined)
       refuse('a built-in pipeline has its own command and topics, so you cannot set them');
-    refuse(validateRecord(record));
+    refuse(validateRecord(record) ?? validateRecordOptions(fields));
   });
 export type Pipeline = z.output<typeof pipelineSchema>;
 
@@ -104,7 +125,7 @@ export async function preparePipeline(pipeline: Pipeline, say: Say): Promise<Pip
   const expect = getGuarantee(pipeline);
   const record = await loadRecord(pipeline.record);
   // Throws if the user's functions make no record.
-  if (input !== undefined) describeFirstRecord(pipeline.record, [input].flat());
+  if (input !== undefined) describeFirstRecord(pipeline, [input].flat());
   return {
     ...pipeline,
     ...(known === undefined ? { input: [input!].flat() } : await findPipeline(known).prepare(say)),
@@ -120,7 +141,7 @@ export function describePipelineLoad(pipeline: Pipeline): string {
   const program = known === undefined ? command : `the pipeline ${known}`;
   const start = program === undefined ? '' : `run ${program}${instances > 1 ? ` ${instances} times` : ''}, `;
   const guarantee = getGuarantee(pipeline).replaceAll('-', ' ');
-  const first = describeFirstRecord(pipeline.record, [input].flat());
+  const first = describeFirstRecord(pipeline, [input].flat());
   const example = first === undefined ? '' : `; a sample record has ${first}`;
   const endpoint = findEndpoint(input);
   const send =
@@ -131,5 +152,7 @@ export function describePipelineLoad(pipeline: Pipeline): string {
   const query = outputCommand === undefined ? '' : ` (${outputCommand})`;
   const orDead =
     deadLetters === undefined ? '' : `, or as a dead letter in ${[deadLetters].flat().join(', ')}`;
-  return `${start}${send}, and expect each record ${guarantee} in ${outlets}${query}${orDead}${example}`;
+  const registry =
+    pipeline.schemaRegistry === undefined ? '' : ` with a schema id from ${pipeline.schemaRegistry}`;
+  return `${start}${send}${registry}, and expect each record ${guarantee} in ${outlets}${query}${orDead}${example}`;
 }

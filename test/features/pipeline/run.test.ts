@@ -14,7 +14,7 @@ const output = (value: string, key = '', headers = {}) => ({
 });
 
 test('finds an input in the value, else in the key, else in a header, and ignores other runs', () => {
-  const format = createRecordFormat('{id}', ['in'], 3);
+  const format = createRecordFormat({ record: '{id}' }, ['in'], 3);
   const [five, six] = [5, 6].map((number) => String(format.create(number).value)) as [string, string];
   const headers = { trace: Buffer.from(six) };
   expect(format.findInOutput(output(`\u001e${five}é{"again":${five}}`, six, headers))).toEqual([5]);
@@ -28,8 +28,10 @@ test('finds an input in the value, else in the key, else in a header, and ignore
 test("uses the user's functions, and names the one that fails", () => {
   const format = createRecordFormat(
     {
-      create: ({ number }) => ({ value: Uint8Array.of(number), topic: 'b' }),
-      find: ({ value }) => JSON.parse(String(value)),
+      record: {
+        create: ({ number }) => ({ value: Uint8Array.of(number), topic: 'b' }),
+        find: ({ value }) => JSON.parse(String(value)),
+      },
     },
     ['a', 'b'],
     3,
@@ -133,7 +135,7 @@ test('a killed instance stays down until it is healed, and one that ends by itse
 });
 
 test('each partition gets inputs at regular intervals', () => {
-  const format = createRecordFormat('{id}', ['in'], 6);
+  const format = createRecordFormat({ record: '{id}' }, ['in'], 6);
   for (let number = 0; number < 2 * format.round; number++)
     expect(partitionOfKey(format.create(number).key, 6)).toBe(Math.floor(number / 2) % 6);
 });

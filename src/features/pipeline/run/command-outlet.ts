@@ -4,6 +4,7 @@ import { EnvironmentError } from '../../../base/errors.ts';
 import { launch } from '../../../base/launch.ts';
 import { unlessAborted, waitUntil } from '../../../base/promises.ts';
 import { lastLines, requireSuccess } from '../../../base/run-command.ts';
+import { maskText } from '../../../base/secrets/mask-text.ts';
 import { formatDuration, pluralize, shortenText } from '../../../base/text/words.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
@@ -56,7 +57,7 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
       const startedNs = clock.now();
       problem = await query(startedNs).then(
         () => undefined,
-        ({ message }: Error) => shortenText(message, shownCharacters),
+        ({ message }: Error) => shortenText(maskText(message), shownCharacters),
       );
       if (stop.signal.aborted) return;
       emit({ kind: 'output-queried', startedNs, ...(problem !== undefined && { error: problem }) });

@@ -1,6 +1,5 @@
 /** Where the inputs of a pipeline go: to its topics, or to its HTTP API. */
-import { sendHttp } from '../../../base/send-http.ts';
-import { shortenText } from '../../../base/text/words.ts';
+import { describeRequestError, describeResponse, sendHttp } from '../../../base/send-http.ts';
 import type { Attempt } from '../../../kafka/requests/attempt.ts';
 import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { namePartition } from '../../../kafka/requests/partitions.ts';
@@ -34,14 +33,13 @@ export async function openTopicEntrance(access: Access, topics: readonly Pipelin
 
 /** A correct API waits for Kafka during a leader election. */
 const answerWithinMs = 30_000;
-const shownCharacters = 200;
 
 /** Only a 2xx status is an acknowledgement. Any other status is a refusal, and no answer is neither. */
 export function openHttpEntrance(
   { method, url }: Endpoint,
   format: Pick<RecordFormat, 'fill'>,
   reach: ServiceReach,
-  stopped: AbortSignal,
+  signal: AbortSignal,
 ): Entrance {
   return {
     name: url,
@@ -50,16 +48,15 @@ export function openHttpEntrance(
     async send(record, number) {
       const own = Object.entries(record.headers).map(([name, bytes]) => [name, bytes.toString('latin1')]);
       const headers = { 'content-type': 'application/json', ...Object.fromEntries(own) };
-      const timeout = AbortSignal.timeout(answerWithinMs);
-      const request = { method, headers, body: record.value, signal: AbortSignal.any([stopped, timeout]) };
+      const request = { method, headers, body: record.value, signal, answerWithinMs };
       try {
-        const { status, isOk, body } = await sendHttp(await reach.mapUrl(format.fill(url, number)), request);
-        const name = shortenText(`status ${status} ${body}`.replaceAll(/\s+/g, ' ').trim(), shownCharacters);
-        return isOk ? { outcome: 'ok' } : { outcome: 'fail', error: { name } };
+        const response = await sendHttp(await reach.mapUrl(format.fill(url, number)), request);
+        return response.isOk
+          ? { outcome: 'ok' }
+          : { outcome: 'fail', error: { name: describeResponse(response) } };
       } catch (error) {
-        const { code, message } = error as NodeJS.ErrnoException;
-        const name = timeout.aborted ? 'the request timed out' : message || String(code);
-        return { outcome: code === 'ECONNREFUSED' ? 'fail' : 'unknown', error: { name } };
+        const isUnsent = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED';
+        return { outcome: isUnsent ? 'fail' : 'unknown', error: { name: describeRequestError(error) } };
       }
     },
     async close() {},

@@ -22,7 +22,7 @@ export async function sendOddInput(
   if (model === undefined) return undefined;
   const { partition } = model;
   const number = oddity === 'invalid' ? inputs.takeNumber() : model.number;
-  const record = oddity === 'invalid' ? format.createInvalid(number) : model.record;
+  const record = oddity === 'invalid' ? format.createInvalid(number, model.record) : model.record;
   const entrance = await openTopicEntrance(access, [topic]);
   const sending = entrance.send({ ...record, topic: topic.name, partition }, number);
   const { offset } = await sending.finally(entrance.close);

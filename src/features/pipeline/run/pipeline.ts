@@ -8,7 +8,7 @@ import type { Say } from '../../../base/say.ts';
 import type { ClientRole, ClientSettings } from '../../../kafka/clients/library.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
-import type { Cluster } from '../../../model/cluster/cluster.ts';
+import { type Cluster, isExisting } from '../../../model/cluster/cluster.ts';
 import type { PipelineControl } from '../../../model/cluster/pipeline-control.ts';
 import { createEmit, type RunClock } from '../../../model/history/clock.ts';
 import type { Entry } from '../../../model/history/entry.ts';
@@ -23,18 +23,19 @@ import { sendOddInput } from './odd-inputs.ts';
 import { followOutputs, type OutputOptions } from './outputs.ts';
 import { trackProgress } from './progress.ts';
 import { localReach, type ServiceReach } from './reach.ts';
-import { createRecordFormat, type RecordFunctions } from './records.ts';
+import { createRecordFormat, type RecordOptions } from './records.ts';
 import { findRelay, recordRelay } from './relay.ts';
 import { listTopics, openTopic, requireTopic } from './topics.ts';
-import { learnShape, requireFlowing, untilDelivered, untilFlowing } from './warm-up.ts';
+import { defaultStartMs, learnShape, requireFlowing, untilDelivered, untilFlowing } from './warm-up.ts';
 
-export interface PipelineOptions extends OutputOptions {
+export interface PipelineOptions extends OutputOptions, RecordOptions {
   /** Topics, or one URL. */
   input: readonly string[];
   /** A command line for the shell. Missing for an application that runs already. */
   command?: string | undefined;
   instances: number;
-  record: string | RecordFunctions;
+  /** The URL of a registry with Confluent's API. */
+  schemaRegistry?: string | undefined;
   rate: number;
   /** The warm-up needs a number of inputs, so a higher rate shortens it. */
   warmUpRate?: number | undefined;
@@ -47,7 +48,7 @@ export interface PipelineOptions extends OutputOptions {
 }
 
 interface PipelineScene {
-  cluster: Pick<Cluster, 'access' | 'clientAccess'>;
+  cluster: Pick<Cluster, 'access' | 'clientAccess' | 'journal' | 'watched'>;
   admin: Admin;
   clock: RunClock;
   /** For topics that do not exist. Without it, they have to. */
@@ -98,7 +99,7 @@ export async function startPipeline(
     Promise.all(names.map((name) => openTopic(admin, name)));
   const inputTopics = await openTopics(listTopics({ input }));
   const partitions = Math.max(1, ...inputTopics.map(({ firstOffsets }) => firstOffsets.size));
-  const format = createRecordFormat(options.record, input, partitions);
+  const format = createRecordFormat(options, input, partitions);
   if (format.check !== undefined && (isHttp || options.outputCommand !== undefined))
     throw new UsageError('a "check" function needs topics as the input and the output');
   const progress = trackProgress();
@@ -137,6 +138,12 @@ export async function startPipeline(
   cleanUp.defer(async () => await app?.close());
 
   const parts = { app, inputs, outputs, inputTopics, progress, format, isHttp, rate, patienceMs, signal };
+  if (options.schemaRegistry !== undefined)
+    await format.useRegistry({
+      ...{ url: options.schemaRegistry, reach, signal },
+      mayRegister: !isExisting(cluster),
+      startsWithinMs: Math.max(patienceMs, defaultStartMs),
+    });
   inputs.write('warm-up', options.warmUpRate);
   await requireFlowing(parts);
   const consumed = isHttp ? await openTopics(await groups?.listTopics()) : [];

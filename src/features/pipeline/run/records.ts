@@ -3,8 +3,11 @@
 import { randomInt } from 'node:crypto';
 import { isAsyncFunction } from 'node:util/types';
 import { UsageError } from '../../../base/errors.ts';
+import { createIds } from './ids.ts';
 import { chooseKeys } from './keys.ts';
-import { fillTemplate, usualTemplate } from './template.ts';
+import { loadSchema } from './schemas/load-schema.ts';
+import { fetchFraming, type Registry } from './schemas/registry.ts';
+import { fillTemplate, headerPattern, usualTemplate } from './template.ts';
 
 /** An input or output record of a pipeline. */
 export interface PipelineRecord {
@@ -17,6 +20,8 @@ export interface PipelineRecord {
 export interface NumberedInput {
   /** 15 digits that no other run uses. It fits a JSON number and a `long`. */
   id: string;
+  /** The same id as a UUID. */
+  uuid: string;
   /** From 0. */
   number: number;
   /** Each key comes again and again, but in no other run. */
@@ -53,10 +58,19 @@ export interface RecordFunctions {
   ): readonly string[];
 }
 
+export interface RecordOptions {
+  /** A template for the value, or functions. */
+  record: string | RecordFunctions;
+  recordKey?: string | undefined;
+  /** Each is `name: template`. */
+  recordHeaders?: readonly string[] | undefined;
+  /** The path of an Avro or Protobuf schema, with which the values are encoded. */
+  recordSchema?: string | undefined;
+}
+
 export const functionNames = ['create', 'find', 'leavesOut', 'check'] as const;
 /** With it, teams can tell the inputs from real records. */
 const idHeader = 'kafka-chaos-id';
-const numberDigits = 8;
 /** Of one key. Inputs that follow each other closely are the first that parallel work swaps. */
 const inputsInRow = 2;
 
@@ -67,7 +81,7 @@ export type RecordFormat = ReturnType<typeof createRecordFormat>;
  * @param prefix the first digits of all ids
  */
 export function createRecordFormat(
-  wanted: string | RecordFunctions,
+  { record: wanted, recordKey = '{key}', recordHeaders = [], recordSchema }: RecordOptions,
   topics: readonly string[],
   partitions: number,
   prefix = String(randomInt(2e6, 9e6)),
@@ -75,30 +89,41 @@ export function createRecordFormat(
   const functions = typeof wanted === 'string' ? {} : wanted;
   const template = typeof wanted === 'string' ? wanted : usualTemplate;
   refuseAsyncFunctions(functions);
-  const ids = new RegExp(`${prefix}\\d{${numberDigits}}`, 'g');
+  const schema = recordSchema === undefined ? undefined : loadSchema(recordSchema);
+  /** What a schema registry wants in front of each value, by topic. */
+  const framings = new Map<string, Buffer>();
+  const ids = createIds(prefix);
   const keys = chooseKeys(partitions, prefix);
   const describe = (number: number): NumberedInput => ({
-    id: `${prefix}${String(number).padStart(numberDigits, '0')}`,
+    id: ids.toId(number),
+    uuid: ids.toUuid(number),
     number,
     key: keys[Math.floor(number / inputsInRow) % keys.length]!,
   });
   const fill = (input: NumberedInput): ReturnType<NonNullable<RecordFunctions['create']>> => ({
     value: fillTemplate(template, input),
   });
+  const createPlain = (input: NumberedInput): PipelineRecord & { topic: string } => {
+    const made = requireSync((functions.create ?? fill)(input));
+    const { value, key = fillTemplate(recordKey, input), headers, topic = topics[0]! } = { ...made };
+    if (!topics.includes(topic)) throw new Error(`${topic} is not an input topic`);
+    const filled = recordHeaders.map((header) => headerPattern.exec(fillTemplate(header, input))!.slice(1));
+    const all = Object.entries<Bytes>({ ...Object.fromEntries(filled), ...headers, [idHeader]: input.id });
+    return {
+      topic,
+      key: toBuffer('key', key),
+      value: toBuffer('value', value),
+      headers: Object.fromEntries(all.map(([name, bytes]) => [name, toBuffer(`header ${name}`, bytes)])),
+    };
+  };
   /** The value first: a join can have the headers of another input. */
   const locate = ({ key, value, headers }: PipelineRecord) =>
     [value, key, ...Object.values(headers)]
-      .map((bytes, index) => ({ index, found: bytes.toString('latin1').match(ids) }))
-      .find(({ found }) => found !== null);
+      .map((bytes, index) => ({ index, found: ids.listInBytes(bytes) }))
+      .find(({ found }) => found.length > 0);
   const search = (output: PipelineRecord) => locate(output)?.found;
-  const readNumber = (found: Found) => {
-    if (typeof found === 'object') return [found.number];
-    return (
-      String(found)
-        .match(ids)
-        ?.map((id) => Number(id.slice(prefix.length))) ?? []
-    );
-  };
+  const readNumber = (found: Found): number[] =>
+    typeof found === 'object' ? [found.number] : ids.listInText(String(found)).map(ids.toNumber);
   const toNumbers = (found: Found | readonly Found[] | null | undefined): number[] => [
     ...new Set([found ?? []].flat().flatMap(readNumber)),
   ];
@@ -107,25 +132,30 @@ export function createRecordFormat(
   return {
     /** After so many inputs, each key has had one. */
     round: keys.length * inputsInRow,
-    create: (number: number) =>
-      blame('create', () => {
-        const input = describe(number);
-        const made = requireSync((functions.create ?? fill)(input));
-        const { value, key = input.key, headers, topic = topics[0]! } = { ...made };
-        if (!topics.includes(topic)) throw new Error(`${topic} is not an input topic`);
-        const all = Object.entries({ ...headers, [idHeader]: input.id });
-        return {
-          topic,
-          key: toBuffer('key', key),
-          value: toBuffer('value', value),
-          headers: Object.fromEntries(all.map(([name, bytes]) => [name, toBuffer(`header ${name}`, bytes)])),
-        };
-      }),
-    /** Its value is neither JSON, nor Protobuf, nor in the format of a schema registry. */
-    createInvalid(number: number): PipelineRecord {
-      const { id, key } = describe(number);
-      const value = Buffer.from(`// invalid record ${id}, written by kafka-chaos`);
-      return { key: Buffer.from(key), value, headers: { [idHeader]: Buffer.from(id) } };
+    /** From then on, values are in the wire format of this registry. */
+    async useRegistry(registry: Registry): Promise<void> {
+      for (const topic of topics) framings.set(topic, await fetchFraming(registry, schema!, topic));
+    },
+    create(number: number): PipelineRecord & { topic: string } {
+      const record = blame('create', () => createPlain(describe(number)));
+      if (schema === undefined) return record;
+      const framing = framings.get(record.topic) ?? Buffer.of();
+      return { ...record, value: Buffer.concat([framing, schema.encode(String(record.value))]) };
+    },
+    /**
+     * Its value is neither JSON, nor Protobuf, nor in the format of a schema registry.
+     * @param valid gives it a key and headers that the service accepts
+     */
+    createInvalid(number: number, valid: PipelineRecord): PipelineRecord {
+      const id = ids.toId(number);
+      const renumber = (bytes: Buffer): Buffer => ids.renumber(bytes, number);
+      return {
+        key: renumber(valid.key),
+        value: Buffer.from(`// invalid record ${id}, written by kafka-chaos`),
+        headers: Object.fromEntries(
+          Object.entries(valid.headers).map(([name, bytes]) => [name, renumber(bytes)]),
+        ),
+      };
     },
     fill: (text: string, number: number): string => fillTemplate(text, describe(number)),
     leavesOut: (number: number) =>
@@ -137,7 +167,7 @@ export function createRecordFormat(
       functions.find === undefined ? toNumbers(line) : findInOutput(toLineRecord(line)),
     /** For a record that passes an input on, such as a dead letter. The user's function knows only outputs. */
     findInCopy: (record: PipelineRecord): number[] => toNumbers(search(record)),
-    listIds: (text: string): string[] => text.match(ids) ?? [],
+    listIds: ids.listInText,
     hasFind: functions.find !== undefined,
     /** Where an output has an id, whatever the user's function says. */
     findPlace(output: PipelineRecord): IdPlace | undefined {

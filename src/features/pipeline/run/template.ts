@@ -1,25 +1,38 @@
-/** Templates for the value of a pipeline's input, such as `{"id":"{id}"}`. */
+/** Templates for the value, the key and the headers of a pipeline's input, such as `{"id":"{id}"}`. */
 
-type Placeholder = 'id' | 'number' | 'key';
+const names = ['id', 'uuid', 'number', 'key', 'time', 'timestamp'] as const;
+type Placeholder = (typeof names)[number];
 
 export const usualTemplate = '{"id":"{id}"}';
 
-const placeholders = /\{(id|number|key)\}/g;
+const placeholders = new RegExp(`\\{(${names.join('|')})\\}`, 'g');
 /** Also as other tools write them: `${id}`, `{{id}}`, `{{ id }}`. */
 const anyPlaceholders = /\$?\{\{ *[a-z_$][\w.]* *\}\}|\$?\{ *[a-z_$][\w.]* *\}/gi;
 
-export const fillTemplate = (template: string, input: Record<Placeholder, string | number>): string =>
-  template.replaceAll(placeholders, (_, name: Placeholder) => String(input[name]));
+export function fillTemplate(
+  template: string,
+  input: Record<Exclude<Placeholder, `time${string}`>, string | number>,
+): string {
+  const now = new Date();
+  const values = { ...input, time: now.toISOString(), timestamp: now.getTime() };
+  return template.replaceAll(placeholders, (_, name: Placeholder) => String(values[name]));
+}
 
-/** @returns what is wrong with a template, as a sentence; undefined if nothing */
+/** @returns what is wrong with the template of a value, as a sentence; undefined if nothing */
 export function validateTemplate(template: string): string | undefined {
+  const lacksId = `the record must be a template that contains {id} or {uuid}, such as ${usualTemplate}, or the name of a file`;
+  return validatePlaceholders(template) ?? (/\{(uu)?id\}/.test(template) ? undefined : lacksId);
+}
+
+/** The same for a template that needs no id. */
+export function validatePlaceholders(template: string): string | undefined {
   const wrong = template.match(anyPlaceholders)?.find((each) => each.replace(placeholders, '') !== '');
-  if (wrong === undefined)
-    return template.includes('{id}')
-      ? undefined
-      : `the record must be a template that contains {id}, such as ${usualTemplate}, or the name of a file`;
+  if (wrong === undefined) return undefined;
   const meant = `{${wrong.replaceAll(/[${} ]/g, '').toLowerCase()}}`;
   return meant.match(placeholders)
     ? `the template contains ${wrong}; use ${meant} instead`
-    : `the template contains ${wrong}, but only {id}, {number} and {key} are filled in; use a fixed value, or write a "create" function`;
+    : `the template contains ${wrong}, but only ${names.map((name) => `{${name}}`).join(', ')} are filled in; use a fixed value, or write a "create" function`;
 }
+
+/** The name and the template of a header, as curl takes them. */
+export const headerPattern = /^([^\s:]+): *(.*)$/;

@@ -8,7 +8,7 @@ import { formatCount, formatDuration, pluralize } from '../../../base/text/words
 import { commandOutlet } from '../outlets.ts';
 import type { PipelineParts } from './parts.ts';
 
-const defaultStartMs = 60_000;
+export const defaultStartMs = 60_000;
 /** Enough to see an application that leaves out 2 % of its inputs. */
 const sampleSize = 200;
 /** At a low rate, the sample is smaller. */

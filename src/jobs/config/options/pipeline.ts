@@ -10,6 +10,7 @@ import type { WorkloadFlags } from './shared-options.ts';
 const optionOf: Readonly<Record<string, string>> = {
   command: 'app',
   rate: 'inputRate',
+  recordHeaders: 'recordHeader',
   patienceMs: 'patience',
 };
 
@@ -39,6 +40,10 @@ export function readPipelineFlags(
   const abortedInput = flags.abortedInput === false ? false : undefined;
   const given = {
     record,
+    recordKey: flags.recordKey,
+    recordHeaders: flags.recordHeader,
+    recordSchema: flags.recordSchema,
+    schemaRegistry: flags.schemaRegistry,
     deadLetters: splitNames(flags.deadLetters),
     expect,
     anyOrder,

@@ -228,6 +228,19 @@ export const ownPipeline = {
     '<template>',
     `template for the test records, such as '{"id":"{id}","amount":5}'. You can also specify a file that contains a template, or a .ts file with functions that create input records and recognize them in the output topic`,
   ),
+  recordKey: text('<key>', 'template for the key of the test records, such as {uuid} (default: {key})'),
+  recordHeader: list(
+    '<header>',
+    `header of the test records or HTTP requests, such as 'trace-id: {uuid}'. Can be repeated`,
+  ),
+  recordSchema: text(
+    '<file>',
+    'Avro or Protobuf schema with which --record is encoded, such as order.avsc or shop.proto#Order',
+  ),
+  schemaRegistry: text(
+    '<url>',
+    'schema registry that your application uses to read its input; it may start after Kafka',
+  ),
   expect: option(
     '<guarantee>',
     'the guarantee to check: exactly-once (default; duplicates fail the run) or at-least-once (duplicates are allowed)',

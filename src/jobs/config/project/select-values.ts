@@ -86,7 +86,16 @@ export async function selectValues(
 }
 
 /** They say how the service is judged, and neither start it nor write to its topics. */
-const aboutService = ['record', 'deadLetters', 'expect', 'anyOrder', 'patience', 'inputRate'];
+const aboutService = [
+  'record',
+  'recordKey',
+  'recordSchema',
+  'deadLetters',
+  'expect',
+  'anyOrder',
+  'patience',
+  'inputRate',
+];
 
 /** A rehearsal with a fault is no planned change, and has the limit for failures. */
 function findPlannedLimit({ entries }: ProjectFile, command: string, upper: Values): Entry | undefined {

@@ -64,6 +64,10 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   'output-command': ['cat invoices.txt', service],
   'dead-letters': ['orders.DLT', service],
   record: ['{"order":"{id}"}', service],
+  'record-key': ['{uuid}', service],
+  'record-header': ['trace: {uuid}', service],
+  'record-schema': ['order.proto', service],
+  'schema-registry': ['http://127.0.0.1:8081', { ...service, 'record-schema': 'order.proto' }],
   expect: ['at-least-once', service],
   'any-order': [true, service],
   'input-rate': [7, service],
@@ -159,6 +163,7 @@ test.each(entrances)(
       ...teamFiles,
       'server.properties': 'broker.session.timeout.ms=20000\n',
       'mm2.properties': 'clusters=a,b\na->b.enabled=true\noffset.lag.max=5\n',
+      'order.proto': 'syntax = "proto3"; message Order { string id = 1; }',
       'rules.yml': 'groups: [{ name: a, rules: [{ alert: Down, expr: up == 0 }] }]',
     });
     const plans = interceptPlans();
