@@ -29,7 +29,7 @@ test('the output of a sink is held back at its store', async () => {
 
 test.each([
   ['service-dies-before-output', { ...sink, app: './sink' }, 'only with --compose and --store'],
-['app-wrong-password', { ...sink, compose: 'c.yaml', service: 'a', store: 'db' }, 'cannot hit them'],
+  ['app-wrong-password', { ...sink, compose: 'c.yaml', service: 'a', store: 'db' }, 'cannot hit them'],
   ['store-is-away', {}, 'only with --compose and --store'],
   ['record-is-invalid', { app: './api', input: 'http://127.0.0.1:1/', output: 'orders' }, 'knows no topic'],
   ['service-crashes', { ...sink, app: 'docker run sink' }, 'or use --compose'],

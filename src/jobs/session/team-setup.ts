@@ -21,7 +21,11 @@ import { comparisons, plannedChanges } from '../config/project/project.ts';
 export const defaultPlannedOutageMs = 10_000;
 
 /** The options of a command, with the values of the project file. */
-export type SetupOptions = WorkloadOptions & { suite?: string | undefined; faultIn?: string[] | undefined; security?: string | undefined };
+export type SetupOptions = WorkloadOptions & {
+  suite?: string | undefined;
+  faultIn?: string[] | undefined;
+  security?: string | undefined;
+};
 
 export interface TeamSetup {
   /** The broker configuration and the topics. */

@@ -48,7 +48,9 @@ const writesOnlyToStore = ({ output, outputCommand }: Pipeline): boolean =>
 /** @returns why a fault of the method cannot hit this pipeline; undefined if all can */
 export function explainMissedPipeline(method: readonly Step[], pipeline: Pipeline): string | undefined {
   const parts = listFaults(method).map(({ fault }) => findFault(fault).needsPipeline);
-  const isAboutSecurity = listFaultNeeds(method).some((need) => ['acls', 'logins', 'certificates'].includes(need));
+  const isAboutSecurity = listFaultNeeds(method).some((need) =>
+    ['acls', 'logins', 'certificates'].includes(need),
+  );
   if (isAboutSecurity && pipeline.compose !== undefined)
     return 'the services of a Compose project connect without TLS and login, so the fault cannot hit them';
   if (parts.includes('store') && pipeline.store === undefined)

@@ -10,6 +10,7 @@ import type { WorkloadFlags } from './shared-options.ts';
 const optionOf: Readonly<Record<string, string>> = {
   command: 'app',
   rate: 'inputRate',
+  recordHeaders: 'recordHeader',
   patienceMs: 'patience',
 };
 
@@ -42,6 +43,10 @@ export function readPipelineFlags(
     service: flags.service,
     store: flags.store,
     record,
+    recordKey: flags.recordKey,
+    recordHeaders: flags.recordHeader,
+    recordSchema: flags.recordSchema,
+    schemaRegistry: flags.schemaRegistry,
     deadLetters: splitNames(flags.deadLetters),
     expect,
     anyOrder,
