@@ -20,7 +20,7 @@ export function storeFault<const Kind extends string>(options: {
     kind,
     summary,
     target: 'cluster',
-    needs: [],
+    needs: ['compose'],
     needsPipeline: 'store',
     parameters,
     async inject({ pipeline, signal }) {

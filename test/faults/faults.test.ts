@@ -39,7 +39,10 @@ test('the cases cover every fault, with its kind of target', () => {
     // Those of pods have pods.test.ts.
     Object.fromEntries(
       faults
-        .filter(({ kind, needs }) => !/^request$|-app$|-mirror$/.test(kind) && !needs.includes('pods'))
+        .filter(
+          ({ kind, needs, needsPipeline }) =>
+            !needsPipeline && !/^request$|-mirror$/.test(kind) && !needs.includes('pods'),
+        )
         .map(({ kind, target }) => [kind, target]),
     ),
   );

@@ -15,7 +15,7 @@ export interface ProjectPlan {
   leftOut: string[];
 }
 
-const readOnce = memoize(readComposeFile);
+const readOnce = memoize((file) => readComposeFile(file));
 
 /** @throws UsageError with the reason if the project cannot run */
 export function planProject(request: ProjectRequest, model = readOnce(request.file)): ProjectPlan {

@@ -60,6 +60,7 @@ interface BootedParts extends BootOptions {
 
 const missing: MissingAbilities = {
   ...missingForSecurity,
+  compose: 'it needs a run with --compose and --store',
   slowDisks: 'the nodes were started without support for slow disks; start the cluster with --slow-disks',
 };
 

@@ -68,7 +68,8 @@ export const pipeline: ParticipantKind<PipelineOptions | undefined> = {
           : 'consumer and producer settings affect your application only if it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS',
       );
     const { isLight } = scene.experiment.workload;
-    const hasLightRate = isLight && wanted.rate === lightRates.inputsPerSecond;
+    // A service that waits for its store at each record may not keep up with a faster warm-up.
+    const hasLightRate = isLight && !wanted.outputCommand && wanted.rate === lightRates.inputsPerSecond;
     const running = await startPipeline(
       { ...scene, clientSettings, logFileOf, say: report.say },
       { ...wanted, isLight, ...(hasLightRate && { warmUpRate: lightRates.inputsInWarmUp }) },

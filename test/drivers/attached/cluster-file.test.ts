@@ -178,6 +178,7 @@ describe('what is possible', () => {
       'kill-app',
       'stop-app',
       'pause-app',
+      'odd-record',
       'reassign',
       'elect-preferred',
       'reconfigure',

@@ -10,11 +10,7 @@ import { type Running, resultsFolder } from '../program.ts';
 import { copyShop, type Edit, expectExit } from './shop.ts';
 
 const kafkaIsAway = ['kafka-is-away', '--fault-for', '30s'];
-const earlyCommit: Edit = [
-  'worker.py',
-  'handle(message, invoices)',
-  'consumer.commit(message, asynchronous=False); $&',
-];
+const earlyCommit: Edit = ['worker.py', 'handle(message, invoices)', 'consumer.store_offsets(message); $&'];
 const noKey: Edit = ['worker.py', ' primary key', ''];
 
 const bugs: [name: string, Edit, run: string[], cause: string, printed: string][] = [

@@ -105,7 +105,7 @@ describe('a plan', () => {
     ],
     [
       'SASL_SSL:PLAIN',
-      'app-dies-before-commit',
+      'coordinator-loading',
       'requests are encrypted with TLS, so the proxy that injects request faults cannot read them',
     ],
   ])(
@@ -122,7 +122,9 @@ describe('a plan', () => {
   );
 
   test('leaves out none of the experiments of the project for their own security', async () => {
-    const all = (await loadAllExperiments()).filter(({ suites }) => !suites.includes('kubernetes'));
+    const all = (await loadAllExperiments()).filter(
+      ({ name, suites }) => !suites.includes('kubernetes') && name !== 'store-is-away',
+    );
     // Some need ZooKeeper, and others need Kafka 4.
     const planned = ['3.9.2', '4.4.0'].flatMap((kafkaVersion) =>
       plan(all, { ...asked, kafkaVersion }, { useOwnModes: true, skipUnfit: true }),

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { EnvironmentError } from '../../../../src/base/errors.ts';
+import * as compose from '../../../../src/drivers/compose/command.ts';
 import * as engine from '../../../../src/drivers/docker/engine/engine.ts';
 import * as environment from '../../../../src/drivers/docker/environment.ts';
 import * as kafkaImage from '../../../../src/drivers/docker/images/kafka-image.ts';
@@ -31,6 +32,7 @@ import { enterProject, teamFiles } from './in-project.ts';
 afterEach(() => void vi.restoreAllMocks());
 
 const service = { app: './billing', input: 'orders', output: 'invoices' };
+const inCompose = { compose: 'compose.yaml', service: 'billing', input: 'orders', output: 'invoices' };
 const load = { load: '1MB/s' };
 
 /** A value that differs from the default, and the keys that it needs. Other keys get one by type. */
@@ -59,6 +61,9 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   app: ['./other', service],
   'app-health': ['http://127.0.0.1:3000/ready', { app: './billing', 'app-health': 'http://127.0.0.1:3000' }],
   pipeline: ['streams'],
+  compose: ['other.yaml', inCompose],
+  service: ['db', inCompose],
+  store: ['db', inCompose],
   input: ['payments', service],
   output: ['receipts', service],
   'output-command': ['cat invoices.txt', service],
@@ -130,6 +135,9 @@ function interceptPlans() {
   vi.spyOn(proxyImage, 'findToxiproxyImage').mockResolvedValue('');
   vi.spyOn(kafkaImage, 'findKafkaImage').mockImplementation(stop);
   vi.spyOn(optionValues, 'chooseSeed').mockImplementation((seed) => seed ?? 1);
+  vi.spyOn(compose, 'readComposeFile').mockReturnValue({
+    services: { kafka: { image: 'kafka' }, billing: {}, db: {} },
+  });
   return plans;
 }
 
