@@ -22,6 +22,7 @@ export interface Workload {
 
 export interface RunContext {
   workload: Workload;
+  objectives?: { clients: readonly string[]; forcesOutage: boolean } | undefined;
   cluster: { nodes: readonly NamedNode[] };
   faults: readonly { injectedAtMs: number }[];
   actions: readonly object[];

@@ -86,6 +86,7 @@ export function compareClients(run: Run): string {
       ({ safety }) =>
         `${formatFound(safety?.lost)}${safety?.lost && isLossExpected(run) ? ' (expected)' : ''}`,
     ],
+    ['Dropped', ({ safety }) => formatFound(safety?.dropped)],
     ['Duplicated', ({ safety }) => formatFound(safety?.duplicates)],
     ['Out of order', ({ safety }) => formatFound(safety?.reordered)],
   ];

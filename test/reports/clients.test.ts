@@ -15,7 +15,7 @@ function resultOf(experiment: string, n: number, javaMs: number): Result {
     latencyMs: run.latencyMs,
     longestSendMs: 1,
     recovery: { clientMs: null, firstAckMs: 1, steadyMs: 1 },
-    safety: { lost: 0, duplicates: 3, reordered: 0 },
+    safety: { lost: 0, dropped: 0, duplicates: 3, reordered: 0 },
   });
   const safety = { undelivered: 0, skipped: null, redelivered: 7 };
   return {

@@ -114,7 +114,7 @@ test('clients are side by side where applications ran', () => {
     recovery,
     errors: {},
     longestSendMs: 11_500,
-    safety: { lost: 0, duplicates: 2, reordered: 0 },
+    safety: { lost: 0, dropped: 0, duplicates: 2, reordered: 0 },
   };
   const application = { client: 'java', intervalMs: 100, acks: 'all' } as const;
   const run = literalRun({ clients: { java: measured } });

@@ -35,7 +35,7 @@ export const clients: Feature<Record<string, z.output<typeof client>>> = {
           measureClient({ name, intervalMs, partitions, nodes }, ledger),
         ]),
     ),
-  metrics: (clients, { workload }) =>
+  metrics: (clients, { workload, objectives }) =>
     Object.keys(clients).flatMap((name) => [
       {
         field: `${name}.produce.longestMs`,
@@ -45,6 +45,10 @@ export const clients: Feature<Record<string, z.output<typeof client>>> = {
         ...(name === 'platformatic' && { chanceMs: 30_000 }),
       },
       guarantee(name, 'lost', `acknowledged records of ${name} lost`),
+      // Only a team can say that its producer must not give up, and only in an outage of natural length.
+      ...(objectives?.clients.includes(name) && !objectives.forcesOutage
+        ? [guarantee(name, 'dropped', `records dropped by ${name}`)]
+        : []),
       ...(workload.applications.some((each) => each.client === name && isIdempotent(each))
         ? [
             guarantee(name, 'duplicates', `records of ${name} duplicated`),
@@ -52,8 +56,32 @@ export const clients: Feature<Record<string, z.output<typeof client>>> = {
           ]
         : []),
     ]),
+  explainUnmet(clients, { field }) {
+    const name = /^(.+)\.safety\.dropped$/.exec(field)?.[1];
+    return name === undefined ? undefined : describeDropped(name, clients[name]!)[0];
+  },
+  causes: (_, field) =>
+    field.endsWith('.safety.dropped')
+      ? [
+          'raise its retries and delivery.timeout.ms (message.timeout.ms in librdkafka) until they outlast the outage',
+        ]
+      : [],
+  summary: (clients) => ({
+    records: [
+      row(
+        'dropped',
+        'Dropped',
+        Object.entries(clients).flatMap((each) => describeDropped(...each)),
+      ),
+    ],
+  }),
   identity: (_, { applications }) => ({ applications: applications.map((each) => each.client).join(', ') }),
 };
+
+const describeDropped = (name: string, { safety: { dropped } }: z.output<typeof client>): string[] =>
+  dropped
+    ? [`${name} dropped ${pluralize(dropped, 'record')}: it gave up before Kafka acknowledged them`]
+    : [];
 
 /** The kafkajs group that every run has is stored here, too, but is measured with the test topic. */
 export const groups: Feature<Groups> = {

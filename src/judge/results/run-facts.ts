@@ -7,7 +7,7 @@ import { storedExpectation } from './expectations.ts';
 import { runSchema } from './run-json.ts';
 
 /** Raise it when the same history can get another verdict, so that `check` keeps the stored verdicts. */
-export const rulesVersion = 2;
+export const rulesVersion = 3;
 
 const run = runSchema.shape;
 

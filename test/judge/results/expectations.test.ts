@@ -248,7 +248,7 @@ describe('an expectation', () => {
     const { produce, errors, latencyMs, recovery } = run();
     const java = { produce, errors, latencyMs, recovery, longestSendMs: 1 };
     for (const client of ['java', 'my-client']) {
-      const clients = { [client]: { ...java, safety: { lost: 1, duplicates: 0, reordered: 0 } } };
+      const clients = { [client]: { ...java, safety: { lost: 1, dropped: 0, duplicates: 0, reordered: 0 } } };
       const lost = { name: 'x', measure: `clients.${client}.safety.lost`, equals: 0 } as const;
       expect(judgeExpectations([lost], run({ clients }), { isDisturbed: true })[0]!.outcome).toBe('failed');
     }

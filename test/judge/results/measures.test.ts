@@ -41,7 +41,7 @@ test('lists the values of a run, also by error and by client library', () => {
     latencyMs,
     longestSendMs: 9_300,
     recovery: { clientMs: null, firstAckMs: 9_200, steadyMs: null },
-    safety: { lost: 0, duplicates: null, reordered: 0 },
+    safety: { lost: 0, dropped: 0, duplicates: null, reordered: 0 },
   };
   const values = new Map(
     listValues(literalRun({ clients: { java } })).map(({ measure, value }) => [measure, value]),

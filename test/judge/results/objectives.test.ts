@@ -135,3 +135,13 @@ test('a new acceptance turns the night green, but an old one excuses no further 
   expect(isWorse(compare(judge(9_000), accepted(30_000)))).toBe(false);
   expect(isWorse(compare(accepted(30_000), accepted(60_000)))).toBe(true);
 });
+
+test("records that the team's producer gave up on are dropped, and not lost", () => {
+  const safety = { lost: 0, dropped: 17, duplicates: 0, reordered: 0 };
+  const clients = { java: { ...literalRun(), longestSendMs: 5_000, safety } };
+  expect(rowOf(judge(9_000, { clients }, { clients: ['java'] })).reasons).toEqual([
+    expect.stringContaining('java dropped 17 records'),
+    expect.stringContaining('delivery.timeout.ms'),
+  ]);
+  expect(judge(9_000, { clients }).outcome).toBe('passed');
+});

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { checkers } from '../checkers/index.ts';
 import type { WriteLedger } from '../write-ledger.ts';
 import { measureAvailability } from './availability.ts';
+import { countDroppedSends } from './dropped-sends.ts';
 import { combineFolds, type Fold, filterEntries, mapResult } from './fold.ts';
 import type { Lag } from './lag.ts';
 import { latencies, measureLatency } from './latency.ts';
@@ -33,6 +34,7 @@ export const client = z.object({
   }),
   safety: z.object({
     lost: findings("This client's acknowledged records that are not in the log"),
+    dropped: findings('Records that this client gave up on, and that are not in the log').default(null),
     duplicates: findings("Extra copies of this client's records in the log"),
     reordered: findings(
       "This client's acknowledged records that are in the log behind a record that the client was given later",
@@ -90,6 +92,7 @@ export function measureClient(options: ClientOptions, ledger: WriteLedger): Fold
     verdicts: filterEntries(
       combineFolds({
         lost: checkers.lost(ledger),
+        dropped: countDroppedSends(),
         duplicates: checkers.duplicates(ledger),
         reordered: countReorderedSends(ledger),
       }),
@@ -101,6 +104,7 @@ export function measureClient(options: ClientOptions, ledger: WriteLedger): Fold
     recovery: { clientMs: recovery.clientMs, firstAckMs: recovery.firstAckMs, steadyMs: recovery.steadyMs },
     safety: {
       lost: verdicts.lost.count,
+      dropped: verdicts.lost.count === null ? null : verdicts.dropped,
       duplicates: verdicts.duplicates.count,
       reordered: verdicts.reordered,
     },

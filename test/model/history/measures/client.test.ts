@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../../src/model/history/entry.ts';
 import { measureClient } from '../../../../src/model/history/measures/client.ts';
+import { countDroppedSends } from '../../../../src/model/history/measures/dropped-sends.ts';
 import { getWorkload } from '../../../../src/model/history/measures/workload.ts';
 import { createWriteLedger } from '../../../../src/model/history/write-ledger.ts';
 import { failure, fold, injected, inTime, leadership, operation, phase, steady } from '../literals.ts';
@@ -61,4 +62,11 @@ it('the name of a workload follows from its processes', () => {
   expect(names.map((process) => getWorkload(operation(0, 1, { process })))).toEqual([
     ...['probe', 'probe', 'kafkajs', 'final-reader'],
   ]);
+});
+
+it('a record is dropped if the client gave up, and the record is not in the log', () => {
+  const sends = ['CLIENT_TIMEOUT', 'CLIENT_TIMEOUT', 'UNANSWERED', 'IDLE'].map((error, n) =>
+    failure(n, 9, error, { value: `java/${n}` }),
+  );
+  expect(fold([...sends, operation(20, 20, { kind: 'read', value: 'java/0' })], countDroppedSends())).toBe(1);
 });
