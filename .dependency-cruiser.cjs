@@ -37,6 +37,7 @@ const parts = {
   procedures: 'runner/procedures',
   options: 'jobs/config/options',
   project: 'jobs/config/project',
+  risks: 'jobs/risks',
   session: 'jobs/session',
   init: 'jobs/init',
   watch: 'jobs/watch',
@@ -95,7 +96,9 @@ const mayImport = {
   upgrade: [...results, 'kafka', 'access', 'setup', 'docker', 'faults', 'runner', 'session'],
   project: [...results, 'sweep', 'options', 'runner'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
+  risks: [...results, 'access', 'kafka', 'project', 'runner', 'setup'],
   session: [
+    'risks',
     'project',
     'setup',
     ...running,
@@ -123,8 +126,9 @@ const mayImport = {
     'reports',
     'session',
   ],
-  init: ['access', 'attached', 'cluster', 'kafka', 'options', 'setup', 'text', 'watch'],
+  init: ['access', 'attached', 'cluster', 'kafka', 'options', 'results', 'risks', 'setup', 'text', 'watch'],
   library: [
+    'risks',
     'project',
     'entry/commands/definitions',
     'options',
@@ -144,6 +148,7 @@ const mayImport = {
     'session',
   ],
   commands: [
+    'risks',
     'project',
     'setup',
     ...running,

@@ -52,6 +52,17 @@ jobs:
           key: kafka-chaos-${{ env.NIGHT }}
           restore-keys: kafka-chaos-nights/
 
+      # To test your cluster as it is tonight, set the variable KAFKA_CHAOS_ADDRESS to one of its brokers. If it
+      # needs a login, put the text of a client.properties into the secret KAFKA_CHAOS_LOGIN.
+      - name: Refresh the copies of your cluster
+        if: vars.KAFKA_CHAOS_ADDRESS != ''
+        env:
+          ADDRESS: ${{ vars.KAFKA_CHAOS_ADDRESS }}
+          LOGIN: ${{ secrets.KAFKA_CHAOS_LOGIN || 'security.protocol=PLAINTEXT' }}
+        run: |
+          printf '%s\n' "$LOGIN" > "$RUNNER_TEMP/ci-login.properties"
+          kafka-chaos init --refresh "$ADDRESS" --client-config "$RUNNER_TEMP/ci-login.properties"
+
       - name: Run the experiments
         timeout-minutes: 120
         env:

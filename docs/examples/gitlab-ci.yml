@@ -34,6 +34,14 @@ kafka-chaos:
         npm install --global @confluentinc/kafka-javascript
       fi
     # If kafka-chaos.yaml has an "app", build it and install its dependencies here.
+    # To test your cluster as it is tonight, set the variable KAFKA_CHAOS_ADDRESS to one of its brokers. If it
+    # needs a login, put a client.properties into the file variable KAFKA_CHAOS_LOGIN.
+    - |
+      if [ -n "$KAFKA_CHAOS_LOGIN" ]; then
+        kafka-chaos init --refresh "$KAFKA_CHAOS_ADDRESS" --client-config "$KAFKA_CHAOS_LOGIN"
+      elif [ -n "$KAFKA_CHAOS_ADDRESS" ]; then
+        kafka-chaos init --refresh "$KAFKA_CHAOS_ADDRESS"
+      fi
     - kafka-chaos run --since nights --out "$NIGHT" --accept-worse "$ACCEPT_WORSE"
   after_script:
     - cp -r "$NIGHT" chaos-report

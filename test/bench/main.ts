@@ -12,6 +12,7 @@ import { benchLargeCluster } from './large-cluster.ts';
 import { benchLoad } from './load.ts';
 import { benchProbe } from './probe.ts';
 import { benchRelay } from './relay.ts';
+import { benchRisks } from './risks.ts';
 import { benchWatch } from './watch.ts';
 
 const benchmarks: Record<string, (repeats: number, mode: string | undefined) => Promise<boolean>> = {
@@ -26,6 +27,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   'neighbour-quota': (repeats, checkout) => benchNeighbour(repeats, checkout, 'quota'),
   probe: benchProbe,
   relay: benchRelay,
+  risks: benchRisks,
   watch: benchWatch,
 };
 

@@ -26,7 +26,10 @@ const treatments = [
     /…$|^(alerts|bisect|check|claims|compare|init|inject|mark|recommend|report|sweep|trend|upgrade)$/,
   ],
   // These contact a cluster or Kubernetes, even in a dry run.
-  ['parsed', /^(attach|watch|mark|inject|heal|status)\b|^init \w|--namespace |--suite kubernetes/],
+  [
+    'parsed',
+    /^(attach|watch|mark|inject|heal|status)\b|^init (\w|--refresh)|--namespace |--suite kubernetes/,
+  ],
   // These need Docker, and have no dry run.
   ['parsed', /^(up|down|clean|doctor|setup)\b/],
   ['dry-run', /^(run|sweep|explore|bisect|clients|alerts|upgrade)\b|^claims .*--run/],

@@ -40,7 +40,7 @@ test('a secure cluster refuses strangers, each with its own error', async () => 
   using files = writeClientFiles(cluster.access);
   const project = await runInit(bootstrapServers[0]!, files.properties!);
   expect(project.options).toMatchObject({ brokers: 1, security: 'SASL_SSL:SCRAM-SHA-512' });
-  expect(project.all).toContain('The broker settings could not be read');
+  expect(project.all).toContain('Not checked: your broker settings');
   expect(project.all).toContain('Topic: orders\tPartitionCount: 1\tReplicationFactor: 1');
   expect(project.all).not.toContain(login.password);
 });

@@ -1,12 +1,13 @@
 /** `init`: starts a project in the current folder, from a running cluster or from the team's files. */
+
 import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
-import { maskText } from '../../base/secrets/mask-text.ts';
-import { wrapText } from '../../base/text/words.ts';
 import { copiedPaths, copyCluster } from '../../jobs/init/copy-cluster.ts';
 import { type Draft, refuseExisting, writeNewFiles } from '../../jobs/init/draft.ts';
+import { draftOrigin } from '../../jobs/init/origin-file.ts';
 import { draftProject, projectPath } from '../../jobs/init/project-file.ts';
 import { readCluster } from '../../jobs/init/read-cluster.ts';
 import { referToFiles } from '../../jobs/init/refer-to-files.ts';
@@ -14,32 +15,41 @@ import { draftWorkflow } from '../../jobs/init/workflow.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { formatRows } from '../../reports/rows.ts';
 import type { Command, Request } from './definitions/index.ts';
+import { formatNote, formatProjectRisks, readProjectSetup, refreshProject } from './init-refresh.ts';
 
 export const init: Command<'init'> = async (request, { say }) => {
-  const { ci, ...sources } = request;
+  const { refresh, ci, brokerConfig, topics } = request;
+  if (refresh && (ci ?? brokerConfig ?? topics) !== undefined)
+    throw new UsageError(
+      '--refresh only reads your cluster again; remove --ci, --broker-config and --topics',
+    );
+  const paragraphs = await (refresh ? refreshProject(request, say) : startProject(request, say));
+  process.stdout.write(`${paragraphs.filter(Boolean).join('\n\n')}\n`);
+  return exitStatus.passed;
+};
+
+/** @returns the paragraphs of the answer */
+async function startProject({ ci, ...sources }: Request<'init'>, say: Say): Promise<string[]> {
   const drafts = ci === undefined ? [] : [draftWorkflow(ci)];
   const hasSources = Object.values(sources).some((value) => value !== undefined);
   if (!existsSync(projectPath)) drafts.unshift(await readSources(sources, say));
   else if (hasSources || ci === undefined)
     throw new UsageError(
-      `${projectPath} already exists, and init overwrites nothing; use another folder, or add only a workflow with "${programName} init --ci ${ci ?? 'github'}"`,
+      `${projectPath} already exists, and init overwrites nothing; add --refresh to read your cluster again, or add only a workflow with "${programName} init --ci ${ci ?? 'github'}"`,
     );
   const files = drafts.flatMap((draft) => draft.files);
   writeNewFiles(files);
 
   const notes = drafts.flatMap((draft) => draft.notes).map(formatNote);
-  const paragraphs = [
+  return [
     `Wrote:\n${formatRows(files.map(({ path, summary }) => [path, summary]))}`,
-    ...(notes.length > 0 ? [notes.join('\n')] : []),
+    notes.join('\n'),
+    hasSources ? formatProjectRisks(await readProjectSetup()) : '',
     hasSources
       ? `Review ${projectPath}, and then see which failures your setup survives:\n  ${programName} run`
       : 'Commit and push the workflow.',
   ];
-  process.stdout.write(`${paragraphs.join('\n\n')}\n`);
-  return exitStatus.passed;
-};
-
-const formatNote = (note: string): string => `- ${wrapText(maskText(note), 78).join('\n  ')}`;
+}
 
 async function readSources(sources: Omit<Request<'init'>, 'ci'>, say: Say): Promise<Draft> {
   const { address, namespace, context, kafkaUser, brokerConfig, topics, clientConfig } = sources;
@@ -60,5 +70,11 @@ async function readSources(sources: Omit<Request<'init'>, 'ci'>, say: Say): Prom
   // The login is not copied, and may be the only sign of the library.
   const client =
     library?.name === 'librdkafka' && Object.keys(settings).length > 0 ? library.name : undefined;
-  return draftProject({ ...copyCluster(await readCluster(sources, say), settings), client });
+  const cluster = await readCluster(sources, say);
+  const { files, ...copied } = copyCluster(cluster, settings);
+  return draftProject({
+    ...copied,
+    client,
+    files: [...files, draftOrigin(cluster, clientConfig && basename(clientConfig), files)],
+  });
 }

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { assignRisks } from '../../jobs/risks/assign-risks.ts';
 import { type ChosenCluster, selectFit } from '../../jobs/session/running-cluster.ts';
 import type { TeamSetup } from '../../jobs/session/team-setup.ts';
 import { listNamingSettings } from '../../jobs/session/test-cluster.ts';
@@ -43,15 +44,17 @@ export async function planRuns(
     .map((each) => change(setup.equip(each)));
   const forMirror = typed?.options.find(([flag]) => flag.startsWith('--mirror-'));
   if (forMirror !== undefined) requireMirror(changed, forMirror[0]);
+  const isMirrorAssessed = Boolean(setup.assessment?.setup.flows.length);
   if (
     (request.mirrorConfig ?? request.mirrorVersion) !== undefined &&
+    !isMirrorAssessed &&
     changed.every(({ workload }) => !workload.mirror)
   )
     say('mirror-config and mirror-version have no effect here; to test a failover, use --suite regions');
   const isAttached = running !== undefined && changed.length > 0;
   const hasFixedModes =
     (request.mode ?? (suite && request.brokerConfig)) !== undefined || suite === 'essentials';
-  const whole = plan(isAttached ? selectFit(changed, running, { suite, say }) : changed, cluster, {
+  const planned = plan(isAttached ? selectFit(changed, running, { suite, say }) : changed, cluster, {
     useOwnModes: !hasFixedModes,
     repeat,
     set: listNamingSettings(cluster, project),
@@ -60,6 +63,7 @@ export async function planRuns(
     onSkip: (experiment, reason) => skipped.push({ experiment, reason }),
     say,
   }).filter(only ?? (() => true));
+  const whole = assignRisks(planned, setup.assessment);
   reportSkipped(skipped, say);
   if (whole.length === 0) {
     throw new UsageError(

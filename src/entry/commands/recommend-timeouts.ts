@@ -1,11 +1,13 @@
 /** `recommend` without a study: one set of timeouts for an objective, and the command that tests it. */
 
+import { stripVTControlCharacters } from 'node:util';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { maskCommand } from '../../base/secrets/mask-text.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { formatDuration, wrapParagraph } from '../../base/text/words.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
+import { assessRisks } from '../../jobs/risks/assess.ts';
 import {
   type Advice,
   advise,
@@ -14,6 +16,8 @@ import {
   listAdvisedSettings,
 } from '../../judge/analysis/timeouts/advise.ts';
 import type { Setting, Situation } from '../../judge/analysis/timeouts/situation.ts';
+import { isOpenRisk, listMissedRisks } from '../../judge/results/risks.ts';
+import { formatRisks } from '../../reports/risks.ts';
 import { describeSetting, formatAdvice, formatLimit } from '../../reports/timeouts/text.ts';
 import { defaultPauseMs } from '../../runner/steps/wait.ts';
 import type { Terminal } from './definitions/definition.ts';
@@ -26,12 +30,20 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
   const { dir: names, maxOutage, longestPause, out } = flags;
   if ((flags.svg ?? flags.maxFalseFailovers) !== undefined)
     throw new UsageError('--svg and --max-false-failovers need a study or the folder of a sweep');
-  const { situation, syntax, client } = readSituation(flags, longestPause ?? defaultPauseMs, terminal.say);
+  const { situation, syntax, client, files } = readSituation(
+    flags,
+    longestPause ?? defaultPauseMs,
+    terminal.say,
+  );
+  const assessment = assessRisks('recommend', files, flags, terminal.project);
+  const hasRisks = assessment.risks.some(isOpenRisk);
   const advice = advise(situation, maxOutage ?? 0);
   const answers = names
     .flatMap((name) => findSettings(name, situation))
     .map((each) => describeSetting(each, advice));
   const paragraphs = [
+    hasRisks &&
+      `${formatRisks(assessment)}No timeout removes these risks, and the estimates below do not include them.`,
     [...new Set(answers)].join('\n'),
     ...(maxOutage !== undefined && advice.isMet
       ? [
@@ -40,13 +52,14 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
         ]
       : formatLimit(advice, situation, maxOutage)),
     wrapParagraph(listAssumptions(flags, situation).join(' ')),
+    !hasRisks && (files.topics ?? assessment.risks[0]) && formatRisks(assessment).trimEnd(),
   ];
   const text = `${paragraphs.filter(Boolean).join('\n\n')}\n`;
   process.stdout.write(text);
-  if (out !== undefined) writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${text}\`\`\`\n`);
-  return (advice.isMet && coversAllFailures(advice)) || maxOutage === undefined
-    ? exitStatus.passed
-    : exitStatus.failed;
+  if (out !== undefined)
+    writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${stripVTControlCharacters(text)}\`\`\`\n`);
+  const isMet = advice.isMet && coversAllFailures(advice) && listMissedRisks(assessment).length === 0;
+  return isMet || maxOutage === undefined ? exitStatus.passed : exitStatus.failed;
 }
 
 /** @throws UsageError if the advice never changes such a setting */
@@ -83,7 +96,7 @@ function listTestedSettings(changes: readonly Change[], situation: Situation): s
   return Array.from(values, (pair) => pair.join('=')).sort();
 }
 
-const setupOptions = ['--config', '--no-config', '--broker-config', '--client-config', '--set'];
+const setupOptions = ['--config', '--no-config', '--broker-config', '--client-config', '--topics', '--set'];
 
 function formatProof(
   { changes }: Advice,

@@ -58,7 +58,7 @@ export const recommend: Command<'recommend'> = async (flags, terminal) => {
   return recommendFromSweep(folders, flags);
 };
 
-const ofSetup = ['--client', '--mode', '--broker-config', '--client-config', '--set'];
+const ofSetup = ['--client', '--mode', '--broker-config', '--client-config', '--topics', '--set'];
 
 /** `broker.session.timeout.ms` has the study broker-session-timeout. */
 function preferStudy(argument: string): string {

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { shortenList } from '../../base/text/words.ts';
 import {
   createResultsFolder,
   lockResultsFolder,
@@ -19,11 +20,13 @@ import { copyMasked } from '../../judge/results/copy-masked.ts';
 import { formatOutcomeCounts, getFinalResults } from '../../judge/results/outcomes.ts';
 import { findSuites, mergeResults, readResults } from '../../judge/results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../../judge/results/results.ts';
+import { listMissedRisks } from '../../judge/results/risks.ts';
 import { maskFolder } from '../../judge/results/run-folder.ts';
 import { serializeRun } from '../../judge/results/run-json.ts';
 import { readUpgradeRequest } from '../../judge/results/upgrade/request-file.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
+import { formatRisks } from '../../reports/risks.ts';
 import { githubAnnotations } from '../../reports/suite/ci.ts';
 import { formatResults } from '../../reports/terminal.ts';
 import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
@@ -66,6 +69,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
     writeReports(folder, results, { previous, experiments });
   });
   if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
+  if (results.assessment !== undefined) process.stdout.write(formatRisks(results.assessment));
   if (compared !== undefined) process.stdout.write(formatWorsened(compared));
   const notPassed = getFinalResults(results.results).filter(({ outcome }) => outcome !== 'passed');
   if (notPassed.length > 0) process.stdout.write(formatResults(notPassed));
@@ -140,7 +144,9 @@ export function printTotals(
 ): void {
   const path = shortenPath(folder);
   const worse = compared?.cells.length && isWorse(compared) ? '; worse than before' : '';
+  const missed = [...new Set(listMissedRisks(suite.assessment).map(({ name }) => name))];
   const lines = [
+    ...(missed.length > 0 ? [`  Risks   ${shortenList(missed.join(', '), 3)} (see above)`] : []),
     ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}${worse}`] : []),
     hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
     ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),

@@ -9,8 +9,11 @@ import { pluralize } from '../../base/text/words.ts';
 import { readRuleFiles } from '../../features/alerts/run/rule-files.ts';
 import { chooseSeed } from '../../jobs/config/options/values.ts';
 import { checkAcceptedNames } from '../../jobs/config/project/known-experiments.ts';
+import { addUntested } from '../../jobs/risks/assign-risks.ts';
+import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
 import { askEngineForLimits } from '../../jobs/session/engine-limits.ts';
 import { readGate } from '../../jobs/session/gate-options.ts';
+import { shortenPath } from '../../jobs/session/results-folder.ts';
 import {
   type ChosenCluster,
   readRunningCluster,
@@ -22,12 +25,14 @@ import { resolveSetup } from '../../jobs/session/team-setup.ts';
 import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../../judge/results/fault-duration.ts';
 import type { Result, Results } from '../../judge/results/results.ts';
+import { listMissedRisks } from '../../judge/results/risks.ts';
 import type { RuleFile } from '../../model/cluster/driver.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
 import { answerObjectives } from '../../reports/objectives/answer.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
+import { formatRisks } from '../../reports/risks.ts';
 import { formatRows } from '../../reports/rows.ts';
 import { formatResults } from '../../reports/terminal.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -75,18 +80,21 @@ export async function runSelected(
     terminal,
     variation,
   );
+  const assessment = setup.assessment && addUntested(setup.assessment, whole, cluster);
   const rules = readAlerts(request);
   const gate = readGate(request, whole, say);
   const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
   if (request.dryRun) {
     const outline = request.suite === undefined ? '' : outlineSuite(runs, wanted.seed, parallel);
     process.stdout.write(outline + describeSession(wanted, runs, cluster));
+    if (assessment !== undefined) process.stdout.write(`\n${formatRisks(assessment)}`);
     return { status: exitStatus.passed, results: [] };
   }
 
   const experiments = [...new Set(runs.map(({ experiment }) => experiment))];
   if (cluster.running !== undefined) await requireConsent(experiments, cluster.running, { yes, say });
   await using session = await openSession(wanted, say, signal);
+  const riskFiles = assessment ? writeRiskFiles(session.folder, assessment).map(shortenPath) : [];
   say(`${pluralize(runs.length, 'run')} on Kafka ${cluster.kafkaVersion}`);
   const sharing = request.clusters !== 'fresh' && rules === undefined ? planSharing(runs) : undefined;
   const driver =
@@ -102,15 +110,20 @@ export async function runSelected(
     shard,
     gate,
     skipped,
+    assessment,
     retry: retry && !keep,
     keep,
     hasSummary: true,
   });
 
   const { results, ...about } = ended.suite;
+  const stream = json ? process.stderr : process.stdout;
+  const risks = assessment === undefined ? '' : formatRisks(assessment, riskFiles);
+  const areRisksFirst = listMissedRisks(assessment).length > 0;
+  if (areRisksFirst) stream.write(`\n${risks.trimEnd()}\n`);
   if (json) process.stdout.write(`${JSON.stringify({ ...about, folder: ended.folder, results }, null, 2)}\n`);
   else process.stdout.write(formatSuite(ended.suite, verbose, variation));
-  const stream = json ? process.stderr : process.stdout;
+  if (!areRisksFirst) stream.write(risks);
   printUnchecked(runs, cluster.kafkaVersion, stream);
   if (ended.compared !== undefined) stream.write(`${formatWorsened(ended.compared)}\n`);
   printTotals(ended, stream);
@@ -145,7 +158,7 @@ function printUnchecked(runs: readonly Planned[], kafkaVersion: string, stream: 
 
 async function chooseCluster(
   request: Request<'run'>,
-  { files }: TeamSetup,
+  { files, assessment }: TeamSetup,
   experiments: readonly Experiment[],
   say: Say,
   signal: AbortSignal,
@@ -155,6 +168,7 @@ async function chooseCluster(
   const cluster = await chooseTestCluster(request, files, hasBothModes ? defaultModes : ['kraft'], {
     say,
     signal,
+    reportsDifferences: assessment !== undefined,
   });
   if (hasBothModes && (request.mode ?? request.brokerConfig) === undefined && !cluster.modes.includes('zk'))
     say(

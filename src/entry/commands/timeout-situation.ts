@@ -15,6 +15,7 @@ import { findLibrary } from '../../kafka/clients/index.ts';
 import type { ClientSettings } from '../../kafka/clients/library.ts';
 import { toOwnNames } from '../../kafka/clients/library-settings.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findMode, readSetup } from '../../kafka/setup/read-setup.ts';
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
 import type { Syntax } from '../../reports/timeouts/lines.ts';
@@ -26,8 +27,9 @@ export function readSituation(
   flags: Request<'recommend'>,
   pauseMs: number,
   say: Say,
-): { situation: Situation; syntax: Syntax; client: string } {
-  const { brokerConfig } = readSetup({ brokerConfig: flags.brokerConfig }, say);
+): { situation: Situation; syntax: Syntax; client: string; files: SetupFiles } {
+  const files = readSetup(flags, say);
+  const { brokerConfig } = files;
   const [mode, ...otherModes] = flags.mode ?? [(brokerConfig && findMode(brokerConfig)) ?? 'kraft'];
   if (mode === undefined || mode === 'zk-to-kraft' || otherModes.length > 0)
     throw new UsageError('timeouts differ by mode; specify --mode with one of zk, kraft and kraft-combined');
@@ -54,6 +56,7 @@ export function readSituation(
   const traits = file === undefined ? plainClients : findClientTraits(file, spelling === 'spring');
   const transactions = findTransactions(traits, producer);
   return {
+    files,
     client,
     situation: { mode, library, pauseMs, transactions, settings, spellings: known.settings },
     syntax: { ...traits, client: spelling, isStrimzi: brokerConfig?.cluster !== undefined },

@@ -8,6 +8,7 @@ import { exitStatus } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { readClusterFlags } from '../../jobs/config/options/cluster.ts';
 import { chooseSeed } from '../../jobs/config/options/values.ts';
+import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
 import { shortenPath } from '../../jobs/session/results-folder.ts';
 import { tryToWrite } from '../../jobs/session/run-and-report.ts';
 import { describeSession, openSession } from '../../jobs/session/session.ts';
@@ -31,6 +32,7 @@ import { refuseUpgrade } from '../../judge/results/upgrade/rehearsal.ts';
 import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
 import { writeUpgradeRequest } from '../../judge/results/upgrade/request-file.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
+import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
 import { mergeSettings } from '../../model/cluster/settings.ts';
 import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
 import { formatPreflight } from '../../reports/upgrade/sections/preflight.ts';
@@ -46,8 +48,9 @@ import { readUpgrade } from './upgrade-request.ts';
 export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {
   const signal = handleSignals();
   const { maxOutage = defaultPlannedOutageMs } = flags;
-  const { files, clients, equip } = await resolveSetup('upgrade', { ...flags, maxOutage }, { project, say });
-  const { brokerConfig } = files;
+  const setup = await resolveSetup('upgrade', { ...flags, maxOutage }, { project, say });
+  const { clients, equip } = setup;
+  const files = fitReplicasOfTopics(setup.files, flags.brokers);
   const { request, experiment, settingsAfter } = readUpgrade(flags, files);
   const { mode, from } = request;
   const requested = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
@@ -58,10 +61,15 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
     prepareComparison(equip(isLight ? useLightWorkload(original) : original));
   const planned = plan([changeWorkload(experiment)], cluster, { say });
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed) };
-  for (const difference of listDifferences(brokerConfig, cluster, request.to)) say(difference);
+  const differences = listDifferences(setup.files, cluster, request.to);
+  const assessment = setup.assessment && {
+    ...setup.assessment,
+    notChecked: [...setup.assessment.notChecked, ...differences],
+  };
+  if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
   if (flags.dryRun) {
     const steps = describeSession(wanted, planned, cluster);
-    const preview = previewConfiguration(request, files);
+    const preview = previewConfiguration(request, { ...files, assessment });
     process.stdout.write(describeUserFiles(files, cluster.sizes.brokers) + formatPreflight(preview));
     const isBlocked = listBlockers(preview).length > 0;
     process.stdout.write(
@@ -71,10 +79,11 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   }
   await using session = await openSession(wanted, say, signal);
   const { folder } = session;
+  for (const path of assessment ? writeRiskFiles(folder, assessment) : []) say(`wrote ${shortenPath(path)}`);
   const versionOption = mode === 'zk-to-kraft' ? '--kafka' : '--from';
   const driver = await session.boot({ ...cluster, versionOption });
   const newImage = await provideNewImage(request, flags.toImage, driver, say);
-  const user = { ...files, settingsAfter, brokers: cluster.sizes.brokers };
+  const user = { ...files, assessment, settingsAfter, brokers: cluster.sizes.brokers };
   const checked = await checkConfiguration(request, user, { ...driver, newImage }, say);
   const checkedRequest = { ...request, configuration: checked.configuration };
   signal.throwIfAborted();

@@ -6,6 +6,8 @@ import type { Say } from '../../base/say.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import * as shared from '../../jobs/config/options/shared-options.ts';
 import { checkAcceptedNames } from '../../jobs/config/project/known-experiments.ts';
+import { addUntested, assignRisks } from '../../jobs/risks/assign-risks.ts';
+import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
 import { openSession } from '../../jobs/session/session.ts';
 import { resolveSetup } from '../../jobs/session/team-setup.ts';
 import { chooseTestCluster, listNamingSettings } from '../../jobs/session/test-cluster.ts';
@@ -16,6 +18,7 @@ import type { Run } from '../../judge/results/run-json.ts';
 import { formatSettings, type Settings } from '../../model/cluster/settings.ts';
 import { clusterOptions } from '../../model/cluster/wanted-cluster.ts';
 import type { Zones } from '../../model/cluster/zones.ts';
+import { formatRisks } from '../../reports/risks.ts';
 import { describeEvent } from '../../reports/terminal.ts';
 import { type ExperimentInput, parseExperiment } from '../../runner/experiment/experiment.ts';
 import { loadExperiment, removeDuplicates } from '../../runner/experiment/load.ts';
@@ -110,11 +113,16 @@ export async function runExperiments(
     typeof each === 'string' ? loadExperiment(each) : parseExperiment(each, `experiment "${each.name}"`);
   const chosen = removeDuplicates(await Promise.all(experiments.map(load)));
   await checkAcceptedNames(project, chosen);
-  const { files, equip } = await resolveSetup('run', flags, { project, say });
+  const { files, equip, assessment: computed } = await resolveSetup('run', flags, { project, say });
   // Migrations, and experiments of one mode, run in their own mode. The newest Kafka may not have it.
   const useOwnModes = flags.mode === undefined;
   const otherModes = useOwnModes ? chosen.flatMap(({ modes }) => (modes.includes(mode) ? [] : modes)) : [];
-  const cluster = await chooseTestCluster(flags, files, [mode], { say, signal, otherModes });
+  const cluster = await chooseTestCluster(flags, files, [mode], {
+    say,
+    signal,
+    otherModes,
+    reportsDifferences: true,
+  });
   const planned = plan(chosen.map(equip), cluster, {
     repeat,
     useOwnModes,
@@ -124,7 +132,11 @@ export async function runExperiments(
   const what = chosen.map(({ name }) => name).join(', ');
   await using session = await openSession({ what, out, seed }, onProgress, signal);
   const begin = (run: string) => tellProgress(run, onProgress);
-  const { suite } = await session.run(planned, await session.boot(cluster), { retry, begin });
+  const assessment = computed && addUntested(computed, planned, cluster);
+  if (assessment !== undefined)
+    say(formatRisks(assessment, writeRiskFiles(session.folder, assessment)).trim());
+  const runs = assignRisks(planned, assessment);
+  const { suite } = await session.run(runs, await session.boot(cluster), { retry, begin, assessment });
   return getFinalResults(suite.results).map((result) => ({
     experiment: result.experiment,
     outcome: result.outcome,

@@ -3,13 +3,18 @@
 import { pluralize, shortenList, wrapText } from '../../base/text/words.ts';
 import { formatProperties } from '../../kafka/access/client-files.ts';
 import { isOwn } from '../../kafka/requests/own-resources.ts';
+import type { CopyOrigin } from '../../kafka/setup/origin.ts';
+import { countVoters, findCoordination, hasLogsInTmp, listVoterIds } from '../../kafka/setup/real-nodes.ts';
 import { getMechanism, getProtocol } from '../../model/cluster/access.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { combineBrokerSettings, countReplicas } from './broker-settings.ts';
-import { type FoundSetup, findCoordination, type Original, type Properties } from './original.ts';
+import type { FoundSetup, Original, Properties } from './original.ts';
 import { selectPortable } from './portable-settings.ts';
 import type { ReadCluster, ReadTopic } from './read-cluster.ts';
+import { decisiveSettings } from './read-cluster.ts';
+
+export const copiesFolder = 'kafka-chaos';
 
 export const copiedPaths = {
   brokerConfig: 'kafka-chaos/server.properties',
@@ -19,13 +24,13 @@ export const copiedPaths = {
 
 export function copyCluster(cluster: ReadCluster, clientSettings: Properties): FoundSetup {
   const { settings, leftOut, notes } = combineBrokerSettings(cluster);
-  const topics = cluster.topics.filter(isOfTeam).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const topics = cluster.topics.filter(isOfTeam).sort(byName);
   const ofClients = selectPortable(clientSettings);
   const setup: FoundSetup = {
     original: describeOriginal(cluster),
     paths: {},
     files: [],
-    notes: [...explainGaps(cluster, topics), ...notes],
+    notes,
   };
   const add = (option: keyof typeof copiedPaths, count: number, noun: string, text: string): void => {
     // The readers refuse a file without content.
@@ -41,20 +46,40 @@ export function copyCluster(cluster: ReadCluster, clientSettings: Properties): F
   const header = wrapText(comments.join('\n'), 108).map((line) => `# ${line}\n`);
   const brokerText = header.join('') + formatProperties(settings);
   add('brokerConfig', Object.keys(settings).length, 'broker setting', brokerText);
-  add('topics', topics.length, 'topic', topics.map(formatTopic).join(''));
+  const internal = cluster.topics.filter((topic) => !isOfTeam(topic) && !isOwn(topic.name)).sort(byName);
+  add(
+    'topics',
+    topics.length,
+    'topic',
+    [...topics, ...internal].map((each) => formatTopic(each, settings)).join(''),
+  );
   add('clientConfig', Object.keys(ofClients).length, 'client setting', formatProperties(ofClients));
   return setup;
 }
+
+const byName = (a: ReadTopic, b: ReadTopic): number => (a.name < b.name ? -1 : 1);
 
 /** Kafka does not mark the topic of tiered storage as internal. */
 const isOfTeam = ({ name, isInternal }: ReadTopic): boolean =>
   !isInternal && !isOwn(name) && name !== '__remote_log_metadata';
 
 /** As `kafka-topics.sh --describe` prints it: thousands of such lines are read much faster than YAML. */
-function formatTopic(topic: ReadTopic): string {
-  const configs = Object.entries(selectPortable(topic.config ?? {})).map((entry) => entry.join('='));
+function formatTopic(topic: ReadTopic, brokerSettings: Properties): string {
+  // The copy of the broker settings can be missing or incomplete.
+  const inherited = decisiveSettings.flatMap(({ key, brokerKey, byDefault }) => {
+    const value = topic.effective?.[key];
+    return value === undefined || value === (brokerSettings[brokerKey] ?? byDefault) ? [] : [[key, value]];
+  });
+  const configs = Object.entries(selectPortable({ ...Object.fromEntries(inherited), ...topic.config })).map(
+    (entry) => entry.join('='),
+  );
   const line = `Topic: ${topic.name}\tPartitionCount: ${topic.replicas.length}\tReplicationFactor: ${countReplicas(topic)}\tConfigs: ${configs.sort().join()}`;
-  return `${line.trimEnd()}\n`;
+  const partitions = topic.replicas.map((replicas, index) => {
+    const inSync = topic.inSync[index]!;
+    const isr = replicas.filter((id) => inSync.includes(id));
+    return `\tTopic: ${topic.name}\tPartition: ${index}\tLeader: ${inSync[0] ?? 'none'}\tReplicas: ${replicas}\tIsr: ${isr}`;
+  });
+  return [line, ...partitions].map((each) => `${each.trimEnd()}\n`).join('');
 }
 
 /** The metadata lists only the brokers that are running, but the others still have replicas. */
@@ -64,7 +89,7 @@ function findStoppedBrokers({ topics, topology }: ReadCluster): number[] {
 }
 
 function describeOriginal(cluster: ReadCluster): Original {
-  const { release, topology, access, brokerSettings } = cluster;
+  const { release, topology, access, brokerSettings, strimzi, topics } = cluster;
   const brokers = findNodes(topology, 'broker');
   const combined = brokers.filter(({ roles }) => roles.includes('controller'));
   // The topology has controllers only if the login may describe the quorum.
@@ -75,25 +100,66 @@ function describeOriginal(cluster: ReadCluster): Original {
   return {
     ...configured,
     ...(release !== unknownRelease && { version: release, mode: topology.mode === 'zk' ? 'zk' : kraftMode }),
+    ...(strimzi?.version && { version: strimzi.version }),
+    mostReplicas: topics.reduce((most, topic) => Math.max(most, countReplicas(topic)), 1),
     brokers: brokers.length + findStoppedBrokers(cluster).length,
-    voters: findNodes(topology, 'controller').length || configured.voters,
+    voters: findNodes(topology, 'controller').length || countVoters(strimzi) || configured.voters,
     racks: spread.map(({ rack }) => rack ?? null),
     security: [getProtocol(access), getMechanism(access)].filter(Boolean).join(':'),
   };
 }
 
-function explainGaps(cluster: ReadCluster, topics: readonly ReadTopic[]): string[] {
-  const unread = topics.filter(({ config }) => config === undefined).map(({ name }) => name);
-  const stopped = findStoppedBrokers(cluster);
+/** What origin.json says about the cluster. */
+export function describeCopiedCluster(
+  cluster: ReadCluster,
+): Pick<CopyOrigin, 'cluster' | 'unreadTopics' | 'notChecked'> {
+  const { id, topology, brokerSettings, strimzi } = cluster;
+  const { version, mode, voters, security } = describeOriginal(cluster);
+  const brokers = findNodes(topology, 'broker');
+  const voterIds = [
+    ...findNodes(topology, 'controller').map((node) => `${node.id}`),
+    ...listVoterIds(brokerSettings[0] ?? {}),
+  ];
+  return {
+    cluster: {
+      ...{ id, version, mode, security, voters },
+      racks: Object.fromEntries(brokers.map((broker) => [broker.id, broker.rack ?? null])),
+      combined: brokers.map((broker) => `${broker.id}`).filter((each) => voterIds.includes(each)),
+      pools: strimzi?.pools,
+      hasLogsInTmp: brokerSettings.some(hasLogsInTmp),
+    },
+    unreadTopics: listUnreadTopics(cluster.topics),
+    notChecked: listUnread(cluster),
+  };
+}
+
+const listUnreadTopics = (topics: readonly ReadTopic[]): string[] =>
+  topics.filter(({ config }) => config === undefined).map(({ name }) => name);
+
+function listUnread({
+  topics,
+  brokerSettings,
+  canSeeAllTopics,
+  strimzi,
+}: ReadCluster): CopyOrigin['notChecked'] {
+  const unread = listUnreadTopics(topics);
   return [
-    cluster.brokerSettings.length === 0 &&
-      `The broker settings could not be read, so the test cluster uses Kafka's defaults. Use a login with DescribeConfigs permission on the cluster, or set "broker-config" to your server.properties.`,
-    unread.length > 0 &&
-      `The settings of ${pluralize(unread.length, 'topic')} could not be read (${shortenList(unread.join(', '), 3)}). The login needs DescribeConfigs permission on each topic.`,
-    !cluster.canSeeAllTopics &&
-      'Topics may be missing, because the login does not have Describe permission on all topics.',
-    cluster.canSeeAllTopics && topics.length === 0 && 'The cluster has no topics to copy.',
-    stopped.length > 0 &&
-      `The racks and settings of brokers that are down (id ${stopped.join(', ')}) are unknown, so check "zones".`,
-  ].filter((note) => note !== false);
+    brokerSettings.length === 0 && {
+      subject: 'your broker settings',
+      reason: 'the login of "init" had no DescribeConfigs permission on the cluster',
+    },
+    unread.length > 0 && {
+      subject: `the settings of ${shortenList(unread.join(', '), 3)}`,
+      reason: 'the login of "init" had no DescribeConfigs permission on them',
+    },
+    !canSeeAllTopics && {
+      subject: 'topics that "init" could not see',
+      reason: 'its login had no Describe permission on all topics',
+    },
+    strimzi !== undefined &&
+      strimzi.pools === undefined && {
+        subject: 'your storage',
+        reason: '"init" could not read the node pools',
+      },
+  ].filter((gap) => gap !== false);
 }

@@ -1,6 +1,5 @@
 /** What is known about the team's own cluster. A field is missing if the source does not tell. */
 
-import { findMode } from '../../kafka/setup/read-setup.ts';
 import type { StandingMode } from '../../model/cluster/mode.ts';
 import type { Draft } from './draft.ts';
 
@@ -14,6 +13,8 @@ export interface Original {
   /** `kraft-combined` if at least one broker is also a controller. */
   mode?: StandingMode | undefined;
   brokers?: number | undefined;
+  /** The highest replication factor of any topic. */
+  mostReplicas?: number | undefined;
   /** The number of controllers or ZooKeeper servers. */
   voters?: number | undefined;
   /** The rack of each broker, and null for a broker without one; `unknown` if there are racks. */
@@ -29,18 +30,4 @@ export interface FoundSetup extends Draft {
   client?: string | undefined;
   /** Relative to the project file. */
   paths: { [Option in 'brokerConfig' | 'topics' | 'clientConfig']?: string | undefined };
-}
-
-/** What the settings of one broker say about the controllers or ZooKeeper. */
-export function findCoordination(settings: Properties): Pick<Original, 'mode' | 'voters'> {
-  const count = (key: string): number | undefined => settings[key]?.match(/[^\s,]+/g)?.length;
-  // A single address is often a DNS name for all servers, so it says nothing about their number.
-  const countAddresses = (key: string): number | undefined => (count(key) === 1 ? undefined : count(key));
-  const mode = findMode({ settings });
-  if (mode === undefined) return {};
-  if (mode === 'zk') return { mode, voters: countAddresses('zookeeper.connect') };
-  return {
-    mode,
-    voters: count('controller.quorum.voters') ?? countAddresses('controller.quorum.bootstrap.servers'),
-  };
 }

@@ -2,24 +2,33 @@
 
 import type { Say } from '../../base/say.ts';
 import { accessAt } from '../../drivers/attached/access.ts';
+import type { Kubectl } from '../../drivers/attached/kubernetes/kubectl.ts';
 import {
   findNamespaceAccess,
   type WantedCluster,
 } from '../../drivers/attached/kubernetes/namespace-access.ts';
+import { findKafka, listParts } from '../../drivers/attached/kubernetes/strimzi/resources.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
 import { type Config, describeConfig, fetchTopicConfigs } from '../../kafka/requests/configuration.ts';
 import { fetchMetadata, ifAvailable, type Request, sendWithRetries } from '../../kafka/requests/request.ts';
 import { findVisibility } from '../../kafka/requests/visibility.ts';
+import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
+import type { StrimziCluster } from '../../kafka/setup/strimzi/kafka.ts';
+import { defaultMaxMessageBytes } from '../risks/real-topics.ts';
 import { type FoundCluster, findClusterWith } from '../watch/find-cluster.ts';
 import type { Properties } from './original.ts';
 
 export interface ReadTopic {
   name: string;
   isInternal: boolean;
-  /** The broker ids of each partition. */
+  /** The broker ids of each partition, in the order of the partitions. */
   replicas: number[][];
+  /** The same for the ISR, which begins with the leader here. It is empty without a leader. */
+  inSync: number[][];
   /** Its own overrides; undefined if the login may not read them. */
   config: Properties | undefined;
+  /** The values of `decisiveSettings`, wherever they come from. */
+  effective?: Properties | undefined;
 }
 
 export interface ClusterContents {
@@ -29,19 +38,41 @@ export interface ClusterContents {
   canSeeAllTopics: boolean;
 }
 
-export type ReadCluster = ClusterContents & Pick<FoundCluster, 'release' | 'topology' | 'access'>;
+export interface ReadCluster
+  extends ClusterContents,
+    Pick<FoundCluster, 'id' | 'release' | 'topology' | 'access'> {
+  strimzi?: StrimziCluster | undefined;
+}
+
+/** The settings of a topic that decide which failures it survives. */
+export const decisiveSettings = [
+  { key: 'min.insync.replicas', brokerKey: 'min.insync.replicas', byDefault: '1' },
+  { key: 'unclean.leader.election.enable', brokerKey: 'unclean.leader.election.enable', byDefault: 'false' },
+  { key: 'max.message.bytes', brokerKey: 'message.max.bytes', byDefault: `${defaultMaxMessageBytes}` },
+];
 
 /** @param wanted has an address or a namespace */
 export async function readCluster(wanted: WantedCluster, say: Say): Promise<ReadCluster> {
   const { address = '', namespace, clientConfig } = wanted;
+  const inNamespace = namespace === undefined ? undefined : await findNamespaceAccess(namespace, wanted, say);
   const { bootstrapServers, ...security } =
-    namespace === undefined
-      ? await accessAt([address], { clientConfig }, say)
-      : (await findNamespaceAccess(namespace, wanted, say)).access;
+    inNamespace?.access ?? (await accessAt([address], { clientConfig }, say));
+  const kafka = inNamespace?.kubernetes.strimzi?.kafka;
+  const strimzi = kafka === undefined ? undefined : await readStrimzi(inNamespace!.kubectl, kafka, say);
   const found = await findClusterWith(bootstrapServers.join(), security, say);
   await using admin = openAdmin(found.access, 'kafka-chaos-init');
   const ids = found.brokers.map(({ id }) => id);
-  return { ...found, ...(await readContents(admin, ids)) };
+  return { ...found, strimzi, ...(await readContents(admin, ids)) };
+}
+
+/** Brokers report neither their exact version nor their storage. */
+async function readStrimzi(kubectl: Kubectl, name: string, say: Say): Promise<StrimziCluster | undefined> {
+  const { pools } = await listParts(kubectl, name).catch((error: Error) => {
+    say(`the node pools could not be read: ${error.message}`);
+    return { pools: [] };
+  });
+  return parseBrokerFile(JSON.stringify({ items: [await findKafka(kubectl, name), ...pools] }), 'kafka.json')
+    .cluster;
 }
 
 export async function readContents(admin: Admin, brokers: readonly number[]): Promise<ClusterContents> {
@@ -78,8 +109,17 @@ async function readAllTopics({ connections }: Admin): Promise<ReadTopic[]> {
     const configs = await ask((connection) => fetchTopicConfigs(connection, names));
     for (const { name, isInternal, partitions } of batch) {
       const config = configs.get(name!);
-      const replicas = partitions.map(({ replicaNodes }) => replicaNodes);
-      topics.push({ name: name!, isInternal, replicas, config: config && selectValues(config) });
+      const sorted = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
+      topics.push({
+        name: name!,
+        isInternal,
+        replicas: sorted.map(({ replicaNodes }) => replicaNodes),
+        inSync: sorted.map(({ leaderId, isrNodes }) =>
+          leaderId < 0 ? [] : [...new Set([leaderId, ...isrNodes])],
+        ),
+        config: config && selectValues(config),
+        effective: config && selectValues(config, (key) => decisiveSettings.some((each) => each.key === key)),
+      });
     }
   }
   return topics;

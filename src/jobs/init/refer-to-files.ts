@@ -5,19 +5,19 @@ import { relative } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { readClientSettings } from '../../kafka/access/client-settings.ts';
-import type { BrokerFile } from '../../kafka/setup/broker-file.ts';
 import { findProtocol, findSecurity } from '../../kafka/setup/broker-security.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
-import { type FoundSetup, findCoordination, type Original } from './original.ts';
+import type { FoundSetup, Original } from './original.ts';
 
 /** @throws UsageError for a file that `run` could not read */
 export function referToFiles(
   { brokerConfig, topics, clientConfig }: FoundSetup['paths'],
   say: Say,
 ): FoundSetup {
-  const { brokerConfig: broker, topics: listed = [] } = readSetup({ brokerConfig, topics }, say);
-  const mostReplicas = listed.reduce((most, { replicationFactor }) => Math.max(most, replicationFactor), 1);
+  const files = readSetup({ brokerConfig, topics }, say);
   if (clientConfig !== undefined) readClientSettings(clientConfig, say);
   const paths = {
     brokerConfig: refer(brokerConfig),
@@ -27,9 +27,9 @@ export function referToFiles(
   const notes = Object.values(paths)
     .filter((path) => path?.startsWith('../'))
     .map((path) => `${path} is outside this folder. Make sure that your CI job has it, too.`);
-  if (broker?.cluster !== undefined)
+  if (files.brokerConfig?.cluster !== undefined)
     notes.push(`Strimzi's resources do not list the racks. If you have several, set "zones".`);
-  return { original: describeOriginal(broker ?? { settings: {} }, mostReplicas), paths, files: [], notes };
+  return { original: describeOriginal(files), paths, files: [], notes };
 }
 
 function refer(path: string | undefined): string | undefined {
@@ -40,18 +40,25 @@ function refer(path: string | undefined): string | undefined {
   );
 }
 
-function describeOriginal({ settings, cluster }: BrokerFile, mostReplicas: number): Original {
-  const { mode = cluster?.mode, voters } = findCoordination(settings);
+function describeOriginal(files: SetupFiles): Original {
+  const { brokerConfig, topics = [], internalTopics = [] } = files;
+  const settings = brokerConfig?.settings ?? {};
+  const { version, mode, brokers, voters, racks = {} } = findRealNodes(files);
+  const mostReplicas = [...topics, ...internalTopics].reduce(
+    (most, { replicationFactor }) => Math.max(most, replicationFactor),
+    Number(settings['default.replication.factor']) || 1,
+  );
+  const knownRacks = Object.values(racks);
   const protocolVersion = settings['inter.broker.protocol.version']?.match(/^\d+\.\d+/)?.[0];
   return {
-    version: cluster?.version,
+    version,
     // KRaft ignores the value, but Kafka 4.0 has removed the setting.
     likelyVersion: protocolVersion && (mode === 'zk' ? protocolVersion : defaultKafkaVersion),
     mode,
-    brokers:
-      cluster?.brokers ?? (mode === 'kraft-combined' && voters ? Math.max(voters, mostReplicas) : undefined),
+    brokers: brokers ?? (mode === 'kraft-combined' && voters ? Math.max(voters, mostReplicas) : undefined),
     voters,
-    racks: settings['broker.rack'] ? 'unknown' : undefined,
+    mostReplicas,
+    racks: knownRacks.length > 0 ? knownRacks : settings['broker.rack'] ? 'unknown' : undefined,
     security: findSecurity(settings) ?? findProtocol(settings),
   };
 }

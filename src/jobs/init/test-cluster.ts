@@ -32,15 +32,21 @@ export type TestCluster = {
 };
 
 const usualNodes = defaultSizes.brokers;
+const mostBrokers = 5;
 const unevenZones = 'brokers=aabc';
 
 export function chooseTestCluster(original: Original): TestCluster {
   const mode = chooseMode(original);
-  const zones = chooseZones(original);
+  // Each further combined node would also be a voter.
+  const brokers =
+    mode.value === 'kraft-combined'
+      ? usualNodes
+      : Math.max(usualNodes, Math.min(original.mostReplicas ?? 1, mostBrokers));
+  const zones = chooseZones(original, brokers);
   return {
     kafka: chooseVersion(original, mode.value),
     mode,
-    brokers: chooseCount(original.brokers, 'broker', zones.value === unevenZones ? 4 : usualNodes),
+    brokers: chooseCount(original.brokers, 'broker', zones.value === unevenZones ? 4 : brokers),
     ...(mode.value === 'kraft' && { controllers: chooseCount(original.voters, 'controller') }),
     ...(mode.value === 'zk' && { zookeepers: chooseCount(original.voters, 'ZooKeeper server') }),
     zones,
@@ -81,7 +87,7 @@ function chooseCount(count: number | undefined, noun: string, most = usualNodes)
   };
 }
 
-function chooseZones({ racks = [], brokers = usualNodes }: Original): Choice {
+function chooseZones({ racks = [], brokers = usualNodes }: Original, most: number): Choice {
   if (racks === 'unknown') {
     const value = Math.min(brokers, usualNodes);
     if (value < 2) return { value: undefined };
@@ -105,7 +111,7 @@ function chooseZones({ racks = [], brokers = usualNodes }: Original): Choice {
       value: unevenZones,
       note: 'One of your racks has at least half of the nodes, so zone a has two of four brokers.',
     };
-  return chooseCount(sizes.length, 'rack');
+  return chooseCount(sizes.length, 'rack', most);
 }
 
 function chooseSecurity(security: string): Choice {

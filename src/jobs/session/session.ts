@@ -11,6 +11,7 @@ import type { DockerDriver } from '../../drivers/docker/driver.ts';
 import { prepareEnvironment } from '../../drivers/docker/environment.ts';
 import { readDocumentedSettings } from '../../drivers/docker/image-facts.ts';
 import type { Results } from '../../judge/results/results.ts';
+import { assessmentSchema } from '../../judge/results/risks.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
 import type { DocumentedSettings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
@@ -39,7 +40,9 @@ export interface SessionRequest {
  * By default, a suite has the name, the folder and the start of the session, and its runs are not parallel.
  */
 type SuiteOptions = {
-  [Name in 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep' | 'skipped']?: Results[Name] | undefined;
+  [Name in 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep' | 'skipped' | 'assessment']?:
+    | Results[Name]
+    | undefined;
 } & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
     folder?: string;
     gate?: Gate | undefined;
@@ -79,11 +82,13 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
       options: SuiteOptions = {},
     ): Promise<EndedSuite> {
       const { what = request.what, startedAt = now.toISOString(), parallel = 1, ...others } = options;
-      const { shard, sweep, skipped = [], folder = path, retry = true, begin, ...rest } = others;
+      const { shard, sweep, skipped = [], assessment, folder = path, retry = true, begin, ...rest } = others;
       const about = {
         ...{ what, startedAt, seed, parallel },
         ...(shard && { shard }),
         ...(sweep && { sweep }),
+        // The schema leaves out the partitions.
+        ...(assessment && { assessment: assessmentSchema.parse(assessment) }),
         ...(skipped.length > 0 && { skipped }),
         ...(rest.gate && { isGated: true, accepted: rest.gate.accepted }),
       };

@@ -16,6 +16,9 @@ import type { WorkloadOptions } from '../config/options/workload.ts';
 import { readWorkloadFlags } from '../config/options/workload.ts';
 import type { Acceptance, Project } from '../config/project/project.ts';
 import { comparisons, plannedChanges } from '../config/project/project.ts';
+import type { FullAssessment } from '../risks/assess.ts';
+import { assessRisks } from '../risks/assess.ts';
+import { fitDemonstration } from '../risks/demonstrations.ts';
 
 /** Longer than any leader election, shorter than the retries of most clients. */
 export const defaultPlannedOutageMs = 10_000;
@@ -26,6 +29,8 @@ export type SetupOptions = WorkloadOptions & { suite?: string | undefined; fault
 export interface TeamSetup {
   /** The broker configuration and the topics. */
   files: SetupFiles;
+  /** The risks of the team's own cluster; missing without files, and for an existing cluster. */
+  assessment: FullAssessment | undefined;
   /** The names of its client libraries. */
   clients: readonly string[];
   /** Gives an experiment the team's clients, service, load, mirror and objectives. */
@@ -42,7 +47,12 @@ export async function resolveSetup(
   const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
     isWatched: command === 'watch',
   });
-  const { suite, brokerConfig, topics, clientConfig } = options;
+  const { suite, brokerConfig, topics, clientConfig, mirrorConfig, cluster } = options;
+  const isAssessed =
+    ['run', 'upgrade'].includes(command) &&
+    cluster === undefined &&
+    (brokerConfig ?? topics ?? (project && (clientConfig ?? mirrorConfig))) !== undefined;
+  const assessment = isAssessed ? assessRisks(command, files, options, project) : undefined;
   const isChange = plannedChanges.includes(command);
   const isOfTeam =
     isChange ||
@@ -50,6 +60,8 @@ export async function resolveSetup(
     suite === 'timeout-advice' ||
     (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
   const accept = new Map(Object.entries(project?.accept ?? {}));
+  // `run` reports these topics once, as an accepted risk.
+  const ofReplicas = command === 'run' ? [] : (accept.get('too-few-replicas') ?? []);
   const gaps = [...listUnusedParts(command, options, project), ...notChecked];
 
   const addObjectives = (experiment: Experiment): EquippedExperiment => {
@@ -60,7 +72,7 @@ export async function resolveSetup(
     const general = [accept.get('all') ?? []]
       .flat()
       .map((each) => (isPlanned ? { ...each, isGeneral: true } : each));
-    const accepted = [...general, accept.get(isChange ? command : name) ?? []].flat();
+    const accepted = [...general, ofReplicas, accept.get(isChange ? command : name) ?? []].flat();
     if (comparisons.includes(command)) return { ...experiment, ...acceptInComparison(accepted) };
     if (!isOfTeam && maxOutageMs === undefined) return experiment;
     // Scripts rely on --max-outage with a health check to limit only the application.
@@ -76,12 +88,11 @@ export async function resolveSetup(
       },
     };
   };
-  const acceptedTopics = ['all', command].flatMap((key) => accept.get(key)?.topics ?? []);
-  return {
-    files: { ...files, acceptedTopics },
-    clients,
-    equip: (experiment) => addObjectives(addWorkload(experiment)),
+  const equip = (experiment: Experiment): EquippedExperiment => {
+    const equipped = addObjectives(addWorkload(experiment));
+    return assessment === undefined ? equipped : fitDemonstration(equipped, assessment.setup);
   };
+  return { files, assessment, clients, equip };
 }
 
 const isRollingRestart = ({ method }: Experiment): boolean =>

@@ -7,10 +7,10 @@ import { readDocumentedSettings } from '../../drivers/docker/image-facts.ts';
 import { listDifferences } from '../../kafka/setup/describe-setup.ts';
 import {
   copyInternalReplicas,
-  describeLeftOut,
   fitSetup,
   type KnownSettings,
   keepMinIsr,
+  listLeftOut,
 } from '../../kafka/setup/fit-setup.ts';
 import { findMode, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
@@ -25,6 +25,8 @@ interface Surroundings {
   say: Say;
   signal: AbortSignal;
   dryRun?: boolean | undefined;
+  /** The command names the differences in its answer, so they need not be said now. */
+  reportsDifferences?: boolean;
 }
 
 /**
@@ -35,14 +37,14 @@ export async function chooseTestCluster(
   flags: ClusterFlags & Pick<Surroundings, 'dryRun'>,
   files: SetupFiles,
   defaultModes: readonly Mode[],
-  { say, signal, otherModes = [] }: Surroundings & { otherModes?: readonly Mode[] },
+  { otherModes = [], ...surroundings }: Surroundings & { otherModes?: readonly Mode[] },
 ): Promise<WantedCluster> {
   const mode = files.brokerConfig && findMode(files.brokerConfig);
   const kafka = flags.kafka ?? (flags.image === undefined ? files.brokerConfig?.cluster?.version : undefined);
   const cluster = readClusterFlags({ ...flags, kafka }, mode === undefined ? defaultModes : [mode]);
   if (cluster.isVersionOpen && otherModes.length > 0)
     cluster.kafkaVersion = chooseKafkaVersion([...cluster.modes, ...otherModes], cluster.image);
-  return await addSetup(cluster, files, { say, signal, dryRun: flags.dryRun });
+  return await addSetup(cluster, files, { ...surroundings, dryRun: flags.dryRun });
 }
 
 /**
@@ -52,17 +54,18 @@ export async function chooseTestCluster(
 export async function addSetup(
   wanted: WantedCluster,
   files: SetupFiles,
-  { say, signal, dryRun }: Surroundings,
+  { say, signal, dryRun, reportsDifferences }: Surroundings,
 ): Promise<WantedCluster> {
   if ((files.brokerConfig ?? files.topics) === undefined) return wanted;
   const cluster = addSecurity(wanted, files);
   const known = dryRun ? undefined : await readKnown(await prepareEnvironment(cluster, say, signal), files);
   const fitted = fitSetup(files, known, cluster.sizes.brokers);
-  const remarks = [...listDifferences(files.brokerConfig, cluster), ...describeLeftOut(fitted)];
-  for (const remark of remarks) say(wrapParagraph(remark));
+  const differences = [...listDifferences(files, cluster), ...listLeftOut(fitted)];
+  for (const { subject, reason } of reportsDifferences ? [] : differences)
+    say(wrapParagraph(`not checked: ${subject}, because ${reason}`));
   const settings = { ...fitted.brokerConfig.kept, ...copyInternalReplicas(files, cluster.sizes.brokers) };
   const brokerSettings = files.brokerConfig || Object.keys(settings).length > 0 ? settings : undefined;
-  return { ...cluster, setup: { brokerSettings, topics: keepMinIsr(fitted, files) } };
+  return { ...cluster, setup: { brokerSettings, topics: keepMinIsr(fitted, files), differences } };
 }
 
 /** `--security` overrides the listeners of the file. */

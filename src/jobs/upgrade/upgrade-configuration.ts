@@ -9,6 +9,7 @@ import type { Say } from '../../base/say.ts';
 import type { DockerDriver } from '../../drivers/docker/driver.ts';
 import { readJavaOutput } from '../../drivers/docker/image-facts.ts';
 import { findKafkaImage, type KafkaImage } from '../../drivers/docker/images/kafka-image.ts';
+import type { Assessment } from '../../judge/results/risks.ts';
 import type { ConfigurationSummary, Preflight, UpgradeRequest } from '../../judge/results/upgrade/request.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import {
@@ -17,12 +18,7 @@ import {
   hasBrokerSettings,
   listControllerSettings,
 } from '../../kafka/setup/broker-config.ts';
-import {
-  copyInternalReplicas,
-  describeLeftOut,
-  fitSetup,
-  spreadOverRoles,
-} from '../../kafka/setup/fit-setup.ts';
+import { copyInternalReplicas, fitSetup, listLeftOut, spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
@@ -32,6 +28,7 @@ import type { Release } from './preflight/ask-kafka.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';
 import type { Inspection } from './preflight/finding.ts';
 import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
+import { checkRisks } from './preflight/risks.ts';
 import { listUnchecked } from './preflight/unchecked.ts';
 
 const offsetReplicas = 'offsets.topic.replication.factor';
@@ -41,6 +38,7 @@ interface UserConfiguration extends SetupFiles {
   settingsAfter?: Record<string, string> | undefined;
   /** How many brokers the test cluster has. */
   brokers?: number | undefined;
+  assessment?: Assessment | undefined;
 }
 
 /** Starts the test cluster with the metadata version of the file if that is older, unless `--set` has one. */
@@ -53,7 +51,7 @@ export function addMetadataVersion(cluster: WantedCluster, { brokerConfig }: Set
 }
 
 /** What a dry run can find. */
-export function previewConfiguration(request: UpgradeRequest, files: SetupFiles): Preflight {
+export function previewConfiguration(request: UpgradeRequest, files: UserConfiguration): Preflight {
   const subject = `whether Kafka ${request.to} accepts your settings, classes and plug-ins`;
   const hasFiles = (files.brokerConfig ?? files.topics) !== undefined;
   return summarize(files, {
@@ -107,7 +105,7 @@ export async function checkConfiguration(
   const written = brokerConfig?.settings ?? {};
   // The diff can remove the only setting of a file.
   const fitted = fitSetup(hasBrokerSettings(written, before.nodes) ? files : { topics }, before, brokers);
-  for (const line of describeLeftOut(fitted)) say(line);
+  for (const { subject, reason } of listLeftOut(fitted)) say(`ignoring ${subject}, because ${reason}`);
   const { kept, security, ...others } = fitted.brokerConfig;
   const leftOut = { ofBrokers: others.leftOut, ofTopics: fitted.leftOutOfTopics };
   notChecked.push(...listUnchecked(files, { before, after }, leftOut));
@@ -116,7 +114,8 @@ export async function checkConfiguration(
   // The user's offsets topic then has a lower minimum of its own, which no broker setting can copy.
   if (Number(internal[offsetReplicas]) <= Number(kept['min.insync.replicas']))
     delete internal[offsetReplicas];
-  const hasPreflight = brokerConfig !== undefined || topics.length > 0 || findings.length > 0;
+  const hasPreflight =
+    (brokerConfig ?? original.assessment) !== undefined || topics.length > 0 || findings.length > 0;
   return {
     settings: {
       ...(security !== undefined && { cluster: { security } }),
@@ -143,8 +142,14 @@ export async function checkConfiguration(
 }
 
 /** Leaves out the edits, which can contain secrets. */
-const summarize = (files: SetupFiles, { findings, notChecked }: Inspection): Preflight => ({
-  findings: findings.map(({ severity, problem, remedy }) => ({ severity, problem, remedy })),
-  diff: writeDiff(files, findings),
-  notChecked,
-});
+function summarize(files: UserConfiguration, { findings, notChecked }: Inspection): Preflight {
+  const ofRisks = checkRisks(files.assessment);
+  return {
+    findings: [
+      ...ofRisks.findings,
+      ...findings.map(({ severity, problem, remedy }) => ({ severity, problem, remedy })),
+    ],
+    diff: writeDiff(files, findings),
+    notChecked: [...notChecked, ...ofRisks.notChecked],
+  };
+}

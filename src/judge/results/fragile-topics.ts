@@ -5,6 +5,7 @@
 
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { pluralize, shortenList } from '../../base/text/words.ts';
+import { needsAllReplicas } from '../../model/cluster/min-isr.ts';
 import { matchAcceptedTopics } from './objectives/schema.ts';
 import type { Run } from './run-json.ts';
 
@@ -29,14 +30,13 @@ function listAffected(run: RunWithTopics): Topic[] {
   // Earlier versions recorded no resolution, and did not tell the broken partitions of a topic from its other
   // ones.
   const brokenBefore = change?.resolutionMs === null ? change.unwritableBefore : [];
-  return (otherTopics?.affected ?? []).filter(
-    (each) => !accepted.has(each) && !brokenBefore.includes(each.topic),
-  );
+  const known = [...brokenBefore, ...(run.objectives?.risks?.topics ?? [])];
+  return (otherTopics?.affected ?? []).filter((each) => !accepted.has(each) && !known.includes(each.topic));
 }
 
 /** A watch also infers outages from the probe, while the metadata still lists a dead broker. */
 const isInMetadata = ({ offlineMs, refusedMs }: Topic): boolean => offlineMs + refusedMs > 0;
-const isFragile = (topic: Topic): boolean => topic.minIsr >= topic.replicationFactor && isInMetadata(topic);
+const isFragile = (topic: Topic): boolean => needsAllReplicas(topic) && isInMetadata(topic);
 
 /** The affected topics that need all of their replicas, or have only one. */
 export const listFragileTopics = (run: RunWithTopics): Topic[] => listAffected(run).filter(isFragile);
@@ -81,4 +81,4 @@ export function nameTopics(topics: readonly Topic[], { setup }: Pick<Run, 'setup
 /** Its replicas and their minimum are those that the user's brokers give to new topics. */
 export const isMeasuredTopicFragile = ({
   workload: { replicationFactor = Infinity, minIsr = 0 },
-}: Pick<Run, 'workload'>) => minIsr >= replicationFactor;
+}: Pick<Run, 'workload'>) => needsAllReplicas({ replicationFactor, minIsr });

@@ -64,6 +64,10 @@ const computed = {
     isCertain: true,
     compute: (run: MeasuredRun) => listFragileTopics(run).length,
   },
+  'risks.triggered': {
+    description: 'Computed risks of your own cluster that the failure of this run would trigger',
+    compute: (run: MeasuredRun) => run.objectives?.risks?.triggered.length ?? 0,
+  },
   'outages.untilHealed': {
     description:
       'Outages of writes, reads, admin requests and your own topics that lasted until the fault was healed',

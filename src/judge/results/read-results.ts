@@ -8,6 +8,7 @@ import { UsageError } from '../../base/errors.ts';
 import { decideRun } from './decide-run.ts';
 import { getValue } from './measures.ts';
 import { listResults, type Result, type Results, suiteSchema, suiteSchemaVersion } from './results.ts';
+import { listMissedRisks } from './risks.ts';
 import { runFolder } from './run-folder.ts';
 import { type Run, runSchema, runSchemaVersion } from './run-json.ts';
 import { shareSettings } from './share-settings.ts';
@@ -218,7 +219,12 @@ export function mergeResults(all: readonly Results[]): Results {
   const startedAt = all.map((each) => each.startedAt).sort()[0]!;
   const { shard, isGated: _, ...common } = first;
   const accepted = [...new Set(all.flatMap((each) => each.accepted ?? []))];
-  const about = { ...common, ...(all.every(({ isGated }) => isGated) && { isGated: true, accepted }) };
+  const { assessment } = all.find((each) => listMissedRisks(each.assessment).length > 0) ?? first;
+  const about = {
+    ...common,
+    ...(assessment && { assessment }),
+    ...(all.every(({ isGated }) => isGated) && { isGated: true, accepted }),
+  };
   const areShards = all.every((each) => each.what === first.what && each.shard?.of === shard?.of);
   if (shard !== undefined && areShards) return { ...about, startedAt, results: mergeShards(all, shard.of) };
 

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { translate } from '../../base/compatibility/formats.ts';
 import { modes } from '../../model/cluster/mode.ts';
 import type { Measure } from './measures.ts';
+import { assessmentSchema } from './risks.ts';
 import { type Run, runSchema } from './run-json.ts';
 import type { Timeline } from './timeline/timeline-json.ts';
 
@@ -81,6 +82,8 @@ const suite = z.object({
   accepted: z.array(z.string()).optional(),
   /** Experiments of the suite that do not fit the setup or the options. */
   skipped: z.array(z.object({ experiment: z.string(), reason: z.string() })).optional(),
+  /** The risks of the team's own cluster. */
+  assessment: assessmentSchema.optional(),
 });
 
 export const suiteSchema = z.object({

@@ -40,11 +40,16 @@ export function readBrokerDescription(text: string): BrokerSettings {
   const kinds = Map.groupBy(brokers, ([, values]) => JSON.stringify(different.map((key) => values[key])));
   const [broker, values = defaults] = [...kinds.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? [];
   const hidden = Object.keys(values).filter((key) => values[key] === null && !isSiteSpecific(key));
+  const isPartial = !sections.some(({ scope }) => scope === 'All');
+  const racks = Array.from(brokers, ([entity, own]) => [
+    entity.replace('broker ', ''),
+    own['broker.rack'] ?? null,
+  ]);
   const notes = [
     different.length > 0 &&
       `the brokers differ in ${shortenList(different.join(', '))}; all test brokers use the settings of ${broker}`,
     hidden.length > 0 && `ignoring settings whose values Kafka hides: ${shortenList(hidden.join(', '))}`,
-    !sections.some(({ scope }) => scope === 'All') &&
+    isPartial &&
       `this output has only the dynamic settings; to include those of server.properties, pass the output of ${command}`,
     values['process.roles'] === 'broker' &&
       'this output does not show the settings of your controllers, such as their broker.session.timeout.ms; to add one, use --set controller:KEY=VALUE',
@@ -54,6 +59,7 @@ export function readBrokerDescription(text: string): BrokerSettings {
       Object.entries(values).filter((setting): setting is [string, string] => setting[1] !== null),
     ),
     notes: notes.filter((note) => note !== false),
+    ...(isPartial ? { isPartial } : brokers.size > 1 && { racks: Object.fromEntries(racks) }),
   };
 }
 

@@ -6,6 +6,10 @@ import { reservedKafkaKeys } from '../../model/cluster/settings.ts';
 import { securitySettings } from './broker-security.ts';
 
 export interface BrokerSettings {
+  /** The format leaves out settings, so a missing one need not have Kafka's default. */
+  isPartial?: boolean;
+  /** By broker id, if the file describes each broker. */
+  racks?: Record<string, string | null>;
   /** All settings, by Kafka's names. */
   settings: Record<string, string>;
   /** What the user must be told about the file: phrases without its name. */

@@ -1,13 +1,15 @@
 /** Tells the user what the test cluster takes from `--broker-config` and `--topics`. */
 
 import { listMaskedSettings } from '../../base/secrets/mask-settings.ts';
-import { indent, pluralize } from '../../base/text/words.ts';
+import { indent, pluralize, shortenList } from '../../base/text/words.ts';
 import { defaultSizes, getRelease, modeNames } from '../../model/cluster/mode.ts';
+import type { Difference } from '../../model/cluster/setup.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { fitBrokerConfig } from './broker-config.ts';
-import { findProtocol } from './broker-security.ts';
-import type { BrokerConfigFile, SetupFiles } from './read-setup.ts';
+import { findProtocol, findSecurity } from './broker-security.ts';
+import type { SetupFiles } from './read-setup.ts';
+import { findRealNodes } from './real-nodes.ts';
 
 /**
  * Says where the test cluster differs from the cluster that the file describes, and which option would close
@@ -15,44 +17,70 @@ import type { BrokerConfigFile, SetupFiles } from './read-setup.ts';
  * @param upgradeTo the file may already have the version to which a rehearsal upgrades
  */
 export function listDifferences(
-  file: BrokerConfigFile | undefined,
+  files: SetupFiles,
   { modes, kafkaVersion, sizes, settings }: WantedCluster,
   upgradeTo?: string,
-): string[] {
-  if (file === undefined) return [];
-  const { version, metadataVersion, mode, brokers = 0, ignored = [] } = file.cluster ?? {};
-  const testBrokers = sizes.brokers ?? defaultSizes.brokers;
+): Difference[] {
+  const { settings: written = {}, cluster } = files.brokerConfig ?? {};
+  const { version, mode, brokers = 0, voters, racks = {}, security } = findRealNodes(files);
+  const metadataVersion = cluster?.metadataVersion;
+  const test = { ...defaultSizes, ...sizes };
   const isMigration = modes.includes('zk-to-kraft');
   const startMode = isMigration ? 'zk' : modes[0]!;
-  const protocol = findProtocol(file.settings);
+  const votersKey = startMode === 'kraft' ? 'controllers' : startMode === 'zk' ? 'zookeepers' : 'brokers';
+  const login = security ?? findSecurity(written) ?? findProtocol(written);
+  const testLogin = settings.cluster?.security ?? 'PLAINTEXT';
+  const isSameVersion = (other = ''): boolean => other === version || other.startsWith(`${version}.`);
+  const ofDefaults = { name: 'new topics', replicationFactor: Number(written['default.replication.factor']) };
+  const shrunk = (files.topics ?? [ofDefaults]).filter(
+    ({ replicationFactor }) => replicationFactor > test.brokers,
+  );
   const differences = [
-    protocol !== 'PLAINTEXT' &&
-      settings.cluster?.security === undefined &&
-      `the test cluster does not support the login of your ${protocol} listener, so it runs without TLS and SASL; to test with another login, add --security ${protocol}:SCRAM-SHA-512`,
-    version &&
-      version !== kafkaVersion &&
-      version !== upgradeTo &&
-      `your cluster runs Kafka ${version}, but the test cluster starts with ${kafkaVersion}`,
-    metadataVersion &&
-      getRelease(metadataVersion) !== getRelease(version ?? kafkaVersion) &&
-      getRelease(metadataVersion) !== getRelease(kafkaVersion) &&
-      settings.cluster?.metadataVersion === undefined &&
-      `your cluster has the metadata version ${metadataVersion}, but the test cluster starts with the newest one of its Kafka release; to match it, add --set cluster:metadataVersion=${metadataVersion}`,
+    login !== 'PLAINTEXT' &&
+      login !== testLogin && {
+        subject: `your own login (${login})`,
+        reason: `the test cluster uses ${testLogin} (see --security)`,
+      },
+    version !== undefined &&
+      ![kafkaVersion, upgradeTo].some(isSameVersion) && {
+        subject: `your Kafka version ${version}`,
+        reason: `the test cluster starts with ${kafkaVersion}`,
+      },
+    metadataVersion !== undefined &&
+      [version ?? kafkaVersion, kafkaVersion].every(
+        (each) => getRelease(each) !== getRelease(metadataVersion),
+      ) &&
+      settings.cluster?.metadataVersion === undefined && {
+        subject: 'your metadata version',
+        reason: `the test cluster has a newer one (add --set cluster:metadataVersion=${metadataVersion})`,
+      },
     mode !== undefined &&
       mode !== startMode &&
-      `your cluster runs in ${modeNames[mode]} mode, but the test cluster starts in ${modeNames[startMode]} mode${isMigration ? '' : `; to match it, add --mode ${mode}`}`,
+      !modes.includes(mode) && {
+        subject: `your ${modeNames[mode]} mode`,
+        reason: `the test cluster starts in ${modeNames[startMode]} mode${isMigration ? '' : ' (see --mode)'}`,
+      },
     brokers > 0 &&
-      brokers !== testBrokers &&
-      `your cluster has ${pluralize(brokers, 'broker')}, but the test cluster has ${testBrokers}; to change that, use --brokers`,
-    file.settings['broker.rack'] &&
-      sizes.zones === undefined &&
-      'your brokers have racks, but the test cluster has no zones; to change that, use --zones',
-    ignored.length > 0 &&
-      `ignoring ${ignored.join(', ')}, because Strimzi does not allow ${ignored.length === 1 ? 'this setting' : 'these settings'} in spec.kafka.config`,
+      brokers !== test.brokers && {
+        subject: `outages with ${pluralize(brokers, 'broker')}`,
+        reason: `the test cluster has ${test.brokers} (see --brokers)`,
+      },
+    voters !== undefined &&
+      voters < test[votersKey] && {
+        subject: `outages with a quorum of ${voters}`,
+        reason: `the test cluster has a quorum of ${test[votersKey]} (see --${votersKey})`,
+      },
+    shrunk.length > 0 && {
+      subject: `outages of ${shortenList(shrunk.map(({ name }) => name).join(', '), 3)} with more than ${test.brokers} replicas`,
+      reason: 'the test cluster has too few brokers, and lowers min.insync.replicas too (see --brokers)',
+    },
+    (Boolean(written['broker.rack']) || new Set(Object.values(racks)).size > 1) &&
+      sizes.zones === undefined && {
+        subject: 'outages when a rack is lost',
+        reason: 'the test cluster has no zones (see --zones)',
+      },
   ];
-  return differences
-    .filter((each) => typeof each === 'string' && each !== '')
-    .map((each) => `${file.path}: ${each}`);
+  return differences.filter((each) => each !== false);
 }
 
 export const describeUserTopic = ({ name, partitions, replicationFactor, config }: TopicSpec): string =>

@@ -2,21 +2,24 @@
 export interface DescribedPartition {
   topic: string;
   index: number;
-  /** Broker ids. */
+  /** Broker ids, without those that a reassignment is removing. */
   replicas: string[];
   /** Empty without a leader, although Kafka then keeps the last leader in the ISR. */
   inSync: string[];
 }
 
 const partitionLine =
-  /\bTopic: *(\S+)\s+Partition: *(\d+)\s+Leader: *(\S+)\s+Replicas: *([\d,]+)\s+Isr: *([\d,]*)/g;
+  /\bTopic: *(\S+)\s+Partition: *(\d+)\s+Leader: *(\S+)\s+Replicas: *([\d,]+)\s+Isr: *([\d,]*)(?:.*\bRemoving Replicas: *([\d,]+))?/g;
 
 /** @returns nothing for the other formats of `--topics` */
 export function readDescribedPartitions(description: string): DescribedPartition[] {
-  return Array.from(description.matchAll(partitionLine), ([, topic, index, leader, replicas, isr]) => ({
-    topic: topic!,
-    index: Number(index),
-    replicas: replicas!.split(','),
-    inSync: Number(leader) >= 0 && isr ? isr.split(',') : [],
-  }));
+  return Array.from(
+    description.matchAll(partitionLine),
+    ([, topic, index, leader, replicas, isr, removing]) => ({
+      topic: topic!,
+      index: Number(index),
+      replicas: replicas!.split(',').filter((id) => !removing?.split(',').includes(id)),
+      inSync: Number(leader) >= 0 && isr ? isr.split(',') : [],
+    }),
+  );
 }

@@ -1,14 +1,17 @@
 /** Fits a team's broker settings and topics to a test cluster. */
 import { UsageError } from '../../base/errors.ts';
+import { shortenList } from '../../base/text/words.ts';
 import { defaultSizes, type Mode } from '../../model/cluster/mode.ts';
 import {
   type DocumentedSettings,
   type Settings,
   selectControllerSettings,
 } from '../../model/cluster/settings.ts';
+import type { Difference } from '../../model/cluster/setup.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { type BrokerConfig, findRefusedValues, fitBrokerConfig } from './broker-config.ts';
 import type { SetupFiles } from './read-setup.ts';
+import { fitTopicReplicas } from './representative-topics.ts';
 import { findRefusedTopicSettings, selectTopicSettings } from './topic-settings.ts';
 
 /** The settings that a Kafka version has. Only its image knows them. */
@@ -74,9 +77,11 @@ const listRefused = ({ brokerConfig, topics }: FittedSetup, known: KnownSettings
   ...findRefusedTopicSettings(topics, known.topics),
 ];
 
-export function describeLeftOut({ brokerConfig, leftOutOfTopics }: FittedSetup): string[] {
+export function listLeftOut({ brokerConfig, leftOutOfTopics }: FittedSetup): Difference[] {
   const keys = [...brokerConfig.leftOut, ...leftOutOfTopics];
-  return keys.length === 0 ? [] : [`ignoring settings that the test cluster cannot use: ${keys.join(', ')}`];
+  return keys.length === 0
+    ? []
+    : [{ subject: shortenList(keys.join(', '), 10), reason: 'the test cluster cannot use such settings' }];
 }
 
 /** Separate controllers are assumed to have the same values as the brokers' file. */
@@ -84,3 +89,11 @@ export function spreadOverRoles(broker: Readonly<Record<string, string>> = {}, m
   const hasControllers = mode === 'kraft' || mode === 'zk-to-kraft';
   return { broker, ...(hasControllers && { controller: selectControllerSettings(broker) }) };
 }
+
+/** A rehearsal creates all topics with all of their partitions, but none with more replicas than brokers. */
+export const fitReplicasOfTopics = (files: SetupFiles, brokers = defaultSizes.brokers): SetupFiles => ({
+  ...files,
+  topics: files.topics?.map((topic) =>
+    fitTopicReplicas(topic, { brokers, brokerSettings: files.brokerConfig?.settings ?? {} }),
+  ),
+});

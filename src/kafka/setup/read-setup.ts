@@ -8,7 +8,9 @@ import type { TopicSpec } from '../requests/topics.ts';
 import { type BrokerConfig, fitBrokerConfig } from './broker-config.ts';
 import { type BrokerFile, parseBrokerFile } from './broker-file.ts';
 import { type DescribedPartition, readDescribedPartitions } from './described-partitions.ts';
-import { readTopics } from './topics-file.ts';
+import type { CopyOrigin } from './origin.ts';
+import { findOrigin } from './origin.ts';
+import { maxTopicsMegabytes, readTopics } from './topics-file.ts';
 
 export interface SetupPaths {
   brokerConfig?: string | undefined;
@@ -26,8 +28,8 @@ export interface SetupFiles {
   /** Kafka's own topics, if the file lists them. */
   internalTopics?: TopicSpec[];
   partitions?: DescribedPartition[];
-  /** Names or patterns of the topics that may be unavailable, according to the project file. */
-  acceptedTopics?: readonly string[];
+  /** Only if the files are copies that `init` has made. */
+  origin?: CopyOrigin | undefined;
 }
 
 /** @throws UsageError that names the option, the file and the cause */
@@ -35,7 +37,12 @@ export function readSetup(paths: SetupPaths, say: Say): SetupFiles {
   const brokerConfig =
     paths.brokerConfig === undefined ? undefined : readBrokerConfigFile(paths.brokerConfig);
   for (const note of brokerConfig?.notes ?? []) say(`${paths.brokerConfig}: ${note}`);
-  return { brokerConfig, ...(paths.topics !== undefined && readTopicsFile(paths.topics, brokerConfig, say)) };
+  const origin = findOrigin(paths.topics) ?? findOrigin(paths.brokerConfig);
+  return {
+    brokerConfig,
+    origin,
+    ...(paths.topics !== undefined && readTopicsFile(paths.topics, brokerConfig, say)),
+  };
 }
 
 /** @throws UsageError if the file is no broker configuration */
@@ -53,7 +60,7 @@ export function readBrokerConfigFile(path: string): BrokerConfigFile {
 
 function readTopicsFile(path: string, brokers: BrokerFile | undefined, say: Say): SetupFiles {
   const name = `--topics ${path}`;
-  const text = readTextFile(path, { name });
+  const text = readTextFile(path, { name, maxMegabytes: maxTopicsMegabytes });
   const internalTopics: TopicSpec[] = [];
   const context = {
     onInternal: (topic: TopicSpec) => internalTopics.push(topic),

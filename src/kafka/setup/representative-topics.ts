@@ -64,9 +64,14 @@ function scaleTopic(topic: SetupTopic, context: TopicContext): SetupTopic {
   const { brokers } = context;
   const fewest = topic.replicationFactor < brokers ? brokers : 1;
   const partitions = Math.max(fewest, Math.min(topic.partitions, mostPartitions));
-  if (topic.replicationFactor <= brokers) return { ...topic, partitions };
-  // The number of brokers that can be away before writes stop remains.
+  return { ...fitTopicReplicas(topic, context), partitions };
+}
+
+/** The number of brokers that can be away before writes stop remains. */
+export function fitTopicReplicas(topic: SetupTopic, context: TopicContext): SetupTopic {
+  const { brokers } = context;
+  if (topic.replicationFactor <= brokers) return topic;
   const minIsr = Math.max(1, brokers - (topic.replicationFactor - getMinIsr(topic, context)));
   const config = { ...topic.config, 'min.insync.replicas': String(minIsr) };
-  return { ...topic, partitions, replicationFactor: brokers, config };
+  return { ...topic, replicationFactor: brokers, config };
 }

@@ -9,6 +9,9 @@ import type { TopicSpec } from '../requests/topics.ts';
 import { readStrimziTopics, type TopicSelection } from './strimzi/topics.ts';
 import { type LocatedTopic, topicFields } from './topic-fields.ts';
 
+/** `kafka-topics.sh --describe` prints 100 to 200 bytes for each topic, and for each partition. */
+export const maxTopicsMegabytes = 100;
+
 /** Kafka creates these itself. */
 const internalTopics = new Set([
   ...['__consumer_offsets', '__transaction_state', '__share_group_state'],

@@ -3,6 +3,14 @@ export interface Setup {
   /** Missing if the files say nothing about the brokers. */
   brokerSettings?: Readonly<Record<string, string>> | undefined;
   topics: readonly SetupTopic[];
+  differences?: readonly Difference[];
+}
+
+/** A part of the team's cluster that the test cluster lacks, and that is therefore not checked. */
+export interface Difference {
+  subject: string;
+  /** Completes "because …". */
+  reason: string;
 }
 
 export interface SetupTopic {

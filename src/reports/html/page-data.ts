@@ -15,6 +15,8 @@ import { alertTables } from '../alerts.ts';
 import type { Shape } from '../charts/svg.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import { answerObjectives, type ObjectivesAnswer } from '../objectives/answer.ts';
+import type { RiskAnswer } from '../risks.ts';
+import { answerRisks } from '../risks.ts';
 import type { Row } from '../rows.ts';
 import { listMeasures } from '../run/measures.ts';
 import { explainReasons } from '../run/summary.ts';
@@ -108,6 +110,7 @@ export interface PageData extends Omit<Results, 'results'> {
   timeSpent: { runs: number; parts: { name: string; ms: number }[] };
   tradeoff?: PageTradeoff | undefined;
   objectives?: ObjectivesAnswer | undefined;
+  risks?: RiskAnswer | undefined;
   alerts: Table[];
   /** How the reader starts kafka-chaos. */
   program: string;
@@ -144,6 +147,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     timeSpent: addUpTime(results.results),
     tradeoff: pageTradeoff(results),
     objectives: answerObjectives(results),
+    risks: results.assessment && answerRisks(results.assessment),
     alerts: alertTables(results.results),
     program: programName,
     leftOut: [],

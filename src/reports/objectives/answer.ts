@@ -15,6 +15,7 @@ import {
 import { explainOutcome } from '../../judge/results/reasons.ts';
 import { groupRepeats } from '../../judge/results/repeats.ts';
 import type { Result, Results } from '../../judge/results/results.ts';
+import { listMissedRisks } from '../../judge/results/risks.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
 import { nameCluster } from '../run/names.ts';
@@ -41,7 +42,11 @@ export interface AnswerRow {
 }
 
 /** @returns undefined without objectives, and for a single experiment, whose own summary says more */
-export function answerObjectives({ results, skipped = [] }: Results): ObjectivesAnswer | undefined {
+export function answerObjectives({
+  results,
+  skipped = [],
+  assessment,
+}: Results): ObjectivesAnswer | undefined {
   const final = getFinalResults(results);
   const runs = final.flatMap(({ run }) => run ?? []);
   const hasObjectives =
@@ -54,7 +59,8 @@ export function answerObjectives({ results, skipped = [] }: Results): Objectives
   const rows = groupRepeats(final).map((repeats) => createRow(repeats, parties, hasVariants));
   return {
     outcome: getSuiteOutcome(results),
-    headline: createHeadline(rows, runs),
+    headline:
+      (listMissedRisks(assessment).length > 0 ? 'On the test cluster, ' : '') + createHeadline(rows, runs),
     parties: parties.map((party) => partyNames[party]),
     rows,
     notes: [
@@ -64,6 +70,9 @@ export function answerObjectives({ results, skipped = [] }: Results): Objectives
           `Skipped ${shortenList(same.map(({ experiment }) => experiment).join(', '))}: ${reason}.`,
       ),
       ...listUnchecked(runs, parties),
+      ...(assessment || runs.some(({ setup }) => setup?.topics.length)
+        ? []
+        : ['Not checked: your topics. Add --topics.']),
     ],
   };
 }
@@ -148,7 +157,7 @@ function listUnchecked(runs: readonly Run[], parties: readonly Party[]): string[
   const gaps = runs
     .flatMap(listBlindSpots)
     .map(({ subject, reason }) => `Not checked: ${subject}, because ${reason}.`);
-  const hasTopics = runs.some(({ setup }) => setup?.topics.length);
+
   return [
     ...(parties.length > 1
       ? []
@@ -161,7 +170,7 @@ function listUnchecked(runs: readonly Run[], parties: readonly Party[]): string[
           'The test cluster had only one of each kind of your topics. If your service needs others, list at most 20.',
         ]
       : []),
-    ...(hasTopics ? [] : ['Not checked: your topics. Add --topics.']),
+
     ...new Set(gaps),
     ...Object.keys(runs[0]!.objectives!.limits)
       .filter((measure) => !judged.has(measure))

@@ -10,6 +10,7 @@ import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import { getFinalResults, nameVariant } from '../../judge/results/outcomes.ts';
 import { explainOutcome } from '../../judge/results/reasons.ts';
 import type { Result, Results } from '../../judge/results/results.ts';
+import { listMissedRisks } from '../../judge/results/risks.ts';
 import { listWorsened, listWorsenedOf } from '../compare/worsened.ts';
 import { formatRows, labelRows } from '../rows.ts';
 import { detailRun } from '../run/details.ts';
@@ -33,7 +34,11 @@ const problems = { passed: undefined, failed: 'failure', inconclusive: 'error', 
  * @param compared the results and earlier ones: the output of a run begins with what got worse
  */
 export function junitXml(suite: Results, compared?: ComparedFolders): string {
-  const cases = [...listGateCases(suite, compared), ...listRunCases(suite, compared)];
+  const cases = [
+    ...listRiskCases(suite),
+    ...listGateCases(suite, compared),
+    ...listRunCases(suite, compared),
+  ];
   const suites = Array.from(
     Map.groupBy(cases, (each) => each.suite),
     ([name, own]) =>
@@ -45,6 +50,20 @@ export function junitXml(suite: Results, compared?: ComparedFolders): string {
   );
   const root = element('testsuites', { name: suite.what, ...totals(cases) }, suites.join('\n'));
   return `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n`;
+}
+
+function listRiskCases({ assessment }: Results): TestCase[] {
+  return Array.from(
+    Map.groupBy(listMissedRisks(assessment), ({ name }) => name),
+    ([name, risks]) => ({
+      suite: 'risks',
+      name,
+      tookMs: 0,
+      problem: 'failure',
+      message: risks[0]!.problem,
+      text: risks.map(({ problem, remedy }) => `${problem}; ${remedy}`).join('\n'),
+    }),
+  );
 }
 
 function listGateCases({ isGated }: Results, compared: ComparedFolders | undefined): TestCase[] {
@@ -140,7 +159,10 @@ export function githubAnnotations(suite: Results, compared?: ComparedFolders): s
   const final = selectCounted(suite, compared);
   const failed = final.filter(({ outcome }) => outcome === 'failed');
   const unclear = final.filter(({ outcome }) => outcome !== 'failed' && outcome !== 'passed');
-  return [...gate, ...annotate('error', failed), ...annotate('warning', unclear)];
+  const risks = listRiskCases(suite).map(
+    ({ name, text }) => `::error title=Risk ${escapeProperty(name)}::${escapeData(text)}`,
+  );
+  return [...risks, ...gate, ...annotate('error', failed), ...annotate('warning', unclear)];
 }
 
 /** If there are too many runs, the last annotation names the rest. */

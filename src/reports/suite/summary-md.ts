@@ -27,6 +27,7 @@ import {
 import { explainOutcome } from '../../judge/results/reasons.ts';
 import { groupRepeats } from '../../judge/results/repeats.ts';
 import type { Result, Results } from '../../judge/results/results.ts';
+import { listMissedRisks } from '../../judge/results/risks.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 import {
   getServiceAvailability,
@@ -42,6 +43,7 @@ import { listWorsened } from '../compare/worsened.ts';
 import { listLeadingColumns } from '../figures.ts';
 import { answerObjectives } from '../objectives/answer.ts';
 import { answerMarkdown } from '../objectives/text.ts';
+import { risksMarkdown } from '../risks.ts';
 import { nameCluster, outageLabels } from '../run/names.ts';
 import { describeClientOutages, hasSilentLeader, warnOfSilentLeader } from '../run/probe-timeout.ts';
 import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';
@@ -64,7 +66,9 @@ function nameGateOutcome(compared: ComparedFolders): string {
 
 /** @param compared the suite and earlier results */
 export function summaryMd(suite: Results, compared?: ComparedFolders): string {
-  const { what, startedAt, seed, parallel, results } = suite;
+  const { what, startedAt, seed, parallel, results, assessment } = suite;
+  const { length: missed } = listMissedRisks(assessment);
+  const risks = assessment === undefined ? [] : risksMarkdown(assessment);
   const last = getFinalResults(results);
   const retries = results.length - last.length;
   const time = describeTime(results);
@@ -72,13 +76,15 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const gate = suite.isGated && compared ? `${nameGateOutcome(compared)}; ` : '';
   const tables = [...(answer ? [] : clientTables(results)), ...alertTables(results)];
   const parts = [
-    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${gate}${findOnlyVerdict(results) ?? formatOutcomeCounts(results)}`,
+    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${missed > 0 ? `❌ ${pluralize(missed, 'risk')}; ` : ''}${gate}${findOnlyVerdict(results) ?? formatOutcomeCounts(results)}`,
     `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
     ...(retries === 0
       ? []
       : [`${pluralize(retries, 'inconclusive run')} ${retries === 1 ? 'was' : 'were'} retried.`]),
+    ...(missed > 0 ? risks : []),
     ...(compared === undefined ? [] : worsenedMd(compared)),
     ...(answer ? answerMarkdown(answer) : runsMd(suite)),
+    ...(missed > 0 ? [] : risks),
     ...tables.flatMap((table) => [`## ${table.title}`, ...(table.notes ?? []), markdownTable(table)]),
   ];
   return `${parts.join('\n\n')}\n`;

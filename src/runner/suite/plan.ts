@@ -21,7 +21,10 @@ import { explainMissingTransactions, refuseMissingGroupProtocol } from './client
 import { leaveOutUnfitClients } from './unfit-clients.ts';
 
 /** An experiment with the team's clients and objectives. */
-export type EquippedExperiment = Experiment & Pick<RunPlan, 'objectives'>;
+export interface EquippedExperiment extends Experiment, Pick<RunPlan, 'objectives'> {
+  /** Its settings were taken from the team's setup, so they override nothing. */
+  isFitted?: boolean;
+}
 
 export interface Planned extends Pick<RunPlan, 'topics' | 'objectives'> {
   /** Position in the whole plan, from 0, also in a shard: so the results of all shards can be combined. */
@@ -75,11 +78,11 @@ export function plan(
   const name = set.length > 0 && maskData({ set });
   const { onSkip = (experiment, reason) => say(`skipping ${experiment}, because ${reason}`) } = options;
   const refusals: string[] = [];
-  const planned = experiments.flatMap(({ objectives, ...experiment }) => {
+  const planned = experiments.flatMap(({ objectives, isFitted, ...experiment }) => {
     const modes = chooseModes(experiment, cluster, options);
     if (!hasOtherTopics(experiment) && !cluster.setup) rejectUnusedDefaults(experiment.topic, requested);
     const overrides = cluster.setup ? listOverrides(experiment, cluster.setup, requested).join(', ') : '';
-    if (overrides !== '' && modes.length > 0) {
+    if (overrides !== '' && !isFitted && modes.length > 0) {
       if (options.keepSetup) {
         onSkip(experiment.name, `your setup does not have ${maskText(overrides)}`);
         return [];

@@ -6,7 +6,10 @@ import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { createFolder, readFolder } from '../../jobs/init/folder.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
-vi.mock('../../../src/jobs/init/read-cluster.ts', () => ({ readCluster: vi.fn() }));
+vi.mock('../../../src/jobs/init/read-cluster.ts', async (load) => ({
+  ...(await load<object>()),
+  readCluster: vi.fn(),
+}));
 
 async function init(line: string, before: Record<string, string> = {}) {
   const [home, folder] = [process.cwd(), createFolder(before)];
@@ -51,6 +54,7 @@ test("the project file refers to the team's files", async () => {
 
 test('from a cluster, it copies the client settings without the login', async () => {
   vi.mocked(readCluster).mockResolvedValue({
+    id: 'a',
     release: '4.1',
     topology: createTopology('kraft-combined', { brokers: 1, controllers: 0, zookeepers: 0 }),
     access: { bootstrapServers: [] },

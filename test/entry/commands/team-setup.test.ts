@@ -148,7 +148,7 @@ test('an offsets topic with one replica has one replica in the test cluster', as
   );
   const { plan } = await dryRun('run', 'broker-crashes', '--topics', listed, ...service);
   expect(plan).toContain('offsets.topic.replication.factor=1');
-  expect(plan).not.toContain('min.insync.replicas');
+  expect(plan.split('Nothing was started')[0]).not.toContain('min.insync.replicas');
 });
 
 test('a smaller test cluster does not lower the minimum of a topic that it can copy', async () => {

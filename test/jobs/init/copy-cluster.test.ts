@@ -1,6 +1,6 @@
 import { ResponseError } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
-import { copiedPaths, copyCluster } from '../../../src/jobs/init/copy-cluster.ts';
+import { copiedPaths, copyCluster, describeCopiedCluster } from '../../../src/jobs/init/copy-cluster.ts';
 import { type ReadCluster, type ReadTopic, readContents } from '../../../src/jobs/init/read-cluster.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readTopics } from '../../../src/kafka/setup/topics-file.ts';
@@ -11,15 +11,24 @@ const topology: Topology = createTopology('kraft', { brokers: 3, controllers: 5,
 
 function copy(cluster: Partial<ReadCluster>, clientSettings = {}) {
   const login = { mechanism: 'SCRAM-SHA-512', username: 'alice', password: 'secret' } as const;
-  const usual = { release: '3.9', topology, access: { bootstrapServers: [], login }, canSeeAllTopics: true };
-  const setup = copyCluster({ ...usual, brokerSettings: [{}], topics: [], ...cluster }, clientSettings);
+  const usual = {
+    id: 'a',
+    release: '3.9',
+    topology,
+    access: { bootstrapServers: [], login },
+    canSeeAllTopics: true,
+  };
+  const whole = { ...usual, brokerSettings: [{}], topics: [], ...cluster };
+  const setup = copyCluster(whole, clientSettings);
   const read = (option: keyof typeof copiedPaths) =>
     setup.files.find(({ path }) => path === copiedPaths[option])?.text ?? '';
   return {
     ...setup,
     read,
     settings: parseBrokerFile(read('brokerConfig')).settings,
-    said: setup.notes.join(' '),
+    said: [...setup.notes, ...describeCopiedCluster(whole).notChecked.map(({ subject }) => subject)].join(
+      ' ',
+    ),
   };
 }
 
@@ -27,6 +36,7 @@ const topic = (name: string, replicas: number[][], config = {}): ReadTopic => ({
   name,
   isInternal: name.startsWith('__'),
   replicas,
+  inSync: replicas,
   config,
 });
 
@@ -37,6 +47,7 @@ test('describes the cluster, and writes no empty files', () => {
     mode: 'kraft',
     brokers: 3,
     voters: 5,
+    mostReplicas: 3,
     racks: ['a', 'b', 'c'],
     security: 'SASL_PLAINTEXT:SCRAM-SHA-512',
   });
@@ -104,9 +115,9 @@ test('a broker that is down counts, and a reassignment does not', () => {
     ],
     { 'leader.replication.throttled.replicas': '*' },
   );
-  const { original, said, read } = copy({ topics: [moving] });
+  const { original, read } = copy({ topics: [moving] });
   expect(original.brokers).toBe(4);
-  expect(said).toContain('down (id 4)');
+
   expect(readTopics(read('topics'))).toEqual([
     { name: 'orders', partitions: 2, replicationFactor: 2, config: {} },
   ]);
@@ -153,5 +164,19 @@ test('without DescribeConfigs permission, it copies the topics and says what is 
   );
   const { paths, said } = copy(await readContents(admin, [1, 2, 3]));
   expect(paths).toEqual({ topics: copiedPaths.topics });
-  expect(said).toMatch(/broker settings could not be read.*1 topic could not be read \(orders\)/);
+  expect(said).toMatch(/your broker settings.*the settings of orders/);
+});
+
+test('a login that may read only the settings of topics keeps their inherited min.insync.replicas', async () => {
+  const configs = [{ name: 'min.insync.replicas', value: '2', configSource: 4 }];
+  const results = [
+    { resourceName: 'orders', errorCode: 0, configs },
+    { resourceName: '', configs: [] },
+  ];
+  const { admin } = clusterOf(
+    { ...emptyCluster(), topics: { orders: { replicas: [[1, 2]], config: {} } } },
+    { intercept: (apiKey) => (apiKey === apiKeys.describeConfigs ? { results } : undefined) },
+  );
+  const { read } = copy(await readContents(admin, []));
+  expect(readTopics(read('topics'))).toMatchObject([{ config: { 'min.insync.replicas': '2' } }]);
 });

@@ -71,7 +71,7 @@ test('gives controllers the settings that take effect on them', async () => {
 
 test('says what it leaves out', async () => {
   const { configuration, topics } = await check('vendor.a=1\nlog.segment.bytes=1048576', { 'vendor.b': '1' });
-  expect(say).toHaveBeenCalledWith(expect.stringMatching(/vendor\.a, vendor\.b$/));
+  expect(say).toHaveBeenCalledWith(expect.stringMatching(/vendor\.a, vendor\.b, because/));
   expect(configuration).toMatchObject({ leftOut: ['vendor.a'], topics: { count: 1, leftOut: ['vendor.b'] } });
   expect(topics[0]!.config).toEqual({});
 });
@@ -125,7 +125,9 @@ test('starts with an older metadata version of the file', () => {
   });
   const older = addMetadataVersion(cluster, { brokerConfig: file('3.7-IV4') });
   expect(older.settings.cluster).toEqual({ metadataVersion: '3.7-IV4' });
-  expect(listDifferences(file('3.7-IV4'), older)).toEqual([]);
-  expect(listDifferences(file('3.7-IV4'), cluster)).toEqual([expect.stringContaining('3.7-IV4')]);
+  expect(listDifferences({ brokerConfig: file('3.7-IV4') }, older)).toEqual([]);
+  expect(listDifferences({ brokerConfig: file('3.7-IV4') }, cluster)).toMatchObject([
+    { reason: expect.stringContaining('3.7-IV4') },
+  ]);
   expect(addMetadataVersion(cluster, { brokerConfig: file('4.0') })).toBe(cluster);
 });

@@ -68,7 +68,12 @@ export function clusterOf(
       const topics = Object.entries(contents.topics).map(([name, topic]) => ({
         name,
         topicId: `id of ${name}`,
-        partitions: topic.replicas.map((replicaNodes, partitionIndex) => ({ partitionIndex, replicaNodes })),
+        partitions: topic.replicas.map((replicaNodes, partitionIndex) => ({
+          partitionIndex,
+          replicaNodes,
+          isrNodes: replicaNodes,
+          leaderId: replicaNodes[0],
+        })),
       }));
       const metadata = { controllerId: controller, brokers: nodes, topics };
       const isLed = Object.values(contents.topics).every(({ hasLeader = true }) => hasLeader);

@@ -27,6 +27,7 @@ describe('the output of kafka-configs.sh', () => {
   test('uses the most common configuration of several brokers', () => {
     const common = entry('num.io.threads=16');
     expect(read(broker(1, entry('num.partitions=2')), broker(2, common), broker(3, common))).toEqual({
+      racks: { 1: null, 2: null, 3: null },
       settings: { 'node.id': '2', 'num.io.threads': '16' },
       notes: [
         'the brokers differ in num.partitions, num.io.threads; all test brokers use the settings of broker 2',
@@ -40,12 +41,16 @@ describe('the output of kafka-configs.sh', () => {
       entry('num.io.threads=4', 'DYNAMIC_DEFAULT_BROKER'),
       entry('min.insync.replicas=2', 'DYNAMIC_DEFAULT_BROKER'),
     ];
-    expect(read(...defaults).settings).toEqual({ 'num.io.threads': '4', 'min.insync.replicas': '2' });
+    expect(read(...defaults).settings).toEqual({
+      'num.io.threads': '4',
+      'min.insync.replicas': '2',
+    });
     expect(
       read('Dynamic configs for broker 1 are:', entry('num.io.threads=6', 'DYNAMIC_BROKER'), ...defaults),
     ).toEqual({
       settings: { 'num.io.threads': '6', 'min.insync.replicas': '2' },
       notes: [expect.stringContaining('only the dynamic settings')],
+      isPartial: true,
     });
   });
 
@@ -138,6 +143,7 @@ describe('a configuration of Amazon MSK', () => {
 
   test.each([btoa(properties), properties])('is read from %j', (text) => {
     expect(readRevision(text)).toEqual({
+      isPartial: true,
       settings: { 'num.partitions': '4', 'num.io.threads': '16' },
       notes: [expect.stringContaining("neither MSK's own defaults")],
     });

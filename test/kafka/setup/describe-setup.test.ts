@@ -10,20 +10,19 @@ test("says where the test cluster differs from the user's cluster", () => {
     settings: { listeners: 'SASL_SSL://:9093', 'sasl.enabled.mechanisms': 'OAUTHBEARER' },
     cluster: { version: '3.8.1', mode: 'kraft-combined' as const, brokers: 5, ignored: ['log.dirs'] },
   };
-  expect(listDifferences(file, testCluster)).toEqual(
-    [
-      /without TLS and SASL/,
-      /runs Kafka 3.8.1/,
-      /add --mode kraft-combined$/,
-      /has 5 brokers/,
-      /ignoring log.dirs/,
-    ].map((each) => expect.stringMatching(each)),
-  );
+  expect(listDifferences({ brokerConfig: file }, testCluster).map(({ subject }) => subject)).toEqual([
+    'your own login (SASL_SSL)',
+    'your Kafka version 3.8.1',
+    expect.stringMatching(/combined.* mode/),
+    'outages with 5 brokers',
+  ]);
 });
 
 test('says nothing if they agree', () => {
   const cluster = { version: '3.9.2', mode: 'kraft' as const, brokers: 3, ignored: [] };
-  expect(listDifferences({ path: 'kafka.yaml', settings: {}, cluster }, testCluster)).toEqual([]);
+  expect(
+    listDifferences({ brokerConfig: { path: 'kafka.yaml', settings: {}, cluster } }, testCluster),
+  ).toEqual([]);
 });
 
 test('a dry run shows what was read, but no value that could be a secret', () => {

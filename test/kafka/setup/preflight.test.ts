@@ -1,8 +1,10 @@
 import { describe, expect, test, vi } from 'vitest';
+import { assessRisks } from '../../../src/jobs/risks/assess.ts';
 import type { Release } from '../../../src/jobs/upgrade/preflight/ask-kafka.ts';
 import { writeDiff } from '../../../src/jobs/upgrade/preflight/edits.ts';
 import type { Properties, Upgrade } from '../../../src/jobs/upgrade/preflight/finding.ts';
 import { inspectFiles, inspectSetup } from '../../../src/jobs/upgrade/preflight/inspect-setup.ts';
+import { checkRisks } from '../../../src/jobs/upgrade/preflight/risks.ts';
 import { listUnchecked } from '../../../src/jobs/upgrade/preflight/unchecked.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readDescribedPartitions } from '../../../src/kafka/setup/described-partitions.ts';
@@ -13,6 +15,12 @@ const migration: Upgrade = { ...upgrade, mode: 'zk-to-kraft' };
 const withBrokers = (settings: Properties): SetupFiles => ({
   brokerConfig: { path: 'a.properties', settings },
 });
+const preview = (files: SetupFiles, change: Upgrade) => [
+  ...checkRisks(assessRisks('upgrade', files, {})).findings.filter(
+    ({ severity, remedy }) => severity !== 'optional' && !/weak-quorum/.test(remedy),
+  ),
+  ...inspectFiles(files, change),
+];
 const protocol = 'inter.broker.protocol.version';
 const anonymous = {
   'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer',
@@ -72,17 +80,19 @@ describe('without an image', () => {
     [{ ...dynamicQuorum, 'controller.quorum.voters': '1@a:9093' }, { ...upgrade, from: '3.8.1' }, []],
     [{ 'sasl.oauthbearer.jwks.endpoint.url': '', 'delegation.token.master.key': '' }, upgrade, []],
   ])('%j in %j has the findings %j', (settings, change, severities) => {
-    expect(inspectFiles(withBrokers(settings), change).map(({ severity }) => severity)).toEqual(severities);
+    expect(preview(withBrokers(settings), change).map(({ severity }) => severity)).toEqual(severities);
   });
 
   test("the real offsets topic counts, and not the brokers' setting", () => {
     const brokers = withBrokers({ 'offsets.topic.replication.factor': '1', 'min.insync.replicas': '2' });
     const inspect = (replicationFactor: number) => {
       const internalTopics = [{ name: '__consumer_offsets', partitions: 50, replicationFactor, config: {} }];
-      return inspectFiles({ ...brokers, internalTopics }, upgrade);
+      return preview({ ...brokers, internalTopics }, upgrade);
     };
     expect(inspect(3)).toEqual([]);
-    expect(inspect(2)[0]!.problem).toContain('__consumer_offsets requires 2 of 2 replicas');
+    expect(inspect(2)[0]!.problem).toContain(
+      '__consumer_offsets fail (min.insync.replicas=2 with 2 replicas)',
+    );
   });
 
   test('a retired broker with replicas stops a migration, but a lagging replica does not', () => {
@@ -90,10 +100,10 @@ describe('without an image', () => {
       Topic: fresh Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,2
       Topic: stale Partition: 0 Leader: 1 Replicas: 1,10 Isr: 1
       Topic: gone Partition: 0 Leader: none Replicas: 10 Isr: 10`);
-    expect(inspectFiles({ partitions }, migration)).toMatchObject([
+    expect(preview({ partitions }, migration)).toMatchObject([
       { severity: 'blocking', problem: expect.stringContaining('broker 10 has replicas of stale, gone') },
     ]);
-    expect(inspectFiles({ partitions }, upgrade)).toMatchObject([{ severity: 'required' }]);
+    expect(preview({ partitions }, upgrade)).toMatchObject([{ severity: 'required' }]);
   });
 
   test('a lagging replica counts if the next restart would stop writes to its partition', () => {
@@ -110,14 +120,14 @@ describe('without an image', () => {
       { name: 'lenient', partitions: 2, replicationFactor: 3, config },
     ];
     const files = { ...withBrokers({ 'min.insync.replicas': '2' }), topics, partitions };
-    expect(inspectFiles(files, upgrade)).toMatchObject([
+    expect(preview(files, upgrade)).toMatchObject([
       { severity: 'required', problem: expect.stringContaining('the ISR of strict-1, lenient-1 has shrunk') },
     ]);
   });
 
   test.each<[Parameters<typeof withPools>, string[]]>([
     [[['quorum', 1, 'controller', ephemeral]], ['blocking']],
-    [[['all', 1, 'controller, broker', `{ type: jbod, volumes: [${ephemeral}] }`]], ['blocking']],
+    [[['all', 1, 'controller, broker', `{ type: jbod, volumes: [${ephemeral}] }`]], ['blocking', 'required']],
     [[['quorum', 3, 'controller', ephemeral]], []],
     [
       [
@@ -129,12 +139,12 @@ describe('without an image', () => {
     [
       [
         ['quorum', 1, 'controller', persistent],
-        ['data', 1, 'broker', ephemeral],
+        ['data', 3, 'broker', ephemeral],
       ],
       [],
     ],
   ])('the node pools %j have the findings %j', (pools, severities) => {
-    expect(inspectFiles(withPools(...pools), upgrade).map(({ severity }) => severity)).toEqual(severities);
+    expect(preview(withPools(...pools), upgrade).map(({ severity }) => severity)).toEqual(severities);
   });
 
   test('the diff adds no override to a topic that has the value of the brokers', () => {

@@ -33,10 +33,10 @@ test("the brokers have the team's settings, and a topic with one replica fails u
   ]);
 
   expect(status, stderr + stdout).toBe(1);
-  expect(stderr).toContain('vendor.setting');
+  expect(stdout).toMatch(/✗ too-few-replicas: .* ledger\s+fail.*Not checked: vendor.setting/s);
   const result = readResults(out).results.at(-1)!;
   expect(explainOutcome(result)).toBe(
-    'topic ledger cannot be written to while a broker is down (only 1 replica)',
+    'your own cluster does not survive this failure; see too-few-replicas under the computed risks',
   );
   expect(result.run!.cluster.effectiveConfig['node-1']).toMatchObject({
     'broker.session.timeout.ms': '7000',

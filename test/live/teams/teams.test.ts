@@ -54,7 +54,7 @@ for (const { name, cluster, resources, topics, weakIn, advice } of teams) {
     expect(parse(readFileSync(project.file, 'utf8'))).toMatchObject({ kafka: '3.9.2', ...cluster });
     const plan = await expectStatus(project.start('run', '--dry-run'), 0);
     // The login of `up` is that of an application, which may not describe brokers.
-    if (cluster.security) expect(notes).toContain('The broker settings could not be read');
+    if (cluster.security) expect(notes).toContain('Not checked: your broker settings');
     else expect(plan).toContain('replica.lag.time.max.ms=7000');
     for (const topic of topics) expect(plan).toContain(`topic ${topic}:`);
   });

@@ -40,7 +40,7 @@ test('finds an offsets topic with one replica, and outdated settings of topics',
     'Topic: clicks PartitionCount: 2 ReplicationFactor: 3 Configs: message.timestamp.difference.max.ms=60000',
     'Topic: views PartitionCount: 2 ReplicationFactor: 3 Configs: message.downconversion.enable=false',
   ]);
-  expect(report).toMatch(/^# No-go[^;]*__consumer_offsets has only 1 replica[^;\n]*\n/);
+  expect(report).toMatch(/^# No-go[^;]*__consumer_offsets fail .*only 1 replica[^;\n]*\n/);
   expect(report).toContain('+message.timestamp.before.max.ms=60000');
   expect(report).toMatch(/\| optional \|.*message\.downconversion\.enable/);
 });

@@ -12,6 +12,7 @@ const notInNightly = {
   kubernetes: 'its experiments need an existing cluster on Kubernetes',
   load: 'a load needs a machine of its own',
   regions: "its experiments check a team's MirrorMaker, and need Java and Maven",
+  risks: 'they show a loss only with a setup that has the risk',
   scale: 'its experiments test claims whose answer depends only on the Kafka version',
   timeouts: "its experiments test a team's timeouts, and predict nothing",
   upgrades: 'its experiments need several Kafka versions, and belong before an upgrade',

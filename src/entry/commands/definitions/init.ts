@@ -1,5 +1,5 @@
 /** The command that starts a project. */
-import { option, text } from '../../../jobs/config/options/option.ts';
+import { option, text, yes } from '../../../jobs/config/options/option.ts';
 import { clusterSetup } from '../../../jobs/config/options/shared-options.ts';
 import { oneOf } from '../../../jobs/config/options/values.ts';
 import { clusterCommands } from './clusters.ts';
@@ -12,7 +12,7 @@ export const initCommands = {
   init: {
     summary: 'Write kafka-chaos.yaml, so that "run" tests your own setup.',
     details:
-      'It reads the settings and topics of a running cluster, or your files. It does not change the cluster, copy secrets, or overwrite files.',
+      'It reads the settings and topics of a running cluster, or your files, and prints their risks. It does not change the cluster, copy secrets, or overwrite your files.',
     arguments: attach.arguments,
     options: {
       clientConfig: text(
@@ -23,6 +23,9 @@ export const initCommands = {
         '<service>',
         'also write a nightly workflow for github or gitlab; in an existing project, write only the workflow',
         oneOf(['github', 'gitlab']),
+      ),
+      refresh: yes(
+        'read the cluster of this project again, update the copies in kafka-chaos/, and show what has changed',
       ),
       'Strimzi:': {
         namespace: { ...namespace, help: "Kubernetes namespace of Strimzi's Kafka resource" },
@@ -36,6 +39,7 @@ export const initCommands = {
       'init --namespace kafka --kafka-user admin',
       'init --broker-config server.properties --topics topics.txt',
       'init --ci github',
+      'init kafka1:9093 --refresh',
     ],
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;

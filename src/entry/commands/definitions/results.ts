@@ -113,6 +113,7 @@ export const resultCommands = {
         "your brokers' server.properties, or Strimzi's Kafka resource, to start from",
       ),
       clientConfig: text('<file>', 'client.properties or Spring application.yml, to start from'),
+      topics: text('<file>', 'your topics, to find the risks that no timeout can remove'),
       set: list(
         '<role:key=value>',
         'a current value that is not in these files, such as controller:broker.session.timeout.ms=18000; can be repeated',

@@ -10,7 +10,7 @@ import { knownSettings, type SettingName } from '../model.ts';
 import { explainMisspelling, spellSetting } from '../spelling.ts';
 import type { MirrorOptions } from './options.ts';
 import { isForeign, type Properties, readEffectiveSettings } from './properties.ts';
-import { readStrimziMirror } from './strimzi.ts';
+import { readStrimziMirrors } from './strimzi.ts';
 
 export type MirrorFile = Omit<MirrorOptions, 'version'> & { version?: string | undefined };
 
@@ -20,13 +20,21 @@ const filterKey =
 /** A run does not need them. */
 const accessKey = /(^|\.)(bootstrap|security|ssl|sasl|config\.providers|clusters|listeners|rest)\b/;
 
-/** @throws UsageError if the file cannot be read, or has no flow from one cluster to another */
-export function readMirrorFile(path: string, say: Say): MirrorFile {
+/**
+ * Reads all enabled flows with their settings as they are written. A run tests the first.
+ * @throws UsageError if the file cannot be read, or has no flow from one cluster to another
+ */
+export function readMirrorFlows(path: string, say: Say): MirrorFile[] {
   const text = readTextFile(path, { allowLatin1: true, maxMegabytes: 8 });
-  const remark = (line: string) => say(`${path}: ${line}`);
-  const file = nameInErrors(path, () =>
-    isYaml(text, path) ? readStrimziMirror(text, remark) : readProperties(text, remark),
+  return nameInErrors(path, () =>
+    isYaml(text, path) ? readStrimziMirrors(text, say) : readProperties(text, say),
   );
+}
+
+/** The first flow, with the settings that a run can use. */
+export function readMirrorFile(path: string, say: Say): MirrorFile {
+  const remark = (line: string) => say(`${path}: ${line}`);
+  const file = readMirrorFlows(path, remark)[0]!;
   const entries = Object.entries(file.settings);
   const list = (matches: (key: string, value: string) => boolean) =>
     shortenList(entries.flatMap(([key, value]) => (matches(key, value) ? key : [])).join(', '));
@@ -58,7 +66,7 @@ function listMisplaced(file: MirrorFile): string[] {
   });
 }
 
-function readProperties(text: string, say: Say): MirrorFile {
+function readProperties(text: string, say: Say): MirrorFile[] {
   const entries = Object.entries(parse(text) as Properties).map(
     ([key, value]) => [key, value.trim()] as const,
   );
@@ -76,13 +84,17 @@ function readProperties(text: string, say: Say): MirrorFile {
     throw new UsageError(
       'no flow between the clusters is enabled; the file needs a line "SOURCE->TARGET.enabled = true" with two aliases of "clusters", and no comment may follow it',
     );
-  const { source, target } = flow;
+
   if (others.length > 0)
-    say(`several flows are enabled, and the run tests only ${source}->${target}, whose line comes first`);
-  const isOfOthers = (key: string) =>
-    key.includes('->')
-      ? !key.startsWith(`${source}->${target}.`)
-      : aliases.some((alias) => alias !== source && alias !== target && key.startsWith(`${alias}.`));
-  const settings = Object.fromEntries(entries.filter(([key]) => !isOfOthers(key)));
-  return { source, target, settings, file: 'properties' };
+    say(
+      `several flows are enabled, and the run tests only ${flow.source}->${flow.target}, whose line comes first`,
+    );
+  return [flow, ...others].map(({ source, target }) => {
+    const isOfOthers = (key: string) =>
+      key.includes('->')
+        ? !key.startsWith(`${source}->${target}.`)
+        : aliases.some((alias) => alias !== source && alias !== target && key.startsWith(`${alias}.`));
+    const settings = Object.fromEntries(entries.filter(([key]) => !isOfOthers(key)));
+    return { source, target, settings, file: 'properties' };
+  });
 }

@@ -55,26 +55,37 @@ const resource = z.object({
 });
 type StrimziMirror = z.output<typeof mirror>;
 
+type Flow = Omit<MirrorOptions, 'version'> & { version: string | undefined };
+
 /** @throws UsageError with the line or the field of the first problem */
-export function readStrimziMirror(
-  text: string,
-  say: Say,
-): Omit<MirrorOptions, 'version'> & { version: string | undefined } {
-  const [first, ...others] = findResources(parseYaml(text, { isYaml11: true }), 'KafkaMirrorMaker2');
+export function readStrimziMirrors(text: string, say: Say): Flow[] {
+  const [first, ...others] = findResources(parseYaml(text, { isYaml11: true }), 'KafkaMirrorMaker2')
+    .map((each) => parseResource(resource, each).spec)
+    .flatMap((spec) => spec.mirrors.map((flow) => ({ spec, flow })));
   if (first === undefined)
     throw new UsageError(
       'the file has no KafkaMirrorMaker2 of Strimzi; to test the settings of a connector, write them into an mm2.properties as SOURCE->TARGET.KEY',
     );
-  const { spec } = parseResource(resource, first);
-  const flow = spec.mirrors[0]!;
+  const tested = translateFlow(first.spec, first.flow, say);
+  if (others.length > 0)
+    say(`there are several mirrors; the run tests only ${tested.source}->${tested.target}`);
+  // Of the other flows, it matters only which records they copy.
+  const copying = others
+    .filter(({ flow }) => flow.sourceConnector !== undefined && !isSuspended(flow.sourceConnector))
+    .map(({ spec, flow }) => translateFlow(spec, { ...flow, checkpointConnector: undefined }, () => {}));
+  return [tested, ...copying];
+}
+
+const isSuspended = ({ state = 'running', pause }: z.output<typeof connector> = {}): boolean =>
+  state !== 'running' || pause === 'true';
+
+function translateFlow(spec: z.output<typeof resource>['spec'], flow: StrimziMirror, say: Say): Flow {
   const findCluster = (alias: string | undefined) => spec.clusters.find((each) => each.alias === alias);
   const source = flow.source ?? findCluster(flow.sourceCluster);
   const target = spec.target ?? findCluster(flow.targetCluster ?? spec.connectCluster);
   if (source === undefined || target === undefined)
     throw new UsageError(`spec.mirrors: the ${source ? 'target' : 'source'} cluster is not defined`);
   const name = `${source.alias}->${target.alias}`;
-  if (others.length > 0 || spec.mirrors.length > 1)
-    say(`there are several mirrors; the run tests only ${name}`);
   const settings = {
     ...addPrefix(`${target.alias}.`, target.config),
     ...addPrefix(`${name}.source.cluster.`, source.config),
@@ -100,8 +111,7 @@ const sharedDefaults: Properties = {
 /** A dedicated MirrorMaker gives the same settings to all connectors, so each keeps only its own. */
 function mergeConnectors(flow: StrimziMirror, say: Say): Properties {
   const [sourceConnector, checkpointConnector, heartbeatConnector] = connectorNames.map((name) => {
-    const { state = 'running', pause } = flow[name] ?? {};
-    if (state === 'running' && pause !== 'true') return flow[name];
+    if (!isSuspended(flow[name])) return flow[name];
     say(`${name} is paused or stopped, so the run leaves it out`);
     return undefined;
   });

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../../base/errors.ts';
 import { suggestNames } from '../../../base/text/suggest.ts';
+import { riskNames } from '../../../judge/results/risks.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import { loadAllExperiments } from '../../../runner/experiment/load.ts';
 import { loadExperiments } from '../options/arguments.ts';
@@ -21,7 +22,7 @@ export async function checkAcceptedNames(
   project: Project | undefined,
   selected: readonly Experiment[],
 ): Promise<void> {
-  const general = ['all', ...plannedChanges];
+  const general = ['all', ...plannedChanges, ...riskNames];
   const others = Object.keys(project?.accept ?? {}).filter(
     (name) => !general.includes(name) && selected.every((each) => each.name !== name),
   );

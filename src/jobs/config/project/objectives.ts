@@ -3,6 +3,7 @@ import { UsageError } from '../../../base/errors.ts';
 import { parseBytes, parseRate } from '../../../base/text/bytes.ts';
 import { lineError } from '../../../base/text/parse-yaml.ts';
 import { explainUnknownMeasure, getTraits } from '../../../judge/results/measures.ts';
+import { isRiskName } from '../../../judge/results/risks.ts';
 import { decimal, duration } from '../options/values.ts';
 import { type Field, readMap, readNames, readProse, readValue, refuse, refuseUnknown } from './field.ts';
 import type { Acceptance, Limits } from './project.ts';
@@ -43,7 +44,16 @@ export function readAcceptance(field: Field): Acceptance {
     limits: limits === undefined ? {} : readLimits(limits),
     topics: topics === undefined ? [] : readNames(topics),
   };
-  if (maxOutage === undefined && Object.keys(acceptance.limits).length + acceptance.topics.length === 0)
+  if (isRiskName(field.key)) {
+    const limit = maxOutage ?? limits;
+    if (limit !== undefined) throw refuse(limit, 'does not apply to a risk; use only why and topics');
+    // `watch` measures this risk, and has to know which topics may be unavailable.
+    if (field.key === 'too-few-replicas' && acceptance.topics.length === 0)
+      throw refuse(field, 'does not say which topics are accepted; add the key "topics"');
+  } else if (
+    maxOutage === undefined &&
+    Object.keys(acceptance.limits).length + acceptance.topics.length === 0
+  )
     throw refuse(field, 'does not say what is accepted; add max-outage, limits or topics');
   return acceptance;
 }

@@ -7,7 +7,7 @@ export interface Project {
   /** The team's own suites: names of built-in experiments, and paths that are valid in the current folder. */
   suites: Readonly<Record<string, readonly string[]>>;
   limits: Limits;
-  /** By the name of an experiment, or `all`, `upgrade` or `watch`. */
+  /** By the name of an experiment or a risk, or `all`, `upgrade` or `watch`. */
   accept: Readonly<Record<string, Acceptance>>;
   /** Missing if it does not apply to this command. */
   maxPlannedOutageMs?: number | undefined;

@@ -1,5 +1,6 @@
 /** What a command gets from the project file. Precedence: typed options, its section, the top level. */
 import { UsageError } from '../../../base/errors.ts';
+import { isRiskName } from '../../../judge/results/risks.ts';
 import type { Mode } from '../../../model/cluster/mode.ts';
 import { workloadRoles } from '../../../model/cluster/settings.ts';
 import { loadStudy } from '../../sweep/study.ts';
@@ -117,10 +118,10 @@ function listUnusedObjectives(file: ProjectFile, command: string, names: readonl
   const users = {
     suites: names.includes('suite') ? ['run'] : [],
     limits: judges,
-    accept: [...judges, ...comparisons],
+    accept: [...judges, ...comparisons, 'recommend'],
   };
   const ofOthers = plannedChanges.includes(command)
-    ? Object.keys(file.accept).filter((name) => name !== 'all' && name !== command)
+    ? Object.keys(file.accept).filter((name) => name !== 'all' && name !== command && !isRiskName(name))
     : [];
   const keys = (['suites', 'limits', 'accept'] as const).filter(
     (key) => Object.keys(file[key]).length > 0 && !users[key].includes(command),

@@ -16,7 +16,7 @@ import {
   type Unchecked,
   type Upgrade,
 } from './finding.ts';
-import { checkInternalTopics } from './internal-topics.ts';
+
 import { checkMigrationLimits } from './migration-limits.ts';
 import { askParser } from './parser.ts';
 import { omitKeys, zooKeeperKeys } from './parser-input.ts';
@@ -29,7 +29,7 @@ export function inspectFiles(files: SetupFiles, upgrade: Upgrade): Finding[] {
   return [
     ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(settings, upgrade.from) : []),
     ...checkControllerQuorum(files, upgrade),
-    ...checkInternalTopics(files),
+
     ...checkReplicas(files, upgrade),
     ...checkUpgradeNotes(files, upgrade),
   ];

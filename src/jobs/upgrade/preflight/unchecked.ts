@@ -10,7 +10,7 @@ import { findDocumented, selectParsable } from './parser-input.ts';
 
 /** @param leftOut the keys that the test cluster does not use */
 export function listUnchecked(
-  { brokerConfig, topics, internalTopics = [] }: SetupFiles,
+  { brokerConfig }: SetupFiles,
   releases: Releases,
   leftOut: { ofBrokers: readonly string[]; ofTopics: readonly string[] },
 ): Unchecked[] {
@@ -51,11 +51,6 @@ export function listUnchecked(
       subject: `${listNames(leftOut.ofTopics)} of your topics`,
       reason: 'the test cluster cannot use these settings',
     },
-    topics !== undefined &&
-      internalTopics.length === 0 && {
-        subject: 'your internal topics',
-        reason: 'the file of --topics does not list __consumer_offsets',
-      },
   ];
   return unchecked.filter((each) => each !== false);
 }

@@ -83,7 +83,10 @@ export function findNewFailures({ base, head }: Pick<Cell, 'base' | 'head'>): Ne
 /** The names of the statements that a run broke. */
 export function listFailed({ expectations, decision }: Run): string[] {
   const names = [
-    ...expectations.filter(({ outcome }) => outcome === 'failed').map(({ name }) => name),
+    // A computed risk fails the night by itself, and another run cannot confirm it.
+    ...expectations
+      .filter(({ outcome, measure }) => outcome === 'failed' && measure !== 'risks.triggered')
+      .map(({ name }) => name),
     ...(decision?.checklist ?? []).filter(({ passed }) => passed === false).map(({ title }) => title),
   ];
   return [...new Set(names)];

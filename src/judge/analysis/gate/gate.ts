@@ -5,6 +5,7 @@
 import type { Outcome } from '../../../model/history/checkers/checker.ts';
 import { getFinalResults, getSuiteOutcome, isTooSlowForBaseline } from '../../results/outcomes.ts';
 import type { Result, Results } from '../../results/results.ts';
+import { listMissedRisks } from '../../results/risks.ts';
 import { type ComparedFolders, compareFolders, isWorse } from '../compare/compare.ts';
 import { againstChance } from '../compare/usual-range.ts';
 
@@ -13,14 +14,18 @@ export function getGateOutcome(compared: ComparedFolders): Outcome {
   return compared.gaps.length > 0 ? 'inconclusive' : 'passed';
 }
 
-/** The gate decides for results of `run --since`. For all others, the worst run does. */
-export const getNightOutcome = (
-  { isGated, results }: Results,
+/** Without a missed risk, the gate decides for results of `run --since`, and the worst run for all others. */
+export function getNightOutcome(
+  { isGated, results, assessment }: Results,
   compared: ComparedFolders | undefined,
-): Outcome => (isGated && compared ? getGateOutcome(compared) : getSuiteOutcome(results));
+): Outcome {
+  if (listMissedRisks(assessment).length > 0) return 'failed';
+  return isGated && compared ? getGateOutcome(compared) : getSuiteOutcome(results);
+}
 
 /** Whether the newest run of a night looks worse, so that its experiment has to run again. */
 export function needsRepetition(baseline: Results, night: Results, newest: Result): boolean {
+  if (newest.run?.objectives?.risks?.triggered.length) return false;
   const select = ({ results, ...about }: Results): Results => ({
     ...about,
     results: getFinalResults(results).filter(({ experiment }) => experiment === newest.experiment),

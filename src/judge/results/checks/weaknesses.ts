@@ -1,6 +1,7 @@
 /** Names the weakness of a cluster that is behind a count. */
 import { shortenList } from '../../../base/text/words.ts';
-import { isMeasuredTopicFragile, listFragileTopics, nameTopics, type Topic } from '../fragile-topics.ts';
+import { describeReplication } from '../../../model/cluster/min-isr.ts';
+import { isMeasuredTopicFragile, listFragileTopics, nameTopics } from '../fragile-topics.ts';
 import type { Measure, MeasuredRun } from '../measures.ts';
 import { listUnavailableUntilHealed } from '../until-healed.ts';
 
@@ -10,17 +11,11 @@ export const weaknesses: Partial<Record<Measure, (run: MeasuredRun) => string>> 
       Map.groupBy(listFragileTopics(run), describeReplication),
       ([cause, same]) => `${nameTopics(same, run)} cannot be written to while a broker is down (${cause})`,
     ).join('; '),
+  'risks.triggered': ({ objectives }) =>
+    `your own cluster does not survive this failure; see ${objectives?.risks?.triggered.join(' and ')} under the computed risks`,
   'outages.untilHealed': (run) =>
     `${shortenList(listUnavailableUntilHealed(run).join(', '))} stayed unavailable until the fault was healed${explainStandstill(run)}`,
 };
-
-const describeReplication = ({
-  replicationFactor,
-  minIsr,
-}: Pick<Topic, 'replicationFactor' | 'minIsr'>): string =>
-  replicationFactor === 1
-    ? 'only 1 replica'
-    : `min.insync.replicas=${minIsr} with ${replicationFactor} replicas`;
 
 function explainStandstill(run: MeasuredRun): string {
   const { cluster, faults, workload } = run;

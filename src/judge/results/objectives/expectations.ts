@@ -15,8 +15,15 @@ export function addObjectives(own: readonly Expectation[], run: MeasuredRun): Ex
   return [
     ...general.filter(({ measure, equals }) => equals !== 0 || !limits.has(measure)),
     ...expectLimits(run).map((each) => ({ ...each, name: `${each.name} (your objective)` })),
+    ...(run.objectives?.risks?.triggered.length ? [noRisk] : []),
   ];
 }
+
+const noRisk: Expectation = {
+  name: 'your own cluster survives this failure',
+  measure: 'risks.triggered',
+  equals: 0,
+};
 
 /** Each has the label of its metric as its name. */
 export function expectLimits(run: MeasuredRun): (Expectation & { atMost: number })[] {
@@ -33,7 +40,8 @@ export function expectLimits(run: MeasuredRun): (Expectation & { atMost: number 
 function expectOfTopics(run: MeasuredRun): Expectation[] {
   if (run.setup === undefined || run.otherTopics === null) return [];
   const fragile = listFragileTopics(run).map(({ topic }) => `topic ${topic}`);
-  return (fragile.length === 0 ? ['your topics'] : fragile).map((subject) => ({
+  const judged = run.objectives?.risks?.topics.length ? 'your topics without a risk' : 'your topics';
+  return (fragile.length === 0 ? [judged] : fragile).map((subject) => ({
     name: `${subject} can be written to while a broker is down`,
     measure: 'topics.unwritable',
     equals: 0,

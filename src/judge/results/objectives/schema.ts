@@ -35,6 +35,17 @@ export const objectives = z
       .boolean()
       .optional()
       .describe('The command compares runs, so only the accepted weaknesses apply'),
+    risks: z
+      .object({
+        triggered: z
+          .array(z.string())
+          .describe('The risks that fail this run. Each fails only one experiment'),
+        topics: z
+          .array(z.string())
+          .describe('Topics that the run does not judge, because a risk reports them'),
+      })
+      .optional()
+      .describe("The effect of the risks that were computed from the user's own cluster"),
     notChecked: z
       .array(z.object({ subject: z.string(), reason: z.string() }))
       .optional()

@@ -24,6 +24,8 @@ export interface StrimziCluster {
   metadataVersion?: string | undefined;
   mode?: StandingMode | undefined;
   brokers?: number | undefined;
+  zookeepers?: number | undefined;
+  /** Before Strimzi had node pools, `spec.kafka` and `spec.zookeeper` were the two pools. */
   pools?: NodePool[];
   /** Keys of `spec.kafka.config` that the operator does not give to the brokers. */
   ignored: string[];
@@ -56,6 +58,9 @@ const listenerSchema = z.object({
 });
 type Listener = z.output<typeof listenerSchema>;
 
+const volumeSchema = z.object({ type: z.string().optional() });
+const storageSchema = optionalMap(volumeSchema.extend({ volumes: optionalMap(z.array(volumeSchema)) }));
+
 const kafkaSchema = z.object({
   metadata: metadataSchema,
   spec: z.object({
@@ -63,12 +68,13 @@ const kafkaSchema = z.object({
       version: z.string().optional(),
       metadataVersion: z.string().optional(),
       replicas: count.optional(),
+      storage: storageSchema,
       listeners: z.array(listenerSchema).nonempty(),
       authorization: optionalMap(z.object({ type: z.string() })),
       tieredStorage: z.unknown().optional(),
       config: configSchema,
     }),
-    zookeeper: z.unknown().optional(),
+    zookeeper: optionalMap(z.object({ replicas: count.optional(), storage: storageSchema })),
     config: misplaced('spec.kafka'),
     authorization: misplaced('spec.kafka'),
   }),
@@ -77,13 +83,12 @@ const kafkaSchema = z.object({
   ),
 });
 
-const volumeSchema = z.object({ type: z.string().optional() });
 const poolSchema = z.object({
   metadata: metadataSchema,
   spec: z.object({
     replicas: count,
     roles: z.array(z.enum(['broker', 'controller'])),
-    storage: optionalMap(volumeSchema.extend({ volumes: optionalMap(z.array(volumeSchema)) })),
+    storage: storageSchema,
   }),
 });
 
@@ -124,7 +129,17 @@ export function readStrimziKafka(
     .map(toNodePool);
   const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
   const version = status?.kafkaVersion ?? spec.kafka.version;
+  const allPools = [
+    ...(pools.length > 0 ? pools : toImplicitPool('kafka', 'broker', spec.kafka)),
+    ...(hasZooKeeper ? toImplicitPool('zookeeper', 'controller', spec.zookeeper!) : []),
+  ];
   return {
+    notes:
+      ignored.length === 0
+        ? []
+        : [
+            `ignoring ${ignored.join(', ')}, because Strimzi does not allow ${ignored.length === 1 ? 'this setting' : 'these settings'} in spec.kafka.config`,
+          ],
     settings: {
       ...Object.fromEntries(Object.entries(config).filter(([key]) => !ignored.includes(key))),
       ...translateListeners(listeners),
@@ -139,8 +154,8 @@ export function readStrimziKafka(
       metadataVersion: status?.kafkaMetadataVersion ?? spec.kafka.metadataVersion,
       brokers: spec.kafka.replicas,
       ...describePools(pools),
-      ...(pools.length > 0 && { pools }),
-      ...(hasZooKeeper && { mode: 'zk' }),
+      ...(allPools.length > 0 && { pools: allPools }),
+      ...(hasZooKeeper && { mode: 'zk', zookeepers: spec.zookeeper?.replicas }),
       ignored,
     },
   };
@@ -154,6 +169,15 @@ function toNodePool({ metadata, spec: { replicas, roles, storage } }: z.output<t
     isController: roles.includes('controller'),
     isEphemeral: (storage?.volumes ?? [storage]).every((volume) => volume?.type === 'ephemeral'),
   };
+}
+
+function toImplicitPool(
+  name: string,
+  role: 'broker' | 'controller',
+  { replicas, storage }: NonNullable<z.output<typeof kafkaSchema>['spec']['zookeeper']>,
+): NodePool[] {
+  if (replicas === undefined || storage === undefined) return [];
+  return [toNodePool({ metadata: { name }, spec: { replicas, roles: [role], storage } })];
 }
 
 function describePools(pools: NodePool[]): Pick<StrimziCluster, 'mode' | 'brokers'> {

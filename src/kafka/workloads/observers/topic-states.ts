@@ -1,5 +1,4 @@
-/** Turns the partitions of the user's topics into events: which ones cannot be written, and why. */
-import { compareVersions } from '../../../model/cluster/mode.ts';
+import { countNeededReplicas, hasStrictMinIsr } from '../../../model/cluster/min-isr.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import type { EventBody } from '../../../model/history/entry.ts';
 import type { Partition } from '../../requests/partitions.ts';
@@ -25,15 +24,16 @@ export function inspectPartitions(
   kafkaVersion: string,
   isAdvancing: (partition: Partition) => boolean = () => false,
 ): (partition: Partition) => PartitionState {
-  // Since Kafka 3.7, a partition never needs more replicas in sync than it has, and its high watermark does
-  // not advance with fewer than it needs, even for writes with acks=1.
-  const hasStrictMinIsr = compareVersions(kafkaVersion, '3.7') >= 0;
+  const isStrict = hasStrictMinIsr(kafkaVersion);
   return (partition) => {
     const { topic, index, leader, replicas, isr } = partition;
-    const needed = Math.min(minIsr.get(topic) ?? 1, hasStrictMinIsr ? replicas.length : Infinity);
+    const needed = countNeededReplicas(
+      { minIsr: minIsr.get(topic) ?? 1, replicationFactor: replicas.length },
+      kafkaVersion,
+    );
     const state = { topic, index, replicas, isr, needed };
     if (leader === null) return { ...state, condition: 'offline' };
-    const isProvedWritable = hasStrictMinIsr && isAdvancing(partition);
+    const isProvedWritable = isStrict && isAdvancing(partition);
     if (isr.length < needed && !isProvedWritable) return { ...state, condition: 'under-min-isr' };
     return { ...state, condition: isr.length < replicas.length ? 'under-replicated' : 'healthy' };
   };

@@ -54,9 +54,9 @@ function showPage(): void {
 
 /** The overview of a single experiment would be one row, so the report opens with its timelines. */
 function findFirstAddress(): string {
-  const { results, tradeoff, previous, alerts } = data;
+  const { results, tradeoff, previous, alerts, risks } = data;
   const [first] = results;
-  const hasMore = tradeoff !== undefined || previous !== null || alerts.length > 0;
+  const hasMore = (tradeoff ?? risks) !== undefined || previous !== null || alerts.length > 0;
   const isDrawn = ({ experiment, timeline }: PageResult) =>
     experiment === first?.experiment && timeline !== undefined;
   if (first === undefined || hasMore || !results.every(isDrawn)) return '#/';

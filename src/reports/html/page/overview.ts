@@ -11,11 +11,12 @@ import { aside, type Child, h, list, section, table } from './dom.ts';
 import { entriesOf } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
 import { objectivesSection } from './objectives.ts';
+import { risksSection } from './risks.ts';
 import { experimentAddress, outcomeClass, outcomeMark, tallyResults } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
 export function overview(data: PageData): HTMLElement {
-  const { results, tradeoff, objectives } = data;
+  const { results, tradeoff, objectives, risks } = data;
   const container = h('div', { id: 'overview' });
   const hits = h('p', { class: 'hits', role: 'status' });
   const update = () => {
@@ -30,7 +31,9 @@ export function overview(data: PageData): HTMLElement {
     'div',
     heading(data),
     tradeoff !== undefined && sweepSection(tradeoff),
+    risks?.outcome === 'failed' && risksSection(risks),
     objectives !== undefined && objectivesSection(objectives),
+    risks !== undefined && risks.outcome !== 'failed' && risksSection(risks),
     outcomeShares(data),
     filterBar(data, update),
     legend(data),

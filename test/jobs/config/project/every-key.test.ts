@@ -101,7 +101,8 @@ const argumentsOf: Record<string, (key: string) => string> = {
   alerts: () => 'rules.yml',
   upgrade: (key) => `--to 4.4.0 ${key === 'kafka' ? '' : '--from 3.9.2'}`,
   watch: () => '127.0.0.1:1',
-  recommend: (key) => (key === 'max-outage' ? '' : '--max-outage 15s'),
+  recommend: (key) =>
+    ({ 'max-outage': '', accept: '--max-outage 15s --topics weak.yaml' })[key] ?? '--max-outage 15s',
 };
 const chooseExperiment = (key: string) =>
   key.startsWith('mirror') ? 'region-lost' : key === 'max-planned-outage' ? 'brokers-restart' : 'kill-leader';
@@ -157,6 +158,7 @@ test.each(entrances)(
       ...teamFiles,
       'server.properties': 'broker.session.timeout.ms=20000\n',
       'mm2.properties': 'clusters=a,b\na->b.enabled=true\noffset.lag.max=5\n',
+      'weak.yaml': '- { name: audit, partitions: 1, replicationFactor: 1 }',
       'rules.yml': 'groups: [{ name: a, rules: [{ alert: Down, expr: up == 0 }] }]',
     });
     const plans = interceptPlans();

@@ -35,14 +35,12 @@ const sections = listSections(commands).map((name) => {
 const limits = z
   .record(z.string(), value)
   .describe('the highest allowed value of each metric, such as recovery.fullIsrMs: 60s');
-const acceptance = z
-  .strictObject({
-    why: z.string().min(1).describe('the reason, which the results show'),
-    'max-outage': value.describe('replaces max-outage for this experiment').optional(),
-    limits: limits.optional(),
-    topics: values.describe('names or patterns of topics that may be unavailable').optional(),
-  } satisfies Record<(typeof acceptanceKeys)[number], z.ZodType>)
-  .meta({ minProperties: 2 });
+const acceptance = z.strictObject({
+  why: z.string().min(1).describe('the reason, which the results show'),
+  'max-outage': value.describe('replaces max-outage for this experiment').optional(),
+  limits: limits.optional(),
+  topics: values.describe('names or patterns of topics that may be unavailable').optional(),
+} satisfies Record<(typeof acceptanceKeys)[number], z.ZodType>);
 const schema = z
   .strictObject({
     ...top,
@@ -56,7 +54,7 @@ const schema = z
     limits,
     accept: z
       .record(z.string(), acceptance)
-      .describe('known weaknesses, by experiment name, "upgrade", "watch" or "all"'),
+      .describe('known weaknesses, by the name of an experiment or a risk, "upgrade", "watch" or "all"'),
   })
   .partial()
   .meta({ title: 'kafka-chaos.yaml' });

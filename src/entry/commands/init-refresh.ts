@@ -1,0 +1,103 @@
+/** `init --refresh`: reads the cluster of a project again. */
+
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
+import { wrapText } from '../../base/text/words.ts';
+import type { Reading } from '../../jobs/init/changes.ts';
+import { listChanges } from '../../jobs/init/changes.ts';
+import { copiedPaths, copiesFolder, copyCluster } from '../../jobs/init/copy-cluster.ts';
+import { draftOrigin } from '../../jobs/init/origin-file.ts';
+import { projectPath } from '../../jobs/init/project-file.ts';
+import { readCluster } from '../../jobs/init/read-cluster.ts';
+import { replaceCopies } from '../../jobs/init/replace-copies.ts';
+import { assessRisks } from '../../jobs/risks/assess.ts';
+import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
+import { readClientSettings } from '../../kafka/access/client-settings.ts';
+import { originName, readOrigin } from '../../kafka/setup/origin.ts';
+import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { formatRisks } from '../../reports/risks.ts';
+import { formatRows } from '../../reports/rows.ts';
+import { addProjectFile } from '../library/project-options.ts';
+import type { Request } from './definitions/index.ts';
+
+/** Reads the project in this folder as `run` does. */
+export async function readProjectSetup(): Promise<Reading> {
+  const { options, project } = await readProjectOptions();
+  const files = readSetup(options, () => {});
+  return { files, assessment: assessRisks('run', files, options, project) };
+}
+
+const readProjectOptions = (): ReturnType<typeof addProjectFile<'run'>> =>
+  addProjectFile(
+    'run',
+    projectPath,
+    {},
+    [...Object.keys(copiedPaths), 'mirrorConfig', 'mirrorVersion', 'set'],
+    () => {},
+  );
+
+export const formatProjectRisks = ({ assessment }: Reading): string =>
+  formatRisks(assessment, writeRiskFiles(copiesFolder, assessment)).trimEnd();
+
+export const formatNote = (note: string): string => `- ${wrapText(maskText(note), 78).join('\n  ')}`;
+
+/** @returns the paragraphs of the answer */
+export async function refreshProject(source: Request<'init'>, say: Say): Promise<string[]> {
+  if (!existsSync(projectPath))
+    throw new UsageError(`this folder has no ${projectPath}; run init without --refresh`);
+  const { options } = await readProjectOptions();
+  const used = [options.brokerConfig, options.topics, options.clientConfig];
+  const origin = readOrigin(copiesFolder);
+  if (origin === undefined && !Object.values(copiedPaths).some((path) => used.includes(path)))
+    throw new UsageError(
+      `${projectPath} refers to your own files, which every run reads; there is no copy to refresh`,
+    );
+  if ((source.address ?? source.namespace) === undefined)
+    throw new UsageError(
+      'the copies contain no address and no login; add --refresh to the command with which you made them',
+    );
+  // A copy that is missing or damaged is one reason to refresh.
+  const before = await readProjectSetup().catch((error) =>
+    error instanceof UsageError ? undefined : Promise.reject(error),
+  );
+
+  const cluster = await readCluster(source, say);
+  if (origin !== undefined && origin.cluster.id !== cluster.id)
+    throw new UsageError(
+      `this is another cluster than the one that was copied; check the address, or delete ${copiesFolder}/${originName} to switch to it`,
+    );
+  // A CI job logs in with a file of its own, which says nothing about the team's clients.
+  const ofClients =
+    basename(source.clientConfig ?? '') === origin?.clientFile ? source.clientConfig : undefined;
+  const { files, notes } = copyCluster(cluster, ofClients === undefined ? {} : readClientSettings(ofClients));
+
+  const edits = replaceCopies(
+    files,
+    draftOrigin(cluster, origin?.clientFile, files, origin?.copies),
+    origin?.copies,
+  );
+
+  const written = files.map(({ path }) => path);
+  const after = await readProjectSetup();
+  const changes = before === undefined ? [] : listChanges(before, after);
+  const remarks = [
+    ...edits,
+    ...notes,
+    ...written
+      .filter((path) => !used.includes(path))
+      .map((path) => `${projectPath} does not refer to ${path}.`),
+    ...[copiedPaths.brokerConfig, copiedPaths.topics]
+      .filter((path) => used.includes(path) && !written.includes(path))
+      .map((path) => `${path} was not refreshed, because the cluster showed this login nothing to copy.`),
+  ];
+  return [
+    changes.length > 0
+      ? `Refreshed ${copiesFolder}/, with these changes:\n${formatRows(changes)}`
+      : `Refreshed ${copiesFolder}/.${before === undefined ? '' : ' Nothing has changed.'}`,
+    remarks.map(formatNote).join('\n'),
+    formatProjectRisks(after),
+  ];
+}

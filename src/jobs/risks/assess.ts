@@ -1,0 +1,146 @@
+/**
+ * Computes the risks of a team's own cluster. A test cluster shows how long timeouts last, but not that one
+ * partition has two replicas in the same rack. That follows from the files, exactly and without Docker.
+ */
+
+import { UsageError } from '../../base/errors.ts';
+import { formatCommand } from '../../base/format-command.ts';
+import { matchPatterns } from '../../base/text/patterns.ts';
+import { readMirrorFlows } from '../../features/mirror/run/config-file.ts';
+import type { Assessment, RiskName } from '../../judge/results/risks.ts';
+import { riskNames } from '../../judge/results/risks.ts';
+import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
+import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
+import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
+import { parseSettings } from '../../model/cluster/settings.ts';
+import type { Acceptance, Project } from '../config/project/project.ts';
+import { inspectBasis } from './basis.ts';
+import { listRealTopics } from './real-topics.ts';
+import type { FoundRisk, RealSetup, Rule } from './rule.ts';
+import { lowMinIsr, uncleanElection, weakAcks } from './rules/durability.ts';
+import {
+  mirrorLoop,
+  mirrorRecordSize,
+  mirrorReplicas,
+  offsetsNotMirrored,
+  topicsNotMirrored,
+} from './rules/mirror.ts';
+import { weakQuorum } from './rules/quorum.ts';
+import { rackPlacement } from './rules/racks.ts';
+import { replicasOutOfSync, tooFewReplicas } from './rules/replicas.ts';
+import { ephemeralStorage } from './rules/storage.ts';
+import { listUnknowns } from './unknowns.ts';
+
+const rules: Record<RiskName, Rule> = {
+  'weak-acks': weakAcks,
+  'unclean-election': uncleanElection,
+  'low-min-isr': lowMinIsr,
+  'ephemeral-storage': ephemeralStorage,
+  'weak-quorum': weakQuorum,
+  'too-few-replicas': tooFewReplicas,
+  'rack-placement': rackPlacement,
+  'replicas-out-of-sync': replicasOutOfSync,
+  'topics-not-mirrored': topicsNotMirrored,
+  'mirror-loop': mirrorLoop,
+  'mirror-replicas': mirrorReplicas,
+  'mirror-record-size': mirrorRecordSize,
+  'offsets-not-mirrored': offsetsNotMirrored,
+};
+
+export interface RiskOptions extends SetupPaths {
+  clientConfig?: string | undefined;
+  mirrorConfig?: string | undefined;
+  mirrorVersion?: string | undefined;
+  suite?: string | undefined;
+}
+
+export interface FullAssessment extends Assessment {
+  risks: FoundRisk[];
+  setup: RealSetup;
+}
+
+/**
+ * @param command decides which entries under `accept` apply
+ * @throws UsageError if a file cannot be read, or an acceptance names topics for a risk that has none
+ */
+export function assessRisks(
+  command: string,
+  files: SetupFiles,
+  options: RiskOptions,
+  project?: Project,
+): FullAssessment {
+  const { brokerConfig, topics, clientConfig, mirrorConfig, mirrorVersion } = options;
+  // A typed --set is an experiment, and says nothing about production.
+  const { broker, controller } = parseSettings(project?.set ?? []);
+  const nodes = findRealNodes(files);
+  const flows = mirrorConfig === undefined ? [] : readMirrorFlows(mirrorConfig, () => {});
+  const clients = clientConfig === undefined ? undefined : readClientFile(clientConfig);
+  const hasTransactions = Boolean(clients && findClientTraits(clients, false).hasTransactionalId);
+  const setup: RealSetup = {
+    nodes,
+    topics: listRealTopics(files, { ...controller, ...broker }, hasTransactions),
+    clients,
+    flows: flows.map((flow) => ({ ...flow, version: mirrorVersion ?? flow.version ?? nodes.version })),
+  };
+  const { basis, gaps } = inspectBasis(
+    [brokerConfig, topics, clientConfig].filter((path) => path !== undefined),
+    setup,
+  );
+  const risks = riskNames.flatMap((name) => applyRule(name, setup, listAcceptances(name, command, project)));
+  const ofSetup = formatSetupOptions(options, project);
+  return {
+    setup,
+    risks: risks.map((risk) =>
+      risk.command ? { ...risk, command: `${risk.command} ${ofSetup}`.trim() } : risk,
+    ),
+    // Without a project file, a script that names an experiment asks only about that experiment.
+    isJudged: project !== undefined || options.suite === 'essentials',
+    basis,
+    notChecked: [...gaps, ...(files.origin?.notChecked ?? []), ...listUnknowns(setup)],
+  };
+}
+
+/** The options with which another command gets the same setup. */
+function formatSetupOptions({ brokerConfig, topics, clientConfig }: RiskOptions, project?: Project): string {
+  const paths = project
+    ? { '--config': project.path === 'kafka-chaos.yaml' ? undefined : project.path }
+    : { '--broker-config': brokerConfig, '--topics': topics, '--client-config': clientConfig };
+  return formatCommand(
+    Object.entries(paths).flatMap(([flag, path]) => (path === undefined ? [] : [flag, path])),
+  );
+}
+
+type Accepted = Acceptance & { key: string };
+
+function applyRule(name: RiskName, setup: RealSetup, acceptances: readonly Accepted[]): FoundRisk[] {
+  const { isPerTopic, find } = rules[name];
+  const findAs = (accepted: Accepted | undefined, topics = setup.topics): FoundRisk[] =>
+    find({ ...setup, topics }).map((weakness) => ({
+      name,
+      ...weakness,
+      ...(accepted && { accepted: { key: accepted.key, why: accepted.why } }),
+    }));
+  const whole = acceptances.find(({ topics }) => topics.length === 0);
+  if (whole !== undefined || acceptances.length === 0) return findAs(whole);
+  if (!isPerTopic)
+    throw new UsageError(`the risk ${name} is not about single topics; remove "topics" from accept.${name}`);
+  const matchers = acceptances.map(({ topics }) => matchPatterns(topics));
+  const groups = Map.groupBy(setup.topics, (topic) => acceptances.find((_, i) => matchers[i]!(topic.name)));
+  return [...groups].flatMap(([accepted, topics]) => findAs(accepted, topics));
+}
+
+/** For the risks of unavailable topics, the experiment that tests the same failure. */
+const experimentsOfRisks: Partial<Record<RiskName, string>> = {
+  'too-few-replicas': 'broker-crashes',
+  'replicas-out-of-sync': 'broker-crashes',
+  'rack-placement': 'zone-is-lost',
+};
+
+function listAcceptances(name: RiskName, command: string, project: Project | undefined): Accepted[] {
+  const experiment = experimentsOfRisks[name];
+  const ofTopics = experiment === undefined ? [] : ['all', command === 'upgrade' ? command : experiment];
+  return [name, ...ofTopics].flatMap((key) => {
+    const entry = project?.accept[key];
+    return entry && (key === name || entry.topics.length > 0) ? { key, ...entry } : [];
+  });
+}

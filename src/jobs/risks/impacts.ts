@@ -1,0 +1,69 @@
+/** What the loss of each broker and of each rack does to each partition. */
+
+import type { DescribedPartition } from '../../kafka/setup/described-partitions.ts';
+import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
+import { countNeededReplicas } from '../../model/cluster/min-isr.ts';
+import type { RealTopic } from './real-topics.ts';
+import type { RealSetup } from './rule.ts';
+
+export interface Impact {
+  topic: RealTopic;
+  partition: DescribedPartition;
+  /** `none` if the partition is unavailable already. */
+  failure: 'broker' | 'rack' | 'none';
+  /** The id of the broker, or the name of the rack. */
+  lost: string;
+  effect: 'offline' | 'refuses writes' | 'unclean election';
+  /** It would survive if all of its replicas were in sync. */
+  isDueToIsr: boolean;
+}
+
+export type Racks = ReadonlyMap<string, string>;
+
+/** The rack of each broker that has one. Nobody expects a cluster in a single rack to survive its loss. */
+export function mapRacks({ racks = {} }: RealNodes): Racks {
+  if (new Set(Object.values(racks)).size < 2) return new Map();
+  return new Map(Object.entries(racks).filter((entry): entry is [string, string] => entry[1] !== null));
+}
+
+/** Only the brokers and racks of a partition can affect it, so the time does not depend on their total. */
+export function* listImpacts({ topics, nodes }: RealSetup): Generator<Impact> {
+  const racks = mapRacks(nodes);
+  for (const topic of topics)
+    for (const partition of topic.partitions) yield* findImpacts(topic, partition, racks, nodes.version);
+}
+
+function findImpacts(
+  topic: RealTopic,
+  partition: DescribedPartition,
+  racks: Racks,
+  version?: string,
+): Impact[] {
+  const { replicas, inSync } = partition;
+  const needed = countNeededReplicas({ minIsr: topic.minIsr, replicationFactor: replicas.length }, version);
+  const impacts: Impact[] = [];
+  const tryFailure = (failure: Impact['failure'], lost: string, survives: (id: string) => boolean): void => {
+    const leftInSync = inSync.filter(survives).length;
+    if (leftInSync >= needed) return;
+    const left = replicas.filter(survives).length;
+    const isUnclean = topic.allowsUncleanElection && left > 0 && failure !== 'none';
+    const withoutLeader = isUnclean ? 'unclean election' : 'offline';
+    const effect = leftInSync > 0 ? 'refuses writes' : withoutLeader;
+    impacts.push({ topic, partition, failure, lost, effect, isDueToIsr: left >= needed });
+  };
+  tryFailure('none', '', () => true);
+  for (const broker of inSync) tryFailure('broker', broker, (id) => id !== broker);
+  for (const rack of new Set(replicas.map((id) => racks.get(id))))
+    if (rack !== undefined) tryFailure('rack', rack, (id) => racks.get(id) !== rack);
+  return impacts;
+}
+
+/** The fields of a risk that say what it concerns. */
+export const listConcerned = (
+  impacts: readonly Impact[],
+): { topics: string[]; partitions: DescribedPartition[] } => ({
+  topics: [...new Set(impacts.map(({ topic }) => topic.name))],
+  partitions: [...new Set(impacts.map(({ partition }) => partition))],
+});
+
+export const namePartition = ({ topic, index }: DescribedPartition): string => `${topic}-${index}`;

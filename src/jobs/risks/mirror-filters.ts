@@ -1,0 +1,59 @@
+/** Which topics and consumer groups a flow of MirrorMaker copies. */
+
+import type { MirrorFile } from '../../features/mirror/run/config-file.ts';
+import { compareVersions } from '../../model/cluster/mode.ts';
+
+type Matches = (name: string) => boolean;
+
+export interface MirrorFilter {
+  /** As the file has it. */
+  written: string;
+  isIncluded: Matches;
+  /** The team has excluded it by name or pattern, and so on purpose. */
+  isExcluded: Matches;
+}
+
+export const readFlowSetting = ({ source, target, settings }: MirrorFile, key: string): string | undefined =>
+  settings[`${source}->${target}.${key}`] ?? settings[key];
+
+/** @returns undefined if only MirrorMaker itself can evaluate the filter */
+export function readMirrorFilter(flow: MirrorFile, noun: 'topic' | 'group'): MirrorFilter | undefined {
+  const read = (key: string): string | undefined => readFlowSetting(flow, key);
+  if (read(`${noun}.filter.class`)?.startsWith('org.apache.kafka.') === false) return undefined;
+  const written = read(`${noun}s`) ?? '.*';
+  const isIncluded = compilePatterns(written);
+  const isExcluded = compilePatterns(read(`${noun}s.exclude`) ?? read(`${noun}s.blacklist`) ?? '');
+  return isIncluded && isExcluded && { written, isIncluded, isExcluded };
+}
+
+/** Config providers, and the syntax of Java's patterns that means something else in JavaScript. */
+const unsupported = /\$\{|\\[QpPAZzh]|&&/;
+
+function compilePatterns(list: string): Matches | undefined {
+  if (unsupported.test(list)) return undefined;
+  try {
+    const pattern = new RegExp(
+      `^(?:${list
+        .trim()
+        .split(/\s*,\s*/)
+        .join('|')})$`,
+    );
+    return (name) => pattern.test(name);
+  } catch {
+    return undefined;
+  }
+}
+
+/** MirrorMaker leaves out topics that look like its own, and before 4.0 it went by the suffix alone. */
+export function matchReservedNames(flow: MirrorFile): Matches {
+  const isOld = flow.version !== undefined && compareVersions(flow.version, '4.0') < 0;
+  const hasOwnList =
+    (readFlowSetting(flow, 'topics.exclude') ?? readFlowSetting(flow, 'topics.blacklist')) !== undefined;
+  return (name) => (isOld && /[.-]internal$/.test(name)) || (!hasOwnList && name.endsWith('.replica'));
+}
+
+export function matchCopiedTopics(flow: MirrorFile): Matches {
+  const filter = readMirrorFilter(flow, 'topic');
+  const isReserved = matchReservedNames(flow);
+  return (name) => filter?.isIncluded(name) === true && !filter.isExcluded(name) && !isReserved(name);
+}

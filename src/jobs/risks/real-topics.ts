@@ -1,0 +1,86 @@
+/** The team's topics with their effective settings, Kafka's internal topics included. */
+
+import type { TopicSpec } from '../../kafka/requests/topics.ts';
+import type { DescribedPartition } from '../../kafka/setup/described-partitions.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import type { Replication } from '../../model/cluster/min-isr.ts';
+
+export interface RealTopic extends Replication {
+  name: string;
+  isInternal: boolean;
+  /** It may not exist, or may have other replicas than the brokers' settings suggest. */
+  isAssumed?: boolean;
+  /** If not, inherited settings have Kafka's defaults here. */
+  hasKnownSettings: boolean;
+  allowsUncleanElection: boolean;
+  maxMessageBytes: number;
+  partitionCount: number;
+  /** Empty if the file does not list them. */
+  partitions: readonly DescribedPartition[];
+}
+
+export const defaultMaxMessageBytes = 1_048_588;
+
+/** @param added the settings of brokers and controllers that only the project file has */
+export function listRealTopics(
+  files: SetupFiles,
+  added: Readonly<Record<string, string>>,
+  hasTransactions: boolean,
+): RealTopic[] {
+  const { brokerConfig, topics = [], internalTopics = [], partitions = [] } = files;
+  const ofBrokers = { ...brokerConfig?.settings, ...added };
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic);
+  // `kafka-topics.sh` prints the inherited settings too, and so does `init` if it may read them.
+  const unread = new Set(files.origin?.unreadTopics);
+  const areDefaultsKnown = (brokerConfig !== undefined && !brokerConfig.isPartial) || partitions.length > 0;
+  const resolve = (topic: TopicSpec, isInternal: boolean): RealTopic => {
+    const { name, config } = topic;
+    // A manifest can ask for more replicas than there are brokers.
+    const replicationFactor = Math.min(topic.replicationFactor, brokerConfig?.cluster?.brokers || Infinity);
+    const read = (key: string, brokerKey = key): string | undefined => config[key] ?? ofBrokers[brokerKey];
+    return {
+      name,
+      isInternal,
+      replicationFactor,
+      hasKnownSettings: !unread.has(name) && (areDefaultsKnown || read('min.insync.replicas') !== undefined),
+      minIsr: Number(read('min.insync.replicas') ?? 1),
+      allowsUncleanElection: read('unclean.leader.election.enable')?.trim().toLowerCase() === 'true',
+      maxMessageBytes: Number(read('max.message.bytes', 'message.max.bytes') ?? defaultMaxMessageBytes),
+      partitionCount: topic.partitions,
+      partitions: byTopic.get(name) ?? [],
+    };
+  };
+  const unlisted = brokerConfig === undefined ? [] : inferInternalTopics(ofBrokers, hasTransactions);
+  return [
+    ...topics.map((topic) => resolve(topic, false)),
+    ...internalTopics.map((topic) => resolve(topic, true)),
+    ...unlisted
+      .filter(({ name }) => internalTopics.every((listed) => listed.name !== name))
+      .map(({ isAssumed, ...topic }) => ({ ...resolve(topic, true), isAssumed })),
+  ];
+}
+
+/** As Kafka would create them today. */
+function inferInternalTopics(
+  settings: Readonly<Record<string, string>>,
+  hasTransactions: boolean,
+): (TopicSpec & { isAssumed: boolean })[] {
+  const offsetReplicas = settings['offsets.topic.replication.factor'];
+  return [
+    {
+      name: '__consumer_offsets',
+      partitions: 0,
+      replicationFactor: Number(offsetReplicas ?? 3),
+      config: {},
+      // Nearly every cluster has consumer groups, but a file without the setting can be an excerpt.
+      isAssumed: offsetReplicas === undefined,
+    },
+    {
+      name: '__transaction_state',
+      partitions: 0,
+      replicationFactor: Number(settings['transaction.state.log.replication.factor'] ?? 3),
+      config: { 'min.insync.replicas': settings['transaction.state.log.min.isr'] ?? '2' },
+      isAssumed: !hasTransactions,
+    },
+  ];
+}

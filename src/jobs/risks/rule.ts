@@ -1,0 +1,47 @@
+/** What a rule gets, and what it finds. */
+
+import { shortenList } from '../../base/text/words.ts';
+import type { MirrorFile } from '../../features/mirror/run/config-file.ts';
+import type { Risk } from '../../judge/results/risks.ts';
+import type { ClientFile } from '../../kafka/access/client-settings.ts';
+import type { DescribedPartition } from '../../kafka/setup/described-partitions.ts';
+import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
+import type { RealTopic } from './real-topics.ts';
+
+/** The team's setup as it is, before anything is fitted to a test cluster. */
+export interface RealSetup {
+  nodes: RealNodes;
+  topics: readonly RealTopic[];
+  clients?: ClientFile | undefined;
+  /** The first flow begins at this cluster. Empty without a mirror. */
+  flows: readonly MirrorFile[];
+}
+
+export interface FoundRisk extends Risk {
+  /** The names of the topics that it concerns. */
+  topics?: readonly string[];
+  /** The partitions that it concerns, if the files list them. */
+  partitions?: readonly DescribedPartition[];
+  /** The same partitions with the replicas that end the risk. */
+  reassigned?: readonly DescribedPartition[];
+}
+
+export type Weakness = Omit<FoundRisk, 'name' | 'accepted'>;
+
+export interface Rule {
+  /** The rule is applied to the accepted topics and to the others separately. */
+  isPerTopic?: boolean;
+  find(setup: RealSetup): Weakness[];
+}
+
+export const getNames = (all: readonly { name: string }[]): string[] => all.map(({ name }) => name);
+
+/** "orders, payments, refunds and 12 more". */
+export const formatSome = (names: Iterable<string>): string => shortenList([...new Set(names)].join(', '), 3);
+
+/** For an experiment that takes away so many brokers that combined nodes would lose the quorum. */
+export const runWithSeparateQuorum = (experiment: string, { mode }: RealNodes): string =>
+  `run ${experiment}${mode === 'kraft-combined' ? ' --mode kraft' : ''}`;
+
+export const referTo = ({ length }: readonly RealTopic[]): string =>
+  length === 1 ? 'this topic' : 'these topics';

@@ -1,0 +1,101 @@
+/** Settings with which Kafka can lose records that it has acknowledged. */
+
+import type { ClientFile } from '../../../kafka/access/client-settings.ts';
+import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
+import { listConcerned, listImpacts, namePartition } from '../impacts.ts';
+import type { RealTopic } from '../real-topics.ts';
+import type { RealSetup, Rule } from '../rule.ts';
+import { formatSome, getNames, referTo, runWithSeparateQuorum } from '../rule.ts';
+import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
+
+export function readAcks(clients: ClientFile | undefined): string | undefined {
+  const read = (key: string): string | undefined =>
+    (clients?.settings[`producer.${key}`] ?? clients?.settings[key])?.trim();
+  return read('acks') ?? (read('enable.idempotence') === 'true' ? 'all' : undefined);
+}
+
+export const weakAcks: Rule = {
+  find({ clients }) {
+    const acks = readAcks(clients);
+    if (acks !== '0' && acks !== '1') return [];
+    return [
+      {
+        failure: 'broker',
+        problem: `your producers use acks=${acks}, so a leader that fails loses the records that its followers have not fetched yet`,
+        remedy: 'set acks=all',
+        command: 'run leader-loses-cluster',
+      },
+    ];
+  },
+};
+
+export const hasLowMinIsr = (topic: RealTopic): boolean =>
+  !topic.isInternal && topic.hasKnownSettings && topic.minIsr === 1 && topic.replicationFactor > 1;
+
+export const lowMinIsr: Rule = {
+  isPerTopic: true,
+  find(setup) {
+    const topics = setup.topics.filter(hasLowMinIsr);
+    if (topics.length === 0) return [];
+    const first = listPreconditions({ ...setup, topics }).join(' and ');
+    return [
+      {
+        failure: 'several',
+        problem: `with min.insync.replicas=1, records of ${formatSome(getNames(topics))} are lost if a leader is the only in-sync replica and never returns`,
+        remedy: `${first && `first ${first}; then `}set min.insync.replicas=2 for ${referTo(topics)}`,
+        command: 'run lone-leader-is-lost',
+        topics: getNames(topics),
+      },
+    ];
+  },
+};
+
+/** Without these changes, a higher minimum would trade the loss for an outage. */
+function listPreconditions({ topics, ...setup }: RealSetup): string[] {
+  const raised = { ...setup, topics: topics.map((topic) => ({ ...topic, minIsr: 2 })) };
+  const isCrowded = listImpacts(raised).some(
+    ({ failure, isDueToIsr, partition }) =>
+      failure === 'rack' && !isDueToIsr && partition.replicas.length > 2,
+  );
+  return [
+    raised.topics.map(selectWeakPartitions).some(needsAllReplicas) && 'give each partition 3 replicas',
+    isCrowded && 'spread the replicas over three racks',
+    replicasOutOfSync.find(raised).length > 0 && 'bring the replicas back in sync',
+  ].filter((change) => change !== false);
+}
+
+/** If writes need all replicas, even a replica outside of the ISR has every acknowledged record. */
+export const canLoseInElection = (topic: RealTopic): boolean =>
+  topic.allowsUncleanElection && !topic.isAssumed && !needsAllReplicas(topic);
+
+export const uncleanElection: Rule = {
+  isPerTopic: true,
+  find(setup) {
+    const topics = setup.topics.filter(canLoseInElection);
+    if (topics.length === 0) return [];
+    const names = formatSome(getNames(topics));
+    const common = {
+      command: runWithSeparateQuorum('in-sync-replicas-crash', setup.nodes),
+      topics: getNames(topics),
+    };
+    const remedy = 'set unclean.leader.election.enable=false';
+    const imminent = listImpacts({ ...setup, topics })
+      .filter(({ effect }) => effect === 'unclean election')
+      .toArray();
+    if (imminent.length === 0) {
+      const problem = `an unclean leader election loses records of ${names} if one replica falls behind and the others fail`;
+      return [{ failure: 'several', problem, remedy, ...common }];
+    }
+    const failure = imminent.some((each) => each.failure === 'broker') ? 'broker' : 'rack';
+    const { partitions } = listConcerned(imminent.filter((each) => each.failure === failure));
+    return [
+      {
+        failure,
+        problem: `the ISR of ${formatSome(partitions.map(namePartition))} has shrunk to one ${failure}; if it fails, an unclean leader election loses records`,
+        remedy: `bring the replicas back in sync, and ${remedy} for ${names}`,
+        partitions,
+        ...common,
+      },
+    ];
+  },
+};

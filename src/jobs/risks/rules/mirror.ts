@@ -1,0 +1,181 @@
+/** What a standby cluster lacks when the primary region is lost. */
+
+import { UsageError } from '../../../base/errors.ts';
+import { formatCount, shortenText } from '../../../base/text/words.ts';
+import { getSyncIntervals } from '../../../features/mirror/model.ts';
+import type { MirrorFile } from '../../../features/mirror/run/config-file.ts';
+import { readEffectiveSettings } from '../../../features/mirror/run/properties.ts';
+import { spellSetting } from '../../../features/mirror/spelling.ts';
+import type { ClientFile } from '../../../kafka/access/client-settings.ts';
+import { matchCopiedTopics, readFlowSetting, readMirrorFilter } from '../mirror-filters.ts';
+import type { RealTopic } from '../real-topics.ts';
+import { defaultMaxMessageBytes } from '../real-topics.ts';
+import type { RealSetup, Rule, Weakness } from '../rule.ts';
+import { formatSome, getNames } from '../rule.ts';
+
+/** The topics of Kafka, of its tools and of MirrorMaker itself. The schemas of a registry are needed. */
+const infrastructure =
+  /^(__|_confluent|mm2-|mirrormaker2-cluster-|strimzi\.cruisecontrol\.)|(^|\.)(heartbeats|checkpoints\.internal)$/;
+
+/** Without the copies that came from other clusters. */
+function listOwnTopics({ topics, flows }: RealSetup): RealTopic[] {
+  const prefixes = flows
+    .filter(({ target }) => target !== flows[0]!.source)
+    .map((flow) => flow.target + (readFlowSetting(flow, 'replication.policy.separator') || '.'));
+  return topics.filter(
+    ({ name }) => !infrastructure.test(name) && !prefixes.some((each) => name.startsWith(each)),
+  );
+}
+
+export const listOutgoingFlows = ({ flows }: RealSetup): MirrorFile[] =>
+  flows.filter(({ source }) => source === flows[0]!.source);
+
+const nameFlow = ({ source, target }: MirrorFile): string => `${source}->${target}`;
+
+const spellFilter = (flow: MirrorFile, key: 'topics' | 'groups'): string =>
+  flow.file === 'strimzi' ? `${key}Pattern` : `${nameFlow(flow)}.${key}`;
+
+export const topicsNotMirrored: Rule = {
+  isPerTopic: true,
+  find(setup) {
+    const flows = listOutgoingFlows(setup);
+    const filters = flows.flatMap((flow) => readMirrorFilter(flow, 'topic') ?? []);
+    const [first] = filters;
+    if (first === undefined || filters.length < flows.length) return [];
+    const tests = [...flows.map(matchCopiedTopics), ...filters.map(({ isExcluded }) => isExcluded)];
+    const missed = getNames(listOwnTopics(setup)).filter((name) => !tests.some((matches) => matches(name)));
+    const hint = /[\w-]\*/.test(first.written)
+      ? '; it takes regular expressions, so write .* instead of *'
+      : '';
+    return Array.from(Map.groupBy(missed, first.isIncluded), ([isReserved, topics]) => ({
+      failure: 'region',
+      problem: `MirrorMaker does not copy ${formatSome(topics)}, because ${isReserved ? 'it excludes such names by default' : `its filter is "${shortenText(first.written, 40)}"`}`,
+      remedy: isReserved
+        ? 'set topics.exclude=__.*; names that end in "internal" also need MirrorMaker 4.0 (see mirror-version)'
+        : `extend ${spellFilter(flows[0]!, 'topics')}${hint}`,
+      topics,
+    }));
+  },
+};
+
+export const mirrorLoop: Rule = {
+  find(setup) {
+    const home = setup.flows[0]?.source;
+    // The default policy puts the source into the name of a copy, and so notices when a topic returns.
+    const blind = setup.flows
+      .filter((flow) =>
+        readFlowSetting(flow, 'replication.policy.class')?.endsWith('.IdentityReplicationPolicy'),
+      )
+      .map((flow) => ({ ...flow, copies: matchCopiedTopics(flow) }));
+    if (blind.length < 2) return [];
+    const returnsHome = (name: string): boolean => {
+      const taken = blind.filter(({ copies }) => copies(name));
+      const reached = new Set(taken.flatMap(({ source, target }) => (source === home ? target : [])));
+      for (const alias of reached)
+        for (const { source, target } of taken) if (source === alias) reached.add(target);
+      return reached.has(home!);
+    };
+    const names = getNames(listOwnTopics(setup));
+    const topics = (names.length > 0 ? names : ['every topic']).filter(returnsHome);
+    if (topics.length === 0) return [];
+    return [
+      {
+        failure: 'region',
+        problem: `the flows ${formatSome(blind.map(nameFlow))} copy the records of ${formatSome(topics)} in an endless loop, which IdentityReplicationPolicy cannot detect`,
+        remedy: 'copy each topic in only one direction, or use DefaultReplicationPolicy',
+        topics,
+      },
+    ];
+  },
+};
+
+export const mirrorReplicas: Rule = {
+  find: (setup) =>
+    listOutgoingFlows(setup).flatMap((flow): Weakness[] => {
+      const keys = Object.keys(flow.settings).filter(
+        (key) => key.endsWith('replication.factor') && readFlowSetting(flow, key) === '1',
+      );
+      if (keys.length === 0) return [];
+      return [
+        {
+          failure: 'region',
+          problem: `MirrorMaker creates topics with only 1 replica (${formatSome(keys)}), so mirroring stops while one broker is down`,
+          remedy: 'set each of these to 3, and add replicas to the topics that exist already',
+        },
+      ];
+    }),
+};
+
+const defaultRequestBytes = 1_048_576;
+/** Kafka's own defaults differ by the header of a batch. */
+const headerBytes = defaultMaxMessageBytes - defaultRequestBytes;
+
+export const mirrorRecordSize: Rule = {
+  isPerTopic: true,
+  find: (setup) =>
+    listOutgoingFlows(setup).flatMap((flow): Weakness[] => {
+      const key = 'producer.override.max.request.size';
+      const ofFlow = `${nameFlow(flow)}.${key}`;
+      const limit = Number(
+        flow.settings[ofFlow] ??
+          flow.settings[`${flow.target}.producer.max.request.size`] ??
+          defaultRequestBytes,
+      );
+      const copies = matchCopiedTopics(flow);
+      const topics = listOwnTopics(setup).filter(
+        (each) => each.maxMessageBytes > limit + headerBytes && copies(each.name),
+      );
+      if (topics.length === 0) return [];
+      const largest = topics.reduce((most, { maxMessageBytes }) => Math.max(most, maxMessageBytes), 0);
+      return [
+        {
+          failure: 'region',
+          problem: `records of ${formatSome(getNames(topics))} can have ${formatCount(largest)} bytes, but MirrorMaker stops copying at the first one over ${formatCount(limit)} bytes`,
+          remedy: `set ${flow.file === 'strimzi' ? `${key}: ${largest} (config of sourceConnector)` : `${ofFlow}=${largest}`}, and allow this size in the standby cluster`,
+          topics: getNames(topics),
+        },
+      ];
+    }),
+};
+
+export const offsetsNotMirrored: Rule = {
+  find({ flows: [flow], clients }) {
+    if (flow === undefined) return [];
+    const consequence = 'after a failover, consumers skip records or read everything again';
+    const settings = readEffectiveSettings(flow, flow.settings);
+    if (getSyncIntervals(settings) === undefined) {
+      const changes = (['emit.checkpoints', 'sync.group.offsets'] as const).flatMap((task) => [
+        ...(/^true$/i.test(settings[`${task}.enabled`])
+          ? []
+          : [spellSetting(flow, `${task}.enabled`, 'true')]),
+        ...(Number(settings[`${task}.interval.seconds`]) >= 0
+          ? []
+          : [spellSetting(flow, `${task}.interval.seconds`, '60')]),
+      ]);
+      const problem = `no consumer group has offsets in the standby cluster, so ${consequence}`;
+      return [{ failure: 'region', problem, remedy: `set ${changes.join(' and ')}` }];
+    }
+    const filter = readMirrorFilter(flow, 'group');
+    const group = clients && findGroup(clients);
+    if (!filter || !group || (filter.isIncluded(group) && !filter.isExcluded(group))) return [];
+    const problem = `MirrorMaker does not copy the offsets of group ${group}, so ${consequence}`;
+    return [
+      {
+        failure: 'region',
+        problem,
+        remedy: `add the group to ${spellFilter(flow, 'groups')}, and do not exclude it`,
+      },
+    ];
+  },
+};
+
+function findGroup({ names, get }: ClientFile): string | undefined {
+  const key = names.find((name) => /(^|\.)(group|application)\.id$/.test(name));
+  try {
+    return key && get(key);
+  } catch (error) {
+    // A placeholder for a variable that only production has.
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,31 @@
+/** A quorum of controllers or ZooKeeper servers that loses its majority in one failure. */
+
+import type { RealNodes } from '../../../kafka/setup/real-nodes.ts';
+import { mapRacks } from '../impacts.ts';
+import type { Rule } from '../rule.ts';
+
+export const nameVoter = ({ mode }: RealNodes): string => (mode === 'zk' ? 'ZooKeeper server' : 'controller');
+
+const consequence = 'the quorum has no majority, and no partition gets a new leader';
+
+export const weakQuorum: Rule = {
+  find({ nodes }) {
+    const { voters, combined = [] } = nodes;
+    if (voters === undefined) return [];
+    const noun = nameVoter(nodes);
+    if (voters < 3) {
+      const lost = voters === 1 ? `your only ${noun}` : `one of your two ${noun}s`;
+      return [
+        { failure: 'voter', problem: `while ${lost} is down, ${consequence}`, remedy: `run three ${noun}s` },
+      ];
+    }
+    const racks = mapRacks(nodes);
+    return [...Map.groupBy(combined, (id) => racks.get(id))]
+      .filter(([rack, { length }]) => rack !== undefined && 2 * length >= voters)
+      .map(([rack, { length }]) => ({
+        failure: 'rack',
+        problem: `if rack ${rack} is lost with ${length} of your ${voters} ${noun}s, ${consequence}`,
+        remedy: `spread an odd number of ${noun}s evenly over three racks`,
+      }));
+  },
+};

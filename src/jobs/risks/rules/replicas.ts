@@ -1,0 +1,94 @@
+/** Partitions that cannot spare a broker. */
+
+import { pluralize } from '../../../base/text/words.ts';
+import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
+import { listConcerned, listImpacts, namePartition } from '../impacts.ts';
+import type { RealTopic } from '../real-topics.ts';
+import type { Rule, Weakness } from '../rule.ts';
+import { formatSome, getNames, referTo } from '../rule.ts';
+
+const consequences = new Map([
+  ['__consumer_offsets', 'consumer groups cannot commit offsets'],
+  ['__transaction_state', 'transactions stop'],
+  ['__share_group_state', 'share groups stop'],
+  ['__remote_log_metadata', 'tiered storage stops'],
+]);
+
+export const tooFewReplicas: Rule = {
+  isPerTopic: true,
+  find({ topics }) {
+    const weak = topics.map(selectWeakPartitions).filter(needsAllReplicas);
+    const groups = Map.groupBy(
+      weak,
+      ({ isAssumed = false, replicationFactor }) => `${isAssumed} ${Math.min(replicationFactor, 3)}`,
+    );
+    return Array.from(groups.values(), describeWeakTopics);
+  },
+};
+
+/** The partitions of one topic can have different numbers of replicas. */
+export function selectWeakPartitions(topic: RealTopic): RealTopic {
+  if (topic.partitions.length === 0) return topic;
+  const partitions = topic.partitions.filter(({ replicas }) => replicas.length <= topic.minIsr);
+  const replicationFactor = partitions.reduce(
+    (least, { replicas }) => Math.min(least, replicas.length),
+    Infinity,
+  );
+  return { ...topic, partitions, replicationFactor };
+}
+
+/** @param topics have the same remedy */
+function describeWeakTopics(topics: readonly RealTopic[]): Weakness {
+  const [{ isAssumed = false, replicationFactor }] = topics as [RealTopic];
+  const names = topics.flatMap(({ name, partitions, partitionCount }) =>
+    partitions.length > 0 && partitions.length < partitionCount ? partitions.map(namePartition) : name,
+  );
+  const stopped = topics.flatMap(({ name }) => consequences.get(name) ?? []).join(' and ');
+  const causes = formatSome(topics.map(describeReplication));
+  const fewest = topics.reduce((least, each) => Math.min(least, each.replicationFactor), Infinity);
+  const change =
+    replicationFactor > 2
+      ? `set min.insync.replicas=${fewest - 1} for ${referTo(topics)}`
+      : 'reassign each partition to 3 brokers, and then set min.insync.replicas=2';
+  return {
+    failure: 'broker',
+    isAssumed,
+    problem: `while one broker is down, ${replicationFactor === 1 ? 'reads and ' : ''}writes to ${formatSome(names)} fail (${causes})${stopped && `, so ${stopped}`}`,
+    remedy: isAssumed ? `if the topic exists as your broker settings describe it, ${change}` : change,
+    topics: getNames(topics),
+    partitions: topics.flatMap(({ partitions }) => partitions),
+  };
+}
+
+export const replicasOutOfSync: Rule = {
+  isPerTopic: true,
+  find(setup) {
+    const lagging = setup.topics.filter(({ partitions }) =>
+      partitions.some(({ replicas, inSync }) => replicas.some((id) => !inSync.includes(id))),
+    );
+    const impacts = listImpacts({ ...setup, topics: lagging })
+      .filter(({ isDueToIsr, effect }) => isDueToIsr && effect !== 'unclean election')
+      .toArray();
+    if (impacts.length === 0) return [];
+    const concerned = listConcerned(impacts);
+    const { partitions } = concerned;
+    const failure = impacts.every((each) => each.failure === 'rack') ? 'rack' : 'broker';
+    const lost =
+      impacts.every((each) => each.failure !== 'rack') || failure === 'rack' ? failure : 'broker or rack';
+    const broken = impacts.flatMap((each) => (each.failure === 'none' ? namePartition(each.partition) : []));
+    const behind = partitions.flatMap(({ replicas, inSync }) =>
+      replicas.filter((id) => !inSync.includes(id)),
+    );
+    return [
+      {
+        failure,
+        problem:
+          broken.length > 0
+            ? `writes to ${formatSome(broken)} fail already, because too few replicas are in sync${partitions.length > broken.length ? `, and ${pluralize(partitions.length - broken.length, 'other partition')} cannot spare a ${lost}` : ''}`
+            : `the ISR of ${formatSome(partitions.map(namePartition))} has shrunk, so writes fail if one more ${lost} is lost`,
+        remedy: `bring the replicas on ${formatSome(behind.sort().map((id) => `broker ${id}`))} back in sync, and then read your topics again`,
+        ...concerned,
+      },
+    ];
+  },
+};

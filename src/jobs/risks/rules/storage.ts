@@ -1,0 +1,69 @@
+/** Nodes that begin with an empty disk when they are replaced. */
+
+import type { RealNodes } from '../../../kafka/setup/real-nodes.ts';
+import type { NodePool } from '../../../kafka/setup/strimzi/kafka.ts';
+import type { RealSetup, Rule, Weakness } from '../rule.ts';
+import { formatSome, getNames, runWithSeparateQuorum } from '../rule.ts';
+import { nameVoter } from './quorum.ts';
+import { selectWeakPartitions } from './replicas.ts';
+
+const listEphemeral = ({ pools = [] }: RealNodes): NodePool[] =>
+  pools.filter(({ isEphemeral, replicas }) => isEphemeral && replicas > 0);
+
+export const hasEphemeralBrokers = (nodes: RealNodes): boolean =>
+  nodes.hasLogsInTmp || listEphemeral(nodes).some(({ isBroker }) => isBroker);
+
+export const ephemeralStorage: Rule = {
+  find: (setup) => [...findInQuorum(setup.nodes), ...findInBrokers(setup)],
+};
+
+function findInQuorum(nodes: RealNodes): Weakness[] {
+  const pools = listEphemeral(nodes).filter(({ isController }) => isController);
+  if (pools.length === 0) return [];
+  const noun = nameVoter(nodes);
+  if (nodes.voters === 1)
+    return [
+      {
+        failure: 'voter',
+        problem: `your only ${noun} has ephemeral storage, so all metadata is lost when the operator replaces its pod`,
+        remedy: `do not restart it; move your data to a cluster whose ${noun}s have persistent storage`,
+      },
+    ];
+  return [
+    {
+      failure: 'several',
+      problem: `the ${noun}s of node pool ${formatSome(getNames(pools))} have ephemeral storage, so metadata can be lost if several pods are replaced together`,
+      remedy: `give the ${noun}s storage of the type persistent-claim`,
+    },
+  ];
+}
+
+function findInBrokers({ nodes, topics }: RealSetup): Weakness[] {
+  if (!hasEphemeralBrokers(nodes)) return [];
+  const command = runWithSeparateQuorum('brokers-are-replaced', nodes);
+  if (nodes.hasLogsInTmp)
+    return [
+      {
+        failure: 'several',
+        problem:
+          'log.dirs is below /tmp, so records are lost if the machines clean that folder or restart together',
+        remedy: 'move log.dirs to a persistent disk, unless one is mounted there',
+        command,
+      },
+    ];
+  const pools = listEphemeral(nodes).filter(({ isBroker }) => isBroker);
+  const cause = `the brokers of node pool ${formatSome(getNames(pools))} have ephemeral storage`;
+  const common = {
+    remedy: 'move the replicas to a node pool with storage of the type persistent-claim',
+    command,
+  };
+  const unreplicated = topics.filter(
+    (each) => !each.isAssumed && selectWeakPartitions(each).replicationFactor === 1,
+  );
+  if (unreplicated.length === 0) {
+    const problem = `${cause}, so a partition loses all records if the pods of its replicas are replaced together`;
+    return [{ failure: 'several', problem, ...common }];
+  }
+  const problem = `${cause}, so replacing one pod deletes records of ${formatSome(getNames(unreplicated))} (only 1 replica)`;
+  return [{ failure: 'broker', problem, ...common }];
+}

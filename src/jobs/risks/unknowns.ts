@@ -1,0 +1,96 @@
+/** What the risks cannot cover, because the files do not tell. */
+
+import { pluralize } from '../../base/text/words.ts';
+import type { Gap } from '../../features/statement.ts';
+import { otherClientsReason } from '../../kafka/access/client-settings.ts';
+import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
+import { mapRacks } from './impacts.ts';
+import { readMirrorFilter } from './mirror-filters.ts';
+import type { RealTopic } from './real-topics.ts';
+import type { RealSetup } from './rule.ts';
+import { formatSome, getNames } from './rule.ts';
+import { readAcks } from './rules/durability.ts';
+import { listOutgoingFlows } from './rules/mirror.ts';
+import { nameVoter } from './rules/quorum.ts';
+
+export const listUnknowns = (setup: RealSetup): Gap[] =>
+  [...ofTopics(setup), ...ofNodes(setup), ...ofMirror(setup)].filter((gap) => gap !== false);
+
+function ofTopics({ topics, clients }: RealSetup): (Gap | false)[] {
+  const own = topics.filter(({ isInternal }) => !isInternal);
+  const unplaced = own.filter(({ partitions, partitionCount }) => partitions.length < partitionCount);
+  const unread = own.filter(({ hasKnownSettings }) => !hasKnownSettings);
+  const otherProducers = (clients?.otherClients ?? []).filter((each) => /outgoing|acks$/.test(each));
+  const name = (some: readonly RealTopic[]): string =>
+    some.length === own.length ? 'your topics' : formatSome(getNames(some));
+  return [
+    own.length === 0 && { subject: 'your topics', reason: '--topics was not given' },
+    unplaced.length > 0 && {
+      subject: `the placement and ISR of ${name(unplaced)}`,
+      reason: 'the file of --topics does not list each partition, as kafka-topics.sh --describe does',
+    },
+    own.length > 0 &&
+      !topics.some(({ isInternal, partitionCount }) => isInternal && partitionCount > 0) && {
+        subject: 'your internal topics',
+        reason: 'the file of --topics does not list __consumer_offsets',
+      },
+    unread.length > 0 && {
+      subject: `min.insync.replicas and unclean elections of ${name(unread)}`,
+      reason: 'your files do not have the effective values',
+    },
+    readAcks(clients) === undefined && {
+      subject: 'the acks of your producers',
+      reason: 'no --client-config sets it',
+    },
+    otherProducers.length > 0 && {
+      subject: `the acks of ${formatSome(otherProducers)}`,
+      reason: otherClientsReason,
+    },
+  ];
+}
+
+function ofNodes({ nodes }: RealSetup): (Gap | false)[] {
+  const { voters, brokers = 0, combined = [] } = nodes;
+  const racks = mapRacks(nodes);
+  const noun = nameVoter(nodes);
+  return [
+    racks.size === 0 && { subject: 'the loss of a rack', reason: explainMissingRacks(nodes) },
+    racks.size > 0 &&
+      racks.size < brokers && {
+        subject: `the racks of ${pluralize(brokers - racks.size, 'broker')}`,
+        reason: 'a broker that is down or has no broker.rack reports none',
+      },
+    (nodes.pools ?? nodes.hasLogsInTmp) === undefined && {
+      subject: 'your storage',
+      reason: 'your files do not have log.dirs or node pools',
+    },
+    voters === undefined && { subject: 'your quorum', reason: `the number of your ${noun}s is unknown` },
+    racks.size > 0 &&
+      combined.filter((id) => racks.has(id)).length < (voters ?? 0) && {
+        subject: 'whether your quorum survives the loss of a rack',
+        reason: `brokers do not report the racks of your ${noun}s`,
+      },
+  ];
+}
+
+function explainMissingRacks({ racks = {} }: RealNodes): string {
+  const [rack] = Object.values(racks);
+  if (rack === undefined) return 'your files do not have the rack of each broker';
+  return rack === null
+    ? 'your brokers have no broker.rack'
+    : `you have only rack ${rack}, and everything stops without it`;
+}
+
+function ofMirror(setup: RealSetup): (Gap | false)[] {
+  const flows = listOutgoingFlows(setup);
+  return [
+    flows.some((flow) => readMirrorFilter(flow, 'topic') === undefined) && {
+      subject: 'which topics MirrorMaker copies',
+      reason: 'kafka-chaos cannot evaluate its filter',
+    },
+    flows.some((flow) => readMirrorFilter(flow, 'group')?.written !== '.*') && {
+      subject: "whether MirrorMaker's filter covers all of your consumer groups",
+      reason: 'your files do not list them',
+    },
+  ];
+}

@@ -1,0 +1,56 @@
+/** The risks that were computed from a team's own cluster, as suite.json stores them. */
+import { z } from 'zod';
+
+/** The worst news comes first. They are also keys under `accept` in the project file. */
+export const riskNames = [
+  'weak-acks',
+  'unclean-election',
+  'low-min-isr',
+  'ephemeral-storage',
+  'weak-quorum',
+  'too-few-replicas',
+  'rack-placement',
+  'replicas-out-of-sync',
+  'topics-not-mirrored',
+  'mirror-loop',
+  'mirror-replicas',
+  'mirror-record-size',
+  'offsets-not-mirrored',
+] as const;
+export type RiskName = (typeof riskNames)[number];
+
+export const isRiskName = (text: string): text is RiskName => riskNames.some((name) => name === text);
+
+const risk = z.object({
+  name: z.string(),
+  /** The single failure that triggers it; `several` if one is not enough. */
+  failure: z.enum(['broker', 'voter', 'rack', 'region', 'several']),
+  /** It follows from a default, or concerns a topic that may not exist. */
+  isAssumed: z.boolean().optional(),
+  /** A phrase without a full stop, like `remedy`. */
+  problem: z.string(),
+  remedy: z.string(),
+  /** The command that shows the loss of records, without the name of the program. */
+  command: z.string().optional(),
+  /** The entry under `accept` that covers it. */
+  accepted: z.object({ key: z.string(), why: z.string() }).optional(),
+});
+export type Risk = z.output<typeof risk>;
+
+export const assessmentSchema = z.object({
+  risks: z.array(risk),
+  /** Whether the risks decide the exit status. */
+  isJudged: z.boolean(),
+  /** What they were computed from, and how old that is. */
+  basis: z.string(),
+  notChecked: z.array(z.object({ subject: z.string(), reason: z.string() })),
+});
+export type Assessment = z.output<typeof assessmentSchema>;
+
+/** One failure certainly triggers it, and the team has not accepted it. */
+export const isOpenRisk = ({ failure, isAssumed, accepted }: Risk): boolean =>
+  failure !== 'several' && !isAssumed && accepted === undefined;
+
+/** The risks that count as missed objectives. */
+export const listMissedRisks = (assessment: Assessment | undefined): Risk[] =>
+  assessment?.isJudged ? assessment.risks.filter(isOpenRisk) : [];

@@ -1,0 +1,55 @@
+/** The nodes of the team's own cluster. A field is missing if the files do not tell. */
+
+import type { CopyOrigin } from './origin.ts';
+import type { SetupFiles } from './read-setup.ts';
+import { findMode } from './read-setup.ts';
+import type { StrimziCluster } from './strimzi/kafka.ts';
+
+export interface RealNodes extends Partial<CopyOrigin['cluster']> {
+  brokers?: number | undefined;
+}
+
+export function findRealNodes({ brokerConfig, partitions = [], origin }: SetupFiles): RealNodes {
+  const { settings = {}, cluster } = brokerConfig ?? {};
+  const racks = origin?.cluster.racks ?? brokerConfig?.racks ?? {};
+  const ids = new Set(Object.keys(racks));
+  for (const { replicas } of partitions) for (const id of replicas) ids.add(id);
+  const { mode = cluster?.mode, voters } = findCoordination(settings);
+  return {
+    version: cluster?.version,
+    mode,
+    brokers: cluster?.brokers ?? (ids.size || undefined),
+    voters: countVoters(cluster) || voters,
+    combined: listVoterIds(settings).filter((id) => ids.has(id)),
+    racks,
+    pools: cluster?.pools,
+    ...((settings['log.dirs'] ?? settings['log.dir']) && { hasLogsInTmp: hasLogsInTmp(settings) }),
+    ...origin?.cluster,
+  };
+}
+
+export const countVoters = (cluster: StrimziCluster | undefined): number | undefined =>
+  cluster?.zookeepers ??
+  cluster?.pools?.reduce((sum, pool) => sum + (pool.isController ? pool.replicas : 0), 0);
+
+export const listVoterIds = (settings: Readonly<Record<string, string>>): string[] =>
+  settings['controller.quorum.voters']?.match(/\d+(?=@)/g) ?? [];
+
+export const hasLogsInTmp = (settings: Readonly<Record<string, string>>): boolean =>
+  /(^|,)\s*\/tmp\//.test(settings['log.dirs'] ?? settings['log.dir'] ?? '');
+
+/** What the settings of one broker say about the controllers or ZooKeeper. */
+export function findCoordination(
+  settings: Readonly<Record<string, string>>,
+): Pick<RealNodes, 'mode' | 'voters'> {
+  const count = (key: string): number | undefined => settings[key]?.match(/[^\s,]+/g)?.length;
+  // A single address is often a DNS name for all servers, so it says nothing about their number.
+  const countAddresses = (key: string): number | undefined => (count(key) === 1 ? undefined : count(key));
+  const mode = findMode({ settings });
+  if (mode === undefined) return {};
+  if (mode === 'zk') return { mode, voters: countAddresses('zookeeper.connect') };
+  return {
+    mode,
+    voters: count('controller.quorum.voters') ?? countAddresses('controller.quorum.bootstrap.servers'),
+  };
+}
