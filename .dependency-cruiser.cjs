@@ -38,6 +38,7 @@ const parts = {
   procedures: 'runner/procedures',
   options: 'jobs/config/options',
   project: 'jobs/config/project',
+  risks: 'jobs/risks',
   session: 'jobs/session',
   init: 'jobs/init',
   watch: 'jobs/watch',
@@ -98,7 +99,9 @@ const mayImport = {
   upgrade: [...results, 'kafka', 'access', 'setup', 'docker', 'faults', 'runner', 'session'],
   project: [...results, 'sweep', 'options', 'runner'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
+  risks: [...results, 'access', 'kafka', 'project', 'runner', 'setup'],
   session: [
+    'risks',
     'project',
     'setup',
     ...running,
@@ -126,8 +129,9 @@ const mayImport = {
     'reports',
     'session',
   ],
-  init: ['access', 'attached', 'cluster', 'compose', 'kafka', 'options', 'setup', 'text', 'watch'],
+  init: ['access', 'attached', 'cluster', 'compose', 'kafka', 'options', 'results', 'risks', 'setup', 'text', 'watch'],
   library: [
+    'risks',
     'project',
     'entry/commands/definitions',
     'options',
@@ -147,6 +151,7 @@ const mayImport = {
     'session',
   ],
   commands: [
+    'risks',
     'project',
     'setup',
     ...running,
