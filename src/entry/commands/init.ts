@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
+import { findComposeFile } from '../../jobs/init/compose-proposal.ts';
 import { copiedPaths, copyCluster } from '../../jobs/init/copy-cluster.ts';
 import { type Draft, refuseExisting, writeNewFiles } from '../../jobs/init/draft.ts';
 import { draftOrigin } from '../../jobs/init/origin-file.ts';
@@ -32,7 +33,8 @@ export const init: Command<'init'> = async (request, { say }) => {
 async function startProject({ ci, ...sources }: Request<'init'>, say: Say): Promise<string[]> {
   const drafts = ci === undefined ? [] : [draftWorkflow(ci)];
   const hasSources = Object.values(sources).some((value) => value !== undefined);
-  if (!existsSync(projectPath)) drafts.unshift(await readSources(sources, say));
+  const isNew = !existsSync(projectPath);
+  if (isNew) drafts.unshift(await readSources(sources, say));
   else if (hasSources || ci === undefined)
     throw new UsageError(
       `${projectPath} already exists, and init overwrites nothing; add --refresh to read your cluster again, or add only a workflow with "${programName} init --ci ${ci ?? 'github'}"`,
@@ -45,7 +47,7 @@ async function startProject({ ci, ...sources }: Request<'init'>, say: Say): Prom
     `Wrote:\n${formatRows(files.map(({ path, summary }) => [path, summary]))}`,
     notes.join('\n'),
     hasSources ? formatProjectRisks(await readProjectSetup()) : '',
-    hasSources
+    isNew
       ? `Review ${projectPath}, and then see which failures your setup survives:\n  ${programName} run`
       : 'Commit and push the workflow.',
   ];
@@ -59,7 +61,7 @@ async function readSources(sources: Omit<Request<'init'>, 'ci'>, say: Say): Prom
   const hasFiles = (brokerConfig ?? topics) !== undefined;
   if (hasCluster && hasFiles)
     throw new UsageError('specify either a running cluster, or --broker-config and --topics, but not both');
-  if (hasFiles) return draftProject(referToFiles(sources, say));
+  if (hasFiles || (!hasCluster && findComposeFile())) return draftProject(referToFiles(sources, say));
   if (!hasCluster)
     throw new UsageError(
       'init needs your setup; specify the address of a broker, such as localhost:9092, or --namespace for Strimzi, or --broker-config and --topics',

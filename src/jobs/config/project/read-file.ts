@@ -43,7 +43,10 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
     const { key, line } = field;
     const named = listKeys(commands[section ?? 'run']!).get(key);
     if (named === undefined) throw refuseKey(field, section, commands);
-    const value = readOption(field, named, folder);
+    // The container of a store does not have the folders of this machine.
+    const isInStore =
+      key === 'output-command' && readMap(parseFields(text)).some((each) => each.key === 'store');
+    const value = readOption(field, named, isInStore && section !== 'watch' ? '.' : folder);
     rememberSecrets({ [named.name]: value });
     return { name: named.name, value, key, line, section };
   };
