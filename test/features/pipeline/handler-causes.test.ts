@@ -10,9 +10,14 @@ const span = (from: number, to: number) => ({ fromNs: from * 1e9, toNs: to * 1e9
 
 /** One input in each second. @param copies of those that do not come out once, by second */
 function listCauses(copies: Record<number, number>, more: Partial<CauseEvidence>): string[] {
+  // The service is 8 s behind, and waits for its store.
+  const getOutputNs = (sentNs: number): number =>
+    Math.max(sentNs + 8e9, more.storeOutages?.findLast(({ fromNs }) => fromNs < sentNs + 8e9)?.toNs ?? 0);
   const inputs = Array.from({ length: 60 }, (_, second) => ({
     ...{ source: 'orders-0', key: 0, sentNs: second * 1e9, offset: second, copies: copies[second] ?? 1 },
-    ...(copies[second] !== 0 && { first: { timeNs: second * 1e9, partition: 0, offset: second, key: 0 } }),
+    ...(copies[second] !== 0 && {
+      first: { timeNs: getOutputNs(second * 1e9), partition: 0, offset: second, key: 0 },
+    }),
   }));
   const evidence = {
     ...{ states: [], changes: [], commits: [], interruptions: [], blockedOutputs: [], stalls: [] },
@@ -24,7 +29,7 @@ function listCauses(copies: Record<number, number>, more: Partial<CauseEvidence>
 }
 
 test.each([
-  [{ 15: 0, 35: 0 }, ['swallowed-error']],
+  [{ 3: 0, 35: 0 }, ['swallowed-error']],
   [{ 30: 0 }, ['commit-before-store']],
   [{ 55: 0 }, []],
   [{ 30: 2 }, ['not-idempotent']],

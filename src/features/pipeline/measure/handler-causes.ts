@@ -1,10 +1,9 @@
 /** Causes in the code that handles a record: what it does with an error of its store, and with an odd record. */
-import { nsPerMs } from '../../../model/history/measures/time.ts';
+import type { Span } from '../../../model/history/measures/time.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
 import type { JudgedInput } from './ledger.ts';
 
-/** An outage begins before its proof, and a service is a little behind its input. */
-const leadNs = 5_000 * nsPerMs;
+const overlap = (a: Span, b: Span): boolean => a.fromNs < b.toNs && b.fromNs < a.toNs;
 
 /**
  * Inputs were lost while the store was away. If the service passed them without ever ending, it has ignored
@@ -13,15 +12,18 @@ const leadNs = 5_000 * nsPerMs;
 export function findStoreLosses(evidence: CauseEvidence): Cause[] {
   const { storeOutages, interruptions, inputs, relay } = evidence;
   const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || relay === undefined);
-  const losses = storeOutages.flatMap(({ fromNs, toNs }) => {
-    const { length } = lost.filter(({ sentNs }) => sentNs > fromNs - leadNs && sentNs < toNs);
-    const resumedNs = inputs.find(({ sentNs, first }) => sentNs > toNs && first)?.first?.timeNs ?? Infinity;
-    const hasEnded = interruptions.some((each) => each.toNs > fromNs - leadNs && each.fromNs < resumedNs);
-    return length === 0 ? [] : { inputs: length, hasEnded };
+  if (storeOutages.length === 0) return [];
+  // The service held a lost input at some time before the next input of its partition came out.
+  const held = lost.map(({ source, sentNs, offset }): Span => {
+    const isLater = (input: JudgedInput): boolean =>
+      offset === undefined ? input.sentNs > sentNs : input.offset! > offset;
+    const next = inputs.find((input) => input.source === source && input.first && isLater(input));
+    return { fromNs: sentNs, toNs: next?.first?.timeNs ?? Infinity };
   });
-  const loss = losses.find(({ hasEnded }) => !hasEnded) ?? losses[0];
-  if (loss === undefined) return [];
-  return [{ kind: loss.hasEnded ? 'commit-before-store' : 'swallowed-error', inputs: loss.inputs }];
+  const losses = held.filter((span) => storeOutages.some((outage) => overlap(span, outage)));
+  const skipped = losses.filter((span) => !interruptions.some((ending) => overlap(span, ending)));
+  if (skipped.length > 0) return [{ kind: 'swallowed-error', inputs: skipped.length }];
+  return losses.length > 0 ? [{ kind: 'commit-before-store', inputs: losses.length }] : [];
 }
 
 /** Nothing came out behind an invalid record, or its neighbours were lost with it. */
