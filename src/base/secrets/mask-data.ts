@@ -69,6 +69,8 @@ function visitString(text: string, field: string, visitor: Visitor): string {
     const name = text.slice(0, text.indexOf('='));
     return `${name}=${visitor.namingSetting(name, text.slice(name.length + 1))}`;
   }
+  // In a text, a header is recognized only behind a quote.
+  if (field.startsWith('recordHeader')) return visitor.text(`'${text}`, field).slice(1);
   const reconfigured = /^(?:topic|brokers) (\w+\.\S+)/.exec(field)?.[1];
   if (reconfigured !== undefined) return visitor.setting(reconfigured, text);
   const isText = freeTexts.has(field) || (/[\s=]|:\/\//.test(text) && !ids.has(field));

@@ -76,6 +76,7 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
         read: ({ lost, lostByKafka }) => (lostByKafka > 0 ? (lost ?? 0) + lostByKafka : lost),
       },
       { label: 'Pipeline inputs duplicated', read: ({ duplicated }) => duplicated },
+      { label: 'Dead letters', read: ({ deadLettered }) => deadLettered },
       {
         label: 'Longest pipeline stall',
         unit: 'ms',

@@ -45,7 +45,10 @@ export function summarizePipeline(
 
 function describeInputs({ requests, oddInputs = [], deadLettered }: MeasuredPipeline): SummaryRow[] {
   const rows = oddInputs.map(({ oddity, source, offset, copies, isDeadLetter }) => {
-    const ofOutput = copies === 0 ? 'has no output' : `appeared in the output ${pluralize(copies, 'time')}`;
+    const ofOutput =
+      copies === 0
+        ? 'has no output'
+        : `appeared in the output ${['once', 'twice'][copies - 1] ?? `${copies} times`}`;
     const isDropped = copies === 0 && deadLettered !== undefined;
     const fate = isDeadLetter
       ? 'went to the dead-letter topic'

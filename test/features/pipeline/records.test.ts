@@ -6,6 +6,7 @@ import { json } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
+import { maskData } from '../../../src/base/secrets/mask-data.ts';
 import { localReach } from '../../../src/features/pipeline/run/reach.ts';
 import {
   createRecordFormat,
@@ -48,6 +49,11 @@ test('fills keys, headers, UUIDs and times, and finds a UUID as stores print it'
   expect([`${key}`, `${headers.trace}`, Date.parse(order.at)]).toEqual([order.id, '$& a:5', order.ms]);
   for (const printed of [order.id, order.id.toUpperCase().replaceAll('-', '')])
     expect(format.findInOutput(toLineRecord(printed))).toEqual([5]);
+});
+
+test('a token in a header is masked', () => {
+  const { recordHeaders } = maskData({ recordHeaders: ['X-Api-Key:open-sesame', 'type: order'] });
+  expect(recordHeaders).toEqual(['X-Api-Key:***', 'type: order']);
 });
 
 test('an invalid record has the headers of a valid one, but not its id', () => {

@@ -1,5 +1,6 @@
 /** The whole check of a pipeline, with topics in memory and a simulated clock. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { sendHttp } from '../../../src/base/send-http.ts';
 import type { Oddity } from '../../../src/features/pipeline/events.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import { type PipelineOptions, startPipeline } from '../../../src/features/pipeline/run/pipeline.ts';
@@ -10,6 +11,7 @@ import { followTopic } from '../../../src/kafka/requests/follow-topic.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
 
+vi.mock('../../../src/base/send-http.ts');
 vi.mock('../../../src/kafka/requests/follow-topic.ts');
 vi.mock('../../../src/kafka/requests/keyed-producer.ts', { spy: true });
 vi.mock('../../../src/features/pipeline/run/topics.ts', { spy: true });
@@ -90,6 +92,10 @@ async function judge(
       return { outcome: 'ok', offset: input.offset };
     },
     async close() {},
+  });
+  vi.mocked(sendHttp).mockImplementation(async (_, { body }) => {
+    application(append('in', { value: Buffer.from(body) }), world);
+    return { status: 200, isOk: true, body: '' };
   });
 
   const checker = checkPipeline();
@@ -256,6 +262,21 @@ test.each<[string, Application, RegExp]>([
   ['a fallback may be new', changeTo((input, { write }) => write(input, 10, 'audit')), /^exactly once/],
 ])('with two output topics, %s', async (_, application, answer) => {
   expect(await judge(application, { output: ['out', 'audit'] })).toMatch(answer);
+});
+
+test.each<[string, () => void, RegExp]>([
+  ['accepts are lost', () => {}, /^23 of \d+ inputs lost/],
+  [
+    'does not answer are not lost',
+    () => {
+      throw new Error('timed out');
+    },
+    /^exactly once/,
+  ],
+])('dropped orders that an API %s', async (_, drop, answer) => {
+  let left = 23;
+  const api = changeTo((input, world) => (left-- > 0 ? drop() : copy(input, world)));
+  expect(await judge(api, { input: ['http://127.0.0.1/orders'] })).toMatch(answer);
 });
 
 const deadLetters = 'dead';

@@ -200,7 +200,7 @@ export const application = {
     'health check URL of your application; kafka-chaos polls it to measure outages of the application. The URL must return a success status only while the application works',
   ),
 };
-export const pipelineHeading = 'Your pipeline (from a topic or an API to a topic or a store):';
+export const pipelineHeading = 'Your pipeline (judged by its records):';
 export const ownPipeline = {
   input: commaSeparated(
     text(

@@ -89,7 +89,9 @@ export async function selectValues(
 const aboutService = [
   'record',
   'recordKey',
+  'recordHeader',
   'recordSchema',
+  'schemaRegistry',
   'deadLetters',
   'expect',
   'anyOrder',
