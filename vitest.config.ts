@@ -86,6 +86,8 @@ export default defineConfig({
       },
       // Runs with a background load, which need the whole machine.
       live('load', ['test/live/load/*.test.ts']),
+      // Avro, Protobuf, dead letters and an outbox, with the frameworks that teams use for them.
+      live('records', ['test/live/records/*.test.ts']),
       // Two clusters and MirrorMaker.
       live('regions', ['test/live/regions/*.test.ts']),
       // A migration to KRaft and back takes five minutes.

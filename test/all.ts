@@ -53,6 +53,7 @@ const groups: Record<string, Step[]> = {
   advice: [setUp, ['live tests of advice', vitest('advice')]],
   teams: [setUp, ['live tests of the example teams', vitest('teams')]],
   load: [setUp, ['live tests under load', vitest('load')]],
+  records: [setUp, ['live tests of schemas, dead letters and an outbox', vitest('records')]],
   regions: [setUp, ['live tests of MirrorMaker', vitest('regions')]],
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],

@@ -19,6 +19,7 @@ jobs:
             advice,
             teams,
             load,
+            records,
             regions,
             upgrades,
             attached,
@@ -41,6 +42,8 @@ jobs:
           cache-dependency-path: docs/examples/go/go.sum
       - if: matrix.suite == 'real-world'
         run: sudo apt-get update && sudo apt-get install --yes haproxy
+      - if: matrix.suite == 'records'
+        run: sudo apt-get update && sudo apt-get install --yes postgresql python3-venv
       - if: matrix.suite == 'kubernetes'
         run: |
           sudo apt-get update
