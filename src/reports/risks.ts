@@ -8,7 +8,8 @@ import { isOpenRisk } from '../judge/results/risks.ts';
 import { markdownSigns, terminalSigns } from './signs.ts';
 
 export interface RiskAnswer {
-  outcome: 'failed' | 'inconclusive' | 'passed';
+  /** That of the worst risk. */
+  state: RiskItem['state'] | 'none';
   headline: string;
   items: RiskItem[];
   /** The basis, and what was not checked. */
@@ -31,27 +32,31 @@ const toSentence = (phrase: string): string =>
 
 export function answerRisks({ risks, isJudged, basis, notChecked }: Assessment): RiskAnswer {
   const { length: open } = risks.filter(isOpenRisk);
-  const except = risks.some(({ accepted, failure }) => accepted && failure !== 'several')
-    ? ', except what you accept'
-    : '';
-  const hasDoubts = risks.some(({ isAssumed, accepted }) => isAssumed && !accepted);
-  const withoutOpen = hasDoubts
-    ? 'Your cluster may have a risk that a single failure triggers'
-    : `No risk was found that a single failure triggers${except}`;
+  const items = risks.map(describeRisk).sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state));
   const howToAccept = isJudged
     ? 'To accept a risk, add its name and "why" under "accept" in the project file.'
     : 'Without a project file, risks do not change the exit status.';
   return {
-    outcome: open > 0 ? 'failed' : hasDoubts ? 'inconclusive' : 'passed',
-    headline:
-      open > 0 ? `Your cluster has ${pluralize(open, 'risk')} that a single failure triggers` : withoutOpen,
-    items: risks.map(describeRisk).sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state)),
+    state: items[0]?.state ?? 'none',
+    headline: createHeadline(risks),
+    items,
     notes: [
       basis,
       ...notChecked.map(({ subject, reason }) => `Not checked: ${subject}, because ${reason}.`),
       ...(open > 0 ? [howToAccept] : []),
     ],
   };
+}
+
+function createHeadline(risks: readonly Risk[]): string {
+  const { length: open } = risks.filter(isOpenRisk);
+  const listed = risks.filter(({ accepted }) => accepted === undefined);
+  if (open > 0) return `Your cluster has ${pluralize(open, 'risk')} that a single failure triggers`;
+  if (listed.some(({ isAssumed }) => isAssumed))
+    return 'Your cluster may have a risk that a single failure triggers';
+  if (listed.length > 0)
+    return `Your cluster has ${pluralize(listed.length, 'risk')} that only several failures together trigger`;
+  return `No risk was found in your cluster${risks.length > 0 ? ', except for what you accept' : ''}`;
 }
 
 function describeRisk(risk: Risk): RiskItem {
@@ -68,7 +73,8 @@ function describeRisk(risk: Risk): RiskItem {
   };
 }
 
-const itemSigns = {
+const signs = {
+  none: terminalSigns.passed,
   open: terminalSigns.failed,
   listed: styleText('yellow', '!'),
   accepted: styleText('yellow', '~'),
@@ -78,9 +84,9 @@ const wrap = (text: string): string => wrapText(stripVTControlCharacters(text), 
 
 /** @param files that have the details */
 export function formatRisks(assessment: Assessment, files: readonly string[] = []): string {
-  const { outcome, headline, items, notes } = answerRisks(assessment);
+  const { state, headline, items, notes } = answerRisks(assessment);
   const lines = items.flatMap(({ state, title, lines, command }) => [
-    `  ${itemSigns[state]} ${wrap(`${title}: ${lines.join('\n')}`)}`,
+    `  ${signs[state]} ${wrap(`${title}: ${lines.join('\n')}`)}`,
     ...(command === undefined ? [] : [`    To see the loss: ${command}`]),
   ]);
   const lacksFile =
@@ -90,21 +96,28 @@ export function formatRisks(assessment: Assessment, files: readonly string[] = [
     ? ['"run" writes reassignment.json to the folder of its results.']
     : files.map((path) => `Wrote ${path}`);
   const blocks = [
-    `${terminalSigns[outcome]} ${styleText('bold', headline)}`,
+    `${signs[state]} ${styleText('bold', headline)}`,
     lines.join('\n'),
     [...notes, ...written].map((note) => `  ${wrap(note)}`).join('\n'),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
 }
 
+const signsInMarkdown = {
+  none: markdownSigns.passed,
+  open: markdownSigns.failed,
+  listed: '⚠️',
+  accepted: '⚠️',
+};
+
 export function risksMarkdown(assessment: Assessment): string[] {
-  const { outcome, headline, items, notes } = answerRisks(assessment);
+  const { state, headline, items, notes } = answerRisks(assessment);
   const lines = items.map(({ state, title, lines, command }) => {
     const text = [...lines, ...(command === undefined ? [] : [`To see the loss: ${command}`])].join(' ');
-    return `- ${state === 'open' ? markdownSigns.failed : '⚠️'} **${escapeMarkdown(title)}:** ${escapeMarkdown(text)}`;
+    return `- ${signsInMarkdown[state]} **${escapeMarkdown(title)}:** ${escapeMarkdown(text)}`;
   });
   return [
-    `**${markdownSigns[outcome]} ${headline}.**`,
+    `**${signsInMarkdown[state]} ${headline}.**`,
     lines.join('\n'),
     ...notes.map(escapeMarkdown),
   ].filter(Boolean);

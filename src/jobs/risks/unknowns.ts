@@ -16,7 +16,7 @@ import { nameVoter } from './rules/quorum.ts';
 export const listUnknowns = (setup: RealSetup): Gap[] =>
   [...ofTopics(setup), ...ofNodes(setup), ...ofMirror(setup)].filter((gap) => gap !== false);
 
-function ofTopics({ topics, clients }: RealSetup): (Gap | false)[] {
+function ofTopics({ topics, clients, nodes }: RealSetup): (Gap | false)[] {
   const own = topics.filter(({ isInternal }) => !isInternal);
   const unplaced = own.filter(({ partitions, partitionCount }) => partitions.length < partitionCount);
   const unread = own.filter(({ hasKnownSettings }) => !hasKnownSettings);
@@ -29,7 +29,9 @@ function ofTopics({ topics, clients }: RealSetup): (Gap | false)[] {
       subject: `the placement and ISR of ${name(unplaced)}`,
       reason: 'the file of --topics does not list each partition, as kafka-topics.sh --describe does',
     },
-    own.length > 0 &&
+    // A copy of a cluster has all internal topics that exist.
+    nodes.id === undefined &&
+      own.length > 0 &&
       !topics.some(({ isInternal, partitionCount }) => isInternal && partitionCount > 0) && {
         subject: 'your internal topics',
         reason: 'the file of --topics does not list __consumer_offsets',
