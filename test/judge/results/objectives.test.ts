@@ -1,6 +1,8 @@
 /** From the numbers of a run to the verdict, the table and the gate. */
 import { expect, test } from 'vitest';
 import { compareFolders, isWorse } from '../../../src/judge/analysis/compare/compare.ts';
+import { advanceBaseline } from '../../../src/judge/analysis/gate/baseline.ts';
+import { emptyBaseline } from '../../../src/judge/analysis/gate/read-baseline.ts';
 import { decideRun } from '../../../src/judge/results/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
 import type { Topic } from '../../../src/judge/results/fragile-topics.ts';
@@ -134,6 +136,43 @@ test('a new acceptance turns the night green, but an old one excuses no further 
   const accepted = (ms: number) => judge(ms, {}, accept({ maxOutageMs: 70_000 }));
   expect(isWorse(compare(judge(9_000), accepted(30_000)))).toBe(false);
   expect(isWorse(compare(accepted(30_000), accepted(60_000)))).toBe(true);
+});
+
+test('a newly accepted topic does not excuse a longer outage', () => {
+  const limit = { maxOutageMs: 30_000 };
+  const tonight = judge(28_000, withTopics({}), { ...limit, ...accept({ topics: ['audit'] }) });
+  expect(isWorse(compare(judge(9_700, {}, limit), tonight))).toBe(true);
+});
+
+test('a known loss that grows is worse', () => {
+  const losing = (lost: number) => judge(9_000, { safety: { ...literalRun().safety, lost } });
+  expect([150, 782].map((lost) => isWorse(compare(losing(113), losing(lost))))).toEqual([false, true]);
+});
+
+test('a known miss that grows is worse if the repetition agrees, although such outages vary by chance', () => {
+  const missing = (...all: number[]) =>
+    literalResults(
+      all.map((ms, index) =>
+        literalResult({ index, n: index + 1, outcome: 'failed', run: judge(ms, { variesByChance: true }) }),
+      ),
+    );
+  const nights = [missing(88_000), missing(88_000, 25_000), missing(88_000, 87_000)];
+  expect(nights.map((each) => isWorse(compareFolders(missing(24_700), each)))).toEqual([false, false, true]);
+});
+
+test.each([
+  ['grows by 4 % a night', (n: number) => 10_000 * 1.04 ** n, true],
+  ['only varies', (n: number) => 10_000 + ((n * 7) % 5) * 500, false],
+])('an outage that %s', (_, lengthOf, isNoticed) => {
+  let baseline = emptyBaseline;
+  const verdicts = Array.from({ length: 20 }, (_, n) => {
+    const tonight = night(judge(Math.round(lengthOf(n)), {}, { maxOutageMs: 60_000 }));
+    const isRed = isWorse(compareFolders(baseline, tonight));
+    baseline = advanceBaseline(baseline, tonight);
+    return isRed;
+  });
+  expect(verdicts.slice(0, 7)).not.toContain(true);
+  expect(verdicts.slice(13)).toEqual(Array(7).fill(isNoticed));
 });
 
 test("records that the team's producer gave up on are dropped, and not lost", () => {

@@ -1,7 +1,9 @@
 /** Compares two folders of results: the metrics of each common cell, the guarantees, and the statements. */
 
 import { listSetup } from '../../results/identity.ts';
+import type { Metric } from '../../results/metrics.ts';
 import { listUsedAcceptances } from '../../results/objectives/acceptances.ts';
+import { findWholeOutage } from '../../results/objectives/limits.ts';
 import type { Objectives } from '../../results/objectives/schema.ts';
 import { isTooSlowForBaseline } from '../../results/outcomes.ts';
 import type { Results } from '../../results/results.ts';
@@ -39,10 +41,12 @@ export interface ComparedCell {
 
 export function compareFolders(base: Results, head: Results, threshold = defaultThreshold) {
   const { both, onlyBase, onlyHead, differing } = matchCells(base.results, head.results);
-  const isAccepted = (cell: Cell): boolean =>
-    head.accepted?.includes(cell.experiment) || isNewlyAccepted(cell);
-  const isRepeatable = head.isGated ?? false;
   const measured = both.map((cell) => ({ cell, ...compareMetrics(cell, threshold) }));
+  const newlyAccepted = new Set(measured.filter(isNewlyAccepted).map(({ cell }) => cell));
+  const isAccepted = (cell: Cell): boolean =>
+    head.accepted?.includes(cell.experiment) || newlyAccepted.has(cell);
+  const isRepeatable = head.isGated ?? false;
+
   const counted = measured
     .filter(({ cell }) => !isAccepted(cell) && !cell.head.some(isTooSlowForBaseline))
     .flatMap((each) => each.comparisons);
@@ -84,13 +88,24 @@ export function compareFolders(base: Results, head: Results, threshold = default
   };
 }
 
-/** A new entry under `accept` in the project file has the effect of `--accept-worse`, once. */
-function isNewlyAccepted({ base, head }: Cell): boolean {
+/** A new entry under `accept` has the effect of `--accept-worse`, once, if it names all that got longer. */
+function isNewlyAccepted({
+  cell: { base, head },
+  longerOutages,
+}: Pick<ComparedCell, 'cell' | 'longerOutages'>): boolean {
   const describe = ({ maxOutageMs, limits, topics }: Objectives['accepted'][number]): string =>
     JSON.stringify([maxOutageMs, limits, topics]);
   const known = base.at(-1)?.objectives?.accepted.map(describe);
   if (known === undefined || head.some(({ outcome }) => outcome !== 'passed')) return false;
-  return head.flatMap(listUsedAcceptances).some((each) => !known.includes(describe(each)));
+  const added = head.flatMap(listUsedAcceptances).filter((each) => !known.includes(describe(each)));
+  const isNamed = (metric: Metric): boolean =>
+    added.some(
+      ({ maxOutageMs, limits }) =>
+        maxOutageMs !== undefined || metric.measure in limits || findWholeOutage(metric) in limits,
+    );
+  return (
+    added.length > 0 && longerOutages.every(({ metric, state }) => state === 'erratic' || isNamed(metric))
+  );
 }
 
 function summarizeSide({ what, startedAt, shard, isGated, results }: Results) {

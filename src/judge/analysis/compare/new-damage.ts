@@ -21,6 +21,8 @@ export interface BrokenGuarantee {
 
 /** How many records a known defect damages depends on timing, so only a much larger number is news. */
 const muchMore = { ratio: 10, records: 100 };
+/** A team has said that it wants no such damage at all. */
+const ratioWithObjectives = 2;
 
 /**
  * They need no statistics: one lost record is proof. The opposite proves nothing, so HEAD is never better.
@@ -29,12 +31,14 @@ export function findBrokenGuarantees({ base, head }: Pick<Cell, 'base' | 'head'>
   // Without a baseline, nothing says what is usual, so the run's own verdict stands.
   const judged = base.length > 0 ? head : head.filter(({ outcome }) => outcome === 'failed');
   const violated = new Map(judged.flatMap(listViolated).map(({ measure, label }) => [measure, label]));
+  const ratio = head.some(({ objectives, outcome }) => objectives && outcome === 'failed')
+    ? ratioWithObjectives
+    : muchMore.ratio;
   return [...violated].flatMap(([measure, violation]) => {
     const readCounts = (runs: readonly Run[]) => runs.flatMap((run) => getValue(run, measure) ?? []);
     const [before, now] = [readCounts(base), readCounts(head)];
     const known = Math.max(0, ...before);
-    const isNew =
-      known === 0 || Math.max(...now) >= Math.max(muchMore.ratio * known, known + muchMore.records);
+    const isNew = known === 0 || Math.max(...now) >= Math.max(ratio * known, known + muchMore.records);
     return isNew ? { violation, base: addUp(before), head: addUp(now) } : [];
   });
 }

@@ -7,6 +7,7 @@
 import { getThresholdMs } from '../../results/measures.ts';
 import { computeMedianInterval } from '../../results/median.ts';
 import type { Metric } from '../../results/metrics.ts';
+import { findWholeOutage } from '../../results/objectives/limits.ts';
 import { isTooSlowForBaseline } from '../../results/outcomes.ts';
 import type { Run } from '../../results/run-json.ts';
 import type { Threshold } from './judge.ts';
@@ -23,6 +24,8 @@ const seenBeforeRatio = 1.1;
  * If an outage varies by chance, the probability that 5 runs in a row exceed 10 earlier ones is 1 in 3,003.
  */
 export const againstChance = { earlierRuns: 10, runs: 5 };
+/** The baseline keeps the runs of its first nights for good, so that slow growth shows. */
+export const anchorNights = 3;
 /** The share of several runs that has to agree. */
 const majority = 0.75;
 
@@ -53,9 +56,17 @@ export function findLongerOutage(
   const longestMs = usualMs.at(-1)!;
   const limitMs = Math.max(computeLimitMs(usualMs, threshold), getUnseenMs(metric, earlier));
   const countOver = (ms: number): number => now.filter((each) => getLengthMs(each) > ms).length;
+  const spreadMs = getNaturalSpreadMs(metric, { base: earlier, head: later, hasChanged });
+  const first = before.slice(0, anchorNights);
+  const driftLimitMs =
+    Math.max(computeDriftLimitMs(first, threshold), getUnseenMs(metric, earlier)) + spreadMs;
+  const hasDrifted = [...before.slice(-anchorNights), ...now].every(
+    (each) => getLengthMs(each) > driftLimitMs,
+  );
+  if (hasDrifted && now.length > 0) return { metric, state: 'worse', before: first, now };
   if (countOver(limitMs) === 0) return undefined;
 
-  const chanceLimitMs = limitMs + getNaturalSpreadMs(metric, { base: earlier, head: later, hasChanged });
+  const chanceLimitMs = limitMs + spreadMs;
   const isOverloaded = areExplainedByStalls(now, usualMs) || later.some(isTooSlowForBaseline);
   const rate = (state: LongerOutage['state']): LongerOutage => ({ metric, state, before, now });
   const rateAgreeing = (isProved: boolean) =>
@@ -63,6 +74,12 @@ export function findLongerOutage(
 
   if (countOver(chanceLimitMs) >= majority * now.length)
     return rateAgreeing(now.length > 1 || now[0]!.value > exceed(longestMs, certain));
+  // Chance is no excuse for an outage that misses the team's limit by much more than before.
+  if (
+    later.every((run) => missesLimit(run, metric)) &&
+    countOver(Math.max(limitMs, exceed(longestMs, certain))) === now.length
+  )
+    return rateAgreeing(now.length > 1);
   if (before.length >= againstChance.earlierRuns && countOver(Math.max(limitMs, longestMs)) === now.length)
     return rateAgreeing(now.length >= againstChance.runs);
   if (countOver(chanceLimitMs) > 0) return rate('unconfirmed');
@@ -78,6 +95,13 @@ function getUnseenMs(metric: Metric, runs: readonly Run[]): number {
     Math.max(2 * getThresholdMs(run, metric.measure), readValues([run], metric)[0]?.max ?? 0);
   return Math.min(...runs.map(getOwnMs));
 }
+
+const missesLimit = ({ objectives, expectations }: Run, metric: Metric): boolean =>
+  objectives !== undefined &&
+  expectations.some(({ measure, outcome }) => outcome === 'failed' && measure === findWholeOutage(metric));
+
+const computeDriftLimitMs = (first: readonly MeasuredValue[], threshold: Threshold): number =>
+  computeLimitMs([Math.max(...first.map(getLengthMs))], threshold);
 
 /** Runs on an overloaded machine are used only if there are no others. */
 function preferReliable(runs: readonly Run[]): readonly Run[] {

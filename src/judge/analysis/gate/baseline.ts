@@ -9,7 +9,7 @@ import type { Result, Results } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
 import { type ComparedCell, compareFolders, listOverallWorse, listWorse } from '../compare/compare.ts';
 import { listFailed, listViolated } from '../compare/new-damage.ts';
-import { againstChance } from '../compare/usual-range.ts';
+import { againstChance, anchorNights } from '../compare/usual-range.ts';
 
 export const keptNights = againstChance.earlierRuns;
 
@@ -27,7 +27,7 @@ export function advanceBaseline(baseline: Results, night: Results): Results {
     const isReplaced = each.isAccepted && hasGrown(each);
     const isKept = (result: Result) => !isReplaced && isStillUsual(result, latest);
     const all = [...earlier.filter(isKept).map(dropConfiguration), ...latest];
-    return all.slice(-keptNights * latest.length);
+    return all.toSpliced(anchorNights * latest.length, all.length - keptNights * latest.length);
   });
   const unmatched = [...compared.onlyBase, ...compared.differing.map(({ base }) => base)];
   const untouched = findResults(unmatched.flatMap(({ base }) => base));

@@ -48,6 +48,10 @@ function readOptionLimits({ upgrade, groups }: MeasuredRun): Record<string, numb
 const findSibling = (measure: Measure, field: string): Measure =>
   `${splitMeasure(measure).part}.${field}` as Measure;
 
+/** The measure that `max-outage` limits for this metric. */
+export const findWholeOutage = ({ measure, wholeOutage }: Metric): Measure =>
+  wholeOutage === undefined ? measure : findSibling(measure, wholeOutage);
+
 /** Kafka's procedure leaves the cluster without a controller, for as long as the operator takes. */
 const rollsBackToZooKeeper = ({ actions }: MeasuredRun): boolean =>
   actions.some(({ what }) => what === 'revert');
