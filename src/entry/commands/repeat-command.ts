@@ -25,6 +25,7 @@ const notRepeated = [
   '--yes',
   '--since',
   '--accept-worse',
+  '--last-failed',
 ];
 
 interface Repeated {

@@ -1,10 +1,27 @@
 /** `run`: experiments in one or several modes. */
-import type { Command } from './definitions/index.ts';
+
+import { UsageError } from '../../base/errors.ts';
+import { findLastFailed } from '../../jobs/session/last-failed.ts';
+import type { Planned } from '../../runner/suite/plan.ts';
+import type { Terminal } from './definitions/definition.ts';
+import type { Command, Request } from './definitions/index.ts';
 import { explain } from './explain.ts';
 import { runSelected } from './run-selected.ts';
 
 export const run: Command<'run'> = async (flags, terminal) => {
+  if (flags.lastFailed) return await repeatLastFailed(flags, terminal);
   const isBare = terminal.project !== undefined && flags.experiment.length === 0;
   const request = isBare ? { ...flags, suite: flags.suite ?? 'essentials' } : flags;
   return request.explain ? explain(request, terminal) : (await runSelected(request, terminal)).status;
 };
+
+/** Typed experiments are narrowed down, because the results have names and no paths. */
+async function repeatLastFailed(flags: Request<'run'>, terminal: Terminal): Promise<number> {
+  if (flags.explain)
+    throw new UsageError('--explain cannot be combined with --last-failed; remove one of them');
+  const { suite, experiments } = findLastFailed(flags.since, terminal.say);
+  const selection =
+    flags.experiment.length > 0 ? {} : { suite, experiment: suite === undefined ? experiments : [] };
+  const only = ({ experiment }: Planned): boolean => experiments.includes(experiment.name);
+  return (await runSelected({ ...flags, ...selection }, terminal, { only })).status;
+}

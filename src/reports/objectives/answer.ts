@@ -1,11 +1,13 @@
 /** Which failures does the team's setup survive? One table, for the terminal, summary.md and report.html. */
 
+import { programName } from '../../base/program-name.ts';
 import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
 import { getThresholdMs, getValue, isOutageOngoing } from '../../judge/results/measures.ts';
 import { listMetrics } from '../../judge/results/metrics.ts';
 import { listUsedAcceptances } from '../../judge/results/objectives/acceptances.ts';
 import { listBlindSpots, listJudgedOutages } from '../../judge/results/objectives/limits.ts';
+import type { Objectives } from '../../judge/results/objectives/schema.ts';
 import {
   type AnyOutcome,
   getFinalResults,
@@ -19,11 +21,15 @@ import { listMissedRisks } from '../../judge/results/risks.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
 import { nameCluster } from '../run/names.ts';
-import { explainMisses, partyNames } from './misses.ts';
+import type { AnswerCause } from './causes.ts';
+import { collectCauses } from './causes.ts';
+import { partyNames } from './misses.ts';
 
 export interface ObjectivesAnswer {
   outcome: AnyOutcome;
   headline: string;
+  /** The worst comes first. */
+  causes: AnswerCause[];
   /** Whose longest outage each column shows. */
   parties: string[];
   rows: AnswerRow[];
@@ -38,7 +44,10 @@ export interface AnswerRow {
   /** It passed only because the team accepts a weakness. */
   isAccepted: boolean;
   outages: string[];
+  /** Without those that are among the causes of the answer. */
   reasons: string[];
+  /** Such as "see 1, 3"; empty if it did not fail. */
+  reference: string;
 }
 
 /** @returns undefined without objectives, and for a single experiment, whose own summary says more */
@@ -56,44 +65,72 @@ export function answerObjectives({
   const measured = new Set(runs.flatMap((run) => listJudgedOutages(run)).map(({ party }) => party));
   const parties = (Object.keys(partyNames) as Party[]).filter((party) => measured.has(party));
   const hasVariants = new Set(final.map(nameCluster)).size > 1;
-  const rows = groupRepeats(final).map((repeats) => createRow(repeats, parties, hasVariants));
+  const groups = groupRepeats(final).map((repeats) => {
+    const worst = sortWorstFirst(repeats)[0]!;
+    return {
+      repeats,
+      worst,
+      label: hasVariants ? `${worst.experiment}, ${nameCluster(worst)}` : worst.experiment,
+    };
+  });
+  const causes = collectCauses(
+    groups.flatMap(({ label, worst: { outcome, run } }) =>
+      outcome === 'failed' && run ? { label, run } : [],
+    ),
+  );
+  const rows = groups.map((group) => createRow(group, parties, causes));
   return {
     outcome: getSuiteOutcome(results),
     headline:
-      (listMissedRisks(assessment).length > 0 ? 'On the test cluster, ' : '') + createHeadline(rows, runs),
+      createHeadline(rows, runs, causes) +
+      (listMissedRisks(assessment).length > 0 && causes.length === 0 ? ', apart from the risks above' : ''),
+    causes,
     parties: parties.map((party) => partyNames[party]),
     rows,
     notes: [
+      // The computed risks name the accepted topics already.
+      ...(assessment?.risks.some(({ accepted }) => accepted) ? [] : describeAcceptedTopics(runs)),
       ...Array.from(
         Map.groupBy(skipped, ({ reason }) => reason),
         ([reason, same]) =>
           `Skipped ${shortenList(same.map(({ experiment }) => experiment).join(', '))}: ${reason}.`,
       ),
+      ...runs.flatMap(({ experiment, outcome, mirror }) =>
+        outcome === 'passed' && mirror?.lost
+          ? `In ${experiment}, ${pluralize(mirror.lost, 'acknowledged record')} never reached the standby cluster. To limit that, add mirror.lost to "limits".`
+          : [],
+      ),
       ...listUnchecked(runs, parties),
       ...(assessment || runs.some(({ setup }) => setup?.topics.length)
         ? []
         : ['Not checked: your topics. Add --topics.']),
+      ...listNextSteps(causes),
     ],
   };
 }
 
 /** Repeated runs share a row, which shows the worst outcome and the longest outages. */
-function createRow(repeats: readonly Result[], parties: readonly Party[], hasVariants: boolean): AnswerRow {
-  const worst = sortWorstFirst(repeats)[0]!;
+function createRow(
+  { repeats, worst, label }: { repeats: readonly Result[]; worst: Result; label: string },
+  parties: readonly Party[],
+  causes: readonly AnswerCause[],
+): AnswerRow {
+  const numbers = causes.flatMap(({ labels }, i) => (labels.includes(label) ? i + 1 : []));
   const { experiment, outcome, run } = worst;
-  const accepted = run === undefined ? [] : listUsedAcceptances(run);
+  const accepted = run === undefined ? [] : listUsedAcceptances(run).filter((each) => !isOnlyForTopics(each));
   const passed = repeats.filter((each) => each.outcome === 'passed').length;
   // An inconclusive run may have measured the test machine.
   const measured = repeats.flatMap((each) =>
     each === worst || each.outcome !== 'inconclusive' ? (each.run ?? []) : [],
   );
   const listProblems = (): string[] => [
-    ...(outcome === 'failed' && run ? explainMisses(run) : [`${outcome}: ${explainOutcome(worst)}`]),
+    ...(numbers.length > 0 ? [] : [`${outcome}: ${explainOutcome(worst)}`]),
     ...(passed === 0 ? [] : [`${passed} of ${repeats.length} runs passed`]),
   ];
   return {
     experiment,
-    label: hasVariants ? `${experiment}, ${nameCluster(worst)}` : experiment,
+    label,
+    reference: numbers.length === 0 ? '' : `see ${numbers.join(', ')}`,
     outcome,
     isAccepted: outcome === 'passed' && accepted.length > 0,
     outages: parties.map((party) => formatLongestOutage(measured, party)),
@@ -103,6 +140,30 @@ function createRow(repeats: readonly Result[], parties: readonly Party[], hasVar
     ],
   };
 }
+
+const isOnlyForTopics = ({ maxOutageMs, limits }: Objectives['accepted'][number]): boolean =>
+  maxOutageMs === undefined && Object.keys(limits).length === 0;
+
+/** Every failure of a broker meets such a topic, so it is named once instead of in each row. */
+const describeAcceptedTopics = (runs: readonly Run[]): Set<string> =>
+  new Set(
+    runs
+      .flatMap(listUsedAcceptances)
+      .filter(isOnlyForTopics)
+      .map(({ topics, why }) => `Accepted: outages of ${shortenList(topics.join(', '))} (${why}).`),
+  );
+
+const listNextSteps = (causes: readonly AnswerCause[]): string[] => [
+  ...(causes.some(({ kind }) => kind === 'outage')
+    ? [`For timeouts that fit your limit: ${programName} recommend`]
+    : []),
+  ...(causes.length === 0
+    ? []
+    : [
+        'To live with a weakness, add it to "accept" in the project file.',
+        `After your changes: ${programName} run --last-failed`,
+      ]),
+];
 
 /** A healthy service has shorter pauses, too. */
 const noticeableMs = 1_000;
@@ -129,7 +190,14 @@ function formatLongestOutage(runs: readonly Run[], party: Party): string {
   return ms < unnoticedMs && !ongoing ? `< ${unnoticedMs / 1_000} s` : formatTime({ ms, ongoing });
 }
 
-function createHeadline(rows: readonly AnswerRow[], runs: readonly Run[]): string {
+function createHeadline(
+  rows: readonly AnswerRow[],
+  runs: readonly Run[],
+  [worst]: readonly AnswerCause[],
+): string {
+  const { length: failed } = rows.filter(({ outcome }) => outcome === 'failed');
+  const missed = `${failed} of ${rows.length} failures ${failed === 1 ? 'misses' : 'miss'} your objectives`;
+  if (worst?.kind === 'records') return `${missed}: ${worst.text}`;
   const all = runs.map((run) => run.objectives!);
   const { maxOutageMs, limits } = all.find(({ isPlanned }) => !isPlanned) ?? all[0]!;
   const plannedMs = all.find(({ isPlanned }) => isPlanned)?.maxOutageMs;
@@ -138,7 +206,8 @@ function createHeadline(rows: readonly AnswerRow[], runs: readonly Run[]): strin
   const { length: further } = Object.keys(limits);
   const mayLose = runs.some(
     (run) =>
-      run.outcome === 'passed' &&
+      run.outcome !== 'passed' ||
+      run.mirror?.lost ||
       listMetrics(run).some(({ role, measure }) => role === 'guarantee' && getValue(run, measure)),
   );
   const objectives = [
@@ -147,6 +216,7 @@ function createHeadline(rows: readonly AnswerRow[], runs: readonly Run[]): strin
     ...(mayLose ? [] : ['nothing lost']),
     ...(further === 0 ? [] : [pluralize(further, 'further limit')]),
   ];
+  if (failed > 0) return `${missed} (${objectives.join(', ')})`;
   const verb = (count: number): string => (count === 1 ? 'is' : 'are');
   const others = accepted === 0 ? '' : `, and ${accepted} ${verb(accepted)} accepted`;
   return `${within} of ${rows.length} failures ${verb(within)} within your objectives (${objectives.join(', ')})${others}`;

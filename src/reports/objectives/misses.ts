@@ -8,7 +8,8 @@ import { explainUnmet } from '../../judge/results/checks/experiment.ts';
 import { askFeatures, splitMeasure } from '../../judge/results/features.ts';
 import { getValue } from '../../judge/results/measures.ts';
 import type { Metric } from '../../judge/results/metrics.ts';
-import { listJudgedOutages, listLimits } from '../../judge/results/objectives/limits.ts';
+import { listMetrics } from '../../judge/results/metrics.ts';
+import { findSibling, listJudgedOutages, listLimits } from '../../judge/results/objectives/limits.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 import { listUnavailableUntilHealed } from '../../judge/results/until-healed.ts';
 import { describeLongestCause } from '../run/delays.ts';
@@ -26,7 +27,21 @@ const silentBroker =
   'probably waiting for the broker that did not respond (request.timeout.ms, or socket.timeout.ms in librdkafka)';
 const unknownCause = 'the cause is unknown; report.html shows the timeline';
 
-export function explainMisses(run: Run): string[] {
+export interface Miss {
+  kind: 'records' | 'other' | 'outage';
+  text: string;
+  /** Its causes, with their remedies. */
+  details: string[];
+  /** The size of the damage, or the length of the outage in ms. */
+  size: number;
+}
+
+export function listMisses(run: Run): Miss[] {
+  const guarantees = new Set<string | undefined>(
+    listMetrics(run).flatMap(({ role, measure, total }) =>
+      role === 'guarantee' ? [measure, ...(total ? [findSibling(measure, total)] : [])] : [],
+    ),
+  );
   const limits = listLimits(run);
   const failed = run.expectations.filter(({ outcome }) => outcome === 'failed');
   const outages = listJudgedOutages(run).filter(
@@ -36,10 +51,23 @@ export function explainMisses(run: Run): string[] {
   );
   const others = failed
     .filter((each) => outages.every(({ measure }) => measure !== each.measure))
-    .flatMap((each) => [explainUnmet(each, run), ...listCauses(run, each.measure)]);
+    .map(
+      (each): Miss => ({
+        kind: guarantees.has(each.measure) ? 'records' : 'other',
+        text: explainUnmet(each, run),
+        details: listCauses(run, each.measure),
+        size: each.measured ?? 0,
+      }),
+    );
   // Outages that only the healing ended have no further cause.
   const isExplained = others.length > 0 && listUnavailableUntilHealed(run).length > 0;
-  return [...new Set([...others, ...(isExplained ? [] : outages.map((each) => explainOutage(each, run)))])];
+  const toMiss = (metric: Metric): Miss => ({
+    kind: 'outage',
+    text: explainOutage(metric, run),
+    details: [],
+    size: getValue(run, metric.measure)!,
+  });
+  return [...others, ...(isExplained ? [] : outages.map(toMiss))];
 }
 
 function listCauses(run: Run, measure: string | undefined): string[] {

@@ -9,10 +9,10 @@ import type { ObjectivesAnswer } from './answer.ts';
 const wrap = (text: string, margin: string): string =>
   margin + wrapText(stripVTControlCharacters(text), 78 - margin.length).join(`\n${margin}  `);
 
-export function formatAnswer({ outcome, headline, parties, rows, notes }: ObjectivesAnswer): string {
+export function formatAnswer({ outcome, headline, causes, parties, rows, notes }: ObjectivesAnswer): string {
   const [head, ...lines] = layOutRows([
-    ['Longest outage of', ...parties],
-    ...rows.map(({ label, outages }) => [label, ...outages]),
+    ['Longest outage of', ...parties, ''],
+    ...rows.map(({ label, outages, reference }) => [label, ...outages, reference]),
   ]);
   const table = rows.flatMap(({ outcome, isAccepted, reasons }, i) => [
     `  ${isAccepted ? styleText('yellow', '~') : terminalSigns[outcome]} ${lines[i]}`,
@@ -20,22 +20,37 @@ export function formatAnswer({ outcome, headline, parties, rows, notes }: Object
   ]);
   const blocks = [
     `${terminalSigns[outcome]} ${styleText('bold', wrap(headline, ''))}`,
+    causes
+      .flatMap(({ text, details }, i) => [
+        `${i + 1}.`.padStart(4) + wrap(text, '     ').slice(4),
+        ...details.map((each) => wrap(each, '     ')),
+      ])
+      .join('\n'),
     [`    ${head}`, ...table].join('\n'),
     notes.map((note) => wrap(note, '  ')).join('\n'),
   ];
   return `\n${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
 }
 
-export function answerMarkdown({ outcome, headline, parties, rows, notes }: ObjectivesAnswer): string[] {
+export function answerMarkdown({
+  outcome,
+  headline,
+  causes,
+  parties,
+  rows,
+  notes,
+}: ObjectivesAnswer): string[] {
   return [
-    `**${markdownSigns[outcome]} ${escapeMarkdown(headline)}.** The table shows the longest outages.`,
+    `**${markdownSigns[outcome]} ${escapeMarkdown(headline)}.**`,
+    ...causes.map(({ text, details }, i) => `${i + 1}. ${escapeMarkdown([text, ...details].join('; '))}`),
+    'The table shows the longest outages.',
     markdownTable({
       heads: ['', 'Failure', ...parties, 'Why'],
-      rows: rows.map(({ outcome, isAccepted, label, outages, reasons }) => [
+      rows: rows.map(({ outcome, isAccepted, label, outages, reference, reasons }) => [
         isAccepted ? '⚠️' : markdownSigns[outcome],
         label,
         ...outages,
-        reasons.join('; '),
+        [reference, ...reasons].filter(Boolean).join('; '),
       ]),
     }),
     ...notes.map(escapeMarkdown),

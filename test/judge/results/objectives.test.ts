@@ -1,4 +1,5 @@
 /** From the numbers of a run to the verdict, the table and the gate. */
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compareFolders, isWorse } from '../../../src/judge/analysis/compare/compare.ts';
 import { advanceBaseline } from '../../../src/judge/analysis/gate/baseline.ts';
@@ -8,6 +9,7 @@ import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
 import type { Topic } from '../../../src/judge/results/fragile-topics.ts';
 import { addObjectives } from '../../../src/judge/results/objectives/expectations.ts';
 import type { Objectives } from '../../../src/judge/results/objectives/schema.ts';
+import { readResults } from '../../../src/judge/results/read-results.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
 import { listWorsened } from '../../../src/reports/compare/worsened.ts';
 import { answerObjectives } from '../../../src/reports/objectives/answer.ts';
@@ -34,7 +36,14 @@ const night = (run: Run) =>
     literalResult({ run, outcome: run.outcome }),
     literalResult({ index: 1, experiment: 'other', run: judge(0) }),
   ]);
-const rowOf = (run: Run) => answerObjectives(night(run))!.rows[0]!;
+/** With the causes to which it refers. */
+function rowOf(run: Run) {
+  const { rows, causes } = answerObjectives(night(run))!;
+  return {
+    ...rows[0]!,
+    reasons: [...causes.flatMap(({ text, details }) => [text, ...details.slice(0, -1)]), ...rows[0]!.reasons],
+  };
+}
 
 function withTopics(...topics: Partial<Topic>[]): Partial<Run> {
   const none = { partitions: 0, forMs: 0 };
@@ -55,7 +64,7 @@ function withTopics(...topics: Partial<Topic>[]): Partial<Run> {
 test('the limit does not follow a longer session timeout, and the answer names that setting', () => {
   const predicted = { atMostMs: 20_200, because: '', setting: 'broker.session.timeout.ms=16000' };
   expect(summaryMd(night(judge(16_400, { predicted })))).toMatch(
-    /1 of 2 failures is within your objectives.*❌ \| kill-leader \| 16.4 s \| .*broker.session.timeout.ms=16000/s,
+    /1 of 2 failures misses your objectives.*1\. .*broker.session.timeout.ms=16000.*❌ \| kill-leader \| 16.4 s \| see 1/s,
   );
 });
 
@@ -78,7 +87,10 @@ test.each([
     outcome: 'failed',
     reasons: [expect.stringContaining(reason)],
   });
-  expect(rowOf(judge(9_000, changes, accept({ topics: ['aud*'] })))).toMatchObject({ isAccepted: true });
+  expect(answerObjectives(night(judge(9_000, changes, accept({ topics: ['aud*'] }))))).toMatchObject({
+    outcome: 'passed',
+    notes: expect.arrayContaining(['Accepted: outages of aud* (known).']),
+  });
 });
 
 test('an outage that only the healing ends fails without any limit', () => {
@@ -105,8 +117,8 @@ test('the row of repeated runs shows the longest of their outages', () => {
 
 test('any measure can have a limit, and a limit that nothing measured is named', () => {
   const limits = { 'recovery.fullIsrMs': 10_000, 'load.before.p99Ms': 5 };
-  const { rows, notes } = answerObjectives(night(judge(9_000, {}, { limits })))!;
-  expect(rows[0]!.reasons.join()).toContain('measured 16.3 s, expected ≤ 10.0 s');
+  const { causes, notes } = answerObjectives(night(judge(9_000, {}, { limits })))!;
+  expect(causes[0]!.text).toContain('measured 16.3 s, expected ≤ 10.0 s');
   expect(notes).toContain('Not checked: your limit for load.before.p99Ms, which no run measured.');
 });
 
@@ -183,4 +195,15 @@ test("records that the team's producer gave up on are dropped, and not lost", ()
     expect.stringContaining('delivery.timeout.ms'),
   ]);
   expect(judge(9_000, { clients }).outcome).toBe('passed');
+});
+
+test('the answer begins with the lost records, and names each cause once', () => {
+  const { headline, causes, rows } = answerObjectives(
+    readResults(join(import.meta.dirname, '../../../results/reference/essentials')),
+  )!;
+  expect(headline).toMatch(/^5 of 13 failures miss your objectives: the pipeline lost 113/);
+  expect(causes.filter(({ text }) => text.includes('socket.timeout.ms'))).toMatchObject([
+    { labels: expect.arrayContaining(['broker-hangs', 'broker-is-cut-off']) },
+  ]);
+  expect(rows.filter(({ reference }) => reference !== '')).toHaveLength(5);
 });

@@ -21,6 +21,7 @@ export const typedOnly: ReadonlyMap<string, string> = new Map([
   ['yes', 'a file must never confirm faults in an existing cluster'],
   ['accept-worse', 'it would accept every future regression'],
   ['dry-run', 'every command would pass without testing anything'],
+  ['last-failed', 'experiments that passed once would never run again'],
   ['shard', 'every job would run the same part'],
 ]);
 

@@ -45,7 +45,7 @@ function readOptionLimits({ upgrade, groups }: MeasuredRun): Record<string, numb
   return Object.fromEntries(all.filter(([, limitMs]) => limitMs !== undefined));
 }
 
-const findSibling = (measure: Measure, field: string): Measure =>
+export const findSibling = (measure: Measure, field: string): Measure =>
   `${splitMeasure(measure).part}.${field}` as Measure;
 
 /** The measure that `max-outage` limits for this metric. */

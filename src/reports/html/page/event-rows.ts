@@ -135,7 +135,7 @@ export function nodeLogRow(timeline: Timeline): EventRow | null {
         // Consequences stand below the failures and elections that cause them.
         const isConsequence = what === 'isr-shrunk' || what === 'leader-started';
         const line = y + (isConsequence ? 7 : -7) * pen.ratio;
-        const hasRoom = write(`${signNames[what]} (${node})`, pen.x(atMs) + 2 * pen.ratio, [line]);
+        const hasRoom = write(`${signNames[what]} (log of ${node})`, pen.x(atMs) + 2 * pen.ratio, [line]);
         // Many dots would strike out the text of an earlier event.
         drawDot(pen, atMs, hasRoom ? line : line + (isConsequence ? 7 : -7) * pen.ratio);
       }

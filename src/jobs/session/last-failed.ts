@@ -1,0 +1,52 @@
+/** `run --last-failed`: what was red in the newest results. */
+import { existsSync } from 'node:fs';
+import { UsageError } from '../../base/errors.ts';
+import { resultsFolder } from '../../base/installation.ts';
+import type { Say } from '../../base/say.ts';
+import { shortenList } from '../../base/text/words.ts';
+import { compareFolders, mapWorseRuns } from '../../judge/analysis/compare/compare.ts';
+import { readStoredBaseline } from '../../judge/analysis/gate/baseline-file.ts';
+import { getFinalResults } from '../../judge/results/outcomes.ts';
+import { findSuites, readResultList, readResults } from '../../judge/results/read-results.ts';
+import { unlessDamaged } from '../../judge/results/stored-file.ts';
+
+export interface LastFailed {
+  /** Missing if the experiments were selected by name. */
+  suite: string | undefined;
+  /** They did not pass, or got worse. */
+  experiments: string[];
+}
+
+/**
+ * @param since the folder of the nights, besides results/
+ * @throws UsageError if there are no results, or nothing to repeat
+ */
+export function findLastFailed(since: string | undefined, say: Say): LastFailed {
+  const places = [...new Set([resultsFolder, since ?? resultsFolder])];
+  const [folder] = places
+    .filter((place) => existsSync(place))
+    .flatMap(findSuites)
+    .flatMap(
+      (path) =>
+        unlessDamaged(
+          () => ({ path, ...readResultList(path) }),
+          () => {},
+        ) ?? [],
+    )
+    .filter(({ results }) => results.some(({ command }) => command?.startsWith('run ')))
+    .sort((a, b) => b.startedAt.localeCompare(a.startedAt))
+    .map(({ path }) => path);
+  if (folder === undefined)
+    throw new UsageError(
+      `there are no results of "run" in ${places.join(' or ')}; if they are in another folder, add --since with it`,
+    );
+  const last = readResults(folder, 'not run');
+  const worse = mapWorseRuns(last.isGated ? compareFolders(readStoredBaseline([folder]), last) : undefined);
+  const red = getFinalResults(last.results).filter(
+    ({ outcome, run }) => outcome !== 'passed' || worse.has(run!),
+  );
+  const experiments = [...new Set(red.map(({ experiment }) => experiment))];
+  if (experiments.length === 0) throw new UsageError(`every run in ${folder} passed; remove --last-failed`);
+  say(`repeating what did not pass in ${folder}: ${shortenList(experiments.join(', '))}`);
+  return { suite: /^suite (\S+)$/.exec(last.what)?.[1], experiments };
+}

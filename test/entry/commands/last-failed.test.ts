@@ -1,0 +1,24 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { execute } from './execute.ts';
+
+// In a clone, the results are in the folder of the package.
+vi.mock('../../../src/base/installation.ts', async (load) => ({
+  ...(await load<object>()),
+  resultsFolder: 'results',
+}));
+
+const args = ['run', '--last-failed', '--dry-run'];
+
+test('repeats only what was red in the newest results', async () => {
+  enterProject({ 'kafka-chaos.yaml': 'max-outage: 15s' });
+  expect(await execute(args)).toMatchObject({ status: 64, stderr: expect.stringContaining('no results') });
+  cpSync(join(import.meta.dirname, '../../../results/reference/essentials'), 'results/night', {
+    recursive: true,
+  });
+  const { stdout } = await execute(args);
+  expect(stdout).toContain('broker-hangs kraft');
+  expect(stdout).not.toContain('broker-crashes');
+});
