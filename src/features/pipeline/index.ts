@@ -1,9 +1,9 @@
-/** A pipeline (`--pipeline`, `--input`): an application that reads one topic and writes another. */
+/** A pipeline (`--pipeline`, `--input`): an application that is judged by what becomes of its inputs. */
 import type { Feature } from '../feature.ts';
 import { answerPipeline } from './answer.ts';
 import { drawPipeline } from './draw.ts';
 import { events } from './events.ts';
-import { describePipelineFailure, explainDamage, explainSilence } from './failure.ts';
+import { describePipelineFailure, explainDamage, explainSilence, quoteErrors } from './failure.ts';
 import { checkPipeline, type MeasuredPipeline, pipeline as schema } from './measure/index.ts';
 import { listPipelineStatements } from './statements.ts';
 import { summarizePipeline } from './summary.ts';
@@ -23,12 +23,17 @@ const slowestInput = {
   role: 'outage',
   party: 'service',
 } as const;
+const apiOutage = { ...slowestInput, field: 'requests.longestMs', label: 'API accepted no request' } as const;
+const deadLetters = { field: 'deadLettered', label: 'valid inputs in the dead-letter topic' } as const;
 
 export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
   events,
   schema: schema.default(null),
   measure: checkPipeline,
-  metrics: ({ state, expect, problems, anyOrder, slowestMs, partitions }, { workload }) => [
+  metrics: (
+    { state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered },
+    { workload },
+  ) => [
     {
       field: 'silenceMs',
       label: 'pipeline without output',
@@ -39,6 +44,8 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
       }),
     },
     ...(slowestMs === undefined ? [] : [slowestInput]),
+    ...(requests === undefined ? [] : [apiOutage]),
+    ...(deadLettered === undefined ? [] : [deadLetters]),
     violation('lost', 'inputs lost by the pipeline'),
     guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
     violation('malformed', 'inputs with malformed output'),
@@ -48,15 +55,19 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
     ...(problems === null ? [] : [guarantee('violations', 'problems found by your check')]),
     ...(anyOrder ? [] : [violation('reordered', 'inputs reordered by the pipeline')]),
   ],
-  identity: (_, { pipeline }) => ({ pipeline: pipeline?.known ?? pipeline?.command }),
+  identity: (_, { pipeline }) => ({ pipeline: pipeline?.known ?? pipeline?.command ?? pipeline?.service }),
   statements: (pipeline, run, hasLimit) => ({ safety: listPipelineStatements(pipeline, run, hasLimit) }),
   explainUnmet(pipeline, { name, field }) {
     if (field !== 'violations') return undefined;
     if (pipeline.violations === null) return `could not check whether ${name}`;
     return describePipelineFailure(pipeline) ?? `expectation not met: ${name}`;
   },
-  causes: (pipeline, field) =>
-    ['silenceMs', 'slowestMs'].includes(field) ? explainSilence(pipeline) : explainDamage(pipeline),
+  causes(pipeline, field) {
+    if (field === apiOutage.field) return [];
+    return ['silenceMs', 'slowestMs'].includes(field)
+      ? explainSilence(pipeline)
+      : [...explainDamage(pipeline), ...quoteErrors(pipeline).slice(0, 1)];
+  },
   hasOwnRecords: true,
   summary: (pipeline, run) => ({ own: summarizePipeline(pipeline, run) }),
   answer: (pipeline) => ({ subject: 'Pipeline', ...answerPipeline(pipeline) }),

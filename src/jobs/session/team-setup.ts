@@ -24,7 +24,11 @@ import { fitDemonstration } from '../risks/demonstrations.ts';
 export const defaultPlannedOutageMs = 10_000;
 
 /** The options of a command, with the values of the project file. */
-export type SetupOptions = WorkloadOptions & { suite?: string | undefined; faultIn?: string[] | undefined };
+export type SetupOptions = WorkloadOptions & {
+  suite?: string | undefined;
+  faultIn?: string[] | undefined;
+  security?: string | undefined;
+};
 
 export interface TeamSetup {
   /** The broker configuration and the topics. */
@@ -118,10 +122,15 @@ function listUnusedParts(command: string, options: SetupOptions, project: Projec
     command === 'watch'
       ? 'not named in the section "watch" of the project file'
       : 'the project file does not start it with these options';
-  const lacksService = isUnused('app') && (options.input ?? options.appHealth) === undefined;
+  const lacksService =
+    ['app', 'compose'].some(isUnused) && (options.input ?? options.appHealth) === undefined;
+  const lacksLogin = options.compose !== undefined && /SSL|SASL/i.test(`${options.security}`);
   const lacksClients = isUnused('client-config') || (isUnused('client') && options.client === undefined);
   return [
     ...(lacksService ? [{ subject: 'your service', reason }] : []),
+    ...(lacksLogin
+      ? [{ subject: 'the TLS and login of your service', reason: 'in Compose, it connects without them' }]
+      : []),
     ...(lacksClients ? [{ subject: 'your client settings', reason }] : []),
   ];
 }

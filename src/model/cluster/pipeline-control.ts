@@ -4,23 +4,39 @@ export interface AppInstance {
   /** undefined while it does not run. */
   pid(): number | undefined;
   /** Starts it, unless it runs. */
-  start(): void;
+  start(): void | Promise<void>;
   /**
    * Returns when it has ended, and whether it ran. It is killed after `graceMs`, and stays down until
    * `start`.
    */
   end(signal: 'SIGTERM' | 'SIGKILL', graceMs?: number): Promise<boolean>;
   /** @returns whether it runs */
-  signal(name: 'SIGSTOP' | 'SIGCONT'): boolean;
+  signal(name: 'SIGSTOP' | 'SIGCONT'): boolean | Promise<boolean>;
+}
+
+/** A record that a fault has written to the input partition `source`. */
+export interface OddInput {
+  id: string;
+  source: string;
+  offset: number;
 }
 
 export interface PipelineControl {
+  /** The topics that it reads. With inputs over HTTP, the topic behind the API; none if that is unknown. */
   input: readonly string[];
-  output: string;
+  /** The topics that it writes. */
+  output: readonly string[];
+  /**
+   * Writes to the first of `input` a record that no parser accepts, or a second copy of a recent input.
+   * @returns undefined if there is no such topic, or if Kafka has not acknowledged the record
+   */
+  sendOddInput(oddity: 'invalid' | 'repeated'): Promise<OddInput | undefined>;
   /** Its consumer group; undefined if it has none, or if that is unknown. */
   group: string | undefined;
   /** None for an application that kafka-chaos has not started. */
   instances: readonly AppInstance[];
+  /** The container that has its results, in a Compose project. */
+  store?: AppInstance | undefined;
   /** Whether the processes that get the signals of an instance were seen with a connection to a broker. */
   canSignal(instance: AppInstance): Promise<boolean>;
   /** Starts an instance. If others share the work with it, this returns when it has joined them. */

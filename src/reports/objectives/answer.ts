@@ -213,7 +213,9 @@ function createHeadline(
   const objectives = [
     maxOutageMs === undefined ? 'no limit for outages' : `no outage over ${formatDuration(maxOutageMs)}`,
     ...(plannedMs === undefined ? [] : [`none over ${formatDuration(plannedMs)} in a rolling restart`]),
-    ...(mayLose ? [] : ['nothing lost']),
+    ...(mayLose
+      ? []
+      : [runs.some(({ app, pipeline }) => app && !pipeline) ? 'no test record lost' : 'nothing lost']),
     ...(further === 0 ? [] : [pluralize(further, 'further limit')]),
   ];
   if (failed > 0) return `${missed} (${objectives.join(', ')})`;

@@ -10,8 +10,11 @@ import type { WorkloadFlags } from './shared-options.ts';
 const optionOf: Readonly<Record<string, string>> = {
   command: 'app',
   rate: 'inputRate',
+  recordHeaders: 'recordHeader',
   patienceMs: 'patience',
 };
+
+const splitNames = (text?: string): string[] | undefined => text?.split(',').map((name) => name.trim());
 
 function matchClient(pipeline: Pipeline, client = ''): Pipeline {
   const ofClient = pipelines.filter(
@@ -32,9 +35,19 @@ export function readPipelineFlags(
   { mayRunAlready = false } = {},
 ): (ofExperiment: Pipeline | undefined, defaultRate?: number) => { pipeline?: Pipeline } {
   const { pipeline: known, app: command, input, output, record, expect, anyOrder, instances } = flags;
+  const { outputCommand } = flags;
+  const result = output ?? outputCommand;
   const abortedInput = flags.abortedInput === false ? false : undefined;
   const given = {
+    compose: flags.compose,
+    service: flags.service,
+    store: flags.store,
     record,
+    recordKey: flags.recordKey,
+    recordHeaders: flags.recordHeader,
+    recordSchema: flags.recordSchema,
+    schemaRegistry: flags.schemaRegistry,
+    deadLetters: splitNames(flags.deadLetters),
     expect,
     anyOrder,
     instances,
@@ -43,15 +56,17 @@ export function readPipelineFlags(
     patienceMs: flags.patience,
   };
   const details = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
-  const isChosen = (known ?? input ?? output) !== undefined;
-  if (known !== undefined && (command ?? input ?? output) !== undefined)
+  const isChosen = (known ?? input ?? result) !== undefined;
+  if (known !== undefined && (command ?? input ?? result) !== undefined)
     throw new UsageError(
       '--pipeline selects a built-in application with its own topics, so it cannot be combined with --app, --input or --output',
     );
-  if ((input === undefined) !== (output === undefined))
-    throw new UsageError('--input and --output must be used together');
-  if (input !== undefined && command === undefined && !mayRunAlready)
-    throw new UsageError('--input requires --app with the command that starts your application');
+  if ((input === undefined) !== (result === undefined))
+    throw new UsageError('--input and --output must be used together; --output-command can replace --output');
+  if (input !== undefined && (command ?? flags.compose) === undefined && !mayRunAlready)
+    throw new UsageError(
+      '--input requires --app with the command that starts your application, or --compose',
+    );
   return (ofExperiment, defaultRate) => {
     if (!isChosen && ofExperiment === undefined) {
       if (Object.keys(details).length === 0) return {};
@@ -72,8 +87,9 @@ export function readPipelineFlags(
     const chosen = {
       known,
       command,
-      input: input?.split(',').map((name) => name.trim()),
-      output,
+      input: input?.includes('/') ? input : splitNames(input),
+      output: output?.includes(',') ? splitNames(output) : output,
+      outputCommand,
       instances: needed,
       rate: defaultRate,
     };

@@ -200,21 +200,46 @@ export const application = {
     'health check URL of your application; kafka-chaos polls it to measure outages of the application. The URL must return a success status only while the application works',
   ),
 };
-export const pipelineHeading = 'Your pipeline (from one topic to another):';
+export const pipelineHeading = 'Your pipeline (from a topic or an API to a topic or a store):';
 export const ownPipeline = {
   input: commaSeparated(
     text(
       '<topic>',
-      'the topic that your application reads; kafka-chaos writes test records with unique ids to it',
+      'the topic that your application reads, or the URL of its HTTP API; kafka-chaos sends test records with unique ids to it',
     ),
   ),
-  output: text(
-    '<topic>',
-    'the topic that your application writes; kafka-chaos checks that the id of every test record arrives there',
+  output: commaSeparated(
+    text(
+      '<topic>',
+      'the topics that your application writes; kafka-chaos checks that the id of every test record arrives there',
+    ),
+  ),
+  outputCommand: text(
+    '<command>',
+    `command that prints all results so far, one id in each line, such as psql -Atc 'select order_id from invoices'`,
+  ),
+  deadLetters: commaSeparated(
+    text(
+      '<topic>',
+      "your application's dead-letter topics; test records that arrive there are counted, and are not lost",
+    ),
   ),
   record: text(
     '<template>',
     `template for the test records, such as '{"id":"{id}","amount":5}'. You can also specify a file that contains a template, or a .ts file with functions that create input records and recognize them in the output topic`,
+  ),
+  recordKey: text('<key>', 'template for the key of the test records, such as {uuid} (default: {key})'),
+  recordHeader: list(
+    '<header>',
+    `header of the test records or HTTP requests, such as 'trace-id: {uuid}'. Can be repeated`,
+  ),
+  recordSchema: text(
+    '<file>',
+    'Avro or Protobuf schema with which --record is encoded, such as order.avsc or shop.proto#Order',
+  ),
+  schemaRegistry: text(
+    '<url>',
+    'schema registry that your application uses to read its input; it may start after Kafka',
   ),
   expect: option(
     '<guarantee>',
@@ -238,6 +263,15 @@ export const pipeline = {
     '<name>',
     'test a built-in pipeline instead of your own, such as streams (see "list pipelines")',
     oneOf(pipelineNames),
+  ),
+  compose: text(
+    '<file>',
+    'Compose file that starts your application, instead of --app; a separate copy of the project runs with the test cluster in the place of its broker',
+  ),
+  service: text('<name>', 'the service of the Compose file that faults kill, freeze and redeploy'),
+  store: text(
+    '<name>',
+    'the service of the Compose file that has the results, such as a database; --output-command runs in it, and faults can stop it',
   ),
   ...ownPipeline,
   instances: option(
