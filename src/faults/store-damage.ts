@@ -1,7 +1,8 @@
 /** What the faults of a pipeline's store have in common. */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import type { AppInstance } from '../model/cluster/pipeline-control.ts';
+import { waitUntil } from '../base/promises.ts';
+import type { AppInstance, PipelineControl } from '../model/cluster/pipeline-control.ts';
 import { hasFallenSilent } from './app-damage.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
@@ -29,21 +30,32 @@ export function storeFault<const Kind extends string>(options: {
       const { store } = pipeline;
       const pid = store.pid();
       let wasRunning = false;
+      let miss = 'the store had already exited';
       return await applyDamage(signal, {
         effect: `${kind} was applied`,
         async apply() {
           wasRunning = await apply(store);
         },
         timeoutMs: 10_000,
-        proveEffect: async () =>
-          wasRunning && (await hasFallenSilent(pipeline)) ? { of: 'store', pid } : undefined,
-        explainMiss: () =>
-          wasRunning
-            ? 'the pipeline still produces output without its store; check --store'
-            : 'the store had already exited',
+        async proveEffect() {
+          if (!wasRunning) return undefined;
+          miss = 'the pipeline still produces output without its store; check --store';
+          if (!(await hasFallenSilent(pipeline))) return undefined;
+          miss =
+            'your API accepts nothing without the store, so the service had no record to lose; to test the service, set --input to the topic that it reads';
+          return (await getsInputs(pipeline, signal)) ? { of: 'store', pid } : undefined;
+        },
+        explainMiss: () => miss,
         undo: async () => await undo(store),
         proveHealed: async () => (store.pid() === undefined ? undefined : { of: 'store', pid: store.pid() }),
       });
     },
   });
+}
+
+/** An API that needs the store itself leaves the service behind it idle. */
+async function getsInputs({ countAccepted }: PipelineControl, signal: AbortSignal): Promise<boolean> {
+  if (countAccepted === undefined) return true;
+  const before = countAccepted();
+  return await waitUntil(async () => countAccepted() > before, { atMostMs: 3_000, signal });
 }

@@ -27,6 +27,16 @@ test('the output of a sink is held back at its store', async () => {
   expect(listFaults(method).map(({ fault }) => fault)).toEqual(['pause-store', 'kill-app']);
 });
 
+test('behind an API, only the output topic is held back, so that the worker has records to lose', async () => {
+  const { method } = await equip('service-dies-before-output', {
+    compose: 'c.yaml',
+    service: 'worker',
+    input: 'http://api/orders',
+    output: 'invoices',
+  });
+  expect(listFaults(method)[0]!.with).toMatchObject({ topic: 'invoices' });
+});
+
 test.each([
   ['service-dies-before-output', { ...sink, app: './sink' }, 'only with --compose and --store'],
   ['app-wrong-password', { ...sink, compose: 'c.yaml', service: 'a', store: 'db' }, 'cannot hit them'],

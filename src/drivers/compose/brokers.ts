@@ -17,7 +17,7 @@ interface Listener {
 }
 
 const brokerImage = /^(kafka(-native)?|cp-(enterprise-)?kafka|cp-server|confluent-local|redpanda)$/;
-const brokerCommand = /kafka-server-start|\bredpanda start\b/;
+const brokerCommand = /kafka-server-start|\/etc\/kafka\/docker\/run|\/kafka\/run\.sh|\bredpanda start\b/;
 
 const getCommand = ({ entrypoint, command }: ComposeService): string =>
   [entrypoint ?? [], command ?? []].flat().join(' ');
@@ -70,7 +70,15 @@ function identifyCluster(service: ComposeService): string {
 /** @throws UsageError if the project has no Kafka that a test cluster can replace */
 export function findKafka({ services }: ComposeModel, file: string): ProjectKafka {
   const all = Object.entries(services);
-  const nodes = all.filter(([, service]) => isKafkaNode(service));
+  const candidates = all.filter(([, service]) => isKafkaNode(service));
+  // A shared env_file gives the settings of the broker to other services, too.
+  const certain = candidates.filter(([, service]) => isKafkaNode({ ...service, environment: {} }));
+  const nodes = candidates.filter(
+    ([, { image }]) =>
+      certain.length === 0 ||
+      brokerImage.test(getImageName({ image })) ||
+      certain.some(([, each]) => each.image === image),
+  );
   const brokers = nodes.filter(([, service]) => getSetting(service, 'PROCESS_ROLES') !== 'controller');
   const names = brokers.map(([name]) => name);
   if (names.length === 0)

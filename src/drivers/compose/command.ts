@@ -10,8 +10,11 @@ import type { ComposeModel } from './model.ts';
 let program: string[] | undefined;
 
 function findCompose(): string[] {
-  const isUsable = (command: string[]): boolean =>
-    Number(runSync([...command, 'version', '--short']).stdout?.match(/\d+/)?.[0]) >= 2;
+  const isUsable = (command: string[]): boolean => {
+    const { status, stdout } = runSync([...command, 'version', '--short']);
+    // Some builds call their version "dev".
+    return status === 0 && !/^v?1\./.test(stdout!);
+  };
   program ??= [['docker', 'compose'], ['docker-compose']].find(isUsable);
   if (program !== undefined) return program;
   throw new EnvironmentError('Docker Compose 2 or newer is not installed; install it to use a Compose file');
@@ -28,8 +31,14 @@ export function readComposeFile(file: string): ComposeModel {
   const files = [file, overrides.find(existsSync) ?? []].flat().flatMap((each) => ['--file', each]);
   const args = [...files, '--profile', '*', 'config', '--format', 'json'];
   const { status, stdout, stderr } = runSync([...findCompose(), ...args]);
-  if (status === 0) return { services: {}, ...JSON.parse(stdout!) };
-  throw new UsageError(`Compose cannot read ${file}: ${findComplaint(stderr ?? '')}`);
+  if (status !== 0) throw new UsageError(`Compose cannot read ${file}: ${findComplaint(stderr ?? '')}`);
+  const model: ComposeModel = { services: {}, ...JSON.parse(stdout!) };
+  // COMPOSE_PROFILES can come from the environment or from .env. The services that it selects always start.
+  if (Object.values(model.services).some(({ profiles }) => profiles !== undefined)) {
+    const { stdout: active } = runSync([...findCompose(), ...files, 'config', '--services']);
+    for (const name of active?.match(/\S+/g) ?? []) delete model.services[name]?.profiles;
+  }
+  return model;
 }
 
 /**

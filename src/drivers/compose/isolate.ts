@@ -4,8 +4,8 @@ import { statSync } from 'node:fs';
 import type { ProjectRequest } from '../../model/cluster/compose-project.ts';
 import { type ComposeModel, type ComposeService, listHostNames, type Mount } from './model.ts';
 
-/** Where the images of databases keep their data. */
-const dataFolder = /^\/(var\/lib|bitnami)\/|\/(pg)?data(\/db)?\/?$/;
+/** Where databases keep their data, and services their logs. */
+const dataFolder = /^\/(var\/(lib|opt|log)|bitnami)\/|\/((pg|ora|cockroach-)?data(\/db)?|logs?)\/?$/;
 /** A read-only mount does not prevent connections to a socket. */
 const socketPath = /\.sock$|^(\/var)?(\/run(\/.*)?|\/?)$/;
 

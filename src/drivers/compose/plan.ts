@@ -46,10 +46,7 @@ export function planProject(request: ProjectRequest, model = readOnce(request.fi
     services.has(name)
       ? [name, ...Object.keys(services.get(name)!.depends_on ?? {}).flatMap(withDependencies)]
       : [];
-  const profiles = [
-    ...(process.env.COMPOSE_PROFILES?.split(',') ?? []),
-    ...needed.flatMap((name) => services.get(name)!.profiles ?? []),
-  ];
+  const profiles = needed.flatMap((name) => services.get(name)!.profiles ?? []);
   const started = new Set<string>();
   const leftOut: string[] = [];
   for (const [name, own] of services) {

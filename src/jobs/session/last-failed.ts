@@ -33,7 +33,10 @@ export function findLastFailed(since: string | undefined, say: Say): LastFailed 
           () => {},
         ) ?? [],
     )
-    .filter(({ results }) => results.some(({ command }) => command?.startsWith('run ')))
+    .filter(
+      ({ what, results }) =>
+        what.startsWith('suite ') || results.some(({ command }) => command?.startsWith('run ')),
+    )
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt))
     .map(({ path }) => path);
   if (folder === undefined)

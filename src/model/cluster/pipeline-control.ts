@@ -43,6 +43,8 @@ export interface PipelineControl {
   join(instance: AppInstance): Promise<void>;
   /** Waits until a new input of each partition has come out. @returns whether that happened in time */
   untilFlowing(atMostMs: number): Promise<boolean>;
+  /** How many requests its API has accepted so far; missing if its inputs go to a topic. */
+  countAccepted?(): number;
   /** Waits until all inputs so far have come out. */
   untilDelivered?(atMostMs: number): Promise<void>;
 }

@@ -31,10 +31,16 @@ export function validatePipelineUse(
 const holdsOutput = ({ fault, with: { client, api, do: action } }: CheckedUse): boolean =>
   fault === 'request' && client === 'pipeline' && api === 'Produce' && action === 'lose-request';
 
-/** If the results go to a store, the store is held back instead of Produce requests. */
-export function aimAtStore(method: Step[], pipeline: Pipeline | undefined): Step[] {
+/** Holds back only the results: the store instead of Produce requests, and never the records of an API. */
+export function aimAtResults(method: Step[], pipeline: Pipeline | undefined): Step[] {
   const requests = listFaults(method).filter(({ fault }) => fault === 'request');
-  if (pipeline === undefined || !writesOnlyToStore(pipeline) || !requests.every(holdsOutput)) return method;
+  if (pipeline === undefined || !requests.every(holdsOutput)) return method;
+  if (!writesOnlyToStore(pipeline)) {
+    const [topic] = findEndpoint(pipeline.input) ? [pipeline.output].flat() : [];
+    return method.map((step) =>
+      topic && step.do === 'inject' && holdsOutput(step) ? { ...step, with: { topic, ...step.with } } : step,
+    );
+  }
   return method.map((step) => {
     if (step.do === 'inject' && holdsOutput(step))
       return { do: 'inject', fault: 'pause-store', with: {}, optional: false };
@@ -44,6 +50,13 @@ export function aimAtStore(method: Step[], pipeline: Pipeline | undefined): Step
 
 const writesOnlyToStore = ({ output, outputCommand }: Pipeline): boolean =>
   outputCommand !== undefined && output === undefined;
+
+/** The service takes requests and writes a topic, and no worker reads a topic in between. */
+function isOnlyApi({ input, outputCommand, service }: Pipeline): boolean {
+  const endpoint = findEndpoint(input);
+  if (endpoint === undefined || outputCommand !== undefined) return false;
+  return service === undefined || service === new URL(endpoint.url).hostname;
+}
 
 /** @returns why a fault of the method cannot hit this pipeline; undefined if all can */
 export function explainMissedPipeline(method: readonly Step[], pipeline: Pipeline): string | undefined {
@@ -55,7 +68,7 @@ export function explainMissedPipeline(method: readonly Step[], pipeline: Pipelin
     return 'the services of a Compose project connect without TLS and login, so the fault cannot hit them';
   if (parts.includes('store') && pipeline.store === undefined)
     return 'kafka-chaos can interrupt a store only with --compose and --store';
-  if (parts.includes('input') && findEndpoint(pipeline.input) && pipeline.outputCommand === undefined)
+  if (parts.includes('input') && isOnlyApi(pipeline))
     return 'kafka-chaos knows no topic that your service reads (name it in --input)';
   return undefined;
 }

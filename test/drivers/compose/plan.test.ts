@@ -62,6 +62,13 @@ test.each<[string, Services, object?]>([
   expect(() => plan(services, changes ?? {})).toThrow(message);
 });
 
+test('a service that shares the env_file of the broker is no broker', () => {
+  const environment = { KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092' };
+  expect(plan({ kafka: { ...kafka, environment }, app: { build: {}, environment } }).kafka.brokers).toEqual([
+    'kafka',
+  ]);
+});
+
 test('leaves out other profiles, and what cannot be kept apart and is not needed', () => {
   const { model, leftOut } = plan({ agent: { pid: 'host' }, debug: { profiles: ['debug'] }, cache: {} });
   expect(Object.keys(model.services)).toEqual(['app', 'cache']);

@@ -65,7 +65,9 @@ export async function controlContainer(
       pid = undefined;
       if (!(await readState()).Running) return false;
       isShutDown = signal === 'SIGTERM';
-      const ending = isShutDown ? container.stop({ t: Math.ceil(graceMs / 1_000) }) : container.kill();
+      // The service gets its own stop_grace_period, as in a real deployment.
+      const timeout = supervision ? {} : { t: Math.ceil(graceMs / 1_000) };
+      const ending = isShutDown ? container.stop(timeout) : container.kill();
       await ending.catch(ignoreStatus(304)).catch(ignoreStatus(409));
       await container.wait();
       return !(await readState()).Running;

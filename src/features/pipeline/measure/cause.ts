@@ -48,4 +48,6 @@ export interface CauseEvidence extends GroupHistory, HandlerHistory {
   isStuck: boolean;
   /** The topic behind the HTTP API, if it is known. */
   relay?: string | undefined;
+  /** Whether the inputs went to an API. */
+  isHttp?: boolean;
 }

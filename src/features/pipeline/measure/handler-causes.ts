@@ -11,8 +11,9 @@ const leadNs = 5_000 * nsPerMs;
  * an error. If it lost inputs only when it ended, it had committed them too early.
  */
 export function findStoreLosses(evidence: CauseEvidence): Cause[] {
-  const { storeOutages, interruptions, inputs, relay } = evidence;
-  const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || relay === undefined);
+  const { storeOutages, interruptions, inputs, isHttp } = evidence;
+  // The service is blamed only for inputs that are known to have reached it.
+  const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || !isHttp);
   const losses = storeOutages.flatMap(({ fromNs, toNs }) => {
     const { length } = lost.filter(({ sentNs }) => sentNs > fromNs - leadNs && sentNs < toNs);
     const resumedNs = inputs.find(({ sentNs, first }) => sentNs > toNs && first)?.first?.timeNs ?? Infinity;

@@ -210,6 +210,7 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
         stalls: gaps.filter(isStall),
         isStuck: state === 'stuck',
         relay: http?.relay,
+        isHttp: http !== undefined,
       };
       const deadLettered = inputs.filter(({ copies, isDeadLetter }) => copies === 0 && isDeadLetter).length;
       const oddInputs = odd.map(({ oddity, number, source, offset }) => {

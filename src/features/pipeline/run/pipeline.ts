@@ -171,6 +171,7 @@ export async function startPipeline(
     group,
     instances: app?.instances ?? [],
     store: runtime?.store,
+    ...(isHttp && { countAccepted: () => progress.listAcknowledged().length }),
     canSignal: async (instance) => (await app?.canSignal(instance)) ?? false,
     join: async (instance) => await app?.join(instance),
     untilFlowing: (atMostMs) => untilFlowing(parts, atMostMs),

@@ -104,6 +104,7 @@ export async function learnShape(parts: PipelineParts): Promise<string | undefin
   const listFull = (): string[] =>
     shapes.flatMap(([name, shape]) => (shape.listMissing(listValid()).length === 0 ? name : []));
   if (shapes.length > 1) {
+    await requireResultsInStore(parts, listValid());
     // One outlet can be slower than another.
     await waitUntil(async () => listFull().length === shapes.length, { atMostMs: sampleWithinMs, signal });
     if (listFull().length > 1) outputs.together.push(...listFull());
@@ -117,5 +118,19 @@ export async function learnShape(parts: PipelineParts): Promise<string | undefin
     `before any fault, ${formatCount(missing)} of ${pluralize(sample.length, 'input')} did not appear in ${outputs.name} within ${formatDuration(patienceMs)}; ` +
       'if the application filters these inputs, write a "leavesOut" function (--record). If it has a dead-letter topic, name it with --dead-letters. Otherwise, the application loses records even without a fault' +
       (count === 0 ? '' : `. For ${pluralize(count, 'record')}, ${(error as Error).message}`),
+  );
+}
+
+/** Otherwise the records in a topic would be enough to pass, although the store stays empty. */
+async function requireResultsInStore(
+  { outputs, patienceMs, signal }: PipelineParts,
+  sample: number[],
+): Promise<void> {
+  const shape = outputs.shapes.get(commandOutlet);
+  if (shape === undefined) return;
+  const hasAny = async (): Promise<boolean> => shape.listMissing(sample).length < sample.length;
+  if (await waitUntil(hasAny, { atMostMs: patienceMs, signal })) return;
+  throw new UsageError(
+    `before any fault, the output command printed no id of an input within ${formatDuration(patienceMs)}; check that it prints the field with the id`,
   );
 }

@@ -15,7 +15,7 @@ import { replicateTopics } from '../../../model/cluster/settings.ts';
 import { isPath } from '../../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import { loadRecord } from '../../../runner/experiment/pipeline-record.ts';
-import { aimAtStore } from '../../../runner/experiment/pipeline-use.ts';
+import { aimAtResults } from '../../../runner/experiment/pipeline-use.ts';
 import {
   fitToLimit,
   lightRates,
@@ -112,7 +112,7 @@ export async function readWorkloadFlags(
     });
   const addWorkload = (experiment: Experiment): Experiment => {
     const added = addClients(experiment);
-    return { ...added, method: aimAtStore(added.method, added.workload.pipeline) };
+    return { ...added, method: aimAtResults(added.method, added.workload.pipeline) };
   };
   return { addWorkload, clients: applications.map((each) => each.client), notChecked };
 }
