@@ -1,11 +1,15 @@
 /** From the numbers of a run to the verdict, the table and the gate. */
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compareFolders, isWorse } from '../../../src/judge/analysis/compare/compare.ts';
+import { advanceBaseline } from '../../../src/judge/analysis/gate/baseline.ts';
+import { emptyBaseline } from '../../../src/judge/analysis/gate/read-baseline.ts';
 import { decideRun } from '../../../src/judge/results/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
 import type { Topic } from '../../../src/judge/results/fragile-topics.ts';
 import { addObjectives } from '../../../src/judge/results/objectives/expectations.ts';
 import type { Objectives } from '../../../src/judge/results/objectives/schema.ts';
+import { readResults } from '../../../src/judge/results/read-results.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
 import { listWorsened } from '../../../src/reports/compare/worsened.ts';
 import { answerObjectives } from '../../../src/reports/objectives/answer.ts';
@@ -32,7 +36,14 @@ const night = (run: Run) =>
     literalResult({ run, outcome: run.outcome }),
     literalResult({ index: 1, experiment: 'other', run: judge(0) }),
   ]);
-const rowOf = (run: Run) => answerObjectives(night(run))!.rows[0]!;
+/** With the causes to which it refers. */
+function rowOf(run: Run) {
+  const { rows, causes } = answerObjectives(night(run))!;
+  return {
+    ...rows[0]!,
+    reasons: [...causes.flatMap(({ text, details }) => [text, ...details.slice(0, -1)]), ...rows[0]!.reasons],
+  };
+}
 
 function withTopics(...topics: Partial<Topic>[]): Partial<Run> {
   const none = { partitions: 0, forMs: 0 };
@@ -53,7 +64,7 @@ function withTopics(...topics: Partial<Topic>[]): Partial<Run> {
 test('the limit does not follow a longer session timeout, and the answer names that setting', () => {
   const predicted = { atMostMs: 20_200, because: '', setting: 'broker.session.timeout.ms=16000' };
   expect(summaryMd(night(judge(16_400, { predicted })))).toMatch(
-    /1 of 2 failures is within your objectives.*❌ \| kill-leader \| 16.4 s \| .*broker.session.timeout.ms=16000/s,
+    /1 of 2 failures misses your objectives.*1\. .*broker.session.timeout.ms=16000.*❌ \| kill-leader \| 16.4 s \| see 1/s,
   );
 });
 
@@ -76,7 +87,10 @@ test.each([
     outcome: 'failed',
     reasons: [expect.stringContaining(reason)],
   });
-  expect(rowOf(judge(9_000, changes, accept({ topics: ['aud*'] })))).toMatchObject({ isAccepted: true });
+  expect(answerObjectives(night(judge(9_000, changes, accept({ topics: ['aud*'] }))))).toMatchObject({
+    outcome: 'passed',
+    notes: expect.arrayContaining(['Accepted: outages of aud* (known).']),
+  });
 });
 
 test('an outage that only the healing ends fails without any limit', () => {
@@ -103,8 +117,8 @@ test('the row of repeated runs shows the longest of their outages', () => {
 
 test('any measure can have a limit, and a limit that nothing measured is named', () => {
   const limits = { 'recovery.fullIsrMs': 10_000, 'load.before.p99Ms': 5 };
-  const { rows, notes } = answerObjectives(night(judge(9_000, {}, { limits })))!;
-  expect(rows[0]!.reasons.join()).toContain('measured 16.3 s, expected ≤ 10.0 s');
+  const { causes, notes } = answerObjectives(night(judge(9_000, {}, { limits })))!;
+  expect(causes[0]!.text).toContain('measured 16.3 s, expected ≤ 10.0 s');
   expect(notes).toContain('Not checked: your limit for load.before.p99Ms, which no run measured.');
 });
 
@@ -136,6 +150,43 @@ test('a new acceptance turns the night green, but an old one excuses no further 
   expect(isWorse(compare(accepted(30_000), accepted(60_000)))).toBe(true);
 });
 
+test('a newly accepted topic does not excuse a longer outage', () => {
+  const limit = { maxOutageMs: 30_000 };
+  const tonight = judge(28_000, withTopics({}), { ...limit, ...accept({ topics: ['audit'] }) });
+  expect(isWorse(compare(judge(9_700, {}, limit), tonight))).toBe(true);
+});
+
+test('a known loss that grows is worse', () => {
+  const losing = (lost: number) => judge(9_000, { safety: { ...literalRun().safety, lost } });
+  expect([150, 782].map((lost) => isWorse(compare(losing(113), losing(lost))))).toEqual([false, true]);
+});
+
+test('a known miss that grows is worse if the repetition agrees, although such outages vary by chance', () => {
+  const missing = (...all: number[]) =>
+    literalResults(
+      all.map((ms, index) =>
+        literalResult({ index, n: index + 1, outcome: 'failed', run: judge(ms, { variesByChance: true }) }),
+      ),
+    );
+  const nights = [missing(88_000), missing(88_000, 25_000), missing(88_000, 87_000)];
+  expect(nights.map((each) => isWorse(compareFolders(missing(24_700), each)))).toEqual([false, false, true]);
+});
+
+test.each([
+  ['grows by 4 % a night', (n: number) => 10_000 * 1.04 ** n, true],
+  ['only varies', (n: number) => 10_000 + ((n * 7) % 5) * 500, false],
+])('an outage that %s', (_, lengthOf, isNoticed) => {
+  let baseline = emptyBaseline;
+  const verdicts = Array.from({ length: 20 }, (_, n) => {
+    const tonight = night(judge(Math.round(lengthOf(n)), {}, { maxOutageMs: 60_000 }));
+    const isRed = isWorse(compareFolders(baseline, tonight));
+    baseline = advanceBaseline(baseline, tonight);
+    return isRed;
+  });
+  expect(verdicts.slice(0, 7)).not.toContain(true);
+  expect(verdicts.slice(13)).toEqual(Array(7).fill(isNoticed));
+});
+
 test("records that the team's producer gave up on are dropped, and not lost", () => {
   const safety = { lost: 0, dropped: 17, duplicates: 0, reordered: 0 };
   const clients = { java: { ...literalRun(), longestSendMs: 5_000, safety } };
@@ -144,4 +195,15 @@ test("records that the team's producer gave up on are dropped, and not lost", ()
     expect.stringContaining('delivery.timeout.ms'),
   ]);
   expect(judge(9_000, { clients }).outcome).toBe('passed');
+});
+
+test('the answer begins with the lost records, and names each cause once', () => {
+  const { headline, causes, rows } = answerObjectives(
+    readResults(join(import.meta.dirname, '../../../results/reference/essentials')),
+  )!;
+  expect(headline).toMatch(/^5 of 13 failures miss your objectives: the pipeline lost 113/);
+  expect(causes.filter(({ text }) => text.includes('socket.timeout.ms'))).toMatchObject([
+    { labels: expect.arrayContaining(['broker-hangs', 'broker-is-cut-off']) },
+  ]);
+  expect(rows.filter(({ reference }) => reference !== '')).toHaveLength(5);
 });

@@ -10,8 +10,9 @@ const overlap = (a: Span, b: Span): boolean => a.fromNs < b.toNs && b.fromNs < a
  * an error. If it lost inputs only when it ended, it had committed them too early.
  */
 export function findStoreLosses(evidence: CauseEvidence): Cause[] {
-  const { storeOutages, interruptions, inputs, relay } = evidence;
-  const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || relay === undefined);
+  const { storeOutages, interruptions, inputs, isHttp } = evidence;
+  // The service is blamed only for inputs that are known to have reached it.
+  const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || !isHttp);
   if (storeOutages.length === 0) return [];
   // The service held a lost input at some time before the next input of its partition came out.
   const held = lost.map(({ source, sentNs, offset }): Span => {
