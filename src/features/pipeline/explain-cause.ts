@@ -65,7 +65,7 @@ function explainKind(cause: Cause): Explanation {
     case 'commit-before-store':
       return {
         summary: 'offsets are committed before the result is in the store',
-        evidence: `offsets are committed before the result is in the store: an instance ended while the store was away, and the next one skipped ${inputs}`,
+        evidence: `offsets are committed before the result is in the store: when an instance ended, ${source === undefined ? `the store was away, and the next instance skipped ${inputs}` : offsets}`,
         advice:
           'Commit an offset only after the store has confirmed the write. Set enable.auto.commit=false, or in librdkafka enable.auto.offset.store=false.',
       };

@@ -38,6 +38,12 @@ test.each([
   expect(listCauses(copies, { storeOutages: [span(10, 20), span(30, 40)], interruptions })).toEqual(causes);
 });
 
+test('an early commit of a sink gets the advice for a store', () => {
+  const interruptions = [{ instance: 1, by: 'SIGKILL' as const, ...span(35, 35) }];
+  const commits = [{ source: 'orders-0', offset: 31 } as never];
+  expect(listCauses({ 30: 0 }, { interruptions, commits })).toEqual(['commit-before-store']);
+});
+
 test('an invalid record is the cause only if the service has not passed it', () => {
   const stuckWith = (offset: number) =>
     listCauses(

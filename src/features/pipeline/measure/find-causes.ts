@@ -49,7 +49,10 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
     ...findInvalidRecords(evidence),
     ...findStoreLosses(evidence),
     ...findRepeatedWrites(evidence),
-    ...findEarlyCommits(evidence),
+    // The advice for a topic, which is to use transactions, does not help with a store.
+    ...findEarlyCommits(evidence).map(
+      (cause): Cause => (evidence.hasStore ? { ...cause, kind: 'commit-before-store' } : cause),
+    ),
     ...findMissingCommits(evidence),
     ...findRemovedMembers(evidence),
     ...findStoppedConsumer(evidence),
@@ -62,6 +65,7 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
     // The crashes at an invalid record explain whatever else happens to the group.
     if (has('invalid-record')) return kind === 'invalid-record' || kind === 'early-answer';
     if (kind === 'not-idempotent') return isExactlyOnce;
+    if (kind === 'commit-before-store' && has('swallowed-error')) return false;
     if (kind === 'early-commit' && has('swallowed-error', 'commit-before-store')) return false;
     if (kind === 'consumer-stopped' || kind === 'early-answer') return true;
     if (faults.ofCluster) return false;
