@@ -1,17 +1,17 @@
 /** The whole check of a pipeline, with topics in memory and a simulated clock. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { sendHttp } from '../../../src/base/send-http.ts';
 import type { Oddity } from '../../../src/features/pipeline/events.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import { type PipelineOptions, startPipeline } from '../../../src/features/pipeline/run/pipeline.ts';
 import type { PipelineRecord } from '../../../src/features/pipeline/run/records.ts';
+import { sendHttp } from '../../../src/features/pipeline/run/send-http.ts';
 import { openTopic } from '../../../src/features/pipeline/run/topics.ts';
 import { describePipeline } from '../../../src/features/pipeline/statements.ts';
 import { followTopic } from '../../../src/kafka/requests/follow-topic.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
 
-vi.mock('../../../src/base/send-http.ts');
+vi.mock('../../../src/features/pipeline/run/send-http.ts');
 vi.mock('../../../src/kafka/requests/follow-topic.ts');
 vi.mock('../../../src/kafka/requests/keyed-producer.ts', { spy: true });
 vi.mock('../../../src/features/pipeline/run/topics.ts', { spy: true });

@@ -1,5 +1,5 @@
 /** Where the inputs of a pipeline go: to its topics, or to its HTTP API. */
-import { describeRequestError, describeResponse, sendHttp } from '../../../base/send-http.ts';
+
 import type { Attempt } from '../../../kafka/requests/attempt.ts';
 import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { namePartition } from '../../../kafka/requests/partitions.ts';
@@ -7,6 +7,7 @@ import type { Access } from '../../../model/cluster/access.ts';
 import type { Endpoint } from '../endpoint.ts';
 import type { ServiceReach } from './reach.ts';
 import type { PipelineRecord, RecordFormat } from './records.ts';
+import { describeRequestError, describeResponse, sendHttp } from './send-http.ts';
 import type { PipelineTopic } from './topics.ts';
 
 type InputRecord = PipelineRecord & { topic: string };

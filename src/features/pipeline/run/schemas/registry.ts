@@ -1,14 +1,9 @@
 /** Gets the id of a schema from a registry with Confluent's API. */
 import { EnvironmentError, UsageError } from '../../../../base/errors.ts';
 import { waitUntil } from '../../../../base/promises.ts';
-import {
-  describeRequestError,
-  describeResponse,
-  type HttpResponse,
-  sendHttp,
-} from '../../../../base/send-http.ts';
 import { formatDuration } from '../../../../base/text/words.ts';
 import type { ServiceReach } from '../reach.ts';
+import { describeRequestError, describeResponse, type HttpResponse, sendHttp } from '../send-http.ts';
 import type { RecordSchema, SchemaFile } from './schema.ts';
 
 export interface Registry {

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
-import { maskText } from './secrets/mask-text.ts';
-import { formatDuration, shortenText } from './text/words.ts';
+import { maskText } from '../../../base/secrets/mask-text.ts';
+import { formatDuration, shortenText } from '../../../base/text/words.ts';
 
 interface HttpRequest {
   method: string;
