@@ -54,6 +54,7 @@ const groups: Record<string, Step[]> = {
   teams: [setUp, ['live tests of the example teams', vitest('teams')]],
   services: [setUp, ['live tests of services', vitest('services')]],
   load: [setUp, ['live tests under load', vitest('load')]],
+  records: [setUp, ['live tests of schemas, dead letters and an outbox', vitest('records')]],
   regions: [setUp, ['live tests of MirrorMaker', vitest('regions')]],
   upgrades: [setUp, ['live tests of upgrades', vitest('upgrades')]],
   attached: [setUp, ['live tests of attached clusters', vitest('attached')]],
