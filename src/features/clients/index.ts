@@ -58,7 +58,10 @@ export const clients: Feature<Record<string, z.output<typeof client>>> = {
     ]),
   explainUnmet(clients, { field }) {
     const name = /^(.+)\.safety\.dropped$/.exec(field)?.[1];
-    return name === undefined ? undefined : describeDropped(name, clients[name]!)[0];
+    const dropped = name && clients[name]?.safety.dropped;
+    return dropped
+      ? `${name} dropped ${pluralize(dropped, 'record')}: it gave up before Kafka's acknowledgement`
+      : undefined;
   },
   causes: (_, field) =>
     field.endsWith('.safety.dropped')
@@ -66,22 +69,8 @@ export const clients: Feature<Record<string, z.output<typeof client>>> = {
           'raise its retries and delivery.timeout.ms (message.timeout.ms in librdkafka) until they outlast the outage',
         ]
       : [],
-  summary: (clients) => ({
-    records: [
-      row(
-        'dropped',
-        'Dropped',
-        Object.entries(clients).flatMap((each) => describeDropped(...each)),
-      ),
-    ],
-  }),
   identity: (_, { applications }) => ({ applications: applications.map((each) => each.client).join(', ') }),
 };
-
-const describeDropped = (name: string, { safety: { dropped } }: z.output<typeof client>): string[] =>
-  dropped
-    ? [`${name} dropped ${pluralize(dropped, 'record')}: it gave up before Kafka acknowledged them`]
-    : [];
 
 /** The kafkajs group that every run has is stored here, too, but is measured with the test topic. */
 export const groups: Feature<Groups> = {

@@ -66,7 +66,11 @@ export async function readCluster(wanted: WantedCluster, say: Say): Promise<Read
 }
 
 /** Brokers report neither their exact version nor their storage. */
-async function readStrimzi(kubectl: Kubectl, name: string, say: Say): Promise<StrimziCluster | undefined> {
+export async function readStrimzi(
+  kubectl: Kubectl,
+  name: string,
+  say: Say,
+): Promise<StrimziCluster | undefined> {
   const { pools } = await listParts(kubectl, name).catch((error: Error) => {
     say(`the node pools could not be read: ${error.message}`);
     return { pools: [] };

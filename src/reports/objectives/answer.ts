@@ -83,7 +83,9 @@ export function answerObjectives({
     outcome: getSuiteOutcome(results),
     headline:
       createHeadline(rows, runs, causes) +
-      (listMissedRisks(assessment).length > 0 && causes.length === 0 ? ', apart from the risks above' : ''),
+      (listMissedRisks(assessment).length > 0 && getSuiteOutcome(results) === 'passed'
+        ? ', apart from the risks above'
+        : ''),
     causes,
     parties: parties.map((party) => partyNames[party]),
     rows,
@@ -115,7 +117,10 @@ function createRow(
   parties: readonly Party[],
   causes: readonly AnswerCause[],
 ): AnswerRow {
-  const numbers = causes.flatMap(({ labels }, i) => (labels.includes(label) ? i + 1 : []));
+  const references = [
+    ...(worst.outcome === 'failed' ? (worst.run?.objectives?.risks?.triggered ?? []) : []),
+    ...causes.flatMap(({ labels }, i) => (labels.includes(label) ? i + 1 : [])),
+  ];
   const { experiment, outcome, run } = worst;
   const accepted = run === undefined ? [] : listUsedAcceptances(run).filter((each) => !isOnlyForTopics(each));
   const passed = repeats.filter((each) => each.outcome === 'passed').length;
@@ -124,13 +129,13 @@ function createRow(
     each === worst || each.outcome !== 'inconclusive' ? (each.run ?? []) : [],
   );
   const listProblems = (): string[] => [
-    ...(numbers.length > 0 ? [] : [`${outcome}: ${explainOutcome(worst)}`]),
+    ...(references.length > 0 ? [] : [`${outcome}: ${explainOutcome(worst)}`]),
     ...(passed === 0 ? [] : [`${passed} of ${repeats.length} runs passed`]),
   ];
   return {
     experiment,
     label,
-    reference: numbers.length === 0 ? '' : `see ${numbers.join(', ')}`,
+    reference: references.length === 0 ? '' : `see ${references.join(', ')}`,
     outcome,
     isAccepted: outcome === 'passed' && accepted.length > 0,
     outages: parties.map((party) => formatLongestOutage(measured, party)),

@@ -43,7 +43,10 @@ export function listMisses(run: Run): Miss[] {
     ),
   );
   const limits = listLimits(run);
-  const failed = run.expectations.filter(({ outcome }) => outcome === 'failed');
+  // The computed risks have a list of their own.
+  const failed = run.expectations.filter(
+    ({ outcome, measure }) => outcome === 'failed' && measure !== 'risks.triggered',
+  );
   const outages = listJudgedOutages(run).filter(
     ({ measure }) =>
       failed.some((each) => each.measure === measure) &&

@@ -1,11 +1,18 @@
 import { ResponseError } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
 import { copiedPaths, copyCluster, describeCopiedCluster } from '../../../src/jobs/init/copy-cluster.ts';
-import { type ReadCluster, type ReadTopic, readContents } from '../../../src/jobs/init/read-cluster.ts';
+import {
+  type ReadCluster,
+  type ReadTopic,
+  readContents,
+  readStrimzi,
+} from '../../../src/jobs/init/read-cluster.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readTopics } from '../../../src/kafka/setup/topics-file.ts';
-import { createTopology, type Topology } from '../../../src/model/cluster/topology.ts';
+import { createTopology, findNodes, type Topology } from '../../../src/model/cluster/topology.ts';
 import { apiKeys, clusterOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
+import { printPools } from '../risks/files.ts';
 
 const topology: Topology = createTopology('kraft', { brokers: 3, controllers: 5, zookeepers: 0, zones: 3 });
 
@@ -179,4 +186,14 @@ test('a login that may read only the settings of topics keeps their inherited mi
   );
   const { read } = copy(await readContents(admin, []));
   expect(readTopics(read('topics'))).toMatchObject([{ config: { 'min.insync.replicas': '2' } }]);
+});
+
+test("the version, the quorum and the storage come from Strimzi's resources", async () => {
+  const resources = printPools([1, 'controller', 'ephemeral'], [3, 'broker', 'persistent-claim']);
+  const [kafka, ...items] = parseAllDocuments(resources).map((each) => each.toJS());
+  const run = async ([, what]: string[]) => JSON.stringify(what!.endsWith('/main') ? kafka : { items });
+  const strimzi = await readStrimzi({ run } as never, 'main', () => {});
+  const onlyBrokers = { ...topology, nodes: findNodes(topology, 'broker') };
+  expect(copy({ strimzi, topology: onlyBrokers }).original).toMatchObject({ version: '4.4.0', voters: 1 });
+  expect(strimzi?.pools).toMatchObject([{ isEphemeral: true }, { isEphemeral: false }]);
 });

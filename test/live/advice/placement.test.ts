@@ -12,13 +12,14 @@ import { enterProject } from '../../jobs/config/project/in-project.ts';
 import { placeAtRandom } from '../../jobs/risks/files.ts';
 import { docker } from '../engine.ts';
 import { execute } from '../program.ts';
+import { linkLibrdkafka } from '../teams/copy-team.ts';
 
 const topics = placeAtRandom(91, { topics: 24, partitions: 9, brokers: 6 });
 const partitions = topics.flatMap(({ name, replicas }) => replicas.map((_, index) => [name, index] as const));
 
 /** Sends one record to each partition with librdkafka. */
 async function findUnwritable(servers: readonly string[]): Promise<string[]> {
-  const { KafkaJS } = createRequire(import.meta.url)(librdkafkaPackage);
+  const { KafkaJS } = createRequire(`${process.cwd()}/`)(librdkafkaPackage);
   const producer = new KafkaJS.Kafka().producer({
     'bootstrap.servers': servers.join(),
     acks: -1,
@@ -68,6 +69,8 @@ test.each([
 ] as const)(
   'in %s, exactly the predicted partitions refuse writes, also after the reassignment',
   async (mode, own) => {
+    enterProject({});
+    await linkLibrdkafka('.');
     const broker = { 'min.insync.replicas': '2', ...own };
     await using cluster = await startCluster({ mode, brokers: 6, zones: 3, settings: { broker } });
     await using admin = openAdmin(cluster.access, 'placement');
@@ -93,7 +96,6 @@ test.each([
       return found;
     };
 
-    enterProject({});
     const { stdout } = await execute(['init', cluster.bootstrapServers[0]!]);
     console.log(stdout);
     expect(stdout).toContain('✗ rack-placement');

@@ -12,7 +12,7 @@ export const weaknesses: Partial<Record<Measure, (run: MeasuredRun) => string>> 
       ([cause, same]) => `${nameTopics(same, run)} cannot be written to while a broker is down (${cause})`,
     ).join('; '),
   'risks.triggered': ({ objectives }) =>
-    `your own cluster does not survive this failure; see ${objectives?.risks?.triggered.join(' and ')} under the computed risks`,
+    `your own cluster does not survive this failure (${objectives?.risks?.triggered.join(', ')})`,
   'outages.untilHealed': (run) =>
     `${shortenList(listUnavailableUntilHealed(run).join(', '))} stayed unavailable until the fault was healed${explainStandstill(run)}`,
 };

@@ -31,7 +31,7 @@ export function overview(data: PageData): HTMLElement {
     'div',
     heading(data),
     tradeoff !== undefined && sweepSection(tradeoff),
-    risks?.state === 'open' && risksSection(risks),
+
     objectives !== undefined && objectivesSection(objectives),
     risks !== undefined && risks.state !== 'open' && risksSection(risks),
     outcomeShares(data),
@@ -50,7 +50,16 @@ function alertSection(alerts: Table): HTMLElement {
   return section(title, ...notes.map((note) => aside(note)), table(alerts, heads.length > 3 ? 'matrix' : ''));
 }
 
-function heading({ what, startedAt, seed, parallel, results, previous, leftOut }: PageData): HTMLElement {
+function heading({
+  what,
+  startedAt,
+  seed,
+  parallel,
+  results,
+  previous,
+  risks,
+  leftOut,
+}: PageData): HTMLElement {
   const tookMs = results.reduce((sum, result) => sum + result.tookMs, 0);
   const versions = [...new Set(results.map(({ kafkaVersion }) => kafkaVersion))].toSorted();
   const facts = [
@@ -65,6 +74,7 @@ function heading({ what, startedAt, seed, parallel, results, previous, leftOut }
     'header',
     h('h1', shortenList(what)),
     h('p', { class: 'under' }, facts.join(' · ')),
+    risks?.state === 'open' && risksSection(risks),
     previous !== null && gateAnswer(previous),
     leftOut.length > 0 && aside(`To keep this file small, it leaves out ${leftOut.join(', ')}.`),
   );
