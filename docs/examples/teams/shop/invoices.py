@@ -28,8 +28,12 @@ def write_invoices(producer: Producer, orders: list[Message]) -> None:
     """Returns when Kafka has acknowledged every invoice, and raises KafkaException if one has failed."""
     results = []
     for message in orders:
-        order = json.loads(message.value())
-        invoice = json.dumps({"order": order["id"], "cents": order["cents"]})
+        try:
+            order = json.loads(message.value())
+            invoice = json.dumps({"order": order["id"], "cents": order["cents"]})
+        except (ValueError, KeyError, TypeError) as error:
+            print(f"skipping the invalid order at offset {message.offset()}: {error}", file=sys.stderr)
+            continue
         producer.produce("invoices", invoice, message.key(), on_delivery=lambda error, _: results.append(error))
     producer.flush()
     for error in results:
