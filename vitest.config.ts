@@ -76,7 +76,8 @@ export default defineConfig({
       live('faults', ['test/live/faults/*.test.ts']),
       // Printed advice, followed to the letter, and the sweeps and objectives that it is based on.
       live('advice', ['test/live/advice/*.test.ts']),
-      // The example teams, with every main command of the installed package. One test runs all of `essentials`.
+      // The example teams, with every main command of the installed package. One test runs all of
+      // `essentials`.
       {
         test: {
           ...live('teams', ['test/live/teams/*.test.ts']).test,

@@ -1,4 +1,6 @@
-/** Makes a copy of a Compose project that shares no name, port, network or writable data with the original. */
+/**
+ * Makes a copy of a Compose project that shares no name, port, network or writable data with the original.
+ */
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import type { ProjectRequest } from '../../model/cluster/compose-project.ts';

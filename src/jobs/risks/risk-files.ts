@@ -30,7 +30,7 @@ export function writeRiskFiles(folder: string, assessment: FullAssessment): stri
   });
 }
 
-/** For `kafka-reassign-partitions.sh --reassignment-json-file`. */
+/** For `kafka-reassign-partitions.sh`. */
 function formatReassignment({ risks }: FullAssessment): string | undefined {
   const lines = risks
     .filter(isOpenRisk)

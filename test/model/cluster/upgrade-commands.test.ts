@@ -13,8 +13,8 @@ const known = [
   ...texts.map((text) => text.replace(/ (--bootstrap-server )?HOST:\d+/, '')),
 ].toSorted((a, b) => b.length - a.length);
 const files = globSync(['README.md', 'docs/**/*.{md,yml,yaml}', 'src/**/*.ts'], { cwd: root }).filter(
-  // The list itself, and the classes behind the tools.
-  (file) => !/(upgrade-commands|procedures\/tools)\.ts$/.test(file),
+  // The list itself, the classes behind the tools, and the health check of an example's own broker.
+  (file) => !/(upgrade-commands|procedures\/tools)\.ts$|\/compose\.yaml$/.test(file),
 );
 
 /** Of the tools. Another word after a command is prose. */

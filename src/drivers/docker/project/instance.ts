@@ -1,4 +1,7 @@
-/** Kills, freezes and restarts a container of a Compose project. Every answer is the state that the engine reports. */
+/**
+ * Kills, freezes and restarts a container of a Compose project. Every answer is the state that the engine
+ * reports.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type Docker from 'dockerode';
 import type { AppInstance } from '../../../model/cluster/pipeline-control.ts';
@@ -14,7 +17,9 @@ interface Supervision {
 
 const restartAfterMs = 1_000;
 
-/** Starts the container, unless it runs. With `supervision`, it is also started after each of its own exits. */
+/**
+ * Starts the container, unless it runs. With `supervision`, it is also started after each of its own exits.
+ */
 export async function controlContainer(
   first: Docker.Container,
   supervision?: Supervision,

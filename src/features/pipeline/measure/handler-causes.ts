@@ -1,4 +1,6 @@
-/** Causes in the code that handles a record: what it does with an error of its store, and with an odd record. */
+/**
+ * Causes in the code that handles a record: what it does with an error of its store, and with an odd record.
+ */
 import type { Span } from '../../../model/history/measures/time.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
 import type { JudgedInput } from './ledger.ts';

@@ -12,11 +12,15 @@ type Output = EventOf<'output'>;
 export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   /** Missing without an acknowledgement. */
   offset?: number | undefined;
-  /** Whether it was sent over HTTP, and `source`, `key` and `offset` are those in the topic behind the API. */
+  /**
+   * Whether it was sent over HTTP, and `source`, `key` and `offset` are those in the topic behind the API.
+   */
   isRelayed?: boolean;
   /** Whether it appeared in a dead-letter topic. */
   isDeadLetter?: boolean;
-  /** How often it came out, in the outlet with the most copies; 0 while it is missing in a required outlet. */
+  /**
+   * How often it came out, in the outlet with the most copies; 0 while it is missing in a required outlet.
+   */
   copies: number;
   first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key' | 'outlet' | 'sinceNs'>;
   /** When it came out for the second time. */

@@ -45,7 +45,9 @@ export function createIds(prefix: string): Ids {
   };
 }
 
-/** What the bytes can mean: the first may belong to the previous field, and zigzag encoding doubles a value. */
+/**
+ * What the bytes can mean: the first may belong to the previous field, and zigzag encoding doubles a value.
+ */
 function readVarint(bytes: string): number[] {
   return [bytes, bytes.slice(1)]
     .map((each) => Buffer.from(each, 'latin1').reduceRight((value, byte) => value * 128 + (byte & 127), 0))

@@ -11,7 +11,9 @@ export interface PipelineParts {
   app?: Instances | undefined;
   inputs: Inputs;
   outputs: Outputs;
-  /** Whether the inputs are HTTP requests. Then there are no input topics, and their partitions are unknown. */
+  /**
+   * Whether the inputs are HTTP requests. Then there are no input topics, and their partitions are unknown.
+   */
   isHttp: boolean;
   inputTopics: readonly PipelineTopic[];
   progress: Progress;

@@ -165,7 +165,9 @@ export function createRecordFormat(
     /** The same for a line of the output command. */
     findInText: (line: string): number[] =>
       functions.find === undefined ? toNumbers(line) : findInOutput(toLineRecord(line)),
-    /** For a record that passes an input on, such as a dead letter. The user's function knows only outputs. */
+    /**
+     * For a record that passes an input on, such as a dead letter. The user's function knows only outputs.
+     */
     findInCopy: (record: PipelineRecord): number[] => toNumbers(search(record)),
     listIds: ids.listInText,
     hasFind: functions.find !== undefined,

@@ -21,7 +21,9 @@ export interface HttpResponse {
   body: string;
 }
 
-/** Sends one request. Unlike `fetch`, it accepts every port and a login in the URL, and follows no redirect. */
+/**
+ * Sends one request. Unlike `fetch`, it accepts every port and a login in the URL, and follows no redirect.
+ */
 export async function sendHttp(
   url: string,
   { body, answerWithinMs, signal, ...options }: HttpRequest,

@@ -89,7 +89,8 @@ export async function readWorkloadFlags(
             ...experiment.settings,
             broker: {
               ...replicateTopics(flags.brokers ?? experiment.sizes.brokers),
-              // The topic behind an API is often created automatically. A fault of one broker could miss a single partition.
+              // The topic behind an API is often created automatically. A fault of one broker could miss a
+              // single partition.
               ...(findEndpoint(flags.input) && {
                 'num.partitions': String(flags.brokers ?? experiment.sizes.brokers ?? defaultSizes.brokers),
               }),

@@ -34,7 +34,7 @@ export const client = z.object({
   }),
   safety: z.object({
     lost: findings("This client's acknowledged records that are not in the log"),
-    dropped: findings('Records that this client gave up on, and that are not in the log').default(null),
+    dropped: findings('Records that this client gave up on, and that are not in the log').optional(),
     duplicates: findings("Extra copies of this client's records in the log"),
     reordered: findings(
       "This client's acknowledged records that are in the log behind a record that the client was given later",

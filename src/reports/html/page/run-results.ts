@@ -180,7 +180,10 @@ export function clientTable(run: PageRun): Child {
           ? '–'
           : `${findingText(safety.lost)}${expectedText(isLossExpected(run) && safety.lost !== 0)}`,
     ],
-    ['test records dropped', (each) => (each.safety === undefined ? '–' : findingText(each.safety.dropped))],
+    [
+      'test records dropped',
+      (each) => (each.safety?.dropped === undefined ? '–' : findingText(each.safety.dropped)),
+    ],
     [
       'test records duplicated',
       (each) => (each.safety === undefined ? '–' : findingText(each.safety.duplicates)),

@@ -2,7 +2,9 @@ import { createRequire } from 'node:module';
 import type Avro from 'avsc';
 import type { RecordSchema } from './schema.ts';
 
-/** It encodes plain JSON, and Avro's JSON encoding, which names the branch of each union and can have bytes. */
+/**
+ * It encodes plain JSON, and Avro's JSON encoding, which names the branch of each union and can have bytes.
+ */
 export function parseAvro(text: string): RecordSchema {
   const avro: typeof Avro = createRequire(import.meta.url)('avsc');
   const type = avro.Type.forSchema(JSON.parse(text));
