@@ -91,7 +91,8 @@ test.each([
       console.log(
         `${mode}, ${kind} ${name}: ${found.length} of ${partitions.length} unwritable, ${predicted.length} predicted`,
       );
-      expect(found).toEqual(predicted);
+      const registered = (await listBrokers()).map(({ id }) => id);
+      expect(found, `with the brokers ${registered}`).toEqual(predicted);
       await cluster.reset();
       return found;
     };

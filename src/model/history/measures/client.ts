@@ -34,7 +34,16 @@ export const client = z.object({
   }),
   safety: z.object({
     lost: findings("This client's acknowledged records that are not in the log"),
-    dropped: findings('Records that this client gave up on, and that are not in the log').optional(),
+    // Without a default, because `check` must see that an earlier version did not count them.
+    dropped: withTraits(
+      z
+        .int()
+        .nonnegative()
+        .nullable()
+        .optional()
+        .describe('Records that this client gave up on, and that are not in the log; null if unknown'),
+      { countsRecords: true },
+    ),
     duplicates: findings("Extra copies of this client's records in the log"),
     reordered: findings(
       "This client's acknowledged records that are in the log behind a record that the client was given later",
