@@ -1,4 +1,5 @@
 /** The computed effects of lost brokers and racks, against what an independent producer finds. */
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test, vi } from 'vitest';
@@ -7,6 +8,7 @@ import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.t
 import { startCluster } from '../../../src/index.ts';
 import { librdkafkaPackage } from '../../../src/kafka/clients/librdkafka-package.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { fetchClusterState } from '../../../src/kafka/requests/partitions.ts';
 import { fetchReassignments } from '../../../src/kafka/requests/reassignments.ts';
 import { enterProject } from '../../jobs/config/project/in-project.ts';
 import { placeAtRandom } from '../../jobs/risks/files.ts';
@@ -86,6 +88,15 @@ test.each([
         timeout: 90_000,
         interval: 500,
       });
+      // A write that waits for a dead follower holds up all later writes on its connection.
+      const countWaiting = async () => {
+        const { brokers, partitions } = await admin.connections.sendToAny(fetchClusterState);
+        return [...partitions.values()].filter(
+          ({ leader, isr }) => leader !== null && isr.some((id) => !brokers.has(id)),
+        ).length;
+      };
+      console.log(`${mode}: ${await countWaiting()} ISRs still have a dead broker`);
+      await vi.waitFor(async () => expect(await countWaiting()).toBe(0), { timeout: 60_000, interval: 500 });
       const found = await findUnwritable((await listBrokers()).map(({ server }) => server));
       const predicted = readPrediction(`${kind} ${name}`);
       console.log(
