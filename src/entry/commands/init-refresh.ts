@@ -17,16 +17,16 @@ import { assessRisks } from '../../jobs/risks/assess.ts';
 import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
 import { readClientSettings } from '../../kafka/access/client-settings.ts';
 import { originName, readOrigin } from '../../kafka/setup/origin.ts';
-import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatRows } from '../../reports/rows.ts';
 import { addProjectFile } from '../library/project-options.ts';
 import type { Request } from './definitions/index.ts';
 
 /** Reads the project in this folder as `run` does. */
-export async function readProjectSetup(): Promise<Reading> {
+export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
   const { options, project } = await readProjectOptions();
-  const files = readSetup(options, () => {});
+  const files = known ?? readSetup(options, () => {});
   return { files, assessment: assessRisks('run', files, options, project) };
 }
 

@@ -46,7 +46,7 @@ async function startProject({ ci, ...sources }: Request<'init'>, say: Say): Prom
   return [
     `Wrote:\n${formatRows(files.map(({ path, summary }) => [path, summary]))}`,
     notes.join('\n'),
-    hasSources ? formatProjectRisks(await readProjectSetup()) : '',
+    hasSources ? formatProjectRisks(await readProjectSetup(drafts[0]!.setup)) : '',
     isNew
       ? `Review ${projectPath}, and then see which failures your setup survives:\n  ${programName} run`
       : 'Commit and push the workflow.',

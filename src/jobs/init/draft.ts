@@ -1,7 +1,9 @@
 /** The files that `init` is about to write. It writes all of them or none, and overwrites nothing. */
+
 import { closeSync, existsSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 
 export interface NewFile {
   path: string;
@@ -14,6 +16,8 @@ export interface Draft {
   files: NewFile[];
   /** Sentences about what is unknown, or left for the user to do. */
   notes: string[];
+  /** The team's own files, if they were read for the draft. Reading a large cluster again takes a second. */
+  setup?: SetupFiles | undefined;
 }
 
 export function refuseExisting(paths: readonly string[]): void {

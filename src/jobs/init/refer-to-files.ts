@@ -29,7 +29,7 @@ export function referToFiles(
     .map((path) => `${path} is outside this folder. Make sure that your CI job has it, too.`);
   if (files.brokerConfig?.cluster !== undefined)
     notes.push(`Strimzi's resources do not list the racks. If you have several, set "zones".`);
-  return { original: describeOriginal(files), paths, files: [], notes };
+  return { original: describeOriginal(files), paths, files: [], notes, setup: files };
 }
 
 function refer(path: string | undefined): string | undefined {

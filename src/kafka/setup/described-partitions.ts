@@ -18,7 +18,9 @@ export function readDescribedPartitions(description: string): DescribedPartition
     ([, topic, index, leader, replicas, isr, removing]) => ({
       topic: topic!,
       index: Number(index),
-      replicas: replicas!.split(',').filter((id) => !removing?.split(',').includes(id)),
+      replicas: removing
+        ? replicas!.split(',').filter((id) => !removing.split(',').includes(id))
+        : replicas!.split(','),
       inSync: Number(leader) >= 0 && isr ? isr.split(',') : [],
     }),
   );

@@ -13,7 +13,10 @@ export const reassignmentName = 'reassignment.json';
 export const rackPlacement: Rule = {
   isPerTopic: true,
   find(setup) {
-    const impacts = listImpacts(setup)
+    const topics = setup.topics.filter(({ partitions, minIsr }) =>
+      partitions.some(({ replicas }) => replicas.length > minIsr),
+    );
+    const impacts = listImpacts({ ...setup, topics })
       .filter(({ failure, isDueToIsr }) => failure === 'rack' && !isDueToIsr)
       .filter(({ topic, partition }) => partition.replicas.length > topic.minIsr)
       .toArray();
