@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { buildSync } from 'esbuild';
+import { buildSync, transformSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { isGoTest } from './src/drivers/docker/images/definition.ts';
@@ -19,6 +19,7 @@ const hiddenPackages =
 rmSync(dist, { recursive: true, force: true });
 const tsc = join(root, 'node_modules/typescript/bin/tsc');
 execFileSync(process.execPath, [tsc, '--project', 'tsconfig.build.json'], { cwd: root, stdio: 'inherit' });
+removeComments();
 inlineFeatureEvents();
 await bundleTypes();
 for (const file of ['compose', ...globSync('src/**/*.css', { cwd: root })]) {
@@ -67,6 +68,12 @@ ${load}
   // `require` cannot load a module that awaits.
   writeFileSync(join(dist, 'index.cjs'), checkFirst(fail, "module.exports = require('./src/index.js');"));
   writeFileSync(join(dist, 'index.d.cts'), "export * from './index.js';\n");
+}
+
+/** The option of tsc would also remove those of the declarations, which editors show to users. */
+function removeComments(): void {
+  for (const path of globSync('src/**/*.js', { cwd: dist }).map((file) => join(dist, file)))
+    writeFileSync(path, transformSync(readFileSync(path, 'utf8'), { charset: 'utf8' }).code);
 }
 
 /** Features add their events to the module of the history, but bundled declarations have no modules. */
