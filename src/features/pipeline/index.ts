@@ -1,4 +1,4 @@
-/** A pipeline (`--pipeline`, `--input`): an application that is judged by what becomes of its inputs. */
+/** A pipeline (`--pipeline`, `--input`): an application that is judged by the results of its inputs. */
 import type { Feature } from '../feature.ts';
 import { answerPipeline } from './answer.ts';
 import { drawPipeline } from './draw.ts';

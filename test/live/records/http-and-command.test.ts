@@ -85,7 +85,7 @@ describe.concurrent('a service with an API and a store', () => {
     expect(await judge(storeTwice, { outputCommand: "tr -d '\\n' <rows" })).toMatchObject({ duplicated: 23 });
   });
 
-  test('is stuck if one of its partitions stands still', async () => {
+  test('is stuck if one of its partitions stalls', async () => {
     let count = 0;
     const holdThird: Handler = (...request) => (count++ % 3 === 0 ? drop : accept)(...request);
     expect(await judge(holdThird, {}, holdThird)).toMatchObject({ state: 'stuck', lost: null });

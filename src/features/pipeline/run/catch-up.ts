@@ -70,7 +70,7 @@ export async function catchUp(parts: PipelineParts, isBrief = false): Promise<En
   if (progress.listMissing().length === 0) return { ...ending, state };
   if (!progress.hasRow(first, inputsInRow)) {
     await requireVisible(parts);
-    // Behind an API, a partition that stands still shows only as gaps among the new inputs.
+    // Behind an API, a stalled partition shows only as gaps among the new inputs.
     if (isHttp) return { ...ending, state: 'stuck' };
   }
   await outputs.searchAgain(progress.listMissing());
