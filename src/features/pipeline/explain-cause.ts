@@ -42,7 +42,7 @@ function explainKind(cause: Cause): Explanation {
         summary: 'the API answers before Kafka has safely stored the record',
         evidence: `the API answers before Kafka has safely stored the record: ${source} lacks ${inputs} that got a 2xx status`,
         advice:
-          'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox. If you have one, its publisher must not skip a row that it could not send.',
+          'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox. If you have one, its publisher must not skip a row that it could not send. If your API already waits, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
       };
     case 'invalid-record': {
       const record = `the invalid record at offset ${cause.offset} of ${source}`;

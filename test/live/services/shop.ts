@@ -24,6 +24,7 @@ export async function copyShop(...edits: Edit[]): Promise<Shop> {
   if ('missing' in found) throw new Error(found.missing);
   const files = readFolder(source);
   for (const [file, before, after] of edits) {
+    files[file] ??= '';
     expect(files[file]).toContain(before);
     files[file] = files[file]!.replace(before, after);
   }
