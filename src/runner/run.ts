@@ -28,6 +28,7 @@ import { countProbedPartitions, transactionalId } from './experiment/workload.ts
 import { requestCluster } from './loop/cluster-request.ts';
 import { drain, isReadableAnyway } from './loop/drain.ts';
 import { readEffectiveConfig, runFacts } from './loop/facts.ts';
+import { identifyService } from './loop/identify-service.ts';
 import { leaseCluster } from './loop/lease.ts';
 import { moveCoordinators, moveTargetedLeaders } from './loop/move-leaders.ts';
 import { observeCluster, recordBudget } from './loop/observe.ts';
@@ -128,10 +129,12 @@ export async function runExperiment(
   if (probed < partitions) note(`the probe uses ${probed} of ${partitions} partitions`);
   const lookForOtherClusters = observeOtherClusters(driver, note);
   await lookForOtherClusters();
+  const serviceSoftware = plan.objectives === undefined ? [] : await identifyService(scene);
   const intervalMs = await warmUpRun(scene, { probe, consumer, movedAtNs });
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
   facts.workload.plannedIntervalMs = planIntervals(scene).firstMs;
   if (consumer === undefined) facts.workload.consumer = false;
+  if (serviceSoftware.length > 0) facts.serviceSoftware = serviceSoftware;
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
   reporter.progress(`probing each partition every ${intervalMs} ms`);
   witness?.noticeInterval(intervalMs);

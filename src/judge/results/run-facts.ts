@@ -23,6 +23,7 @@ const runFactsSchema = z.object({
   upgrade: run.upgrade,
   setup: run.setup,
   objectives: run.objectives,
+  serviceSoftware: run.serviceSoftware,
   /** Predicted bounds are stored as numbers. */
   expectations: z.array(storedExpectation),
   harness: run.harness.pick({ version: true, node: true, rules: true }),

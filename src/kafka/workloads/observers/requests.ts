@@ -25,7 +25,7 @@ export const isRequestLine = (line: string): boolean => line.endsWith(requestLog
 
 const dataRequest = /"clientId":"([^"]*)","requestApiKeyName":"(PRODUCE|FETCH|SHARE_FETCH)"/;
 /** Replication, and the probe. */
-const ofOthers = /^(broker-\d+-fetcher-\d+|kafka-chaos-(probe|reader|final-reader))$/;
+const ofOthers = /^(broker-\d+-fetcher-\d+|raft-client-\d+|kafka-chaos-(probe|reader|final-reader))$/;
 /** The log has the response, but no request with records. */
 const answeredPartition = /"(?:index|partitionIndex)":(\d+),"errorCode":0\b/g;
 
@@ -38,6 +38,10 @@ export function parseRequestLine(line: string): AnsweredRequest | undefined {
   const does = api === 'PRODUCE' ? 'writes' : 'reads';
   return { client, software, does, partitions: [...new Set(partitions)] };
 }
+
+/** Ignores errors, because the broker may be down. */
+export const switchRequestLog = (admin: Admin, { id }: Node, isOn: boolean): Promise<void> =>
+  alterConfig(admin, { loggersOf: id }, { 'kafka.request.logger': isOn ? 'DEBUG' : null }).catch(() => {});
 
 /** After such a pause, a new contact begins. A fetch without new records is answered after up to 5 s. */
 const pauseNs = 7e9;
@@ -88,13 +92,12 @@ export function requestObserver(cluster: Cluster, { clock, emit, signal }: Obser
       if (isSame) contact.toNs = clock.now();
     }
   };
-  const keepOn = async (admin: Admin, { id }: Node) => {
-    const log = { loggersOf: id };
+  const keepOn = async (admin: Admin, broker: Node) => {
     while (!signal.aborted) {
-      await alterConfig(admin, log, { 'kafka.request.logger': 'DEBUG' }).catch(() => {});
+      await switchRequestLog(admin, broker, true);
       await pause(checkEveryMs, signal);
     }
-    await alterConfig(admin, log, { 'kafka.request.logger': null }).catch(() => {});
+    await switchRequestLog(admin, broker, false);
   };
 
   return {
