@@ -31,6 +31,8 @@ export interface ClusterRequest {
   sharedAs?: string;
   /** Whether the run leaves topics and groups with unknown names, which the next run must not find. */
   leavesUserData?: true;
+  /** Whether the run ignores pauses as short as that of a preferred leader election. */
+  toleratesElections?: true;
 }
 
 /** A file of alert rules, as Prometheus reads them. */

@@ -44,5 +44,6 @@ export function requestCluster(
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     ...(canShare && { sharedAs: name }),
     ...(canShare && leftovers.length > 0 && { leavesUserData: true }),
+    ...(canShare && workload.isLight && { toleratesElections: true }),
   };
 }

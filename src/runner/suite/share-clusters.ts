@@ -26,7 +26,7 @@ import type { Planned } from './plan.ts';
 
 /**
  * Five minutes after the boot, Kafka moves leaders back to their preferred brokers. That may not happen while
- * outages are measured.
+ * outages of less than a second are measured.
  */
 const usuallyForMs = 240_000;
 const readyWithinMs = 15_000;
@@ -72,7 +72,7 @@ export function shareClusters(
   const lend = (shared: Shared, request: ClusterRequest): Cluster => ({
     ...shared.cluster,
     async release({ keep = false, isHealthy = false } = {}) {
-      const isYoung = performance.now() - shared.bootedMs < forMs;
+      const isYoung = request.toleratesElections || performance.now() - shared.bootedMs < forMs;
       const isReusable = isHealthy && !keep && isYoung && isWanted(shared);
       if (isReusable && (await tidyUp(shared.cluster, request))) idle.push(shared);
       else await shared.cluster.release({ keep });
@@ -132,10 +132,12 @@ export function planSharing(planned: readonly Planned[]) {
 }
 
 /** Equal for requests that the same cluster can serve. */
-function clusterKey({ topology, settings, sharedAs: _, ...disks }: ClusterRequest): string {
+function clusterKey({ topology, settings, sharedAs: _, ...needs }: ClusterRequest): string {
+  // A booted cluster always has its proxies.
+  const { needsProxies: __, ...others } = needs;
   // The others are settings of the load and of the faults.
   const { broker, controller, zookeeper, cluster } = settings;
-  return JSON.stringify([topology, broker ?? {}, controller ?? {}, zookeeper ?? {}, cluster ?? {}, disks]);
+  return JSON.stringify([topology, broker ?? {}, controller ?? {}, zookeeper ?? {}, cluster ?? {}, others]);
 }
 
 /** @returns whether the cluster can serve another run */

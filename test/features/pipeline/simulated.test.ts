@@ -330,3 +330,20 @@ test("the user's check waits while the pipeline works off a backlog", async () =
   const application = changeTo((input, { write }) => write(input, 2_000 * ++backlog));
   expect(await judge(application, { record: { check } })).toMatch(/^correct in this run/);
 });
+
+test('inputs that wait for a slow start shorten the sample, but do not hide a filter or a fan-out', async () => {
+  const startSlowly = (application: Application): Application => {
+    const readyMs = performance.now() + 10_000;
+    return (input, world) =>
+      void setTimeout(application, Math.max(0, readyMs - performance.now()), input, world);
+  };
+  const countInputs = async (application: Application) => Number(/\d+/.exec(await judge(application))![0]);
+  expect(await countInputs(startSlowly(copy))).toBeLessThan((await countInputs(copy)) - 100);
+
+  const rarely =
+    (odd: Application): Application =>
+    (input, world) =>
+      (input.offset % 150 === 0 ? odd : copy)(input, world);
+  await expect(judge(startSlowly(rarely(() => {})))).rejects.toThrow('"leavesOut"');
+  await expect(judge(startSlowly(rarely(fanOut)))).rejects.toThrow('several outputs');
+});

@@ -193,3 +193,15 @@ test('a plan is ordered by cluster, and repetitions come last', () => {
     'a1 c1 b1 d1 x1 a2 c2 b2 d2 x2',
   );
 });
+
+test('only light workloads share an old cluster, whether or not their faults need proxies', async () => {
+  const { run } = setUp({ forMs: 0 });
+  const light = { toleratesElections: true } as const;
+  const ids = [
+    await run('a', light),
+    await run('b', { ...light, needsProxies: true }),
+    await run('c'),
+    await run('d'),
+  ];
+  expect(ids).toEqual(['1', '1', '2', '3']);
+});

@@ -20,6 +20,7 @@ const maxPatiences = 15;
 const shareOfStragglers = 1 / 4;
 /** So many inputs in a row take every way through a pipeline that repartitions them. */
 const inputsInRow = 100;
+/** Counts from the last output that was late or a duplicate. */
 const briefWaitMs = 3_000;
 
 /**
@@ -62,7 +63,10 @@ export async function catchUp(parts: PipelineParts, isBrief = false): Promise<En
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
   let missing: number;
   const hasFewer = async () => progress.listMissing().length < missing;
-  const getWaitMs = () => (isBrief && missing === 0 ? briefWaitMs : shareOfStragglers * patienceMs);
+  const getWaitMs = () =>
+    isBrief && missing === 0
+      ? Math.max(0, briefWaitMs - progress.getCalmMs())
+      : shareOfStragglers * patienceMs;
   do missing = progress.listMissing().length;
   while (await waitUntil(hasFewer, { atMostMs: getWaitMs(), pollMs: 250, signal }));
   // An open transaction can hide missing records, and duplicates.

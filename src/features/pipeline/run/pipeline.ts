@@ -135,7 +135,8 @@ export async function startPipeline(
       mayRegister: !isExisting(cluster),
       startsWithinMs: Math.max(patienceMs, defaultStartMs),
     });
-  inputs.write('warm-up', options.warmUpRate);
+  // A higher rate would only slow down a new cluster, and the clients that are starting.
+  inputs.write('warm-up');
   await requireFlowing(parts);
   const consumed = isHttp ? await openTopics(await groups?.listTopics()) : [];
   await app?.startOthers();

@@ -24,6 +24,8 @@ interface InputPartition {
 
 /** An input that takes longer has waited in a backlog. */
 const backlogMs = 10_000;
+/** An input that takes longer has met a failure. */
+const delayedMs = 2_000;
 
 export function trackProgress() {
   const waiting = new Map<number, SentInput>();
@@ -36,6 +38,7 @@ export function trackProgress() {
   let sent = 0;
   /** When the pipeline last worked off a backlog. */
   let busyAtMs = -Infinity;
+  let disturbedAtMs = -Infinity;
   const getInput = (number: number) => waiting.get(number) ?? received.get(number);
   const markOutput = (source: string, newest: number) =>
     sources.set(source, { newest, atMs: performance.now(), foreignOutputs: foreign.count });
@@ -72,6 +75,8 @@ export function trackProgress() {
     forget: (number: number) => void waiting.delete(number),
     receive(number: number) {
       const input = waiting.get(number);
+      if (input === undefined || performance.now() - input.sentMs > delayedMs)
+        disturbedAtMs = performance.now();
       if (input === undefined) return;
       waiting.delete(number);
       received.set(number, input);
@@ -85,6 +90,8 @@ export function trackProgress() {
       foreign.atMs = performance.now();
     },
     hasAny: () => received.size > 0,
+    /** For how long no input has come out late or again, in ms. */
+    getCalmMs: (): number => performance.now() - disturbedAtMs,
     /** The number of the next input. */
     next: () => sent,
     /** The input partitions from which no input of this number or a later one has come out. */

@@ -22,6 +22,8 @@ export interface Shape {
   listMissing(numbers: readonly number[]): number[];
   /** A sentence for the user if the application writes several outputs for these inputs by design. */
   describeFanOut(numbers: readonly number[]): string | undefined;
+  /** Whether no input has had several outputs so far. */
+  isOneToOne(): boolean;
   endLearning(): void;
 }
 
@@ -57,6 +59,7 @@ export function trackShape(): Shape {
         ? `${some} also appeared in the output record of another input, as in an envelope with "before" and "after" fields; write a "find" function (--record) that returns only the id of the input that caused the output record`
         : `${some} had several outputs; if the application fans out on purpose, write a "find" function (--record) that returns the id for only one output of each input`;
     },
+    isOneToOne: () => outputs.values().every(({ length }) => length === 1),
     endLearning() {
       isLearning = false;
       outputs.clear();

@@ -13,6 +13,11 @@ export const defaultStartMs = 60_000;
 const sampleSize = 200;
 /** At a low rate, the sample is smaller. */
 const sampleWithinMs = 10_000;
+/**
+ * With the steady phase, this is longer than the interval of automatic commits. A consumer that is killed
+ * before its first commit may skip to the end of the log, which it would not do in production.
+ */
+const sampleAtLeastMs = 2_500;
 /** An API chooses the partitions itself. So many inputs in a row have very likely reached each consumer. */
 const requestsInRow = 20;
 
@@ -85,8 +90,7 @@ function explainSilence({ inputs, outputs, progress, format }: PipelineParts, wi
  */
 export async function learnShape(parts: PipelineParts): Promise<string | undefined> {
   const { outputs, progress, patienceMs, signal } = parts;
-  const last = progress.next() + sampleSize;
-  await waitUntil(async () => progress.next() >= last, { atMostMs: sampleWithinMs, signal });
+  await waitForSample(parts);
   const sample = progress.listAcknowledged();
   await requireFlowing(parts);
   const shapes = [...outputs.shapes];
@@ -119,6 +123,16 @@ export async function learnShape(parts: PipelineParts): Promise<string | undefin
       'if the application filters these inputs, write a "leavesOut" function (--record). If it has a dead-letter topic, name it with --dead-letters. Otherwise, the application loses records even without a fault' +
       (count === 0 ? '' : `. For ${pluralize(count, 'record')}, ${(error as Error).message}`),
   );
+}
+
+/** The inputs that waited for the application to start count too, if each of them came out exactly once. */
+async function waitForSample({ outputs, progress, signal }: PipelineParts): Promise<void> {
+  const [last, earliestMs] = [progress.next() + sampleSize, performance.now() + sampleAtLeastMs];
+  const [shape, ...others] = outputs.shapes.values();
+  const isPlain = (): boolean => others.length === 0 && shape!.isOneToOne() && progress.hasRow(0, sampleSize);
+  const isEnough = async (): Promise<boolean> =>
+    progress.next() >= last || (performance.now() >= earliestMs && isPlain());
+  await waitUntil(isEnough, { atMostMs: sampleWithinMs, signal });
 }
 
 /** Otherwise the records in a topic would be enough to pass, although the store stays empty. */
