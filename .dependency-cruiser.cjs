@@ -101,6 +101,7 @@ const mayImport = {
   explore: [...running, 'text', 'results', 'faults', 'runner'],
   risks: [...results, 'access', 'kafka', 'project', 'runner', 'setup'],
   session: [
+    'access',
     'risks',
     'project',
     'setup',

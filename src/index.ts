@@ -49,6 +49,7 @@ export {
 } from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
 export { readHistory } from './judge/results/read-history.ts';
 export { type Run, runSchema } from './judge/results/run-json.ts';
+export { defaultPauseMs } from './model/cluster/failover.ts';
 export { migrationPhases } from './model/cluster/migration.ts';
 export type {
   /** One line of a history: an operation or an event. */
@@ -62,7 +63,6 @@ export { defineEssential, type EssentialInput, untilClientsResume } from './runn
 export { intact } from './runner/experiment/expectation.ts';
 export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
 export { allCopied, defineRegionExperiment, groupsResume, regionLink } from './runner/experiment/region.ts';
-export { defaultPauseMs } from './runner/steps/wait.ts';
 
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(

@@ -8,85 +8,100 @@ import { suggestNames } from '../../base/text/suggest.ts';
 import { formatDuration, wrapParagraph } from '../../base/text/words.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { assessRisks } from '../../jobs/risks/assess.ts';
-import {
-  type Advice,
-  advise,
-  type Change,
-  coversAllFailures,
-  listAdvisedSettings,
-} from '../../judge/analysis/timeouts/advise.ts';
-import type { Setting, Situation } from '../../judge/analysis/timeouts/situation.ts';
+import { type Advice, advise, isMet, listAdvisedSettings } from '../../judge/analysis/timeouts/advise.ts';
+import type { Setting } from '../../judge/analysis/timeouts/situation.ts';
+import type { Team } from '../../judge/analysis/timeouts/team.ts';
+import { explainMissingAdvice } from '../../judge/analysis/timeouts/team.ts';
 import { isOpenRisk, listMissedRisks } from '../../judge/results/risks.ts';
 import { formatRisks } from '../../reports/risks.ts';
-import { describeSetting, formatAdvice, formatLimit } from '../../reports/timeouts/text.ts';
-import { defaultPauseMs } from '../../runner/steps/wait.ts';
+import { describeSetting, formatAdvice } from '../../reports/timeouts/text.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 import { formatCommandLine } from './layout.ts';
-import { readSituation } from './timeout-situation.ts';
+import { readTeam } from './timeout-team.ts';
 
 /** @returns the exit status: 1 if no set of timeouts meets the objective */
 export function recommendTimeouts(flags: Request<'recommend'>, terminal: Terminal): number {
-  const { dir: names, maxOutage, longestPause, out } = flags;
+  const { dir: names, maxOutage, out } = flags;
   if ((flags.svg ?? flags.maxFalseFailovers) !== undefined)
     throw new UsageError('--svg and --max-false-failovers need a study or the folder of a sweep');
-  const { situation, syntax, client, files } = readSituation(
-    flags,
-    longestPause ?? defaultPauseMs,
-    terminal.say,
-  );
+  const { team, syntax, files } = readTeam(flags, terminal);
   const assessment = assessRisks('recommend', files, flags, terminal.project);
   const hasRisks = assessment.risks.some(isOpenRisk);
-  const advice = advise(situation, maxOutage ?? 0);
+  const weakDefaults = files.topics === undefined && explainWeakDefaults(team);
+  const lacksReplicas =
+    Boolean(weakDefaults) ||
+    assessment.risks.some((risk) => isOpenRisk(risk) && risk.name === 'too-few-replicas');
+  const advice = advise(team, maxOutage ?? 0);
+  const changes = maxOutage === undefined ? undefined : advice.flatMap((each) => each.changes);
   const answers = names
-    .flatMap((name) => findSettings(name, situation))
-    .map((each) => describeSetting(each, advice));
+    .flatMap((name) => findSettings(name, advice))
+    .map((each) => describeSetting(each, changes));
+  const gaps = [...team.clients, 'service'].flatMap((owner) => explainMissingAdvice(team, owner) ?? []);
   const paragraphs = [
-    hasRisks &&
-      `${formatRisks(assessment)}No timeout removes these risks, and the estimates below do not include them.`,
+    hasRisks && `${formatRisks(assessment)}No timeout removes these risks.`,
+    weakDefaults && wrapParagraph(weakDefaults),
+    ...gaps.map((gap) => wrapParagraph(gap)),
     [...new Set(answers)].join('\n'),
-    ...(maxOutage !== undefined && advice.isMet
-      ? [
-          ...formatAdvice(advice, situation, maxOutage, syntax),
-          ...formatProof(advice, situation, maxOutage, client, terminal),
-        ]
-      : formatLimit(advice, situation, maxOutage)),
-    wrapParagraph(listAssumptions(flags, situation).join(' ')),
+    ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas }),
+    ...(maxOutage === undefined ? [] : formatProofs(advice, maxOutage, terminal)),
+    wrapParagraph(listAssumptions(flags, team).join(' ')),
     !hasRisks && (files.topics ?? assessment.risks[0]) && formatRisks(assessment).trimEnd(),
   ];
   const text = `${paragraphs.filter(Boolean).join('\n\n')}\n`;
   process.stdout.write(text);
   if (out !== undefined)
     writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${stripVTControlCharacters(text)}\`\`\`\n`);
-  const isMet = advice.isMet && coversAllFailures(advice) && listMissedRisks(assessment).length === 0;
-  return isMet || maxOutage === undefined ? exitStatus.passed : exitStatus.failed;
+  const isReached = advice.every(isMet) && !lacksReplicas && listMissedRisks(assessment).length === 0;
+  return isReached || maxOutage === undefined ? exitStatus.passed : exitStatus.failed;
+}
+
+/** Without the topics, the brokers' defaults are all that is known about their replicas. */
+function explainWeakDefaults({ settings: { broker = {} } }: Team): string | undefined {
+  const { 'default.replication.factor': replicas, 'min.insync.replicas': minIsr = '1' } = broker;
+  // A complete list of settings has Kafka's default of one replica, even if no topic uses it.
+  return Number(replicas) > 1 && Number(replicas) <= Number(minIsr)
+    ? `With default.replication.factor=${replicas} and min.insync.replicas=${minIsr}, writes with acks=all fail until a failed broker is back. If your topics have more replicas, pass them with --topics.`
+    : undefined;
 }
 
 /** @throws UsageError if the advice never changes such a setting */
-function findSettings(wanted: string, situation: Situation): Setting[] {
-  const all = listAdvisedSettings(situation);
+function findSettings(wanted: string, advice: readonly Advice[]): Setting[] {
+  const { situation } = advice[0]!;
+  const all = advice.flatMap((each) => listAdvisedSettings(each.situation));
   const found = all.filter(({ key, name }) => wanted === key || wanted === name);
   if (found.length > 0) return found;
+  if (wanted.startsWith('transaction') && situation.transactions === 'none')
+    throw new UsageError(
+      `your files show no transactions, so ${wanted} has no effect; if you use them, specify --expect exactly-once`,
+    );
   const similar = suggestNames(wanted, [...new Set(all.map(({ name }) => name))]);
   throw new UsageError(
     `there is no advice for ${wanted} with --client ${situation.library} and --mode ${situation.mode}; ${similar || `compare its values with "${programName} sweep"`}`,
   );
 }
 
-function listAssumptions(flags: Request<'recommend'>, { mode, settings }: Situation): string[] {
+function listAssumptions(flags: Request<'recommend'>, team: Team): string[] {
+  const { mode, settings, pauseMs, transactions, hasService } = team;
   const { longestPause, brokerConfig, clientConfig } = flags;
-  const pause = formatDuration(defaultPauseMs);
+  const pause = formatDuration(pauseMs);
   return [
     longestPause === undefined && `Pauses of ${pause} are assumed; specify --longest-pause or --gc-log.`,
     brokerConfig === undefined && "Without --broker-config, the advice starts from Kafka's defaults.",
     clientConfig === undefined && "Without --client-config, it starts from the library's defaults.",
+    Boolean(hasService && clientConfig) && 'Your service is assumed to have the settings of --client-config.',
+    transactions === undefined &&
+      'If you use transactions, specify --expect exactly-once, because they need further settings.',
+    transactions === 'none' &&
+      flags.expect === undefined &&
+      'Your files show no transactions; if you use them, specify --expect exactly-once.',
     mode === 'zk' &&
       settings.zookeeper?.tickTime === undefined &&
       'ZooKeeper is assumed to have a tickTime of 2000; specify another value with --set zookeeper:tickTime=MS.',
   ].filter((each) => each !== false);
 }
 
-function listTestedSettings(changes: readonly Change[], situation: Situation): string[] {
+function listTestedSettings({ changes, situation }: Advice): string[] {
   // The built-in pipelines have shorter defaults than their libraries.
   const kept = listAdvisedSettings(situation)
     .filter(({ key }) => key === 'session.timeout.ms' || key === 'transaction.timeout.ms')
@@ -96,26 +111,43 @@ function listTestedSettings(changes: readonly Change[], situation: Situation): s
   return Array.from(values, (pair) => pair.join('=')).sort();
 }
 
-const setupOptions = ['--config', '--no-config', '--broker-config', '--client-config', '--topics', '--set'];
+const setupOptions = [
+  '--config',
+  '--no-config',
+  '--broker-config',
+  '--client-config',
+  '--topics',
+  '--set',
+  '--advice-for',
+];
 
-function formatProof(
-  { changes }: Advice,
-  situation: Situation,
-  maxOutageMs: number,
-  client: string,
-  { typed }: Terminal,
-): string[] {
-  const { mode, pauseMs } = situation;
-  const words = [
-    ...['run', '--suite', 'timeout-advice', '--mode', mode, '--client', client],
-    ...['--max-outage', `${maxOutageMs / 1_000}s`, '--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`],
-    ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),
-    ...listTestedSettings(changes, situation).flatMap((setting) => ['--set', setting]),
-  ].filter((word) => word !== undefined);
-  return [
-    wrapParagraph(
-      'This command tests the estimates on a real cluster. If your project file starts your own service, give the service the new settings first.',
-    ),
-    formatCommandLine(`${programName} ${maskCommand(words)}`, 100),
+/** The experiments that should pass with the advice; undefined for the whole suite. */
+function listProofs({ outages, situation }: Advice, maxOutageMs: number): string[] | undefined {
+  const { transactions, library, hasService } = situation;
+  const failing = [
+    ...outages.flatMap(({ failure, advisedMs }) => (advisedMs > maxOutageMs ? failure.experiments : [])),
+    // The built-in pipeline for librdkafka always has transactions.
+    ...(transactions === 'none' && library === 'librdkafka' && !hasService ? ['consumer-crashes'] : []),
   ];
+  if (failing.length === 0 && transactions !== 'none') return undefined;
+  return [...new Set(outages.flatMap(({ failure }) => failure.experiments)).difference(new Set(failing))];
+}
+
+function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed }: Terminal): string[] {
+  const commands = all.flatMap((advice) => {
+    const { mode, pauseMs, library, owners } = advice.situation;
+    const experiments = listProofs(advice, maxOutageMs);
+    if (experiments?.length === 0 || owners.length === 0) return [];
+    const client = owners.find((name) => name.startsWith(library)) ?? library;
+    const words = [
+      ...['run', ...(experiments ? [...experiments, 'broker-pauses'] : ['--suite', 'timeout-advice'])],
+      ...['--mode', mode, '--client', client],
+      ...['--max-outage', `${maxOutageMs / 1_000}s`, '--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`],
+      ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),
+      ...listTestedSettings(advice).flatMap((setting) => ['--set', setting]),
+    ].filter((word) => word !== undefined);
+    return formatCommandLine(`${programName} ${maskCommand(words)}`, 100);
+  });
+  const introduction = `${commands.length === 1 ? 'This command tests' : 'These commands test'} the estimates on a real cluster. If your project file starts your own service, give the service the new settings first.`;
+  return commands.length === 0 ? [] : [wrapParagraph(introduction), ...commands];
 }

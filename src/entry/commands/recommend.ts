@@ -58,7 +58,19 @@ export const recommend: Command<'recommend'> = async (flags, terminal) => {
   return recommendFromSweep(folders, flags);
 };
 
-const ofSetup = ['--client', '--mode', '--broker-config', '--client-config', '--topics', '--set'];
+const ofSetup = [
+  '--client',
+  '--mode',
+  '--broker-config',
+  '--client-config',
+  '--topics',
+  '--set',
+  '--advice-for',
+  '--service-client',
+  '--expect',
+  '--zones',
+  '--since',
+];
 
 /** `broker.session.timeout.ms` has the study broker-session-timeout. */
 function preferStudy(argument: string): string {

@@ -108,6 +108,9 @@ function explainAborted(mirror: Mirror): Cause | undefined {
 const neverCopied =
   /^(min\.insync\.replicas|unclean\.leader\.election\.enable|message\.timestamp\.(type|difference\.max\.ms))$|throttled\.replicas$/;
 
+/** For most settings of a topic, the brokers' default has another name. */
+const alsoOfBrokers = ['min.insync.replicas', 'unclean.leader.election.enable'];
+
 function explainDifferences(mirror: Mirror): Cause[] {
   return mirror.differences.map(({ name, primary, standby }): Cause => {
     if (name === 'replication.factor') {
@@ -120,7 +123,7 @@ function explainDifferences(mirror: Mirror): Cause[] {
     return {
       about: 'copy',
       text: `the copy has ${name}=${standby} instead of ${primary} (${suspects})`,
-      advice: `Set ${name}=${primary} on the standby brokers.`,
+      advice: `Set ${name}=${primary} on ${alsoOfBrokers.includes(name) ? 'the standby brokers' : 'the topic in the standby cluster'}.`,
     };
   });
 }

@@ -14,6 +14,9 @@ export interface Explanation {
 const useTransactions =
   'Exactly-once needs transactions: commit the output and the offsets in one transaction. Set enable.auto.commit=false and isolation.level=read_committed in the consumer. Give each instance (in kafkajs, each input partition) its own transactional.id, which stays the same after a restart. If duplicates are acceptable, use --expect at-least-once';
 
+const askForValues =
+  'Timeouts depend on each other, so "recommend" computes them together for your --max-outage.';
+
 /** Correct commits fix these causes, but the next crash still duplicates records. */
 const ofCommits: readonly Cause['kind'][] = [
   'early-commit',
@@ -123,15 +126,13 @@ function explainKind(cause: Cause): Explanation {
         summary:
           'waiting for the open transaction of the failed instance to be aborted (transaction.timeout.ms)',
         evidence: `the transaction timeout is long: after instance ${instance} had stopped, a transaction stayed open for ${formatDuration(waitedMs)}, and read_committed consumers could not read the output behind it, even that of other instances`,
-        advice:
-          'Set transaction.timeout.ms=10000 in the producer, if your transactions are much shorter than that. By default, the brokers need up to 10 s more to abort an expired transaction. If you have set message.timeout.ms or socket.timeout.ms (librdkafka), or commit.interval.ms (Kafka Streams), keep them below the transaction timeout.',
+        advice: `Shorten transaction.timeout.ms only if your transactions are much shorter, because an expired transaction is aborted. ${askForValues}`,
       };
     case 'long-session':
       return {
         summary: 'waiting for the session of the failed consumer to expire (session.timeout.ms)',
         evidence: `the session timeout is long: after instance ${instance} had failed, its consumer ${waited}`,
-        advice:
-          'Set session.timeout.ms=10000 and heartbeat.interval.ms=3000 in the consumer. With group.protocol=consumer, set group.consumer.session.timeout.ms=10000 and group.consumer.min.session.timeout.ms=10000 on the brokers instead, and restart them.',
+        advice: `Shorten the session timeout, but keep it longer than the failover of the group coordinator. ${askForValues}`,
       };
     case 'no-leave':
       return {

@@ -1,5 +1,7 @@
 /** `run --last-failed`: what was red in the newest results. */
+
 import { existsSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/installation.ts';
 import type { Say } from '../../base/say.ts';
@@ -17,15 +19,18 @@ export interface LastFailed {
   experiments: string[];
 }
 
-/**
- * @param since the folder of the nights, besides results/
- * @throws UsageError if there are no results, or nothing to repeat
- */
-export function findLastFailed(since: string | undefined, say: Say): LastFailed {
-  const places = [...new Set([resultsFolder, since ?? resultsFolder])];
-  const [folder] = places
+/** In a clone, results/ also has the results that come with kafka-chaos. */
+const shipped = join(resultsFolder, 'reference', sep);
+
+const listPlaces = (since = resultsFolder): string[] => [...new Set([resultsFolder, since])];
+
+/** The folders with results of `run`, the newest first. */
+export function listNewestResults(since: string | undefined): string[] {
+  return listPlaces(since)
     .filter((place) => existsSync(place))
-    .flatMap(findSuites)
+    .flatMap((place) =>
+      findSuites(place).filter((path) => place !== resultsFolder || !path.startsWith(shipped)),
+    )
     .flatMap(
       (path) =>
         unlessDamaged(
@@ -39,9 +44,17 @@ export function findLastFailed(since: string | undefined, say: Say): LastFailed 
     )
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt))
     .map(({ path }) => path);
+}
+
+/**
+ * @param since the folder of the nights, besides results/
+ * @throws UsageError if there are no results, or nothing to repeat
+ */
+export function findLastFailed(since: string | undefined, say: Say): LastFailed {
+  const [folder] = listNewestResults(since);
   if (folder === undefined)
     throw new UsageError(
-      `there are no results of "run" in ${places.join(' or ')}; if they are in another folder, add --since with it`,
+      `there are no results of "run" in ${listPlaces(since).join(' or ')}; if they are in another folder, add --since with it`,
     );
   const last = readResults(folder, 'not run');
   const worse = mapWorseRuns(last.isGated ? compareFolders(readStoredBaseline([folder]), last) : undefined);

@@ -19,16 +19,19 @@ import { comparisons, plannedChanges } from '../config/project/project.ts';
 import type { FullAssessment } from '../risks/assess.ts';
 import { assessRisks } from '../risks/assess.ts';
 import { fitDemonstration } from '../risks/demonstrations.ts';
+import type { TraitOptions } from './team-traits.ts';
+import { readTeamTraits } from './team-traits.ts';
 
 /** Longer than any leader election, shorter than the retries of most clients. */
 export const defaultPlannedOutageMs = 10_000;
 
 /** The options of a command, with the values of the project file. */
-export type SetupOptions = WorkloadOptions & {
-  suite?: string | undefined;
-  faultIn?: string[] | undefined;
-  security?: string | undefined;
-};
+export type SetupOptions = WorkloadOptions &
+  TraitOptions & {
+    suite?: string | undefined;
+    faultIn?: string[] | undefined;
+    security?: string | undefined;
+  };
 
 export interface TeamSetup {
   /** The broker configuration and the topics. */
@@ -67,6 +70,7 @@ export async function resolveSetup(
   // `run` reports these topics once, as an accepted risk.
   const ofReplicas = command === 'run' ? [] : (accept.get('too-few-replicas') ?? []);
   const gaps = [...listUnusedParts(command, options, project), ...notChecked];
+  const traits = command === 'run' && readTeamTraits(options, files, project);
 
   const addObjectives = (experiment: Experiment): EquippedExperiment => {
     const { name, workload, expectations, forcesOutage } = experiment;
@@ -87,6 +91,7 @@ export async function resolveSetup(
       ...experiment,
       objectives: {
         ...objectives,
+        ...(traits && { traits }),
         ...(isPlanned && { isPlanned }),
         ...(gaps.length > 0 && { notChecked: gaps }),
       },

@@ -256,6 +256,10 @@ export const runSchema = z
     ),
     setup: setup.optional(),
     objectives: objectives.optional(),
+    serviceSoftware: z
+      .array(z.string())
+      .optional()
+      .describe("The software names that the clients of the user's service told the brokers"),
     upgrade: upgradeRequest
       .optional()
       .describe('What "upgrade" rehearsed, and its limits; missing for all other runs'),

@@ -4,6 +4,7 @@
  */
 
 import { unlessAborted } from '../../base/promises.ts';
+import { clientTimeouts, softwareNames } from '../../model/cluster/client-timeouts.ts';
 import { withAbilities } from '../../model/cluster/cluster.ts';
 import { compareVersions, newestKafkaVersion } from '../../model/cluster/mode.ts';
 import { type JavaWorkload, javaValuePrefixes } from '../requests/payload.ts';
@@ -14,25 +15,14 @@ import type { ClientLibrary, GroupReports, Reading, ReadOptions, Running, WriteO
 import { omitOverridden } from './library-settings.ts';
 import { findPartitionCycle, parseClientLine } from './verifiable-lines.ts';
 
-const common = {
-  'request.timeout.ms': ['request.timeout.ms', 30_000],
-  'socket.connection.setup.timeout.ms': ['socket.connection.setup.timeout.ms', 10_000],
-  'retry.backoff.ms': ['retry.backoff.ms', 100],
-  'retry.backoff.max.ms': ['retry.backoff.max.ms', 1_000],
-  'metadata.max.age.ms': ['metadata.max.age.ms', 300_000],
-} satisfies ClientLibrary['settings']['producer'];
-const ofGroup = {
-  'session.timeout.ms': ['session.timeout.ms', 45_000],
-  'heartbeat.interval.ms': ['heartbeat.interval.ms', 3_000],
-  'max.poll.interval.ms': ['max.poll.interval.ms', 300_000],
-} satisfies ClientLibrary['settings']['consumer'];
+const common = clientTimeouts.java.producer;
 
 interface JavaLibrary extends ClientLibrary {
   javaVersion: NonNullable<ClientLibrary['javaVersion']>;
 }
 const ofBothVersions = {
   timeoutInLog: /due to request timeout/,
-  software: /^apache-kafka-java$/,
+  software: softwareNames.java,
   explainOverride: explainJavaOverride,
 };
 const inClusterVersion = { ...ofBothVersions, javaVersion: (ofCluster: string) => ofCluster };
@@ -42,7 +32,7 @@ export const java: JavaLibrary = {
   name: 'java',
   summary: "Kafka's Java client, in the same version as the cluster",
   ...inClusterVersion,
-  settings: { producer: common, consumer: { ...common, ...ofGroup } },
+  settings: clientTimeouts.java,
   write: (options) => writeWith('java', options, java),
   read: (options) => readInGroup(options, java),
 };

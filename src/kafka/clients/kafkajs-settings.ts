@@ -1,39 +1,24 @@
 /** The options of kafkajs, by the names of Kafka's Java client. */
+
 import type { ConsumerConfig, KafkaConfig, ProducerConfig, RequestTimeoutEvent, RetryOptions } from 'kafkajs';
+import { clientTimeouts, kafkajsOptions } from '../../model/cluster/client-timeouts.ts';
 import type { ClientSettings, LibrarySettings } from './library.ts';
 import { pickNumbers } from './library-settings.ts';
 
-const ofClient = {
-  'request.timeout.ms': ['requestTimeout', 30_000],
-  'socket.connection.setup.timeout.ms': ['connectionTimeout', 1_000],
-} satisfies Record<string, [keyof KafkaConfig, number]>;
+type Options<Config> = Record<string, readonly [keyof Config, number]>;
 
-const ofRetries = {
-  retries: ['retries', 5],
-  'retry.backoff.ms': ['initialRetryTime', 300],
-  'retry.backoff.max.ms': ['maxRetryTime', 30_000],
-} satisfies Record<string, [keyof RetryOptions, number]>;
+const { ofClient, ofRetries, ofMetadata, ofGroup, ofTransactions } = kafkajsOptions satisfies {
+  ofClient: Options<KafkaConfig>;
+  ofRetries: Options<RetryOptions>;
+  ofMetadata: Options<ConsumerConfig>;
+  ofGroup: Options<ConsumerConfig>;
+  ofTransactions: Options<ProducerConfig>;
+};
 
-const ofMetadata = {
-  'metadata.max.age.ms': ['metadataMaxAge', 300_000],
-} satisfies Record<string, [keyof ConsumerConfig, number]>;
+export const defaultMaxWaitMs: number = ofGroup['fetch.max.wait.ms'][1];
 
-export const defaultMaxWaitMs = 5_000;
-
-const ofGroup = {
-  'session.timeout.ms': ['sessionTimeout', 30_000],
-  'heartbeat.interval.ms': ['heartbeatInterval', 3_000],
-  'rebalance.timeout.ms': ['rebalanceTimeout', 60_000],
-  'fetch.max.wait.ms': ['maxWaitTimeInMs', defaultMaxWaitMs],
-} satisfies Record<string, [keyof ConsumerConfig, number]>;
-
-const ofTransactions = {
-  'transaction.timeout.ms': ['transactionTimeout', 60_000],
-} satisfies Record<string, [keyof ProducerConfig, number]>;
-
-const ofBothRoles = { ...ofClient, ...ofRetries, ...ofMetadata };
-export const kafkajsProducerSettings: LibrarySettings = { ...ofBothRoles, ...ofTransactions };
-export const kafkajsConsumerSettings: LibrarySettings = { ...ofBothRoles, ...ofGroup };
+export const kafkajsProducerSettings: LibrarySettings = clientTimeouts.kafkajs.producer;
+export const kafkajsConsumerSettings: LibrarySettings = clientTimeouts.kafkajs.consumer;
 
 /** kafkajs reports timeouts as events, which become lines like this. */
 export const requestTimeout = /^request timeout/;

@@ -1,45 +1,18 @@
 /** librdkafka, which the clients of Confluent for Python, Go, .NET, JavaScript and C++ are built on. */
+
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../base/errors.ts';
 import { describeInstallCommand } from '../../base/program-name.ts';
+import { clientTimeouts, librdkafkaHomonyms, softwareNames } from '../../model/cluster/client-timeouts.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { explainOffsetReset } from './library-settings.ts';
 import { findLibrdkafka, librdkafkaPackage, listLibrdkafkaSettings } from './librdkafka-package.ts';
 import { programLibrary } from './program.ts';
 
-const common = {
-  'request.timeout.ms': ['socket.timeout.ms', 60_000],
-  'socket.connection.setup.timeout.ms': ['socket.connection.setup.timeout.ms', 30_000],
-  'retry.backoff.ms': ['retry.backoff.ms', 100],
-  'retry.backoff.max.ms': ['retry.backoff.max.ms', 1_000],
-  'metadata.max.age.ms': ['topic.metadata.refresh.interval.ms', 300_000],
-} satisfies ClientLibrary['settings']['producer'];
-
 const program = `./librdkafka-program${extname(import.meta.filename)}`;
 
 const asProgram = programLibrary('librdkafka', fileURLToPath(new URL(program, import.meta.url)));
-
-const settings: ClientLibrary['settings'] = {
-  producer: {
-    ...common,
-    retries: ['message.send.max.retries', 2_147_483_647],
-    'delivery.timeout.ms': ['message.timeout.ms', 300_000],
-  },
-  consumer: {
-    ...common,
-    'session.timeout.ms': ['session.timeout.ms', 45_000],
-    'heartbeat.interval.ms': ['heartbeat.interval.ms', 3_000],
-    'max.poll.interval.ms': ['max.poll.interval.ms', 300_000],
-    'fetch.max.wait.ms': ['fetch.wait.max.ms', 500],
-  },
-};
-
-/**
- * In librdkafka, these are how long a broker may wait for its replicas, and how long metadata stays in the
- * cache.
- */
-const homonyms = ['request.timeout.ms', 'metadata.max.age.ms'];
 
 const isJavaClass = (value: string): boolean => value.startsWith('org.apache.kafka.');
 
@@ -65,14 +38,14 @@ export function withKnownSettings<T extends { settings: ClientSettings }>(option
 
 export const librdkafka: ClientLibrary = {
   name: asProgram.name,
-  settings,
-  homonyms,
+  settings: clientTimeouts.librdkafka,
+  homonyms: librdkafkaHomonyms,
   explainOverride,
   listSettings: listLibrdkafkaSettings,
   write: (options) => asProgram.write!(withKnownSettings(options, 'producer')),
   read: (options) => asProgram.read!(withKnownSettings(options, 'consumer')),
   timeoutInLog: /timed out: disconnect|Timed out \w+ in flight/,
-  software: /rdkafka|^confluent-kafka/,
+  software: softwareNames.librdkafka,
   summary:
     'librdkafka, the C library behind confluent-kafka-python, confluent-kafka-go and Confluent.Kafka for .NET',
   requireInstalled() {

@@ -8,6 +8,8 @@ import { securitySettings } from './broker-security.ts';
 export interface BrokerSettings {
   /** The format leaves out settings, so a missing one need not have Kafka's default. */
   isPartial?: boolean;
+  /** The format is that of a managed service. */
+  isManaged?: boolean;
   /** By broker id, if the file describes each broker. */
   racks?: Record<string, string | null>;
   /** All settings, by Kafka's names. */

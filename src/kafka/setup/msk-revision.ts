@@ -20,7 +20,7 @@ export function readMskRevision(documents: readonly YamlDocument[]): BrokerSetti
   const { settings, notes = [] } = nameInErrors('ServerProperties', () =>
     readBrokerProperties(decode(written)),
   );
-  return { settings, notes: [...notes, incomplete], isPartial: true };
+  return { settings, notes: [...notes, incomplete], isPartial: true, isManaged: true };
 }
 
 function decode(written: string): string {

@@ -4,6 +4,16 @@
 
 import { formatDuration } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
+import type { Failure } from '../../judge/analysis/timeouts/failures.ts';
+import {
+  brokerCrash,
+  brokerHang,
+  consumerCrash,
+  failures,
+  slowFollower,
+} from '../../judge/analysis/timeouts/failures.ts';
+import type { RunAdvice } from '../../judge/analysis/timeouts/of-run.ts';
+import { adviseRun } from '../../judge/analysis/timeouts/of-run.ts';
 import { explainUnmet } from '../../judge/results/checks/experiment.ts';
 import { askFeatures, splitMeasure } from '../../judge/results/features.ts';
 import { getValue } from '../../judge/results/measures.ts';
@@ -12,8 +22,13 @@ import { listMetrics } from '../../judge/results/metrics.ts';
 import { findSibling, listJudgedOutages, listLimits } from '../../judge/results/objectives/limits.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 import { listUnavailableUntilHealed } from '../../judge/results/until-healed.ts';
+import { hasEffect } from '../../model/history/fault-effects.ts';
 import { describeLongestCause } from '../run/delays.ts';
 import { hasSilentLeader } from '../run/probe-timeout.ts';
+import type { SettingChange } from '../timeouts/remedy.ts';
+import { describeWait, findRemedy } from '../timeouts/remedy.ts';
+
+export type { SettingChange };
 
 export const partyNames: Record<Party, string> = {
   kafka: 'Kafka',
@@ -23,8 +38,6 @@ export const partyNames: Record<Party, string> = {
 
 /** Clients need up to this long to notice that Kafka is back. */
 const reactionMs = 3_000;
-const silentBroker =
-  'probably waiting for the broker that did not respond (request.timeout.ms, or socket.timeout.ms in librdkafka)';
 const unknownCause = 'the cause is unknown; report.html shows the timeline';
 
 export interface Miss {
@@ -32,6 +45,8 @@ export interface Miss {
   text: string;
   /** Its causes, with their remedies. */
   details: string[];
+  /** All timeouts that this party needs to meet its limit in this failure. Only outages have any. */
+  changes: SettingChange[];
   /** The size of the damage, or the length of the outage in ms. */
   size: number;
 }
@@ -59,18 +74,65 @@ export function listMisses(run: Run): Miss[] {
         kind: guarantees.has(each.measure) ? 'records' : 'other',
         text: explainUnmet(each, run),
         details: listCauses(run, each.measure),
+        changes: [],
         size: each.measured ?? 0,
       }),
     );
   // Outages that only the healing ended have no further cause.
-  const isExplained = others.length > 0 && listUnavailableUntilHealed(run).length > 0;
-  const toMiss = (metric: Metric): Miss => ({
-    kind: 'outage',
-    text: explainOutage(metric, run),
-    details: [],
-    size: getValue(run, metric.measure)!,
-  });
-  return [...others, ...(isExplained ? [] : outages.map(toMiss))];
+  if (outages.length === 0 || (others.length > 0 && listUnavailableUntilHealed(run).length > 0))
+    return others;
+  const advice = adviseRun(run);
+  const toMiss = (metric: Metric): Miss => {
+    const { measure, party } = metric;
+    const owner = findOwner(metric);
+    const incident = { owner, failures: findFailures(run, party!, advice), limitMs: limits.get(measure)! };
+    // A built-in pipeline does not have the team's timeouts.
+    const isAdvised =
+      advice && incident.failures.length > 0 && (party !== 'service' || advice.team.hasService);
+    return {
+      kind: 'outage',
+      text: explainOutage(metric, run, advice),
+      size: getValue(run, measure)!,
+      ...(isAdvised ? findRemedy(advice, incident) : { details: [], changes: [] }),
+    };
+  };
+  return [...others, ...outages.map(toMiss)];
+}
+
+const findOwner = ({ party, owner }: Metric): string | undefined =>
+  ({ kafka: undefined, clients: owner, service: 'service' })[party!];
+
+const getKafkaOutageMs = ({ produce, consume }: Run): number =>
+  Math.max(produce.longestMs ?? 0, consume?.longestMs ?? 0);
+
+const outlastsFailover = (run: Run): boolean =>
+  getKafkaOutageMs(run) > (run.predicted?.atMostMs ?? 0) + reactionMs;
+
+const hasWaitedForFollower = (run: Run): boolean =>
+  outlastsFailover(run) && !run.controllers.changes && Boolean(run.replication.isrShrinks);
+
+/** For an experiment that the model of timeouts does not know by its name. */
+function recognizeFailure(run: Run): Failure | undefined {
+  if (hasSilentLeader(run)) return brokerHang;
+  if (run.faults.some(({ kind }) => hasEffect(kind, 'crashes')) && run.replication.leaderChanges)
+    return brokerCrash;
+  const waits = ['long-session', 'no-leave', 'open-transaction'];
+  return run.pipeline?.causes.some(({ kind }) => waits.includes(kind)) ? consumerCrash : undefined;
+}
+
+function findFailures(run: Run, party: Party, advice: RunAdvice | undefined): Failure[] {
+  const knowsTransactions =
+    advice?.team.transactions !== undefined ||
+    run.pipeline?.causes.some(({ kind }) => kind === 'open-transaction');
+  const listCausedBy = (name = ''): Failure[] =>
+    failures.filter(({ experiments, essentials }) => [...experiments, ...essentials].includes(name));
+  const named = listCausedBy(run.experiment);
+  const caused = (named.length > 0 ? named : listCausedBy(recognizeFailure(run)?.essentials[0]))
+    .filter(({ isOfService }) => party === 'service' || !isOfService)
+    .filter(({ cause }) => knowsTransactions || cause.timeout !== 'transaction')
+    // The probe gives up on a silent broker before Kafka does.
+    .map((failure) => (party === 'kafka' && failure === brokerHang ? brokerCrash : failure));
+  return run.predicted !== null && hasWaitedForFollower(run) ? [...caused, slowFollower] : caused;
 }
 
 function listCauses(run: Run, measure: string | undefined): string[] {
@@ -80,9 +142,10 @@ function listCauses(run: Run, measure: string | undefined): string[] {
   );
 }
 
-function explainOutage({ measure, label, party, owner }: Metric, run: Run): string {
-  const kafkaMs = Math.max(run.produce.longestMs ?? 0, run.consume?.longestMs ?? 0);
-  const ofKafka = `${partyNames.kafka}: ${explainKafkaOutage(run, kafkaMs)}`;
+function explainOutage(metric: Metric, run: Run, advice: RunAdvice | undefined): string {
+  const { measure, label, party, owner } = metric;
+  const kafkaMs = getKafkaOutageMs(run);
+  const ofKafka = `${partyNames.kafka}: ${explainKafkaOutage(run, advice)}`;
   const ms = getValue(run, measure)!;
   if (party === 'kafka')
     return ms <= kafkaMs + reactionMs ? ofKafka : `${partyNames.kafka}: ${label} for ${formatDuration(ms)}`;
@@ -94,17 +157,15 @@ function explainOutage({ measure, label, party, owner }: Metric, run: Run): stri
     .flatMap((delay) => describeLongestCause(delay) ?? []);
   if (logged.length > 0) return blame(logged);
   if (kafkaMs > reactionMs && ms <= kafkaMs + reactionMs) return ofKafka;
-  if (hasSilentLeader(run)) return blame([silentBroker]);
+  if (hasSilentLeader(run)) return blame([`probably ${describeWait(brokerHang, advice, findOwner(metric))}`]);
   const causes = listCauses(run, measure);
   return blame(causes.length > 0 ? causes : [unknownCause]);
 }
 
-function explainKafkaOutage({ predicted, controllers, replication }: Run, outageMs: number): string {
-  if (predicted?.setting === undefined) return unknownCause;
-  const detection = `waiting for the session of the failed broker to expire (${predicted.setting})`;
-  if (outageMs <= predicted.atMostMs + reactionMs) return detection;
-  if (controllers.changes) return `electing a new controller, and ${detection}`;
-  return replication.isrShrinks
-    ? 'probably waiting for a follower to leave the ISR (replica.lag.time.max.ms)'
-    : unknownCause;
+function explainKafkaOutage(run: Run, advice: RunAdvice | undefined): string {
+  if (run.predicted?.setting === undefined) return unknownCause;
+  const detection = `${brokerCrash.cause.text} (${run.predicted.setting})`;
+  if (!outlastsFailover(run)) return detection;
+  if (run.controllers.changes) return `electing a new controller, and ${detection}`;
+  return hasWaitedForFollower(run) ? `probably ${describeWait(slowFollower, advice)}` : unknownCause;
 }

@@ -6,6 +6,7 @@
 import { formatDuration, wrapParagraph } from '../../base/text/words.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 import { findFaultsOf } from '../../judge/results/several-faults.ts';
+import { getSilenceMs } from '../../model/cluster/failover.ts';
 import type { Delay, DelayCause, DelayPart } from '../../model/history/measures/delays/schema.ts';
 import { formatRows, type Row } from '../rows.ts';
 import { nameTimeOfFaults } from './names.ts';
@@ -161,12 +162,8 @@ function predictOutageMs(
 ): number {
   // Metadata can have any age when the leader changes, so only the longest time is known.
   if (cause === 'metadata') return getTotalMs(parts) - ms + Math.min(ms, otherValue);
-  // If a timeout expires before there is a new leader, the client contacts the old leader again, and waits
-  // once more.
-  if (cause === 'answer' && otherValue < clusterMs) {
-    const timeoutsMs = Math.ceil(clusterMs / otherValue) * otherValue;
-    return getTotalMs(parts) - ms + Math.min(ms, timeoutsMs - clusterMs);
-  }
+  if (cause === 'answer' && otherValue < clusterMs)
+    return getTotalMs(parts) - ms + Math.min(ms, getSilenceMs(clusterMs, otherValue) - clusterMs);
   // Up to two empty fetches follow each other.
   const partMs = cause === 'idle-fetch' ? (ms * otherValue) / value : Math.max(0, ms - (value - otherValue));
   return getTotalMs(parts) - ms + partMs;

@@ -37,6 +37,7 @@ import { summarizeProbeTimeout } from './probe-timeout.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeStuckClients } from './stuck-clients.ts';
 import { describeTestMachine } from './test-machine.ts';
+import { adviseOnMisses } from './timeout-advice.ts';
 import { findVerdictWord } from './verdict-word.ts';
 
 /** What a person wants to know first. It begins with the reason if the run did not pass. */
@@ -93,6 +94,7 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     row('zones', 'Clients in zones', describeZones(run)),
     row('recovery', 'Recovery', faults.every(isOfPipeline) ? [] : describeRecovery(run), inTable),
     row('delays', 'Client delays', describeDelays(delayed), { besideTable: summarizeDelays(delayed) }),
+    row('timeouts', 'Timeouts', adviseOnMisses(run), inTable),
     row('stuck', 'Client stuck', describeStuckClients(run)),
     row('crashes', 'Client crashed', describeCrashes(run)),
     row('records', nameRecords([run]), describeRecords(run), isIntact ? inTable : {}),

@@ -2,15 +2,22 @@
 
 import { indent, wrapText } from '../../base/text/words.ts';
 import type { Change } from '../../judge/analysis/timeouts/advise.ts';
-import type { ClientRole, Situation } from '../../judge/analysis/timeouts/situation.ts';
+import type { ClientRole } from '../../judge/analysis/timeouts/situation.ts';
 
 /** How the team's files spell settings. */
 export interface Syntax {
-  client: Situation['library'] | 'spring';
+  isSpring: boolean;
   prefixes: Readonly<Record<ClientRole, string>>;
   isStreams: boolean;
   isStrimzi: boolean;
 }
+
+export const plainSyntax: Syntax = {
+  isSpring: false,
+  prefixes: { producer: '', consumer: '' },
+  isStreams: false,
+  isStrimzi: false,
+};
 
 /** In the order of applying them: limits and heartbeats before the sessions that need them. */
 const titles = {
@@ -28,13 +35,18 @@ const strimziPlaces = {
   controller: 'spec.kafka.config, which controllers share with brokers',
 };
 
-export function formatChanges(changes: readonly Change[], syntax: Syntax): string[] {
+export function formatChanges(changes: readonly Change[], syntax: Syntax, namesLibrary: boolean): string[] {
   const byPlace = Map.groupBy(changes, ({ role, isForTransactions }): string =>
     isForTransactions ? 'transactions' : role,
   );
   return Object.entries(titles).flatMap(([place, title]) => {
-    const lines = byPlace.get(place)?.map((change) => formatChange(change, syntax));
-    return lines === undefined ? [] : `${title}\n${indent(lines.join('\n'))}`;
+    const byLibrary = Map.groupBy(byPlace.get(place) ?? [], ({ library }) => library);
+    return Array.from(byLibrary, ([library, same]) => {
+      // Only the Java client can be configured by Spring or Kafka Streams.
+      const isForeign = library && library !== 'java' && (syntax.isSpring || syntax.isStreams);
+      const lines = same.map((change) => formatChange(change, isForeign ? plainSyntax : syntax));
+      return `${title}${namesLibrary && library ? ` (${library})` : ''}\n${indent(lines.join('\n'))}`;
+    });
   });
 }
 
@@ -49,10 +61,9 @@ function formatChange(change: Change, syntax: Syntax): string {
     const limit = name.startsWith('broker.') ? ['Strimzi ignores this setting before version 0.48.'] : [];
     return `${comment('#', `Set it in ${strimziPlaces[role]}.`, ...limit)}${name}: ${value}`;
   }
-  if (syntax.client === 'kafkajs')
+  if (change.library === 'kafkajs')
     return `${comment('//', `Set it in ${findKafkajsPlace(change)}.`)}${name}: ${value},`;
-  const ofSpring =
-    syntax.client === 'spring' ? `spring.kafka.${syntax.isStreams ? 'streams' : role}.properties.` : '';
+  const ofSpring = syntax.isSpring ? `spring.kafka.${syntax.isStreams ? 'streams' : role}.properties.` : '';
   return `${comment('#')}${ofSpring}${change.isOfStreams ? '' : syntax.prefixes[role]}${name}=${value}`;
 }
 

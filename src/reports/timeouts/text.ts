@@ -2,81 +2,113 @@
 
 import { terminalTable } from '../../base/text/table.ts';
 import { formatDuration, indent, pluralize, wrapParagraph } from '../../base/text/words.ts';
-import { type Advice, coversAllFailures } from '../../judge/analysis/timeouts/advise.ts';
-import type { Setting, Situation } from '../../judge/analysis/timeouts/situation.ts';
+import type { Advice, Change } from '../../judge/analysis/timeouts/advise.ts';
+import { isMet, isMissed, mergeLibraries } from '../../judge/analysis/timeouts/advise.ts';
+import type { Setting } from '../../judge/analysis/timeouts/situation.ts';
+import { isService } from '../../judge/analysis/timeouts/situation.ts';
 import { formatChanges, type Syntax } from './lines.ts';
+import { explainKept, explainLonger, explainObstacle, explainUnlimited, findLongest } from './sentences.ts';
 
-export function formatAdvice(
-  advice: Advice,
-  situation: Situation,
-  maxOutageMs: number,
-  syntax: Syntax,
-): string[] {
-  const { changes } = advice;
-  const objective = `to keep ${coversAllFailures(advice) ? 'outages' : 'the other outages'} within ${formatDuration(maxOutageMs)}`;
-  const action =
-    changes.length === 0 ? 'No change is needed' : `Change ${pluralize(changes.length, 'setting')}`;
-  return [
-    ...explainUnlimited(advice, situation),
-    ...explainKept(advice),
-    `${action} ${objective}.\n${describeSituation(situation)}`,
-    formatOutages(advice, changes.length === 0 ? undefined : 'with the changes'),
-    ...formatChanges(changes, syntax),
-  ];
+export interface Presentation {
+  /** Missing if the user has not chosen an objective yet. */
+  maxOutageMs: number | undefined;
+  syntax: Syntax;
+  /** Some partitions are unavailable for as long as one broker is down. */
+  lacksReplicas: boolean;
 }
 
-/** @param maxOutageMs is missing if the user has not chosen an objective yet */
-export function formatLimit(best: Advice, situation: Situation, maxOutageMs: number | undefined): string[] {
-  const { failure, advisedMs } = best.outages.toSorted((a, b) => b.advisedMs - a.advisedMs)[0]!;
-  const headline =
-    maxOutageMs === undefined
-      ? 'Timeouts depend on each other, and on the longest outage that you accept'
-      : `No set of timeouts is sure to keep every outage within ${formatDuration(maxOutageMs)}`;
+export function formatAdvice(all: readonly Advice[], presentation: Presentation): string[] {
+  const { maxOutageMs, syntax } = presentation;
+  const changes = maxOutageMs === undefined ? [] : mergeLibraries(all.flatMap((each) => each.changes));
+  const wrapEach = (sentences: readonly string[]): string[] =>
+    [...new Set(sentences)].map((each) => wrapParagraph(each));
   return [
-    `${headline}.\n${describeSituation(situation)}`,
-    ...explainUnlimited(best, situation),
-    ...explainKept(best),
-    formatOutages(best, 'at best'),
-    wrapParagraph(
-      `${coversAllFailures(best) ? 'The' : 'Among these failures, the'} outage is longest if ${failure.title}: ${failure.limit}. To get the settings, specify --max-outage ${advisedMs / 1_000}s or more.`,
+    ...wrapEach(
+      all.flatMap(({ unlimited, situation }) => unlimited.map((each) => explainUnlimited(each, situation))),
     ),
+    ...wrapEach(all.flatMap(({ kept }) => kept.map(explainKept))),
+    wrapEach([...createHeadline(all, changes, presentation), ...describeSituation(all)]).join('\n'),
+    ...all.map((advice) => formatOutages(advice, all.length > 1, presentation)),
+    ...wrapEach(explainLongestMiss(all)),
+    wrapEach(changes.length === 0 ? [] : all.flatMap(explainLonger)).join('\n'),
+    ...wrapEach(changes.flatMap(({ name, risk }) => (risk ? `Before you change ${name}: ${risk}` : []))),
+    ...formatChanges(changes, syntax, all.length > 1),
   ];
 }
 
-/** The answer for one setting that the user has asked about. */
-export function describeSetting({ role, name, current }: Setting, advice: Advice): string {
+function createHeadline(
+  all: readonly Advice[],
+  { length }: readonly Change[],
+  { maxOutageMs, lacksReplicas }: Presentation,
+): string[] {
+  if (maxOutageMs === undefined)
+    return ['Timeouts depend on each other, and on the longest outage that you accept.'];
+  const limit = formatDuration(maxOutageMs);
+  const action = length === 0 ? 'No change is needed' : `Change ${pluralize(length, 'setting')}`;
+  const outages = all.flatMap((each) => each.outages);
+  const isAnyAccepted = outages.some((each) => each.advisedMs > maxOutageMs && !isMissed(each));
+  const within = `within ${limit}${isAnyAccepted ? ', or within what you accept' : ''}`;
+  if (all.every(isMet) && !lacksReplicas) return [`${action} to keep outages ${within}.`];
+  return [
+    `No set of timeouts is sure to keep every outage within ${limit}.`,
+    `${action} to ${outages.every(isMissed) ? 'get the shortest outages' : `keep the other outages ${within}`}.`,
+  ];
+}
+
+function describeSituation(all: readonly Advice[]): string[] {
+  const situations = all.map(({ situation }) => situation);
+  const { mode, pauseMs, isManaged, owners } = situations[0]!;
+  const clients =
+    owners.length === 0 ? 'the cluster' : `--client ${situations.map(({ library }) => library)}`;
+  return [
+    `This applies to ${clients}, --mode ${mode}, and pauses of up to ${formatDuration(pauseMs)}.`,
+    ...situations.filter(isService).map(({ library }) => `Your service needs the settings for ${library}.`),
+    ...(isManaged
+      ? [
+          'Only clients are changed, as on a managed service. If you can change broker settings, specify --advice-for all.',
+        ]
+      : []),
+  ];
+}
+
+function explainLongestMiss(all: readonly Advice[]): string[] {
+  const longest = findLongest(all.flatMap(({ outages }) => outages.filter(isMissed)));
+  if (longest === undefined) return [];
+  const advice = all.find(({ outages }) => outages.includes(longest))!;
+  return [
+    `The outage is longest if ${longest.failure.title}: ${explainObstacle(longest, advice)}. For a limit that every estimate meets, specify --max-outage ${longest.advisedMs / 1_000}s or more.`,
+  ];
+}
+
+/** @param changes are missing if the user has not chosen an objective yet */
+export function describeSetting(
+  { role, name, current, library }: Setting,
+  changes?: readonly Change[],
+): string {
   const subject = `${name} of ${role === 'zookeeper' ? 'ZooKeeper' : `${role}s`}`;
-  if (!advice.isMet) return `${subject} is ${current} now.`;
-  const change = advice.changes.find((each) => each.role === role && each.name === name);
+  if (changes === undefined) return `${subject} is ${current} now.`;
+  const change = changes.find((each) => each.role === role && each.name === name && each.library === library);
   return change === undefined ? `Keep ${subject} at ${current}.` : `Set ${subject} to ${change.value}.`;
 }
 
-const describeSituation = ({ library, mode, pauseMs }: Situation): string =>
-  `This applies to --client ${library}, --mode ${mode}, and pauses of up to ${formatDuration(pauseMs)}.`;
-
-const explainUnlimited = ({ unlimited }: Advice, { library }: Situation): string[] =>
-  unlimited.map((failure) =>
-    wrapParagraph(
-      `No timeout limits the outage if ${failure.title}, because ${failure.unlimited![library]}. Expect ${failure.experiments.join(' and ')} to fail.`,
-    ),
-  );
-
-function explainKept({ kept, isMet }: Advice): string[] {
-  if (kept === undefined) return [];
-  const { setting, failure, outageMs } = kept;
-  const sentences = [
-    `You have raised ${setting.name} to ${setting.current}, so the advice does not shorten it.`,
-    'Kafka aborts a transaction that takes longer, and an application that commits at checkpoints, such as Flink, then loses data.',
-    `Cost: if ${failure.title}, read_committed consumers wait for up to ${formatDuration(outageMs)}, or until a producer with the same transactional.id starts.`,
-    ...(isMet ? [`Expect ${failure.experiments.join(' and ')} to fail.`] : []),
+function formatOutages(
+  { outages, situation, changes }: Advice,
+  hasSeveral: boolean,
+  { maxOutageMs, lacksReplicas }: Presentation,
+): string {
+  // The estimates depend on the library.
+  if (situation.owners.length === 0) return '';
+  const heads = [
+    hasSeveral ? `Estimated outage of ${situation.library} if` : 'Estimated longest outage if',
+    'now',
+    ...(changes.length === 0 ? [] : [maxOutageMs === undefined ? 'at best' : 'with the changes']),
   ];
-  return [wrapParagraph(sentences.join(' '))];
-}
-
-function formatOutages({ outages }: Advice, advisedHead: string | undefined): string {
-  const heads = ['Estimated longest outage if', 'now', ...(advisedHead === undefined ? [] : [advisedHead])];
-  const rows = outages.map(({ failure, currentMs, advisedMs }) =>
-    [failure.title, formatDuration(currentMs), formatDuration(advisedMs)].slice(0, heads.length),
-  );
+  const rows = outages.map((outage) => {
+    const { failure, currentMs, advisedMs } = outage;
+    const mark = maxOutageMs !== undefined && isMissed(outage) ? ' (too long)' : '';
+    const times = [formatDuration(currentMs), formatDuration(advisedMs) + mark].slice(1 - heads.length);
+    const isEndless = lacksReplicas && !failure.isOfConsumer;
+    return [failure.title, ...times.map((time) => (isEndless ? 'until it is back' : time))];
+  });
   return indent(terminalTable({ heads, rows }, 78));
 }

@@ -7,6 +7,7 @@ import { findIgnoredSettings, type IgnoredSettings } from '../../kafka/clients/i
 import { type ClientChoice, findLibrary, libraryNames } from '../../kafka/clients/index.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from '../../kafka/clients/library.ts';
+import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import { findNodes, type Topology } from '../../model/cluster/topology.ts';
 import { thresholdIntervals } from '../../model/history/measures/windows.ts';
@@ -176,17 +177,9 @@ export function hasOwnGroup({ reads, ...choice }: Application): boolean {
 /** The settings of the clients: those of `--set`, and below them those of the workload. */
 export function mergeClientSettings(
   { clientSettings }: Pick<Workload, 'clientSettings'>,
-  { producer, consumer }: Settings,
+  settings: Settings,
 ): Record<ClientRole, ClientSettings> {
-  const read = (role: ClientRole) => {
-    const all = Object.entries(clientSettings ?? {});
-    const own = all.filter(([name]) => name.startsWith(`${role}.`));
-    return Object.fromEntries([
-      ...all.filter(([name]) => !/^(producer|consumer)\./.test(name)),
-      ...own.map(([name, value]) => [name.slice(role.length + 1), value]),
-    ]);
-  };
-  return { producer: { ...read('producer'), ...producer }, consumer: { ...read('consumer'), ...consumer } };
+  return splitByRole(clientSettings, settings);
 }
 
 /** The settings of the workload and of `--set` that have no effect on each library. */

@@ -3,9 +3,6 @@ import { z } from 'zod';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 
-/** The default of `--longest-pause`. */
-export const defaultPauseMs = 2_000;
-
 export const wait = defineStep({
   kind: 'wait',
   summary: 'waits for a fixed time',

@@ -1,3 +1,3 @@
 /** The arguments of the command that `recommend` prints to test its advice. */
 export const readProofCommand = (printed: string) =>
-  /run --suite .*/.exec(printed.replaceAll(/ \\\n +/g, ' '))![0].split(' ');
+  /run (?!chaos)[\w -]+ --mode .*/.exec(printed.replaceAll(/ \\\n +/g, ' '))![0].split(' ');

@@ -160,7 +160,8 @@ test.each([
 test('Kafka Streams gets its own keys and defaults, and commits within the transaction timeout', async () => {
   const { lines, stdout } = await follow('application.properties', ofSpringStreams(streams));
   const values = Object.fromEntries(lines.map((line) => line.replace(ofSpringStreams(''), '').split('=')));
-  expect(Number(values['commit.interval.ms'])).toBeLessThan(
+  expect(stdout).toContain('You have raised commit.interval.ms to 30000');
+  expect(Number(values['commit.interval.ms'] ?? 30_000)).toBeLessThan(
     Number(values['producer.transaction.timeout.ms']),
   );
   expect(stdout).toMatch(/Was 10000\. A transaction outlasts/);
@@ -175,7 +176,7 @@ test("with the group protocol of Kafka Streams, the brokers get that protocol's 
 });
 
 test('commits and retries of the Java client fit the outage', async () => {
-  const text = 'transactional.id=t\nmax.block.ms=1000\ndefault.api.timeout.ms=2000\nretry.backoff.ms=9000';
+  const text = 'transactional.id=t\nmax.block.ms=4000\ndefault.api.timeout.ms=5000\nretry.backoff.ms=9000';
   const { lines } = await follow('java.properties', text);
   expect(lines).toEqual(
     expect.arrayContaining([
@@ -226,4 +227,71 @@ test('a raised transaction timeout that fits the objective is no obstacle', asyn
   const { status, prose } = await recommend('--max-outage 75s --set producer:transaction.timeout.ms=70000');
   expect(prose).not.toContain('Was 70000');
   expect(status).toBe(0);
+});
+
+const ask = (option: string, text: string, more = ''): ReturnType<typeof recommend> =>
+  recommend(`--max-outage 15s --longest-pause 3s --${option}-config ${save('team.conf', text)}${more}`);
+
+test('a static member keeps its session, and a producer without idempotence gets no more retries', async () => {
+  const { stdout, prose } = await ask(
+    'client',
+    'enable.idempotence=false\nretries=0\ngroup.instance.id=b\nsession.timeout.ms=120000',
+  );
+  expect(stdout).not.toMatch(/^ {2}(retries|session\.timeout\.ms)=/m);
+  expect(prose).toMatch(/raised session.timeout.ms to 120000.* Cost: if a consumer crashes/);
+  expect(prose).toMatch(/lowered retries to 0.* change their order/);
+});
+
+test.each([1, 2])('a shorter lag time needs a warning only with a low min ISR: %i', async (minIsr) => {
+  const { prose } = await ask('broker', `process.roles=broker\nmin.insync.replicas=${minIsr}`);
+  expect(prose).toContain('replica.lag.time.max.ms=');
+  expect(prose.includes('they are lost if it fails')).toBe(minIsr === 1);
+});
+
+test('a crash that blocks writes until the broker is back gets no estimate', async () => {
+  const { prose, status } = await ask('broker', 'default.replication.factor=3\nmin.insync.replicas=3');
+  expect(prose).toContain('a broker crashes until it is back until it is back');
+  expect(status).toBe(1);
+});
+
+test('a raised poll interval is kept, and counts in a rebalance', async () => {
+  const { prose, status } = await ask('client', 'max.poll.interval.ms=1800000');
+  expect(prose).toMatch(/Cost: if a rebalance waits for a slow handler, clients wait for up to 18\d\d s/);
+  expect(status).toBe(1);
+});
+
+test.each([
+  ['broker', JSON.stringify({ ServerProperties: btoa('min.insync.replicas=2') }), ''],
+  ['client', 'bootstrap.servers=example.aivencloud.com:1\nacks=all', ''],
+  ['client', 'acks=all', ' --advice-for clients'],
+])(
+  'on a managed service, only clients change, and a crash lasts no longer: %s %j',
+  async (option, text, more) => {
+    const { stdout, prose } = await ask(option, text, more);
+    expect(stdout).not.toMatch(/^(Brokers|Controllers)|--set (broker|controller)/m);
+    expect(prose).toContain(
+      'a broker crashes 13.5 s 13.5 s a broker hangs or is cut off 42.0 s 16.5 s (too long)',
+    );
+    const planned = await execute([...readProofCommand(stdout), '--dry-run']);
+    expect(planned).toMatchObject({
+      status: 0,
+      stdout: expect.not.stringContaining('follower-falls-behind'),
+    });
+    expect((await ask(option, text, ' --advice-for all')).stdout).toMatch(/^Brokers/m);
+  },
+);
+
+test('each library gets its own settings, and the cluster gets one set', async () => {
+  const { stdout, prose } = await recommend('--max-outage 15s --client java,librdkafka');
+  expect(prose).toMatch(
+    /Producers \(java\).* request.timeout.ms=.*Producers \(librdkafka\).* socket.timeout.ms=/,
+  );
+  expect(stdout.match(/^ {2}replica.lag.time.max.ms=/gm)).toHaveLength(1);
+});
+
+test("only a team with transactions gets their timeouts, including the brokers' request timeout", async () => {
+  expect((await ask('client', 'acks=all')).stdout).not.toContain('transaction.');
+  expect((await ask('client', 'transactional.id=t')).prose).toMatch(
+    /Brokers .* request.timeout.ms=.* Producers .* transaction.timeout.ms=/,
+  );
 });

@@ -1,7 +1,7 @@
 /** The numbers in the sections about advised timeouts, idle connections, quotas and log directories. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { failures } from '../../../src/judge/analysis/timeouts/estimates.ts';
+import { failures } from '../../../src/judge/analysis/timeouts/failures.ts';
 import { getValue } from '../../../src/judge/results/measures.ts';
 import { listJudgedOutages } from '../../../src/judge/results/objectives/limits.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
@@ -55,7 +55,7 @@ export function readDefaultOutagesMs(client: string, experiment: string): number
   return readAll(selectAll(folder, experiment), (run) => longestOutageMs(run, client));
 }
 
-const experiments = failures.flatMap((failure) => failure.experiments);
+const experiments = [...new Set(failures.flatMap((failure) => failure.experiments))];
 
 const ofBrokers = experiments.filter((name) => !name.startsWith('consumer-'));
 

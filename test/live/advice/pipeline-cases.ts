@@ -48,7 +48,6 @@ const slowWrites: Fault = async (_, cluster) => {
   await sleep(15_000);
 };
 
-/** The case that changes the brokers is the last one, which saves a boot. */
 export const cases: Case[] = [
   {
     name: 'H2: a stall behind an open transaction',
@@ -61,7 +60,7 @@ export const cases: Case[] = [
       faults: [crashBeforeCommit],
     },
     says: /the transaction timeout is long.*the session timeout is long/s,
-    roles: ['producer', 'consumer'],
+    roles: ['broker', 'producer', 'consumer'],
     isStall: true,
   },
   {
@@ -124,7 +123,7 @@ export const cases: Case[] = [
       faults: [crash],
     },
     says: /the session timeout is long/,
-    roles: ['broker'],
+    roles: ['broker', 'producer', 'consumer'],
     isStall: true,
   },
 ];

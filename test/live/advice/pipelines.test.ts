@@ -1,4 +1,5 @@
 /** Provokes each problem of a pipeline, follows the printed advice to the letter, and tries again. */
+
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test, vi } from 'vitest';
 import { javaProgram } from '../../../src/drivers/java/java-program.ts';
@@ -6,6 +7,9 @@ import type { ChaosCluster } from '../../../src/entry/library/cluster.ts';
 import { describeGuarantee } from '../../../src/entry/library/matchers.ts';
 import { type PipelineResult, startCluster } from '../../../src/index.ts';
 import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
+import { formatSettings, parseSettings, type Settings } from '../../../src/model/cluster/settings.ts';
+import { execute } from '../../entry/commands/execute.ts';
+import { readProofCommand } from '../../entry/commands/proof-command.ts';
 import { type Attempt, cases } from './pipeline-cases.ts';
 import { readAdvisedSettings, type Values } from './read-advice.ts';
 
@@ -70,14 +74,27 @@ async function runAttempt(attempt: Attempt): Promise<PipelineResult & { printed:
   }
 }
 
+/** The advice for a stall refers to `recommend` for the values. */
+async function askRecommend({ guarantee, producer = {}, consumer = {} }: Attempt): Promise<Settings> {
+  const { stdout } = await execute([
+    ...['recommend', '--mode', 'kraft-combined', '--max-outage', '15s', '--expect', guarantee],
+    ...formatSettings({ producer, consumer }).flatMap((each) => ['--set', each]),
+  ]);
+  return parseSettings(readProofCommand(stdout).filter((word) => word.includes('=')));
+}
+
 for (const { name, flawed, says, roles, rewrite, isStall } of cases) {
   test(name, async () => {
     const before = await runAttempt(flawed);
     expect(before.printed).toMatch(says);
 
     const corrected = { ...flawed, ...rewrite };
+    const timeouts = isStall && roles.length > 0 ? await askRecommend(flawed) : undefined;
     for (const role of roles)
-      corrected[role] = { ...corrected[role], ...readAdvisedSettings(before.printed, role) };
+      corrected[role] = {
+        ...corrected[role],
+        ...(timeouts?.[role] ?? readAdvisedSettings(before.printed, role)),
+      };
     const after = await runAttempt(corrected);
     expect(after).toMatchObject({ violations: 0, causes: [] });
     if (isStall) expect(after.silenceMs).toBeLessThan(before.silenceMs);

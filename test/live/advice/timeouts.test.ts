@@ -9,11 +9,22 @@ import { readProofCommand } from '../../entry/commands/proof-command.ts';
 /** The suite has eight runs. */
 const timeout = 1_200_000;
 
-test('the timeouts for an objective meet it', { timeout }, async () => {
-  const advice = await execute(['recommend', '--max-outage', '20s', '--longest-pause', '3s']);
+test.for([
+  ['all', 8],
+  ['clients', 6],
+] as const)('the advice for %s meets its objective', { timeout }, async ([whom, runs]) => {
+  const advice = await execute([
+    'recommend',
+    '--max-outage',
+    '20s',
+    '--longest-pause',
+    '3s',
+    '--advice-for',
+    whom,
+  ]);
   const out = process.env.KAFKA_CHAOS_TEST_ANSWERS ?? mkdtempSync(join(tmpdir(), 'kafka-chaos-advice-'));
-  const { status, stdout } = await execute([...readProofCommand(advice.stdout), '--out', out]);
+  const { status, stdout } = await execute([...readProofCommand(advice.stdout), '--out', join(out, whom)]);
   console.log(stdout);
   expect(status).toBe(0);
-  expect(stdout).toMatch(/8 passed/);
+  expect(stdout).toContain(`${runs} passed`);
 });

@@ -12,24 +12,19 @@ import type { Running } from '../follow.ts';
 import { expectStatus, openProject, type Project, startProduction } from './project.ts';
 import { prepareStall } from './stall.ts';
 
-/** `advice` has the settings that `recommend` changes, and `weakIn` is an experiment that needs `accept`. */
+/** `weakIn` is an experiment that needs `accept`. */
 const teams = [
   {
     name: 'shop',
     cluster: { mode: 'kraft', zones: 3, security: 'SASL_SSL:SCRAM-SHA-512' },
     topics: ['orders', 'invoices', 'products', 'page-views'],
     weakIn: 'broker-crashes',
-    advice: ['producer.transaction.timeout.ms'],
   },
   {
     name: 'logistics',
     cluster: { mode: 'zk' },
     topics: ['parcel-scans', 'tracking-events', 'depots'],
     weakIn: 'service-crashes',
-    advice: [
-      'spring.kafka.producer.properties.transaction.timeout.ms',
-      'spring.kafka.consumer.properties.session.timeout.ms',
-    ],
   },
   {
     name: 'payments',
@@ -37,13 +32,12 @@ const teams = [
     resources: ['--broker-config', 'kafka.yaml', '--topics', 'topics.yaml'],
     topics: ['payments', 'ledger-entries', 'settlements'],
     weakIn: 'broker-crashes',
-    advice: [],
   },
 ];
 
 afterAll(async () => expect(await listResources()).toEqual([]));
 
-for (const { name, cluster, resources, topics, weakIn, advice } of teams) {
+for (const { name, cluster, resources, topics, weakIn } of teams) {
   const test = (step: string, check: (project: Project) => Promise<void>) =>
     base(`${name}/${step}`, async () => check(await openProject(name, step)));
 
@@ -69,7 +63,7 @@ for (const { name, cluster, resources, topics, weakIn, advice } of teams) {
   test('recommend', async ({ start }) => {
     const text = await expectStatus(start('recommend'), 0);
     expect(text).toContain(`--mode ${cluster.mode},`);
-    expect(text.match(/(?<=^ {2})[\w.]+(?==)/gm) ?? []).toEqual(advice);
+    expect(text).toContain('No change is needed');
   });
 
   test('upgrade', (project) => expectGo(project, project.start('upgrade', '--out', project.out)));

@@ -1,7 +1,9 @@
 /** Commands that run experiments. */
+
 import { docsPath } from '../../../base/installation.ts';
 import { commaSeparated, list, no, option, text, yes } from '../../../jobs/config/options/option.ts';
 import {
+  advice,
   application,
   bothModes,
   clients,
@@ -94,9 +96,10 @@ export const experimentCommands = {
         ),
         longestPause: option(
           '<duration>',
-          'the longest pause of a broker that your timeouts must tolerate, for the experiment broker-pauses (default: 2s)',
+          'the longest pause of a broker that your timeouts must tolerate, for the advice and the experiment broker-pauses (default: 2s)',
           atMostOneDay,
         ),
+        ...advice,
       },
       [pipelineHeading]: pipeline,
       [mirrorHeading]: mirror,

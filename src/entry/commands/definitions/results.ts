@@ -1,8 +1,10 @@
 /** Commands that read results. None of them needs Docker. */
+
+import { guarantees } from '../../../features/pipeline/events.ts';
 import { commaSeparated, list, option, text, yes } from '../../../jobs/config/options/option.ts';
 import { isSettingName } from '../../../jobs/config/options/setting-name.ts';
-import { oneMode, readFormat } from '../../../jobs/config/options/shared-options.ts';
-import { decimal, duration, listOfModes, versions } from '../../../jobs/config/options/values.ts';
+import { advice, oneMode, readFormat } from '../../../jobs/config/options/shared-options.ts';
+import { decimal, duration, listOfModes, oneOf, versions } from '../../../jobs/config/options/values.ts';
 import type { CommandDefinition } from './definition.ts';
 
 export const resultCommands = {
@@ -105,8 +107,19 @@ export const resultCommands = {
         duration,
       ),
       client: commaSeparated(
-        text('<library>', 'your client library: java (default), spring, librdkafka or kafkajs'),
+        text(
+          '<library>',
+          'your client libraries, separated by commas: java (default), spring, librdkafka or kafkajs',
+        ),
       ),
+      ...advice,
+      expect: option(
+        '<guarantee>',
+        'exactly-once if your producers use transactions, or else at-least-once',
+        oneOf(guarantees),
+      ),
+      zones: commaSeparated(text('<n>', 'your availability zones, to include the loss of a zone')),
+      since: text('<dir>', 'a folder besides results/ whose runs show the client library of your service'),
       mode: oneMode.mode,
       brokerConfig: text(
         '<file>',

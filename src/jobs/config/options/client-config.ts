@@ -112,7 +112,11 @@ function markHomonyms({ settings, library }: ClientFile, selected: readonly Clie
   const isOfLibrdkafka =
     library === undefined ? selected.every((each) => each === librdkafka) : library.name === 'librdkafka';
   const isAnyTranslating = selected.some(({ javaVersion, isProgram }) => !javaVersion && !isProgram);
-  if (!isOfLibrdkafka || !isAnyTranslating) return settings;
+  // With the request timeouts of both libraries, one file serves both, and nothing needs translating.
+  const isShared =
+    selected.some(({ javaVersion }) => javaVersion) &&
+    Object.keys(settings).some((name) => name.endsWith('socket.timeout.ms'));
+  if (!isOfLibrdkafka || !isAnyTranslating || isShared) return settings;
   return Object.fromEntries(
     Object.entries(settings).map(([written, value]) => {
       const name = written.replace(/^(producer|consumer)\./, '');

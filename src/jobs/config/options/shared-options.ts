@@ -5,6 +5,7 @@ import { programName } from '../../../base/program-name.ts';
 import { defaultMirrorVersion } from '../../../features/mirror/run/options.ts';
 import { guarantees } from '../../../features/pipeline/events.ts';
 import { pipelineNames } from '../../../features/pipeline/run/built-in/index.ts';
+import { advisedClients } from '../../../model/cluster/client-timeouts.ts';
 import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../../../model/cluster/mode.ts';
 import { commaSeparated, type FlagsOf, list, no, option, text, yes } from './option.ts';
 import {
@@ -288,3 +289,16 @@ export type WorkloadFlags = FlagsOf<typeof clients & typeof load & typeof applic
 /** For people at a terminal, or for pull requests and CI servers. */
 export const readFormat = oneOf(['text', 'markdown']);
 export const json = { json: yes('print the result as JSON') };
+
+export const advice = {
+  adviceFor: option(
+    '<whom>',
+    '"clients" advises only on client timeouts, for brokers that you cannot configure; "all" includes the brokers (default: "clients" if your files show a managed service)',
+    oneOf(['clients', 'all']),
+  ),
+  serviceClient: option(
+    '<library>',
+    'the client library of your service, for advice on timeouts: java, spring, librdkafka or kafkajs (default: the name that it tells the brokers)',
+    oneOf(advisedClients),
+  ),
+};

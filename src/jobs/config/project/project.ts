@@ -11,6 +11,8 @@ export interface Project {
   accept: Readonly<Record<string, Acceptance>>;
   /** Missing if it does not apply to this command. */
   maxPlannedOutageMs?: number | undefined;
+  /** The command of the team's service, or its name in Compose. Also for commands that do not start it. */
+  service?: string | undefined;
   /** The keys and settings of the file that have no effect on this command. */
   unused: readonly string[];
 }

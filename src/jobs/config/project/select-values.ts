@@ -81,6 +81,9 @@ export async function selectValues(
       limits,
       accept,
       maxPlannedOutageMs: planned?.value as number | undefined,
+      service: file.entries.findLast(
+        ({ name, section = 'run' }) => section === 'run' && ['app', 'service'].includes(name),
+      )?.value as string | undefined,
       unused,
     },
   };

@@ -1,131 +1,137 @@
-/** Finds the timeouts that meet an objective, and that are as close to the team's values as possible. */
+/** The advice for a team: what to change, what it keeps, and which outages result. */
+import { mergeSettings } from '../../../model/cluster/settings.ts';
 import { listConstraints } from './constraints.ts';
-import { crashInTransaction, type Failure, failures, type Values } from './estimates.ts';
+import type { Values } from './estimates.ts';
+import { roundUp } from './estimates.ts';
+import type { Failure } from './failures.ts';
+import { getLimitMs, listFailures, listLimitedFailures } from './failures.ts';
+import { readValues, searchValues } from './search.ts';
 import type { Setting, Situation } from './situation.ts';
-import { type Effect, findRaisedTransactionTimeout, type Timeout, timeouts } from './timeouts.ts';
+import { canChange } from './situation.ts';
+import type { Team } from './team.ts';
+import { listSituations } from './team.ts';
+import type { Effect } from './timeouts.ts';
+import { isDeliberate, timeouts } from './timeouts.ts';
 
 export interface Change extends Setting, Effect {
   value: number;
+  /** How it weakens durability or order. The team must read this first. */
+  risk?: string | undefined;
 }
 
+export interface Outage {
+  failure: Failure;
+  limitMs: number;
+  currentMs: number;
+  /** If it is above the limit, it is the shortest outage that the team can reach. */
+  advisedMs: number;
+}
+
+/** A deliberate value that the advice would otherwise change. */
+export interface Kept extends Setting {
+  /** What a change would cost. */
+  reason: string;
+  /** The outages that it keeps above their limits. Without any, it makes requests fail during an outage. */
+  outages: Outage[];
+}
+
+/** For one library. The settings of the cluster have the same values in the advice for all libraries. */
 export interface Advice {
-  /** If false, the changes give the shortest outages that are possible. */
-  isMet: boolean;
-  outages: { failure: Failure; currentMs: number; advisedMs: number }[];
-  /** Failures whose outage no timeout of this library limits. `isMet` and `outages` do not cover them. */
+  situation: Situation;
+  values: Values;
+  outages: Outage[];
+  /** Failures whose outage no timeout of this library limits. They are not among `outages`. */
   unlimited: Failure[];
-  /** A timeout that the team has raised, and its outage. `isMet` and `outages` do not cover that failure. */
-  kept?: { setting: Setting; failure: Failure; outageMs: number };
+  kept: Kept[];
   changes: Change[];
 }
 
-const stepMs = 500;
-const roundUp = (ms: number): number => Math.ceil(ms / stepMs) * stepMs;
+export const isMissed = ({ advisedMs, limitMs }: Outage): boolean => advisedMs > limitMs;
 
-export function advise(situation: Situation, maxOutageMs: number): Advice {
-  const { advice } = adviseOn(failures, situation, maxOutageMs);
-  const setting = findRaisedTransactionTimeout(situation);
-  if (advice.isMet || setting === undefined) return advice;
-  // The team can still meet its objective in the other failures.
-  const failure = crashInTransaction;
-  const others = adviseOn(
-    failures.filter((each) => each !== failure),
-    situation,
-    maxOutageMs,
-  );
-  const outageMs = roundUp(failure.estimate(others.advised, situation));
-  return { ...others.advice, kept: { setting, failure, outageMs } };
-}
+export const isMet = ({ outages, unlimited }: Advice): boolean =>
+  unlimited.length === 0 && !outages.some(isMissed);
 
-function adviseOn(
-  covered: readonly Failure[],
-  situation: Situation,
-  maxOutageMs: number,
-): { advice: Advice; advised: Values } {
-  const current = readValues(situation);
-  const applicable = timeouts.filter(({ find }) => find(situation) !== undefined);
-  const { limited = [], unlimited = [] } = Object.groupBy(covered, (each) =>
-    each.unlimited?.[situation.library] ? 'unlimited' : 'limited',
-  );
-  const meetsObjective = (values: Values): boolean =>
-    limited.every(({ estimate }) => roundUp(estimate(values, situation)) <= maxOutageMs);
-
-  const advised = { ...current };
-  for (const [index, timeout] of applicable.entries()) {
-    const later = applicable.slice(index + 1);
-    const canMeet = (value: number): boolean =>
-      meetsObjective(useBest(later, { ...advised, [timeout.id]: value }, situation));
-    const candidates = listCandidates(timeout, advised, situation, maxOutageMs);
-    advised[timeout.id] = candidates.find(canMeet) ?? findBest(timeout, advised, situation);
-  }
-
-  const outages = limited.map((failure) => ({
-    failure,
-    currentMs: roundUp(failure.estimate(current, situation)),
-    advisedMs: roundUp(failure.estimate(advised, situation)),
-  }));
-  const longestMs = Math.max(...outages.map(({ advisedMs }) => advisedMs));
-  const changes = [
-    ...applicable.map((timeout) => describeChange(timeout, advised, situation)),
-    ...followConstraints(advised, longestMs, situation),
-  ].filter(({ value, current }) => value !== current);
-  return { advice: { isMet: meetsObjective(advised), outages, unlimited, changes }, advised };
-}
-
-export const coversAllFailures = ({ unlimited, kept }: Advice): boolean =>
-  unlimited.length === 0 && kept === undefined;
-
-const readValues = (situation: Situation): Values =>
-  Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
-
-const findLeast = ({ least }: Timeout, values: Values, situation: Situation): number =>
-  roundUp(least?.(values, situation) ?? 0);
-
-function findBest(timeout: Timeout, values: Values, situation: Situation): number {
-  const best = Math.max(
-    findLeast(timeout, values, situation),
-    roundUp(timeout.best?.(values, situation) ?? 0),
-  );
-  return timeout.raised === undefined ? Math.min(best, values[timeout.id]) : best;
-}
-
-function useBest(some: readonly Timeout[], values: Values, situation: Situation): Values {
-  const best = { ...values };
-  for (const timeout of some) best[timeout.id] = findBest(timeout, best, situation);
-  return best;
-}
-
-/** The team's value, and then the whole seconds between it and the best value. */
-function listCandidates(
-  timeout: Timeout,
-  values: Values,
-  situation: Situation,
-  maxOutageMs: number,
-): number[] {
-  const first = Math.max(values[timeout.id], findLeast(timeout, values, situation));
-  const best = findBest(timeout, values, situation);
-  const candidates = timeout.find(situation)!.isDerived ? [] : [first];
-  for (let seconds = Math.floor(Math.min(first, maxOutageMs) / 1_000); seconds * 1_000 > best; seconds--)
-    candidates.push(seconds * 1_000);
-  return candidates;
-}
-
-function describeChange(
-  { id, find, lowered, raised, costInKafkajs }: Timeout,
-  values: Values,
-  situation: Situation,
-): Change {
-  const found = find(situation)!;
-  const cost = (situation.library === 'kafkajs' && costInKafkajs) || lowered.cost;
-  const effect = values[id] > found.current && raised ? raised : { ...lowered, cost };
-  return { ...found, value: values[id], ...effect };
-}
-
-const followConstraints = (values: Values, outageMs: number, situation: Situation): Change[] =>
-  listConstraints(values, outageMs, situation).map(({ find, atLeast = 0, atMost = Infinity, ...effect }) => {
-    const found = find(situation);
-    return { ...found, value: Math.min(atMost, Math.max(atLeast, found.current)), ...effect };
+/** @throws UsageError if one of the team's timeouts is not a number */
+export function advise(team: Team, maxOutageMs: number): Advice[] {
+  const situations = listSituations(team);
+  const estimated = searchValues(situations, maxOutageMs).map((values, index) => {
+    const situation = situations[index]!;
+    const outages = listLimitedFailures(situation).map((failure) => ({
+      failure,
+      limitMs: getLimitMs(failure, situation, maxOutageMs),
+      currentMs: roundUp(failure.estimate(readValues(situation), situation)),
+      advisedMs: roundUp(failure.estimate(values, situation)),
+    }));
+    return { situation, values, outages };
   });
+  const ofBrokers = estimated
+    .flatMap(({ outages }) => outages)
+    .filter(({ failure }) => !failure.isOfConsumer);
+  const longestMs = Math.max(...ofBrokers.map(({ advisedMs }) => advisedMs));
+  // librdkafka also reads the delivery timeout of Java if they share a file, and has its own limit for it.
+  let { settings } = team;
+  return estimated.map(({ situation, values, outages }) => {
+    const { kept = [], changed = [] } = followConstraints(values, longestMs, { ...situation, settings });
+    for (const { role, name, key, value } of changed)
+      if (key === 'delivery.timeout.ms')
+        settings = mergeSettings(settings, { [role]: { [name]: `${value}` } });
+    return {
+      situation,
+      values,
+      outages,
+      unlimited: listFailures(situation).filter(({ unlimited }) => unlimited?.[situation.library]),
+      kept: [
+        ...listKeptTimeouts(values, outages, situation),
+        ...kept.map((each) => ({ ...each, reason: each.risk ?? each.cost, outages: [] })),
+      ],
+      changes: [...listChangedTimeouts(values, situation), ...changed].filter(
+        ({ library }) => library === undefined || situation.owners.length > 0,
+      ),
+    };
+  });
+}
+
+const listChangedTimeouts = (values: Values, situation: Situation): Change[] =>
+  timeouts.flatMap(({ id, find, lowered, raised, costInKafkajs, findRisk }) => {
+    const [found, value] = [find(situation), values[id]];
+    if (found === undefined || value === found.current) return [];
+    if (value > found.current) return { ...found, value, ...raised! };
+    const cost = (situation.library === 'kafkajs' && costInKafkajs) || lowered.cost;
+    return { ...found, value, ...lowered, cost, risk: findRisk?.(situation) };
+  });
+
+const listKeptTimeouts = (values: Values, all: readonly Outage[], situation: Situation): Kept[] =>
+  timeouts.flatMap((timeout) => {
+    const { id, find, findRisk, lowered } = timeout;
+    const found = find(situation);
+    if (found?.current !== values[id] || !isDeliberate(timeout, found, situation)) return [];
+    // Another long timeout can hide the effect of this one.
+    const doubled = { ...values, [id]: 2 * found.current };
+    const outages = all
+      .filter(isMissed)
+      .filter(({ failure: { estimate } }) => estimate(doubled, situation) > estimate(values, situation));
+    return outages.length === 0 ? [] : { ...found, reason: findRisk?.(situation) ?? lowered.cost, outages };
+  });
+
+function followConstraints(
+  values: Values,
+  outageMs: number,
+  situation: Situation,
+): { kept?: Change[]; changed?: Change[] } {
+  const all = listConstraints(values, outageMs, situation).flatMap(
+    ({ find, atLeast = 0, atMost = Infinity, ...rest }) => {
+      const found = find(situation);
+      const value = Math.min(atMost, Math.max(atLeast, found.current));
+      return value !== found.current && canChange(found, situation) ? { ...found, value, ...rest } : [];
+    },
+  );
+  return Object.groupBy(all, (each) => (each.isDeliberate?.(each) ? 'kept' : 'changed'));
+}
+
+/** Lists each setting of the cluster once, although the advice for every library has it. */
+export const mergeLibraries = <T extends Setting>(settings: readonly T[]): T[] => [
+  ...new Map(settings.map((each) => [`${each.library} ${each.role} ${each.name}`, each])).values(),
+];
 
 /** Every setting that advice can change. */
 export const listAdvisedSettings = (situation: Situation): Setting[] => [

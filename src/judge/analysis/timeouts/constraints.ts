@@ -4,17 +4,26 @@ import {
   type FindSetting,
   findNewGroupProtocol,
   getTickMs,
+  hasTransactions,
+  isIdempotent,
+  mayHaveTransactions,
   type Setting,
   type Situation,
   setting,
 } from './situation.ts';
 import type { Effect } from './timeouts.ts';
+import { findRetryRisk } from './timeouts.ts';
 
 export interface Constraint extends Effect {
   find: FindSetting;
   atLeast?: number;
   atMost?: number;
+  risk?: string | undefined;
+  /** Whether the team prefers errors to waiting. Missing if its value would be refused. */
+  isDeliberate?(found: Setting): boolean;
 }
+
+const isFarBelowDefault = ({ current, byDefault }: Setting): boolean => current < byDefault / 20;
 
 /** @param outageMs the longest outage that writes have to survive */
 export const listConstraints = (values: Values, outageMs: number, situation: Situation): Constraint[] => [
@@ -61,31 +70,37 @@ function constrainCluster(values: Values, situation: Situation): Constraint[] {
 
 const deliveryTimeout = setting('producer', 'delivery.timeout.ms', 120_000);
 
-/** In librdkafka, 0 means that there is no limit, and a transaction has its own rule for this timeout. */
-function isDeliveryLimited(situation: Situation): boolean {
-  const { library, transactions } = situation;
-  if (library === 'kafkajs' || (library === 'librdkafka' && transactions === 'own')) return false;
-  return deliveryTimeout(situation).current > 0;
-}
+/** In librdkafka, 0 means that there is no limit. */
+const isDeliveryLimited = (situation: Situation): boolean =>
+  situation.library !== 'kafkajs' && deliveryTimeout(situation).current > 0;
 
 function constrainProducers(
-  { producerBackoff }: Values,
+  { producerBackoff, producerRequest, transaction }: Values,
   outageMs: number,
   situation: Situation,
 ): Constraint[] {
   const gain = 'Writes survive an outage instead of failing.';
+  const cost = 'your application learns of a failed write later.';
+  const lingerMs = Math.ceil(Number(situation.settings.producer?.['linger.ms']) || 0);
   const firstBackoffMs = setting('producer', 'retry.backoff.ms', 100)(situation).current;
   const retries: Constraint = {
     find: setting('producer', 'retries', 2 ** 31 - 1),
     atLeast: Math.ceil(outageMs / Math.max(1, Math.min(firstBackoffMs, producerBackoff))),
     gain,
-    cost: 'a retry can duplicate a record.',
+    cost,
+    risk: findRetryRisk(situation),
+    isDeliberate: ({ current, byDefault }) => current < byDefault && !isIdempotent(situation),
   };
   const delivery: Constraint = {
     find: deliveryTimeout,
-    atLeast: outageMs + Math.ceil(Number(situation.settings.producer?.['linger.ms']) || 0),
+    atLeast: Math.min(outageMs + lingerMs, (situation.library === 'librdkafka' && transaction) || Infinity),
     gain,
-    cost: 'your application learns of a failed write later.',
+    cost,
+    risk: findRetryRisk(situation),
+    // The Java client refuses a value that does not cover one request.
+    isDeliberate: (found) =>
+      isFarBelowDefault(found) &&
+      (situation.library !== 'java' || found.current > producerRequest + Math.max(5, lingerMs)),
   };
   return isDeliveryLimited(situation) ? [retries, delivery] : [retries];
 }
@@ -104,9 +119,10 @@ function constrainBlockingCalls(values: Values, situation: Situation): Constrain
     atLeast: Math.ceil(estimateSlowestWriteMs(values, situation)),
     gain: `The commit of ${commits} survives the failure of a broker instead of timing out.`,
     cost: 'your application is blocked for longer.',
+    isDeliberate: isFarBelowDefault,
   });
   const offsets = outlastFailover(setting('consumer', 'default.api.timeout.ms', 60_000), 'offsets');
-  if (situation.transactions === undefined) return [offsets];
+  if (!hasTransactions(situation)) return [offsets];
   return [offsets, outlastFailover(setting('producer', 'max.block.ms', 60_000), 'a transaction')];
 }
 
@@ -119,11 +135,12 @@ function constrainLibrdkafka({ groupSession, transaction }: Values, situation: S
   };
   const delivery: Constraint = {
     find: () => ({ ...deliveryTimeout(situation), isForTransactions: true }),
-    atLeast: transaction,
     atMost: transaction,
     gain: 'librdkafka refuses a value above the transaction timeout.',
     cost: 'none, because the transaction has expired by then.',
   };
   // librdkafka lowers its default by itself.
-  return situation.settings.producer?.['message.timeout.ms'] === undefined ? [poll] : [poll, delivery];
+  const { producer } = situation.settings;
+  const isWritten = (producer?.['message.timeout.ms'] ?? producer?.['delivery.timeout.ms']) !== undefined;
+  return isWritten && mayHaveTransactions(situation) ? [poll, delivery] : [poll];
 }

@@ -2,6 +2,7 @@
  * Estimates the longest outage of each failure from the timeouts that clients wait for. A test compares the
  * estimates with the runs in results/reference/timeout-advice.
  */
+import { getDetectionMs, getSilenceMs } from '../../../model/cluster/failover.ts';
 import { type ClientRole, getTickMs, type Situation, setting } from './situation.ts';
 
 export type TimeoutId =
@@ -10,6 +11,9 @@ export type TimeoutId =
   | 'brokerSession'
   | 'replicaLag'
   | `${ClientRole}${'Request' | 'Connection' | 'Backoff'}`
+  | `broker${'Request' | 'Connection'}`
+  | 'metadataAge'
+  | 'pollInterval'
   | 'fetchWait'
   | 'coordinatorQuery'
   | 'groupHeartbeat'
@@ -22,29 +26,38 @@ export type TimeoutId =
 export type Values = Readonly<Record<TimeoutId, number>>;
 export type Estimate = (values: Values, situation: Situation) => number;
 
+export const roundUp = (ms: number): number => Math.ceil(ms / 500) * 500;
+
 const leaderElectionMs = 500;
 const controllerElectionMs = 2_000;
 /** For new metadata, a new connection and the first requests. */
 const reconnectMs = 1_000;
 const rebalanceMs = 2_000;
+export const freshMetadataMs = 5_000;
 
 /** How long Kafka needs to replace a broker. A combined node can also be the active controller. */
 export const estimateFailoverMs: Estimate = ({ brokerSession, quorumFetch }, situation) => {
-  const checkIntervalMs = situation.mode === 'zk' ? getTickMs(situation) : brokerSession / 8;
   const controllerMs = situation.mode === 'kraft-combined' ? quorumFetch + controllerElectionMs : 0;
-  return controllerMs + brokerSession + checkIntervalMs + leaderElectionMs;
+  return (
+    controllerMs + getDetectionMs(situation.mode, brokerSession, getTickMs(situation)) + leaderElectionMs
+  );
+};
+
+/** The zone can also have the leader of the quorum, whose successor starts all sessions anew. */
+const estimateZoneFailoverMs: Estimate = (values, situation) => {
+  const { current } = setting('controller', 'controller.quorum.fetch.timeout.ms', 2_000)(situation);
+  const quorumMs = situation.mode === 'kraft-combined' ? 0 : current + controllerElectionMs;
+  return quorumMs + estimateFailoverMs(values, situation);
 };
 
 /** A fetch may have waited before the broker froze. librdkafka adds that time to its timeout. */
 export const getFetchAgeMs: Estimate = ({ fetchWait }, { library }) =>
   library === 'librdkafka' ? 0 : fetchWait;
 
-/** A client that times out before the failover is sent back to the same broker, and waits again. */
 function estimateSilenceMs(role: ClientRole, values: Values, situation: Situation): number {
   const ageMs = role === 'consumer' ? getFetchAgeMs(values, situation) : 0;
   const addedMs = role === 'consumer' ? values.fetchWait - ageMs : 0;
-  const timeoutMs = Math.max(1, values[`${role}Request`]);
-  return Math.ceil((estimateFailoverMs(values, situation) + ageMs) / timeoutMs) * timeoutMs + addedMs;
+  return getSilenceMs(estimateFailoverMs(values, situation) + ageMs, values[`${role}Request`]) + addedMs;
 }
 
 /** The leader checks its followers at intervals of half the setting. */
@@ -65,90 +78,90 @@ export const estimateSlowestWriteMs: Estimate = (values, situation) =>
   );
 
 /** How long a consumer can be without a heartbeat if its group coordinator stops responding. */
-export const estimateHeartbeatGapMs: Estimate = (values, situation) =>
+const estimateHeartbeatGapMs: Estimate = (values, situation) =>
   values.groupHeartbeat +
   estimateSilenceMs('consumer', values, situation) +
   values.coordinatorQuery +
   reconnectMs;
 
-/** A consumer whose session expires meanwhile joins as a new member, and waits for its old one to expire. */
-const estimateRejoinMs = (gapMs: number, values: Values, situation: Situation): number =>
-  values.groupSession >= gapMs
-    ? 0
-    : estimateFailoverMs(values, situation) + values.groupSession + rebalanceMs;
+const getCrashGapMs = (failoverMs: number, { groupHeartbeat }: Values): number =>
+  failoverMs + groupHeartbeat + reconnectMs;
 
-const estimateCrashMs: Estimate = (values, situation) => {
-  const failoverMs = estimateFailoverMs(values, situation);
-  return Math.max(
-    failoverMs + values.fetchWait + estimateRetryMs(values, situation),
-    estimateRejoinMs(failoverMs + values.groupHeartbeat + reconnectMs, values, situation),
+/** The shortest session that survives every failure of the group coordinator. */
+export const estimateSafeSessionMs: Estimate = (values, situation) =>
+  Math.max(
+    estimateHeartbeatGapMs(values, situation),
+    situation.hasZones ? getCrashGapMs(estimateZoneFailoverMs(values, situation), values) : 0,
   );
-};
+
+/** A consumer whose session expires meanwhile joins as a new member, and waits for its old one to expire. */
+const estimateRejoinMs = (gapMs: number, failoverMs: number, { groupSession }: Values): number =>
+  groupSession >= gapMs ? 0 : failoverMs + groupSession + rebalanceMs;
+
+const afterFailover =
+  (estimate: Estimate): Estimate =>
+  (values, situation) => {
+    const failoverMs = estimate(values, situation);
+    return Math.max(
+      failoverMs + values.fetchWait + estimateRetryMs(values, situation),
+      estimateRejoinMs(getCrashGapMs(failoverMs, values), failoverMs, values),
+    );
+  };
+
+export const estimateCrashMs: Estimate = afterFailover(estimateFailoverMs);
+export const estimateZoneLossMs: Estimate = afterFailover(estimateZoneFailoverMs);
 
 /** After its request has timed out, a client may try to connect to the same broker once more. */
-const estimateHangMs: Estimate = (values, situation) => {
-  const waitMs = Math.max(
+const estimateFirstWaitMs: Estimate = (values, situation) =>
+  Math.max(
     estimateSilenceMs('producer', values, situation) + values.producerConnection,
     estimateSilenceMs('consumer', values, situation) + values.consumerConnection,
   );
-  return Math.max(
-    waitMs + estimateRetryMs(values, situation),
-    estimateRejoinMs(estimateHeartbeatGapMs(values, situation), values, situation),
+
+/** The failover is over by then, so one timeout is enough. */
+const estimateSecondWaitMs = (values: Values): number =>
+  Math.max(
+    values.producerRequest,
+    values.consumerRequest,
+    values.producerConnection,
+    values.consumerConnection,
   );
+
+export const estimateHangMs: Estimate = (values, situation) =>
+  Math.max(
+    estimateFirstWaitMs(values, situation) + estimateRetryMs(values, situation),
+    estimateRejoinMs(
+      estimateHeartbeatGapMs(values, situation),
+      estimateFailoverMs(values, situation),
+      values,
+    ),
+  );
+
+/** While one client of a service waits, the other is idle, and does not notice that the broker is silent. */
+export const estimateServiceHangMs: Estimate = (values, situation) =>
+  estimateFirstWaitMs(values, situation) + estimateSecondWaitMs(values) + estimateRetryMs(values, situation);
+
+/**
+ * The coordinator sends the commit marker with the brokers' own timeouts. A producer that has not refreshed
+ * its metadata meanwhile begins the next transaction on the silent broker.
+ */
+export const estimateTransactionHangMs: Estimate = (values, situation) => {
+  const markerMs =
+    getSilenceMs(estimateFailoverMs(values, situation), values.brokerRequest) + values.brokerConnection;
+  const firstMs = Math.max(markerMs, estimateFirstWaitMs(values, situation));
+  const staleMs = values.metadataAge > freshMetadataMs ? values.producerRequest : 0;
+  return firstMs + estimateSecondWaitMs(values) + staleMs + estimateRetryMs(values, situation);
 };
 
-const estimateTakeoverMs: Estimate = ({ groupSession, groupHeartbeat, fetchWait }, { library }) =>
+export const estimateSlowFollowerMs: Estimate = (values, situation) =>
+  estimateIsrShrinkMs(values) + estimateRetryMs(values, situation);
+
+export const estimateTakeoverMs: Estimate = ({ groupSession, groupHeartbeat, fetchWait }, { library }) =>
   // kafkajs sends heartbeats only between fetches.
   groupSession + groupHeartbeat + (library === 'kafkajs' ? fetchWait : 0) + rebalanceMs;
 
-export interface Failure {
-  /** Completes the sentence "The outage is longest if …". */
-  title: string;
-  experiments: readonly string[];
-  estimate: Estimate;
-  /** Why the outage cannot be shorter than with the best timeouts. */
-  limit: string;
-  /** Why no timeout limits the outage, for the libraries to which that applies. */
-  unlimited?: Partial<Record<Situation['library'], string>>;
-}
-
-export const crashInTransaction: Failure = {
-  title: 'a consumer crashes in a transaction',
-  experiments: ['consumer-crashes-in-transaction'],
-  estimate: (values, situation) =>
-    Math.max(
-      estimateTakeoverMs(values, situation),
-      values.transaction + values.transactionCleanup + rebalanceMs,
-    ),
-  limit: 'a transaction must outlast a pause, and the failover of a broker',
-};
-
-export const failures: readonly Failure[] = [
-  {
-    title: 'a broker crashes',
-    experiments: ['broker-crashes', 'coordinator-crashes'],
-    estimate: estimateCrashMs,
-    limit: 'Kafka must wait longer than a pause before it replaces the broker',
-  },
-  {
-    title: 'a broker hangs or is cut off',
-    experiments: ['broker-hangs', 'broker-is-cut-off'],
-    estimate: estimateHangMs,
-    limit:
-      'Kafka must wait longer than a pause before it replaces the broker, and clients must then time out and reconnect',
-    unlimited: { kafkajs: 'after a request has timed out, kafkajs sends it to the same broker again' },
-  },
-  {
-    title: 'a follower is slow',
-    experiments: ['follower-falls-behind'],
-    estimate: (values, situation) => estimateIsrShrinkMs(values) + estimateRetryMs(values, situation),
-    limit: 'the leader must wait longer than a pause before it removes the follower from the ISR',
-  },
-  {
-    title: 'a consumer crashes',
-    experiments: ['consumer-crashes'],
-    estimate: estimateTakeoverMs,
-    limit: "the consumer's session must outlast a pause, and the failover of its group coordinator",
-  },
-  crashInTransaction,
-];
+export const estimateAbortMs: Estimate = (values, situation) =>
+  Math.max(
+    estimateTakeoverMs(values, situation),
+    Math.max(values.transaction, values.streamsCommit) + values.transactionCleanup + rebalanceMs,
+  );

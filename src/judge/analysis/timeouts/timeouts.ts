@@ -1,9 +1,11 @@
 /** The timeouts that decide how long outages last: where each is set, its limits, its gain and its cost. */
+import { defaultBrokerHeartbeatMs, getLeastSessionMs } from '../../../model/cluster/failover.ts';
 import {
   type Estimate,
   estimateFailoverMs,
-  estimateHeartbeatGapMs,
+  estimateSafeSessionMs,
   estimateSlowestWriteMs,
+  freshMetadataMs,
   getFetchAgeMs,
   type TimeoutId,
 } from './estimates.ts';
@@ -12,6 +14,10 @@ import {
   type FindSetting,
   findNewGroupProtocol,
   getTickMs,
+  hasTransactions,
+  hasWeakAcks,
+  isIdempotent,
+  mayHaveTransactions,
   type Setting,
   type Situation,
   setting,
@@ -34,7 +40,22 @@ export interface Timeout {
   raised?: Effect;
   /** Replaces the cost of a lower value. */
   costInKafkajs?: string;
+  /** How a lower value weakens the durability or the order of this team's records. */
+  findRisk?(situation: Situation): string | undefined;
+  /** Whether any value above the default is deliberate. */
+  isKeptIfRaised?(situation: Situation): boolean;
+  /** One outage can include it several times. */
+  canRepeat?: true;
 }
+
+/** Only the team knows why it has raised a timeout this far, so the advice never shortens it. */
+export const isDeliberate = ({ isKeptIfRaised }: Timeout, found: Setting, situation: Situation): boolean =>
+  !found.isDerived && found.current > found.byDefault * (isKeptIfRaised?.(situation) ? 1 : 3);
+
+const findIsrRisk = ({ hasSafeMinIsr }: Situation): string | undefined =>
+  hasSafeMinIsr
+    ? undefined
+    : 'the ISR shrinks sooner. With min.insync.replicas=1, the leader then acknowledges records alone, and they are lost if it fails. Set min.insync.replicas=2 first.';
 
 /** A process needs a moment after a pause until it works again. */
 const outlastPause = ({ pauseMs }: Situation): number => pauseMs + 1_000;
@@ -61,10 +82,11 @@ const findTransactionTimeout: FindSetting = (situation) => ({
   isForTransactions: true,
 });
 
-/** Only the team knows how long its transactions take, so the advice never shortens a raised timeout. */
-export function findRaisedTransactionTimeout(situation: Situation): Setting | undefined {
-  const found = findTransactionTimeout(situation);
-  return found.current > getDefaultTransactionMs(situation) ? found : undefined;
+/** A team raises it only if it has slow handlers. */
+export function findPollInterval(situation: Situation): Setting | undefined {
+  const key = situation.library === 'kafkajs' ? 'rebalance.timeout.ms' : 'max.poll.interval.ms';
+  const found = setting('consumer', key, 300_000)(situation);
+  return found.current > found.byDefault ? found : undefined;
 }
 
 const findProducerRequestTimeout: FindSetting = (situation) => {
@@ -89,15 +111,24 @@ const backoff = (role: ClientRole): Timeout => ({
   lowered: { gain: 'Retries sooner when Kafka is back.', cost: 'more retries during an outage.' },
 });
 
-const connection = (role: ClientRole): Timeout => ({
+const connection = (role: ClientRole | 'broker'): Timeout => ({
   id: `${role}Connection`,
-  find: setting(role, 'socket.connection.setup.timeout.ms', 10_000),
+  find: onlyIf(
+    (situation) => role !== 'broker' || hasTransactions(situation),
+    setting(role, 'socket.connection.setup.timeout.ms', 10_000),
+  ),
+  canRepeat: true,
   best: () => 3_000,
   lowered: {
     gain: 'Tries another broker sooner if one does not accept a connection.',
     cost: 'a connection that takes longer to set up fails.',
   },
 });
+
+export const findRetryRisk = (situation: Situation): string | undefined =>
+  isIdempotent(situation)
+    ? undefined
+    : `more writes are retried, which can duplicate records and change their order${situation.library === 'kafkajs' ? '' : ', unless you set enable.idempotence=true'}.`;
 
 const longerRequests: Effect = {
   gain: 'Requests outlast a pause or a failover, so they are not retried in vain.',
@@ -121,7 +152,10 @@ export const timeouts: readonly Timeout[] = [
   },
   {
     id: 'brokerHeartbeat',
-    find: onlyIf(({ mode }) => mode !== 'zk', setting('broker', 'broker.heartbeat.interval.ms', 2_000)),
+    find: onlyIf(
+      ({ mode }) => mode !== 'zk',
+      setting('broker', 'broker.heartbeat.interval.ms', defaultBrokerHeartbeatMs),
+    ),
     best: () => 500,
     lowered: {
       gain: 'Lets a short session survive a pause.',
@@ -131,11 +165,14 @@ export const timeouts: readonly Timeout[] = [
   {
     id: 'brokerSession',
     find: (situation) => brokerSessions[situation.mode](situation),
-    // A pause can begin just before a heartbeat. ZooKeeper gets one after each third of the session.
     least: ({ brokerHeartbeat }, situation) =>
       situation.mode === 'zk'
-        ? Math.max(1.5 * outlastPause(situation), 2 * getTickMs(situation))
-        : Math.max(outlastPause(situation) + brokerHeartbeat, 2 * brokerHeartbeat),
+        ? Math.max(getLeastSessionMs(outlastPause(situation)), 2 * getTickMs(situation))
+        : getLeastSessionMs(outlastPause(situation), brokerHeartbeat),
+    findRisk: (situation) =>
+      hasWeakAcks(situation)
+        ? 'leader elections become more likely, and each can lose records that were written without acks=all.'
+        : findIsrRisk(situation),
     lowered: {
       gain: 'Replaces a dead broker sooner.',
       cost: 'a longer pause than yours, or a slow controller, can cause needless leader elections.',
@@ -147,6 +184,7 @@ export const timeouts: readonly Timeout[] = [
     find: setting('broker', 'replica.lag.time.max.ms', 30_000),
     least: (_, situation) =>
       outlastPause(situation) + setting('broker', 'replica.fetch.wait.max.ms', 500)(situation).current,
+    findRisk: findIsrRisk,
     lowered: {
       gain: 'Writes with acks=all wait less for a slow follower.',
       cost: 'the ISR shrinks more often in bursts, and writes fail if it falls below min.insync.replicas.',
@@ -172,11 +210,12 @@ export const timeouts: readonly Timeout[] = [
     find: findProducerRequestTimeout,
     least: (_, situation) => outlastPause(situation),
     best: estimateFailoverMs,
+    canRepeat: true,
+    findRisk: findRetryRisk,
     lowered: {
       gain: 'Gives up on a silent broker sooner.',
-      cost: 'writes to a slow broker are retried, which duplicates them unless the producer is idempotent.',
+      cost: 'writes to a slow broker are retried.',
     },
-    costInKafkajs: 'writes to a slow broker are retried, which can duplicate them.',
     raised: longerRequests,
   },
   {
@@ -184,6 +223,7 @@ export const timeouts: readonly Timeout[] = [
     find: setting('consumer', 'request.timeout.ms', 30_000),
     least: ({ fetchWait }, situation) => outlastPause(situation) + fetchWait,
     best: (values, situation) => estimateFailoverMs(values, situation) + getFetchAgeMs(values, situation),
+    canRepeat: true,
     lowered: {
       gain: 'Gives up on a silent broker sooner.',
       cost: 'a fetch that always takes longer, such as a large one on a slow link, never succeeds.',
@@ -193,12 +233,45 @@ export const timeouts: readonly Timeout[] = [
   connection('producer'),
   connection('consumer'),
   {
+    id: 'brokerRequest',
+    find: onlyIf(hasTransactions, setting('broker', 'request.timeout.ms', 30_000)),
+    least: (_, situation) => outlastPause(situation),
+    best: estimateFailoverMs,
+    canRepeat: true,
+    lowered: {
+      gain: 'A transaction coordinator gives up on a silent broker sooner.',
+      cost: 'other slow requests between the nodes time out sooner, too.',
+    },
+    raised: longerRequests,
+  },
+  connection('broker'),
+  {
+    id: 'metadataAge',
+    find: onlyIf(
+      (situation) => hasTransactions(situation) && situation.library === 'java',
+      setting('producer', 'metadata.max.age.ms', 300_000),
+    ),
+    best: () => freshMetadataMs,
+    canRepeat: true,
+    lowered: { gain: 'Finds the new leaders while a transaction waits.', cost: 'more metadata requests.' },
+  },
+  {
+    id: 'pollInterval',
+    find: findPollInterval,
+    isKeptIfRaised: () => true,
+    lowered: {
+      gain: 'A rebalance waits less.',
+      cost: 'a slow handler loses its partitions, and its records are processed again.',
+    },
+  },
+  {
     id: 'coordinatorQuery',
     find: onlyIf(
       ({ library }) => library === 'librdkafka',
       setting('consumer', 'coordinator.query.interval.ms', 600_000),
     ),
     best: () => 1_000,
+    canRepeat: true,
     lowered: {
       gain: 'Finds the new group coordinator before the session expires.',
       cost: 'one small request from each consumer in this interval.',
@@ -208,8 +281,13 @@ export const timeouts: readonly Timeout[] = [
     id: 'groupSession',
     find: ofGroup('session.timeout.ms', 45_000, 45_000),
     least: ({ groupHeartbeat, fetchWait }, situation) =>
-      Math.max(outlastPause(situation) + groupHeartbeat + fetchWait, 3 * groupHeartbeat),
-    best: estimateHeartbeatGapMs,
+      Math.max(
+        outlastPause(situation) + groupHeartbeat + fetchWait,
+        3 * groupHeartbeat,
+        situation.isManaged ? setting('broker', 'group.min.session.timeout.ms', 6_000)(situation).current : 0,
+      ),
+    best: estimateSafeSessionMs,
+    isKeptIfRaised: ({ isStaticMember = false }) => isStaticMember,
     lowered: {
       gain: 'Reassigns the partitions of a crashed consumer sooner.',
       cost: 'a longer silence, also the restart of a static member, causes a rebalance.',
@@ -238,9 +316,11 @@ export const timeouts: readonly Timeout[] = [
   },
   {
     id: 'transaction',
-    find: findTransactionTimeout,
+    find: onlyIf(mayHaveTransactions, findTransactionTimeout),
     least: (values, situation) => values.streamsCommit + estimateSlowestWriteMs(values, situation),
-    best: (_, situation) => findRaisedTransactionTimeout(situation)?.current ?? 0,
+    isKeptIfRaised: () => true,
+    findRisk: () =>
+      'Kafka aborts a transaction that takes longer, and an application that commits at checkpoints, such as Flink, then loses data.',
     lowered: {
       gain: 'The open transaction of a crashed producer blocks read_committed consumers for less time.',
       cost: 'every transaction that takes longer is aborted, including the time that it waits for a failed broker.',
@@ -252,7 +332,10 @@ export const timeouts: readonly Timeout[] = [
   },
   {
     id: 'transactionCleanup',
-    find: setting('broker', 'transaction.abort.timed.out.transaction.cleanup.interval.ms', 10_000),
+    find: onlyIf(
+      mayHaveTransactions,
+      setting('broker', 'transaction.abort.timed.out.transaction.cleanup.interval.ms', 10_000),
+    ),
     best: () => 1_000,
     lowered: {
       gain: 'Aborts an expired transaction sooner. You need this only if you use transactions.',

@@ -3,6 +3,11 @@
  * election. But clients lose less in an election than in an outage, so avoiding elections never justifies a
  * longer outage than Kafka's default has.
  */
+import {
+  defaultBrokerHeartbeatMs,
+  getLeastSessionMs,
+  getSurvivedPauseMs,
+} from '../../../model/cluster/failover.ts';
 import { type CompletePoint, getLength, isOverlapping, type SweepPoint } from './points.ts';
 import type { SettingValue } from './setting-values.ts';
 import type { SilenceEffect } from './silences.ts';
@@ -26,7 +31,7 @@ const heartbeatKey = 'broker.heartbeat.interval.ms';
 /** The session of a broker in KRaft; undefined if the sweep does not change it. */
 function readKraftSession(point: SweepPoint): { timeoutMs: number; heartbeatMs: number } | undefined {
   const timeoutMs = readNumber(point, 'broker.session.timeout.ms');
-  const heartbeatMs = readNumber(point, heartbeatKey) ?? 2_000;
+  const heartbeatMs = readNumber(point, heartbeatKey) ?? defaultBrokerHeartbeatMs;
   return timeoutMs === undefined ? undefined : { timeoutMs, heartbeatMs };
 }
 
@@ -36,16 +41,16 @@ function readKraftSession(point: SweepPoint): { timeoutMs: number; heartbeatMs: 
  */
 export function findNeededHeartbeat(point: SweepPoint): SettingValue | undefined {
   const session = readKraftSession(point);
-  if (session === undefined || 2 * session.heartbeatMs <= session.timeoutMs) return undefined;
+  if (session === undefined || getLeastSessionMs(0, session.heartbeatMs) <= session.timeoutMs)
+    return undefined;
   return { role: 'broker', key: heartbeatKey, value: String(Math.floor(session.timeoutMs / 3)) };
 }
 
 /** A pause can begin just before a heartbeat is due. A few runs can miss this case by luck. */
 function getSafePauseMs(point: SweepPoint): number {
   const session = readKraftSession(point);
-  if (session !== undefined) return Math.max(0, session.timeoutMs - session.heartbeatMs);
-  // ZooKeeper's client sends a heartbeat after a third of its session.
-  return ((readNumber(point, 'zookeeper.session.timeout.ms') ?? Infinity) * 2) / 3;
+  const timeoutMs = session?.timeoutMs ?? readNumber(point, 'zookeeper.session.timeout.ms') ?? Infinity;
+  return getSurvivedPauseMs(timeoutMs, session?.heartbeatMs);
 }
 
 /**

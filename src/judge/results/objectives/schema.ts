@@ -1,6 +1,8 @@
 /** A team's setup and objectives, as the header of a history and run.json store them. */
+
 import { z } from 'zod';
 import { matchPatterns } from '../../../base/text/patterns.ts';
+import { teamTraits } from './team-traits.ts';
 
 const limits = {
   maxOutageMs: z.number().optional().describe('The longest allowed outage, in ms'),
@@ -35,6 +37,7 @@ export const objectives = z
       .boolean()
       .optional()
       .describe('The command compares runs, so only the accepted weaknesses apply'),
+    traits: teamTraits.optional(),
     risks: z
       .object({
         triggered: z

@@ -1,4 +1,5 @@
 /** Predicts from the effective configuration how long an outage can last. */
+import { getDetectionMs } from '../../cluster/failover.ts';
 import type { Mode } from '../../cluster/mode.ts';
 
 export type EffectiveConfig = Readonly<Record<string, string | null>>;
@@ -17,11 +18,7 @@ const reactionMs = 1_000;
 /**
  * The longest write outage with acks=all after one broker dies. Until the cluster removes the broker from the
  * ISR, the other leaders wait for it too.
- *
- * KRaft: the controller fences a broker after the session timeout, and checks every eighth of it
- * (BrokerHeartbeatManager, ReplicationControlManager of Kafka 3.9 and 4.x). ZooKeeper: the session expires
- * after its timeout, rounded up to the next tick (SessionTrackerImpl). In both modes a follower may ask the
- * new leader too early, and asks again after its backoff (AbstractFetcherThread).
+ * A follower may ask the new leader too early, and asks again after its backoff (AbstractFetcherThread).
  */
 export function predictBrokerDeath(
   mode: Mode,
@@ -31,12 +28,10 @@ export function predictBrokerDeath(
   const timeoutKey = mode === 'zk' ? 'zookeeper.session.timeout.ms' : 'broker.session.timeout.ms';
   const timeoutMs = Number(config[timeoutKey]);
   const backoffMs = Number(config['replica.fetch.backoff.ms']);
-  const [slackMs, slack] =
-    mode === 'zk'
-      ? [probe.zookeeperTickMs, 'one ZooKeeper tick']
-      : [timeoutMs / 8, 'an eighth of that timeout'];
+  const slack = mode === 'zk' ? 'one ZooKeeper tick' : 'an eighth of that timeout';
   return {
-    atMostMs: timeoutMs + slackMs + backoffMs + reactionMs + probe.intervalMs,
+    atMostMs:
+      getDetectionMs(mode, timeoutMs, probe.zookeeperTickMs) + backoffMs + reactionMs + probe.intervalMs,
     setting: `${timeoutKey}=${timeoutMs}`,
     because: [
       `${timeoutKey} ${timeoutMs} ms and ${slack}`,

@@ -75,6 +75,12 @@ test.each([
   [undefined, 'sasl.username=app', 'kafkajs', {}],
   ['librdkafka', '', 'librdkafka', { 'request.timeout.ms': '4000' }],
   ['java,librdkafka', '', 'librdkafka', { 'socket.timeout.ms': '4000' }],
+  [
+    'java,librdkafka',
+    'socket.timeout.ms=9',
+    'java',
+    { 'request.timeout.ms': '4000', 'socket.timeout.ms': '9' },
+  ],
   ['java', 'sasl.username=app', 'java', { 'request.timeout.ms': '4000' }],
 ])('request.timeout.ms with --client %s beside "%s" reaches %s as %j', (client, line, library, own) => {
   const { configure } = readTeamClients({ client, clientConfig: save(`request.timeout.ms=4000\n${line}`) });

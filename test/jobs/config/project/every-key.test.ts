@@ -50,6 +50,8 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   topics: ['topics.txt'],
   'client-config': ['client.properties'],
   client: ['kafkajs'],
+  'service-client': ['librdkafka', service],
+  'advice-for': ['clients'],
   acks: [1],
   'interval-ms': [70],
   load: ['2MB/s'],

@@ -1,70 +1,155 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readSituation } from '../../../../src/entry/commands/timeout-situation.ts';
-import { advise } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import { readTeam } from '../../../../src/entry/commands/timeout-team.ts';
+import type { Advice, Change } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import { advise, isMissed } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import { selectChanges } from '../../../../src/judge/analysis/timeouts/of-run.ts';
+import { plainSyntax } from '../../../../src/reports/timeouts/lines.ts';
+import { formatAdvice } from '../../../../src/reports/timeouts/text.ts';
 
-const written = [
+const timeouts = [
   'broker:replica.lag.time.max.ms',
   'broker:zookeeper.session.timeout.ms',
   'broker:broker.heartbeat.interval.ms',
+  'broker:request.timeout.ms',
+  'controller:broker.session.timeout.ms',
   'producer:request.timeout.ms',
   'producer:socket.timeout.ms',
   'producer:delivery.timeout.ms',
   'producer:transaction.timeout.ms',
   'producer:linger.ms',
+  'consumer:request.timeout.ms',
   'consumer:session.timeout.ms',
   'consumer:heartbeat.interval.ms',
   'consumer:fetch.max.wait.ms',
   'consumer:max.poll.interval.ms',
 ];
+const choices = [
+  'broker:min.insync.replicas=2',
+  'producer:acks=1',
+  'producer:enable.idempotence=false',
+  'producer:retries=0',
+  'producer:retries=3',
+  'producer:transaction.timeout.ms=900000',
+  'consumer:group.instance.id=a',
+  'consumer:session.timeout.ms=300000',
+  'consumer:max.poll.interval.ms=3600000',
+];
 const teams = fc.record({
-  client: fc.constantFrom('java', 'librdkafka', 'kafkajs'),
+  client: fc.constantFrom('java', 'librdkafka', 'kafkajs', 'java,librdkafka'),
+  serviceClient: fc.constantFrom(undefined, 'java', 'librdkafka'),
+  adviceFor: fc.constantFrom('all', 'clients'),
+  expect: fc.constantFrom(undefined, 'exactly-once', 'at-least-once'),
+  zones: fc.constantFrom(undefined, '3'),
   mode: fc.constantFrom('zk', 'kraft', 'kraft-combined'),
   pauseMs: fc.integer({ min: 100, max: 8_000 }),
   maxOutageMs: fc.integer({ min: 8_000, max: 90_000 }),
   set: fc.array(
-    fc
-      .tuple(fc.constantFrom(...written), fc.integer({ min: 100, max: 70_000 }))
-      .map((pair) => pair.join('=')),
+    fc.oneof(
+      fc.constantFrom(...choices),
+      fc
+        .tuple(fc.constantFrom(...timeouts), fc.integer({ min: 100, max: 70_000 }))
+        .map((pair) => pair.join('=')),
+    ),
   ),
 });
 type Team = typeof teams extends fc.Arbitrary<infer T> ? T : never;
 
-const situationOf = ({ client, mode, set, pauseMs }: Team) =>
-  readSituation({ dir: [], client, mode: [mode], set }, pauseMs, () => {}).situation;
-const adviseTeam = (team: Team) => advise(situationOf(team), team.maxOutageMs);
-const follow = (team: Team): Team => ({
+const resolve = ({ mode, pauseMs, ...flags }: Team): ReturnType<typeof readTeam>['team'] =>
+  readTeam({ ...flags, dir: [], mode: [mode], longestPause: pauseMs } as Parameters<typeof readTeam>[0], {
+    say: () => {},
+  }).team;
+const adviseTeam = (team: Team): Advice[] => advise(resolve(team), team.maxOutageMs);
+const listChanges = (team: Team): Change[] => adviseTeam(team).flatMap(({ changes }) => changes);
+const follow = (team: Team, changes = listChanges(team)): Team => ({
   ...team,
-  set: [...team.set, ...adviseTeam(team).changes.map(({ role, name, value }) => `${role}:${name}=${value}`)],
+  set: [...team.set, ...changes.map(({ role, name, value }) => `${role}:${name}=${value}`)],
 });
+const print = (team: Team): string =>
+  formatAdvice(adviseTeam(team), { maxOutageMs: team.maxOutageMs, syntax: plainSyntax, lacksReplicas: false })
+    .join(' ')
+    .replaceAll(/\s+/g, ' ');
+const forAllTeams = (check: (team: Team) => void): void =>
+  fc.assert(fc.property(teams, check), { numRuns: Number(process.env.N ?? 100) });
 
-test('a team that has followed the advice meets the objective, and needs no further change', () => {
-  fc.assert(
-    fc.property(teams, (team) => {
-      fc.pre(adviseTeam(team).isMet);
-      const { changes, outages } = adviseTeam(follow(team));
-      // librdkafka has two values of this setting: for producers with and without transactions.
-      expect(changes.filter(({ name }) => name !== 'message.timeout.ms')).toEqual([]);
-      for (const { currentMs } of outages) expect(currentMs).toBeLessThanOrEqual(team.maxOutageMs);
-    }),
-  );
-});
+test('advice that is applied gives the promised outages, and asking again changes nothing', () =>
+  forAllTeams((team) => {
+    const again = adviseTeam(follow(team));
+    expect(again.flatMap(({ changes }) => changes)).toEqual([]);
+    for (const [i, { outages }] of adviseTeam(team).entries())
+      for (const { failure, advisedMs } of outages)
+        expect(again[i]!.outages.find((each) => each.failure === failure)!.currentMs).toBe(advisedMs);
+  }));
 
-test('the objective that a refusal offers is accepted', () => {
-  fc.assert(
-    fc.property(teams, (team) => {
-      const refusal = adviseTeam({ ...team, maxOutageMs: 1_000 });
-      const maxOutageMs = Math.max(...refusal.outages.map(({ advisedMs }) => advisedMs));
-      expect([refusal.isMet, adviseTeam({ ...team, maxOutageMs }).isMet]).toEqual([false, true]);
-    }),
-  );
-});
+test('the changes for one failure are enough for it, and push no other failure over its limit', () =>
+  forAllTeams((team) => {
+    const advice = adviseTeam(team)[0]!;
+    const chosen = advice.outages[team.pauseMs % advice.outages.length]!;
+    const after = adviseTeam(follow(team, selectChanges(advice, [chosen])))[0]!;
+    for (const outage of advice.outages) {
+      const { failure, advisedMs, limitMs, currentMs } = outage;
+      expect(
+        after.outages.find((each) => each.failure === failure)!.currentMs,
+        failure.title,
+      ).toBeLessThanOrEqual(
+        Math.max(advisedMs, limitMs, outage === chosen || currentMs <= limitMs ? 0 : Infinity),
+      );
+    }
+  }));
+
+test('a change that weakens durability or order is announced before the first setting', () =>
+  forAllTeams((team) => {
+    const [introduction] = print(team).split(' Was ');
+    const has = (setting: string): boolean => team.set.includes(setting);
+    for (const { role, key, name, value, current } of listChanges(team)) {
+      const expectWarning = (word: string): void =>
+        expect(
+          introduction!
+            .split('Before you change ')
+            .filter((each) => each.split(':')[0]!.includes(name))
+            .join(),
+        ).toContain(word);
+      const isLower = value < current;
+      const retriesMore = isLower ? key === 'request.timeout.ms' : key === 'retries';
+      if (
+        role === 'producer' &&
+        retriesMore &&
+        (has('producer:enable.idempotence=false') || has('producer:acks=1'))
+      )
+        expectWarning('order');
+      if (isLower && key === 'replica.lag.time.max.ms' && !has('broker:min.insync.replicas=2'))
+        expectWarning('lost');
+      if (isLower && key === 'zookeeper.session.timeout.ms' && has('producer:acks=1')) expectWarning('lose');
+      if (isLower && key === 'transaction.timeout.ms') expectWarning('loses data');
+      if (isLower) expect([900_000, 3_600_000]).not.toContain(current);
+      if (team.adviceFor === 'clients') expect(role).toMatch(/producer|consumer/);
+    }
+  }));
+
+test('no estimate gets longer without a word', () =>
+  forAllTeams((team) => {
+    const [before, text] = [adviseTeam(team), print(team)];
+    for (const [i, { outages }] of adviseTeam(follow(team)).entries())
+      for (const { failure, currentMs } of outages)
+        if (before[i]!.outages.some((each) => each.failure === failure && each.currentMs < currentMs))
+          expect(text).toContain(`gets longer if ${failure.title}:`);
+  }));
+
+test('the objective that a refusal offers is accepted', () =>
+  forAllTeams((team) => {
+    const refused = adviseTeam({ ...team, maxOutageMs: 1_000 }).flatMap(({ outages }) => outages);
+    const maxOutageMs = Math.max(...refused.map(({ advisedMs }) => advisedMs));
+    expect(refused.every(isMissed)).toBe(true);
+    expect(adviseTeam({ ...team, maxOutageMs }).flatMap(({ outages }) => outages.filter(isMissed))).toEqual(
+      [],
+    );
+  }));
 
 test('Kafka and the libraries accept the advice, and the sessions outlast a pause', () => {
   fc.assert(
     fc.property(teams, (team) => {
-      fc.pre(team.client !== 'kafkajs' && adviseTeam(team).isMet);
-      const { broker, controller, zookeeper, producer, consumer } = situationOf(follow(team)).settings;
+      fc.pre(team.client !== 'kafkajs' && team.adviceFor === 'all');
+      const { broker, controller, zookeeper, producer, consumer } = resolve(follow(team)).settings;
       const read = (settings: typeof broker, name: string, usual: number) =>
         Number(settings?.[name] ?? usual);
       const session = read(consumer, 'session.timeout.ms', 45_000);
@@ -76,9 +161,9 @@ test('Kafka and the libraries accept the advice, and the sessions outlast a paus
         expect((ofBroker * 2) / 3).toBeGreaterThan(team.pauseMs);
         expect(ofBroker).toBeLessThanOrEqual(read(zookeeper, 'maxSessionTimeout', 40_000));
       } else {
-        expect(read({ ...broker, ...controller }, 'broker.session.timeout.ms', 9_000)).toBeGreaterThan(
-          team.pauseMs + read(broker, 'broker.heartbeat.interval.ms', 2_000),
-        );
+        expect(
+          read({ ...broker, ...(team.mode === 'kraft' && controller) }, 'broker.session.timeout.ms', 9_000),
+        ).toBeGreaterThan(team.pauseMs + read(broker, 'broker.heartbeat.interval.ms', 2_000));
       }
       if (team.client === 'java') {
         expect(read(producer, 'delivery.timeout.ms', 120_000)).toBeGreaterThanOrEqual(
@@ -86,6 +171,7 @@ test('Kafka and the libraries accept the advice, and the sessions outlast a paus
         );
         return;
       }
+      if (resolve(team).transactions === 'none') return;
       const transaction = read(producer, 'transaction.timeout.ms', 60_000);
       expect(read(producer, 'socket.timeout.ms', 0) + 100).toBeLessThanOrEqual(transaction);
       expect(read(producer, 'message.timeout.ms', 0)).toBeLessThanOrEqual(transaction);

@@ -1,10 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { readSituation } from '../../../../src/entry/commands/timeout-situation.ts';
-import { advise } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import { readTeam } from '../../../../src/entry/commands/timeout-team.ts';
+import { advise, type Outage } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import { adviseRun } from '../../../../src/judge/analysis/timeouts/of-run.ts';
+import { getValue } from '../../../../src/judge/results/measures.ts';
+import { listJudgedOutages } from '../../../../src/judge/results/objectives/limits.ts';
 import { execute } from '../../../entry/commands/execute.ts';
 import { readProofCommand } from '../../../entry/commands/proof-command.ts';
 import { adviceFolders, longestOutageMs, readDefaultOutagesMs } from '../../../findings/sections/timeouts.ts';
 import { readFolder } from '../../../findings/stored-runs.ts';
+
+const estimate = (flags: Parameters<typeof readTeam>[0]): Outage[] =>
+  advise(readTeam(flags, { say: () => {} }).team, 0)[0]!.outages;
 
 describe.each(adviceFolders)('%s', (folder) => {
   const results = readFolder(folder);
@@ -20,7 +26,7 @@ describe.each(adviceFolders)('%s', (folder) => {
   test('has no outage above its estimate', () => {
     const flags = { dir: [], set: [...set], mode: [mode], client: run!.objectives!.clients[0]! };
     expect(results.map(({ experiment }) => experiment)).toContain('broker-hangs');
-    for (const { failure, currentMs } of advise(readSituation(flags, 0, () => {}).situation, 0).outages) {
+    for (const { failure, currentMs } of estimate(flags)) {
       const runs = results.filter(({ experiment }) => failure.experiments.includes(experiment));
       for (const each of runs)
         expect(longestOutageMs(each.run!), each.experiment).toBeLessThanOrEqual(currentMs);
@@ -29,7 +35,7 @@ describe.each(adviceFolders)('%s', (folder) => {
 });
 
 test.each(['java', 'librdkafka'])('with its defaults, %s has no outage above its estimate', (client) => {
-  const { outages } = advise(readSituation({ dir: [], client }, 0, () => {}).situation, 0);
+  const outages = estimate({ dir: [], client });
   // The only pipeline for librdkafka has transactions, so it can always crash inside one.
   const checked = outages.filter(
     ({ failure }) => client === 'java' || failure.title !== 'a consumer crashes',
@@ -37,4 +43,23 @@ test.each(['java', 'librdkafka'])('with its defaults, %s has no outage above its
   for (const { failure, currentMs } of checked)
     for (const name of failure.experiments)
       expect(Math.max(...readDefaultOutagesMs(client, name)), name).toBeLessThanOrEqual(currentMs);
+});
+
+test('no client or service of the stored night has an outage above its estimate', () => {
+  const checked = new Set<string>();
+  for (const { run, experiment } of readFolder('essentials')) {
+    const { advice } = adviseRun({ ...run!, serviceSoftware: ['confluent-kafka-python'] })!;
+    for (const { party, measure } of listJudgedOutages(run!)) {
+      const { outages } = advice.find(({ situation }) =>
+        situation.owners.includes(party === 'service' ? party : 'java'),
+      )!;
+      const estimates = outages.flatMap((each) =>
+        each.failure.essentials.includes(experiment) ? each.currentMs : [],
+      );
+      if (estimates.length === 0) continue;
+      checked.add(experiment);
+      expect(getValue(run!, measure), `${experiment} ${measure}`).toBeLessThanOrEqual(Math.max(...estimates));
+    }
+  }
+  expect(checked.size).toBe(7);
 });

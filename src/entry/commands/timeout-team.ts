@@ -1,0 +1,82 @@
+/** Reads the team's mode, libraries and timeouts for `recommend`. */
+
+import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
+import { chooseLibrary } from '../../jobs/config/options/client-config.ts';
+import type { Project } from '../../jobs/config/project/project.ts';
+import { listNewestResults } from '../../jobs/session/last-failed.ts';
+import { readTeamTraits } from '../../jobs/session/team-traits.ts';
+import type { Team } from '../../judge/analysis/timeouts/team.ts';
+import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
+import { readResults } from '../../judge/results/read-results.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { unlessDamaged } from '../../judge/results/stored-file.ts';
+import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
+import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { findMode, readSetup } from '../../kafka/setup/read-setup.ts';
+import { advisedClients, splitByRole } from '../../model/cluster/client-timeouts.ts';
+import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
+import type { Syntax } from '../../reports/timeouts/lines.ts';
+import { plainSyntax } from '../../reports/timeouts/lines.ts';
+import type { Request } from './definitions/index.ts';
+
+/** @throws UsageError if a file cannot be read, or there is no advice for the libraries or the mode */
+export function readTeam(
+  flags: Request<'recommend'>,
+  { say, project }: { say: Say; project?: Project | undefined },
+): { team: Team; syntax: Syntax; files: SetupFiles } {
+  const files = readSetup(flags, say);
+  const { brokerConfig } = files;
+  const [mode, ...otherModes] = flags.mode ?? [(brokerConfig && findMode(brokerConfig)) ?? 'kraft'];
+  if (mode === undefined || mode === 'zk-to-kraft' || otherModes.length > 0)
+    throw new UsageError('timeouts differ by mode; specify --mode with one of zk, kraft and kraft-combined');
+  const typed = parseSettings(flags.set ?? []);
+  rejectUnreadSettings(mode, typed);
+
+  const file = flags.clientConfig === undefined ? undefined : readClientFile(flags.clientConfig, say);
+  const ofClients = splitByRole(file?.settings, typed);
+  if (Object.keys(ofClients.consumer).some((name) => name.startsWith('share.')))
+    throw new UsageError('there is no advice for share consumers; pass the file of another client');
+
+  const traits = readTeamTraits(flags, files, project);
+  const { hasService, serviceClient } = traits;
+  const clients = flags.client?.split(',') ?? (hasService && !file ? [] : [chooseLibrary(file, say)]);
+  if (!hasService && !clients.some(findAdvisedLibrary))
+    throw new UsageError(
+      `there is no advice for --client ${clients}; specify one of ${advisedClients.join(', ')}`,
+    );
+  const serviceSoftware =
+    project?.service && !serviceClient ? findServiceSoftware(project.service, flags.since, say) : undefined;
+  const settings = { ...mergeSettings(spreadOverRoles(brokerConfig?.settings, mode), typed), ...ofClients };
+  const isSpring = [...clients, serviceClient, file?.format].includes('spring');
+  return {
+    files,
+    team: { ...traits, mode, settings, clients, serviceSoftware },
+    syntax: {
+      ...(file === undefined ? plainSyntax : findClientTraits(file, isSpring)),
+      isSpring,
+      isStrimzi: brokerConfig?.cluster !== undefined,
+    },
+  };
+}
+
+function findServiceSoftware(service: string, since: string | undefined, say: Say): string[] | undefined {
+  const isOfService = ({ workload: { pipeline, app } }: Run): boolean =>
+    [pipeline?.command, pipeline?.service, app?.command].includes(maskText(service));
+  for (const folder of listNewestResults(since)) {
+    const { results = [] } =
+      unlessDamaged(
+        () => readResults(folder, 'not run'),
+        () => {},
+      ) ?? {};
+    const names = new Set(
+      results.flatMap(({ run }) => (run && isOfService(run) && run.serviceSoftware) || []),
+    );
+    if (names.size === 0) continue;
+    say(`according to ${folder}, your service uses ${[...names].join(' and ')}`);
+    return [...names];
+  }
+  return undefined;
+}

@@ -1,0 +1,91 @@
+/** Reads what advice on timeouts needs to know about a team, for `recommend` and for the runs alike. */
+import { UsageError } from '../../base/errors.ts';
+import type { TeamTraits } from '../../judge/results/objectives/team-traits.ts';
+import type { ClientFile } from '../../kafka/access/client-settings.ts';
+import { readClientFile } from '../../kafka/access/client-settings.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { defaultPauseMs } from '../../model/cluster/failover.ts';
+import { parseSettings } from '../../model/cluster/settings.ts';
+import type { Project } from '../config/project/project.ts';
+import { listRealTopics } from '../risks/real-topics.ts';
+
+export interface TraitOptions {
+  adviceFor?: 'all' | 'clients' | undefined;
+  serviceClient?: string | undefined;
+  longestPause?: number | undefined;
+  clientConfig?: string | undefined;
+  set?: readonly string[] | undefined;
+  zones?: unknown;
+  expect?: string | undefined;
+  app?: string | undefined;
+  compose?: string | undefined;
+  outputCommand?: string | undefined;
+}
+
+export function readTeamTraits(options: TraitOptions, files: SetupFiles, project?: Project): TeamTraits {
+  const { adviceFor, serviceClient, clientConfig, expect } = options;
+  const hasService = (options.app ?? options.compose ?? project?.service ?? serviceClient) !== undefined;
+  // Transactions do not cover a store. `recommend` starts no service, so it has no option for this key.
+  const hasStore = options.outputCommand !== undefined || project?.unused.includes('output-command');
+  const guarantee = hasStore ? 'at-least-once' : expect;
+  const file = clientConfig === undefined ? undefined : readClientFile(clientConfig);
+  const { broker = {}, producer, consumer } = parseSettings(options.set ?? []);
+  const settings = { ...file?.settings, ...producer, ...consumer };
+  const hasName = (pattern: RegExp): boolean =>
+    [...(file?.names ?? []), ...Object.keys(settings)].some((name) => pattern.test(name));
+
+  const findTransactions = (): TeamTraits['transactions'] => {
+    if (Object.values(settings).some((value) => value.startsWith('exactly_once'))) return 'streams';
+    if (hasName(/transactional\.id$/) || guarantee === 'exactly-once') return 'own';
+    if (hasName(/transaction(\.timeout\.ms|Timeout)$/)) return undefined;
+    // A service often sets its transactional.id in code.
+    return guarantee !== undefined || (file !== undefined && !hasService) ? 'none' : undefined;
+  };
+  return {
+    pauseMs: options.longestPause ?? defaultPauseMs,
+    acceptedMs: Object.fromEntries(
+      Object.entries(project?.accept ?? {}).flatMap(([name, { maxOutageMs }]) =>
+        maxOutageMs === undefined ? [] : [[name, maxOutageMs]],
+      ),
+    ),
+    transactions: findTransactions(),
+    serviceClient,
+    hasService,
+    hasClientFile: file !== undefined,
+    hasZones: options.zones !== undefined,
+    hasSafeMinIsr: hasSafeMinIsr(files, broker),
+    isManaged: adviceFor === undefined ? isManagedService(files, file) : adviceFor === 'clients',
+    isStaticMember: hasName(/group\.instance\.id$/),
+  };
+}
+
+function hasSafeMinIsr(files: SetupFiles, added: Readonly<Record<string, string>>): boolean {
+  if (files.topics === undefined)
+    return Number({ ...files.brokerConfig?.settings, ...added }['min.insync.replicas']) > 1;
+  return listRealTopics(files, added, false).every(
+    ({ isInternal, replicationFactor, minIsr }) => isInternal || replicationFactor === 1 || minIsr > 1,
+  );
+}
+
+/** Amazon MSK, Aiven, Confluent Cloud, Azure Event Hubs and Google's service. */
+const managedHost =
+  /\.(kafka(-serverless)?\.[\w-]+\.amazonaws\.com|aivencloud\.com|confluent\.cloud|servicebus\.windows\.net|managedkafka\.)/;
+
+function isManagedService({ brokerConfig }: SetupFiles, file: ClientFile | undefined): boolean {
+  const read = (name: string): string | undefined => {
+    try {
+      return file?.get(name);
+    } catch (error) {
+      // The address is often a variable that only production has.
+      if (error instanceof UsageError) return undefined;
+      throw error;
+    }
+  };
+  const addresses = [
+    brokerConfig?.settings['advertised.listeners'],
+    ...(file?.names ?? []).filter((name) => /(bootstrap\.servers|broker\.list)$/.test(name)).map(read),
+  ];
+  return (
+    brokerConfig?.isManaged || read('sasl.mechanism') === 'AWS_MSK_IAM' || managedHost.test(addresses.join())
+  );
+}

@@ -1,0 +1,141 @@
+/** The failures whose outages depend on timeouts, and the experiments that cause them. */
+import type { Estimate, TimeoutId } from './estimates.ts';
+import {
+  estimateAbortMs,
+  estimateCrashMs,
+  estimateHangMs,
+  estimateServiceHangMs,
+  estimateSlowFollowerMs,
+  estimateTakeoverMs,
+  estimateTransactionHangMs,
+  estimateZoneLossMs,
+} from './estimates.ts';
+import type { Situation } from './situation.ts';
+import { hasTransactions, isService, mayHaveTransactions } from './situation.ts';
+import { findPollInterval } from './timeouts.ts';
+
+export interface Failure {
+  /** Completes the sentence "The outage is longest if …". */
+  title: string;
+  /** Those of the suite `timeout-advice`. */
+  experiments: readonly string[];
+  /** Those of the suite `essentials`. */
+  essentials: readonly string[];
+  applies?(situation: Situation): boolean;
+  estimate: Estimate;
+  /** What clients wait for, and the timeout that decides most of it. */
+  cause: { text: string; timeout: TimeoutId };
+  /** Why the outage cannot be shorter than with the best timeouts. */
+  limit: string;
+  /** Why no timeout limits the outage, for the libraries to which that applies. */
+  unlimited?: Partial<Record<Situation['library'], string>>;
+  /** The brokers stay healthy. */
+  isOfConsumer?: true;
+  /** A plain producer or consumer does not have this outage. */
+  isOfService?: true;
+}
+
+export const brokerCrash: Failure = {
+  title: 'a broker crashes',
+  experiments: ['broker-crashes', 'coordinator-crashes'],
+  essentials: ['broker-crashes', 'coordinator-crashes', 'controller-broker-crashes', 'disk-is-full'],
+  estimate: estimateCrashMs,
+  cause: { text: 'waiting for the session of the failed broker to expire', timeout: 'brokerSession' },
+  limit: 'Kafka must wait longer than a pause before it replaces the broker',
+};
+
+export const brokerHang: Failure = {
+  title: 'a broker hangs or is cut off',
+  experiments: ['broker-hangs', 'broker-is-cut-off'],
+  essentials: ['broker-hangs', 'broker-is-cut-off'],
+  estimate: estimateHangMs,
+  cause: { text: 'waiting for a broker that did not respond', timeout: 'producerRequest' },
+  limit: `${brokerCrash.limit}, and clients must then time out and reconnect`,
+  unlimited: { kafkajs: 'after a request has timed out, kafkajs sends it to the same broker again' },
+};
+
+export const slowFollower: Failure = {
+  title: 'a follower is slow',
+  experiments: ['follower-falls-behind'],
+  essentials: [],
+  estimate: estimateSlowFollowerMs,
+  cause: { text: 'waiting for a follower to leave the ISR', timeout: 'replicaLag' },
+  limit: 'the leader must wait longer than a pause before it removes the follower from the ISR',
+};
+
+export const consumerCrash: Failure = {
+  title: 'a consumer crashes',
+  experiments: ['consumer-crashes'],
+  essentials: ['service-crashes'],
+  estimate: estimateTakeoverMs,
+  cause: { text: 'waiting for the session of the failed consumer to expire', timeout: 'groupSession' },
+  limit: "the consumer's session must outlast a pause, and the failover of its group coordinator",
+  isOfConsumer: true,
+  isOfService: true,
+};
+
+export const failures: readonly Failure[] = [
+  brokerCrash,
+  {
+    ...brokerCrash,
+    title: 'a zone is lost',
+    experiments: [],
+    essentials: ['zone-is-lost'],
+    applies: ({ hasZones = false }) => hasZones,
+    estimate: estimateZoneLossMs,
+    limit: `the quorum may need a new leader, and then ${brokerCrash.limit}`,
+  },
+  brokerHang,
+  {
+    ...brokerHang,
+    title: 'your service waits for a broker twice',
+    applies: (situation) => isService(situation) && situation.library !== 'kafkajs',
+    estimate: estimateServiceHangMs,
+    limit: 'a write and a commit can each wait for the same silent broker',
+    isOfService: true,
+  },
+  {
+    ...brokerHang,
+    title: 'a broker hangs in a transaction',
+    applies: (situation) => hasTransactions(situation) && situation.library !== 'kafkajs',
+    estimate: estimateTransactionHangMs,
+    limit: 'the transaction coordinator and the producer can each wait for the same silent broker',
+    isOfService: true,
+  },
+  slowFollower,
+  consumerCrash,
+  {
+    ...consumerCrash,
+    title: 'a consumer crashes in a transaction',
+    experiments: ['consumer-crashes-in-transaction'],
+    applies: mayHaveTransactions,
+    estimate: estimateAbortMs,
+    cause: { text: 'waiting for an open transaction to be aborted', timeout: 'transaction' },
+    limit: 'a transaction must outlast a pause, and the failover of a broker',
+  },
+  {
+    ...consumerCrash,
+    title: 'a rebalance waits for a slow handler',
+    experiments: [],
+    applies: (situation) => findPollInterval(situation) !== undefined,
+    estimate: (values, situation) => estimateTakeoverMs(values, situation) + values.pollInterval,
+    cause: { text: 'waiting for a slow handler', timeout: 'pollInterval' },
+    limit: 'the partitions of a crashed consumer move only after all other members have polled again',
+  },
+];
+
+export const listFailures = (situation: Situation): Failure[] =>
+  failures.filter(({ applies }) => applies?.(situation) ?? true);
+
+export const listLimitedFailures = (situation: Situation): Failure[] =>
+  listFailures(situation).filter(({ unlimited }) => !unlimited?.[situation.library]);
+
+/** A failure may last longer only if the team accepts that in each experiment that causes it. */
+export function getLimitMs(
+  { essentials, experiments }: Failure,
+  { acceptedMs = {} }: Situation,
+  maxOutageMs: number,
+): number {
+  const names = essentials.length > 0 ? essentials : experiments;
+  return Math.max(maxOutageMs, acceptedMs.all ?? 0, Math.min(...names.map((name) => acceptedMs[name] ?? 0)));
+}

@@ -1,0 +1,112 @@
+/** Finds the values that meet the team's limits, and that are as close to its current values as possible. */
+import { librdkafkaHomonyms } from '../../../model/cluster/client-timeouts.ts';
+import type { Values } from './estimates.ts';
+import { roundUp } from './estimates.ts';
+import { getLimitMs, listLimitedFailures } from './failures.ts';
+import type { Setting, Situation } from './situation.ts';
+import { canChange, isService } from './situation.ts';
+import type { Timeout } from './timeouts.ts';
+import { isDeliberate, timeouts } from './timeouts.ts';
+
+/** One timeout of one library. */
+interface Slot {
+  /** Of its situation. */
+  index: number;
+  situation: Situation;
+  timeout: Timeout;
+  found: Setting;
+}
+
+/** Slots that get the same value when they change, because one line of a file can set them all. */
+type Group = readonly Slot[];
+/** The values of each situation. */
+type State = readonly Values[];
+
+export const readValues = (situation: Situation): Values =>
+  Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
+
+/** A failure that cannot meet its limit gets its shortest outage, and does not affect the other limits. */
+export function searchValues(situations: readonly Situation[], maxOutageMs: number): State {
+  const groups = listGroups(situations);
+  let state: State = situations.map(readValues);
+  const best = groups.reduce(assignBest, state);
+  const goals = situations.flatMap((situation, index) =>
+    listLimitedFailures(situation).map((failure) => {
+      const estimate = (values: State): number => roundUp(failure.estimate(values[index]!, situation));
+      const limitMs = getLimitMs(failure, situation, maxOutageMs);
+      return { estimate, limitMs, atMostMs: estimate(best) <= limitMs ? limitMs : addSlack(estimate(best)) };
+    }),
+  );
+  for (const [index, group] of groups.entries()) {
+    const canMeet = (candidate: State): boolean => {
+      const completed = groups.slice(index + 1).reduce(assignBest, candidate);
+      return goals.every(({ estimate, atMostMs }) => estimate(completed) <= atMostMs);
+    };
+    state = listCandidates(state, group).find(canMeet) ?? assignBest(state, group);
+  }
+  // The best value for one failure can lengthen another, so the shortest outages may meet a limit after all.
+  const meetsLimits = (values: State): boolean =>
+    goals.every(({ estimate, limitMs }) => estimate(values) <= limitMs);
+  if (maxOutageMs === 0 || meetsLimits(state)) return state;
+  const shortest = searchValues(situations, 0);
+  return meetsLimits(shortest) ? shortest : state;
+}
+
+/** A few seconds less are not worth a change if the outage lasts for minutes anyway. */
+const addSlack = (ms: number): number => (ms > 120_000 ? ms + 10_000 : ms);
+
+function listGroups(situations: readonly Situation[]): Group[] {
+  const slots = timeouts.flatMap((timeout) =>
+    situations.flatMap((situation, index) => {
+      const found = timeout.find(situation);
+      return found && canChange(found, situation) ? { index, situation, timeout, found } : [];
+    }),
+  );
+  const groups = Map.groupBy(slots, ({ timeout: { id }, found, situation }) =>
+    found.library && (situation.hasClientFile || situation.hasService) ? nameLine(found) : id,
+  );
+  return [...groups.values()];
+}
+
+/** The other libraries also accept the names of the Java client, unless they have another meaning there. */
+const nameLine = ({ library, key, name }: Setting): string =>
+  library === 'librdkafka' && librdkafkaHomonyms.includes(key) ? name : key;
+
+const isKept = ({ timeout, found, situation }: Slot): boolean => isDeliberate(timeout, found, situation);
+
+const findBound = (state: State, group: Group, bound: 'least' | 'best'): number =>
+  roundUp(
+    Math.max(
+      ...group.map(({ timeout, index, situation }) => timeout[bound]?.(state[index]!, situation) ?? 0),
+    ),
+  );
+
+const findBest = (state: State, group: Group): number =>
+  Math.max(findBound(state, group, 'least'), findBound(state, group, 'best'));
+
+function assign(state: State, group: Group, value: number): State {
+  const next = [...state];
+  for (const slot of group) {
+    const { index, timeout, found } = slot;
+    const atLeast = isKept(slot) ? found.current : 0;
+    const atMost = timeout.raised === undefined ? found.current : Infinity;
+    next[index] = { ...next[index]!, [timeout.id]: Math.min(atMost, Math.max(atLeast, value)) };
+  }
+  return next;
+}
+
+const assignBest = (state: State, group: Group): State => assign(state, group, findBest(state, group));
+
+/** The team's values, and then the whole seconds between them and the best value. */
+function* listCandidates(state: State, group: Group): Generator<State> {
+  const least = findBound(state, group, 'least');
+  if (group.every(({ found }) => found.current >= least && !found.isDerived)) yield state;
+  // A service can wait for these timeouts several times, so it needs all the margin that it can get.
+  if (group.some(({ timeout, situation }) => timeout.canRepeat && isService(situation))) return;
+  if (group.every(isKept)) return;
+  const first = Math.max(least, Math.min(...group.map(({ found }) => found.current)));
+  if (group.every(({ found }) => !found.isDerived)) yield assign(state, group, first);
+  const best = findBest(state, group);
+  for (let ms = Math.floor(Math.min(first, 300_000) / 1_000) * 1_000; ms > best; ms -= 1_000)
+    yield assign(state, group, ms);
+}

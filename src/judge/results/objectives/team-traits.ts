@@ -1,0 +1,26 @@
+/** What advice on timeouts needs besides the settings. A run stores it, so that it advises as `recommend`. */
+import { z } from 'zod';
+
+const flag = (description: string) => z.boolean().optional().describe(description);
+
+export const teamTraits = z
+  .object({
+    pauseMs: z.number().describe('The longest pause of a healthy process, in ms'),
+    acceptedMs: z
+      .record(z.string(), z.number())
+      .optional()
+      .describe('The accepted outages in ms, by experiment or for "all"'),
+    transactions: z
+      .enum(['none', 'own', 'streams'])
+      .optional()
+      .describe('The transactions of the producers; missing if the files do not tell'),
+    serviceClient: z.string().optional().describe('The value of --service-client'),
+    hasService: flag('The project has a service'),
+    hasClientFile: flag('The client settings come from a file'),
+    hasZones: flag('The cluster has to survive the loss of a zone'),
+    hasSafeMinIsr: flag('All replicated topics are known to have a min.insync.replicas above 1'),
+    isManaged: flag('Only the settings of clients can be changed'),
+    isStaticMember: flag('The consumers have a group.instance.id'),
+  })
+  .describe('What advice on timeouts starts from, besides the settings');
+export type TeamTraits = z.output<typeof teamTraits>;
