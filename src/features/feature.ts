@@ -56,7 +56,8 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
 }
 
 /** Kafka itself, the user's client libraries, or the user's application or pipeline. */
-export type Party = 'kafka' | 'clients' | 'service';
+export type Party = (typeof allParties)[number];
+export const allParties = ['kafka', 'clients', 'service'] as const;
 
 export interface MetricMeaning {
   /** Says whose outage or records it is, such as "java could not write" or "inputs lost by the pipeline". */

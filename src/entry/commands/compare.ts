@@ -2,13 +2,19 @@
 
 import { resolve, sep } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
+import type { Table } from '../../base/text/table.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { compareFolders, defaultThreshold, isWorse } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
 import { readResults } from '../../judge/results/read-results.ts';
 import { reportInMarkdown, reportInTerminal, reportSections } from '../../reports/compare/comparison.ts';
-import { formatWorsened, listWorsened } from '../../reports/compare/worsened.ts';
+import {
+  formatWorsened,
+  listExclusions,
+  listImprovements,
+  listWorsened,
+} from '../../reports/compare/worsened.ts';
 import type { Command } from './definitions/index.ts';
 
 /**
@@ -24,12 +30,19 @@ export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
   const compared = compareFolders(readBaseline(base), readResults(head), threshold);
   const { all = false, out: file } = flags;
   const answer = flags.gate ? [{ notes: listWorsened(compared), heads: [], rows: [] }] : [];
-  const markdown = () => reportInMarkdown([...answer, ...reportSections(compared, all)]);
+  // The tables show only the runs of the baseline.
+  const notes =
+    flags.gate || compared.excluded.length === 0
+      ? []
+      : [...listExclusions(compared), ...listImprovements(compared)];
+  const listSections = (isBrief: boolean): Table[] => [
+    ...reportSections(compared, all, isBrief),
+    ...(notes.length === 0 ? [] : [{ notes, heads: [], rows: [] }]),
+  ];
+  const markdown = () => reportInMarkdown([...answer, ...listSections(false)]);
   // First, because the exit status of a comparison that cannot be written is no verdict.
   if (file !== undefined) writeTextFile(file, markdown());
-  process.stdout.write(
-    flags.format === 'markdown' ? markdown() : reportInTerminal(reportSections(compared, all, true)),
-  );
+  process.stdout.write(flags.format === 'markdown' ? markdown() : reportInTerminal(listSections(true)));
   if (flags.gate && flags.format !== 'markdown') process.stdout.write(`\n${formatWorsened(compared)}`);
   if (flags.gate && isWorse(compared)) return exitStatus.failed;
   if (compared.cells.length === 0) return exitStatus.inconclusive;

@@ -12,7 +12,7 @@ import {
   writeInto,
 } from '../../jobs/session/results-folder.ts';
 import type { EndedSuite } from '../../jobs/session/run-and-report.ts';
-import { compareFolders, isWorse } from '../../judge/analysis/compare/compare.ts';
+import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
 import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
 import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
 import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
@@ -25,7 +25,9 @@ import { maskFolder } from '../../judge/results/run-folder.ts';
 import { serializeRun } from '../../judge/results/run-json.ts';
 import { readUpgradeRequest } from '../../judge/results/upgrade/request-file.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
-import { formatWorsened } from '../../reports/compare/worsened.ts';
+import { formatWorsened, isRegression } from '../../reports/compare/worsened.ts';
+import { answerNight } from '../../reports/objectives/night.ts';
+import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { githubAnnotations } from '../../reports/suite/ci.ts';
 import { formatResults } from '../../reports/terminal.ts';
@@ -35,7 +37,7 @@ import { loadAbout } from '../../runner/experiment/load.ts';
 import type { Command } from './definitions/index.ts';
 
 /**
- * Prints the runs that did not pass, with the reason.
+ * Prints the answer about the objectives, or else the runs that did not pass, with the reason.
  * @returns the exit status: that of the worst outcome, or of the gate for results of `run --since`
  */
 export const report: Command<'report'> = async ({ dir: folders, out, since, title }, { say }) => {
@@ -70,14 +72,19 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   });
   if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
   if (results.assessment !== undefined) process.stdout.write(formatRisks(results.assessment));
-  if (compared !== undefined) process.stdout.write(formatWorsened(compared));
-  const notPassed = getFinalResults(results.results).filter(({ outcome }) => outcome !== 'passed');
-  if (notPassed.length > 0) process.stdout.write(formatResults(notPassed));
-  else if (previous !== undefined) process.stdout.write('\n');
+  process.stdout.write(formatFindings(results, compared));
   process.stdout.write(formatAlerts(results.results));
   printTotals({ suite: results, folder, hasReports: true, compared });
   return exitStatus[getNightOutcome(results, compared)];
 };
+
+function formatFindings(suite: Results, compared: ComparedFolders | undefined): string {
+  const answer = answerNight(suite, compared);
+  if (answer !== undefined) return formatAnswer(answer);
+  const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
+  const runs = notPassed.length === 0 ? '' : formatResults(notPassed);
+  return compared === undefined ? runs : formatWorsened(compared) + (runs || '\n');
+}
 
 /** Results with the folder of their files. */
 interface Source {
@@ -143,7 +150,7 @@ export function printTotals(
   stream: NodeJS.WritableStream = process.stdout,
 ): void {
   const path = shortenPath(folder);
-  const worse = compared?.cells.length && isWorse(compared) ? '; worse than before' : '';
+  const worse = compared && isRegression(compared) ? '; worse than before' : '';
   const missed = [...new Set(listMissedRisks(suite.assessment).map(({ name }) => name))];
   const lines = [
     ...(missed.length > 0 ? [`  Risks   ${shortenList(missed.join(', '), 3)} (see above)`] : []),

@@ -30,7 +30,8 @@ import type { RuleFile } from '../../model/cluster/driver.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
-import { answerObjectives } from '../../reports/objectives/answer.ts';
+import type { ObjectivesAnswer } from '../../reports/objectives/answer.ts';
+import { answerNight } from '../../reports/objectives/night.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatRows } from '../../reports/rows.ts';
@@ -121,18 +122,24 @@ export async function runSelected(
   const risks = assessment === undefined ? '' : formatRisks(assessment, riskFiles);
   const areRisksFirst = listMissedRisks(assessment).length > 0;
   if (areRisksFirst) stream.write(`\n${risks.trimEnd()}\n`);
+  const answer = json ? undefined : answerNight(ended.suite, ended.compared);
   if (json) process.stdout.write(`${JSON.stringify({ ...about, folder: ended.folder, results }, null, 2)}\n`);
-  else process.stdout.write(formatSuite(ended.suite, verbose, variation));
+  else process.stdout.write(formatSuite(ended.suite, answer, verbose, variation));
   if (!areRisksFirst) stream.write(risks);
   printUnchecked(runs, cluster.kafkaVersion, stream);
-  if (ended.compared !== undefined) stream.write(`${formatWorsened(ended.compared)}\n`);
+  if (ended.compared !== undefined && answer === undefined)
+    stream.write(`${formatWorsened(ended.compared)}\n`);
   printTotals(ended, stream);
   return { status: ended.status, results };
 }
 
 /** The answer about objectives replaces the summaries of the runs, unless the user wants all details. */
-function formatSuite(suite: Results, verbose = false, { format = formatResults }: Variation): string {
-  const answer = answerObjectives(suite);
+function formatSuite(
+  suite: Results,
+  answer: ObjectivesAnswer | undefined,
+  verbose = false,
+  { format = formatResults }: Variation,
+): string {
   const summaries = answer === undefined || verbose ? format(suite.results, { verbose }) : '';
   return summaries + (answer === undefined ? '' : formatAnswer(answer)) + formatAlerts(suite.results);
 }

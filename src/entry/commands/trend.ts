@@ -12,6 +12,7 @@ import { suggestNames } from '../../base/text/suggest.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { prepareSchema, removeEmptyDatabase, withDatabase } from '../../judge/analysis/trend/database.ts';
 import { ingestSuites } from '../../judge/analysis/trend/ingest.ts';
+import { findJudgedMeasures } from '../../judge/analysis/trend/judged-outages.ts';
 import { compareLastNights } from '../../judge/analysis/trend/last-nights.ts';
 import {
   groupIntoSeries,
@@ -23,7 +24,7 @@ import {
 import { findSuites } from '../../judge/results/read-results.ts';
 import { modes } from '../../model/cluster/mode.ts';
 import { trendSvg } from '../../reports/trend/svg.ts';
-import { formatLastNights, formatTrend, formatTrends } from '../../reports/trend/text.ts';
+import { formatLastNights, formatTrend, formatTrends, nameJudgedOutages } from '../../reports/trend/text.ts';
 import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status: always 0, because a trend has no expectations */
@@ -44,10 +45,11 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   if (suites.length === 0 && !existsSync(file)) throw nothing;
   if (removeEmptyDatabase(file)) say(`${file} was empty: rebuilding it from the results folders`);
 
+  const judged = findJudgedMeasures(request.measure === undefined ? suites : []);
   const { points, label } = await withDatabase(file, async (database) => {
     await prepareSchema(database, file);
     await ingestSuites(database, suites, say, signal);
-    return { points: await readPoints(database, measure), label: await readLabel(database, measure) };
+    return { points: await readPoints(database, measure, judged), label: await readLabel(database, measure) };
   });
   if (points.length === 0) throw nothing;
 
@@ -64,10 +66,12 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   const lastNights = compareLastNights(suites, isWanted);
   const worse = lastNights === undefined ? '' : formatLastNights(lastNights);
   const series = groupIntoSeries(wanted);
+  const ofTeam = nameJudgedOutages(series, judged);
+  const title = ofTeam ?? (label === undefined ? measure : `${label} (${measure})`);
   process.stdout.write(
-    worse + (experiment === undefined ? formatTrends : formatTrend)(series, measure, label),
+    worse + (experiment === undefined ? formatTrends : formatTrend)(series, measure, title),
   );
-  if (svg !== undefined) writeTextFile(svg, trendSvg(series, measure));
+  if (svg !== undefined) writeTextFile(svg, trendSvg(series, measure, ofTeam));
   return exitStatus.passed;
 };
 

@@ -101,7 +101,7 @@ max-planned-outage: 5s
 # limits: { recovery.fullIsrMs: 60s }
 
 # Known weaknesses that you accept, each with its reason.
-# accept: { broker-hangs: { max-outage: 70s, why: our clients keep their timeout of 60 s } }
+# accept: { broker-hangs: { max-outage: 70s, of: [clients, service], why: we keep a timeout of 60 s } }
 
 # Your own suites, such as for "kafka-chaos run --suite merge".
 # suites: { merge: [broker-crashes, broker-hangs] }

@@ -43,7 +43,7 @@ export function readGate(flags: GateFlags, wholePlan: readonly Planned[], say: S
   const { results, startedAt } = baseline;
   say(
     results.length === 0
-      ? `there is no baseline in ${since} yet, so no outage will be compared`
+      ? `there is no baseline in ${since} yet, so no outage can count as worse`
       : `the baseline has ${pluralize(results.length, 'run')}, up to the night of ${formatTimestamp(startedAt)}`,
   );
   return { baseline, accepted, wholePlan };

@@ -84,6 +84,8 @@ const suite = z.object({
   skipped: z.array(z.object({ experiment: z.string(), reason: z.string() })).optional(),
   /** The risks of the team's own cluster. */
   assessment: assessmentSchema.optional(),
+  /** Only in a baseline: the newest runs of each experiment that did not join it, with the reason. */
+  excluded: z.array(listedRun.extend({ why: z.string() })).optional(),
 });
 
 export const suiteSchema = z.object({

@@ -1,6 +1,5 @@
 /**
- * What got worse since earlier results, in the first lines of a report: with the numbers, and the settings
- * that changed.
+ * What got worse or better since earlier results: with the numbers, and the settings that changed.
  */
 
 import { formatCount, formatRange, pluralize, shortenList, wrapText } from '../../base/text/words.ts';
@@ -8,10 +7,12 @@ import { type Cell, cellName } from '../../judge/analysis/compare/cells.ts';
 import {
   type ComparedCell,
   type ComparedFolders,
+  isWorse,
   listCertainFailures,
   listOverallWorse,
   listWorse,
 } from '../../judge/analysis/compare/compare.ts';
+import { findImprovements } from '../../judge/analysis/compare/improvements.ts';
 import type { MeasuredValue } from '../../judge/analysis/compare/measures.ts';
 import { listFailed, listViolated, type NewFailure } from '../../judge/analysis/compare/new-damage.ts';
 import type { LongerOutage } from '../../judge/analysis/compare/usual-range.ts';
@@ -22,6 +23,8 @@ import { explainDiffering, formatMedian, formatMedianDifference } from './format
 
 /** More differences, such as all defaults of another version of Kafka, are only counted. */
 const mostDifferences = 3;
+/** Enough to name all essentials. */
+const mostExcluded = 15;
 
 /** For the terminal. */
 export function formatWorsened(compared: ComparedFolders): string {
@@ -30,22 +33,50 @@ export function formatWorsened(compared: ComparedFolders): string {
   return `${[...wrapText(answer!, 80), ...details].join('\n')}\n`;
 }
 
-/** "kill-leader kraft: writes unavailable 28.7 s instead of 11.6 s". The first line is the answer. */
-export function listWorsened(compared: ComparedFolders): string[] {
+/**
+ * "kill-leader kraft: writes unavailable 28.7 s instead of 11.6 s". The first line is the answer.
+ * @param hasCauses the reader has seen why runs failed, so failures without a baseline are not repeated
+ */
+export function listWorsened(compared: ComparedFolders, hasCauses = false): string[] {
   const all = [...compared.cells, ...compared.newCells];
 
   const accepted = all.filter(({ isAccepted }) => isAccepted);
   const worse = compared.cells.filter((each) => listWorse(each).length > 0);
   return [
     answer(compared),
-    ...listWorsenings(compared),
+    ...listWorsenings(hasCauses ? { ...compared, newCells: [] } : compared),
+    ...listImprovements(compared),
     ...describeDifferences(worse.length > 0 ? worse : compared.cells),
     ...describeCells('Accepted: ', accepted, listAccepted),
     ...listSuspicions(compared).map((each) => `Undecided: ${each}`),
     ...describeCells('Known problem: ', listJudged(compared), listKnownFailures),
     ...listUnchecked(compared),
+    ...listExclusions(compared),
   ];
 }
+
+export const listImprovements = (compared: ComparedFolders): string[] =>
+  describeCells('Better: ', [...compared.cells, ...compared.newCells], ({ cell }) => {
+    const { repaired, shorter, isPassingAgain } = findImprovements(compared, cell);
+    const phrases = [
+      ...repaired.map(({ label, count }) => `${label}: 0 instead of ${formatCount(count)}`),
+      // One stall shows in several measures.
+      ...shorter.slice(0, 1).map(describeOutage),
+    ];
+    return phrases.length === 0 && isPassingAgain ? ['it passes now'] : phrases;
+  });
+
+export const listExclusions = ({ excluded }: ComparedFolders): string[] =>
+  Array.from(
+    Map.groupBy(excluded, ({ why }) => why),
+    ([why, same]) => {
+      const names = [...new Set(same.map(({ experiment }) => experiment))].join(', ');
+      return `Left out of the baseline (${why}): ${pluralize(same.length, 'earlier run')} of ${shortenList(names, mostExcluded)}`;
+    },
+  );
+
+/** A first failure turns the gate red too, but nothing shows that it is worse than before. */
+export const isRegression = (compared: ComparedFolders): boolean => isWorse({ ...compared, newCells: [] });
 
 const listJudged = ({ cells, newCells }: ComparedFolders): ComparedCell[] =>
   [...cells, ...newCells].filter(({ isAccepted }) => !isAccepted);
@@ -65,15 +96,21 @@ export const listSuspicions = (compared: ComparedFolders): string[] =>
 function answer(compared: ComparedFolders): string {
   const { cells, newCells, gaps } = compared;
   const all = [...cells, ...newCells];
-  const worse = all.filter((each) => listWorse(each).length > 0).length;
-  const share = `${worse} of ${pluralize(all.length, 'experiment')}`;
-  const incomplete = gaps.length === 0 ? '' : ` Also, ${gaps.join(', and ')}.`;
-  if (worse > 0 && cells.length === 0) return `There is no baseline yet, but ${share} failed.${incomplete}`;
-  if (worse > 0) return `Worse than before: ${share}.${incomplete}`;
-  if (listOverallWorse(compared).length > 0)
-    return `Worse than before: most outages are longer.${incomplete}`;
+  const [worse, failed] = [cells, newCells].map(
+    (some) => some.filter((each) => listWorse(each).length > 0).length,
+  );
+  const total = pluralize(all.length, 'experiment');
+  const add = (others: readonly string[]): string =>
+    others.length === 0 ? '' : ` Also, ${others.join(', and ')}.`;
+  if (isRegression(compared)) {
+    const others = [...(failed ? [`${failed} without a baseline failed`] : []), ...gaps];
+    return `Worse than before: ${worse ? `${worse} of ${total}` : 'most outages are longer'}.${add(others)}`;
+  }
+  if (failed && cells.length === 0)
+    return `There is no baseline yet, but ${failed} of ${total} failed.${add(gaps)}`;
+  if (failed) return `Failed without a baseline: ${failed} of ${total}.${add(gaps)}`;
   if (gaps.length > 0) return `Cannot tell whether anything got worse: ${gaps.join(', and ')}.`;
-  if (cells.length === 0) return 'There is no baseline yet, so no outage was compared.';
+  if (cells.length === 0) return 'There is no baseline yet, so no outage can count as worse.';
   const count = pluralize(cells.length, 'experiment');
   const except = all.some(({ isAccepted }) => isAccepted) ? ', except for what you accepted' : '';
   const hasDoubts = all.some(
@@ -113,7 +150,7 @@ export function listWorsenedOf(compared: ComparedCell): string[] {
 const describeFailure = ({ name, runs }: NewFailure, { head: { length } }: Cell): string =>
   `"${name}" failed${length === 1 ? '' : ` in ${runs} of ${length} runs`} (new failure)`;
 
-const describeOutage = ({ metric, before, now }: LongerOutage): string =>
+const describeOutage = ({ metric, before, now }: Omit<LongerOutage, 'state'>): string =>
   `${metric.label} ${formatExtremes(now)} instead of ${formatExtremes(before)}`;
 
 /** "8.6 s", "17.1 to 17.6 s". */

@@ -14,7 +14,8 @@ import type { Run } from '../../judge/results/run-json.ts';
 import { alertTables } from '../alerts.ts';
 import type { Shape } from '../charts/svg.ts';
 import { listWorsened } from '../compare/worsened.ts';
-import { answerObjectives, type ObjectivesAnswer } from '../objectives/answer.ts';
+import type { ObjectivesAnswer } from '../objectives/answer.ts';
+import { answerNight } from '../objectives/night.ts';
 import type { RiskAnswer } from '../risks.ts';
 import { answerRisks } from '../risks.ts';
 import type { Row } from '../rows.ts';
@@ -131,7 +132,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   const names = new Set(results.results.map(({ experiment }) => experiment));
   const known = [...experiments].filter(([name]) => names.has(name));
   const compared = previous && compareFolders(previous, results);
-  const worse = mapWorseRuns(compared);
+  const worse = mapWorseRuns(compared && { ...compared, newCells: [] });
   return {
     ...results,
     results: results.results.map(({ run, ...result }) => ({
@@ -146,7 +147,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     previous: previous === undefined ? null : describePrevious(previous, compared!),
     timeSpent: addUpTime(results.results),
     tradeoff: pageTradeoff(results),
-    objectives: answerObjectives(results),
+    objectives: answerNight(results, compared),
     risks: results.assessment && answerRisks(results.assessment),
     alerts: alertTables(results.results),
     program: programName,

@@ -1,4 +1,6 @@
 /** What the page shows of features and units. It is prepared here, so that the page needs no schemas. */
+
+import { allParties } from '../../features/feature.ts';
 import type { Answer, Drawing } from '../../features/view.ts';
 import { allFeatures, askFeatures, type FeatureResults } from '../../judge/results/features.ts';
 import { formatBound, formatMeasure } from '../../judge/results/format-measure.ts';
@@ -6,11 +8,17 @@ import type { Run } from '../../judge/results/run-json.ts';
 import { hasCaughtUp } from '../../judge/results/strain.ts';
 import { nameExpectation } from '../../judge/results/test-records.ts';
 import type { Timeline } from '../../judge/results/timeline.ts';
+import { partyNames } from '../objectives/misses.ts';
+import { findPartyOutage, type PartyOutage } from '../objectives/party-outage.ts';
 import type { Row } from '../rows.ts';
 import { layOutSummary, listFeatureRows, listSummaryRows } from '../run/summary.ts';
 
 export interface RunView {
   answers: Answer[];
+  /** The outages that the team's objectives judged. */
+  outages: (PartyOutage & { name: string })[];
+  /** The outage of clients that switched to a standby cluster. The probe stays with the first cluster. */
+  afterSwitch: PartyOutage | null;
   /** The rows about the user's own software, and the others. */
   summary: { own: Row[]; others: Row[] };
   /** The texts for the run's expectations, in the same order. */
@@ -28,7 +36,16 @@ export function viewRun(run: Run): RunView {
     ...own.map(({ id }) => id),
   ];
   const others = listSummaryRows(run).filter(({ id }) => !elsewhere.includes(id));
+  const hasSwitched = askFeatures(run, ({ hasLeftCluster }, result) => hasLeftCluster?.(result)).includes(
+    true,
+  );
+  // A planned change leads with its decision.
+  const isJudged = run.objectives !== undefined && !run.objectives.isComparison && run.decision === undefined;
   return {
+    outages: (isJudged ? allParties : [])
+      .flatMap((party) => findPartyOutage([run], party) ?? [])
+      .map((outage) => ({ ...outage, name: partyNames[outage.party] })),
+    afterSwitch: hasSwitched ? findPartyOutage([run], 'kafka') : null,
     answers: askFeatures(run, ({ answer }, result) => answer?.(result, run)),
     summary: { own: layOutSummary(own), others: layOutSummary(others) },
     expectations: run.expectations.map(({ name, measure, bound, measured }) => ({

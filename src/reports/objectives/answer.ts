@@ -3,7 +3,7 @@
 import { programName } from '../../base/program-name.ts';
 import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
-import { getThresholdMs, getValue, isOutageOngoing } from '../../judge/results/measures.ts';
+import { getValue } from '../../judge/results/measures.ts';
 import { listMetrics } from '../../judge/results/metrics.ts';
 import { listUsedAcceptances } from '../../judge/results/objectives/acceptances.ts';
 import { listBlindSpots, listJudgedOutages } from '../../judge/results/objectives/limits.ts';
@@ -19,11 +19,11 @@ import { groupRepeats } from '../../judge/results/repeats.ts';
 import type { Result, Results } from '../../judge/results/results.ts';
 import { listMissedRisks } from '../../judge/results/risks.ts';
 import type { Run } from '../../judge/results/run-json.ts';
-import { formatTime } from '../../model/history/measures/outages.ts';
 import { nameCluster } from '../run/names.ts';
 import type { AnswerCause } from './causes.ts';
 import { collectCauses } from './causes.ts';
 import { partyNames } from './misses.ts';
+import { findPartyOutage, type PartyOutage } from './party-outage.ts';
 
 export interface ObjectivesAnswer {
   outcome: AnyOutcome;
@@ -33,6 +33,8 @@ export interface ObjectivesAnswer {
   /** Whose longest outage each column shows. */
   parties: string[];
   rows: AnswerRow[];
+  /** What got better or worse. The first line is the answer of the gate. */
+  changes?: string[];
   /** What the answer does not cover. */
   notes: string[];
 }
@@ -44,6 +46,10 @@ export interface AnswerRow {
   /** It passed only because the team accepts a weakness. */
   isAccepted: boolean;
   outages: string[];
+  /** The same with their numbers; null where nothing was judged. */
+  bars: (PartyOutage | null)[];
+  /** The position of its worst run in the plan. */
+  index: number;
   /** Without those that are among the causes of the answer. */
   reasons: string[];
   /** Such as "see 1, 3"; empty if it did not fail. */
@@ -132,13 +138,16 @@ function createRow(
     ...(references.length > 0 ? [] : [`${outcome}: ${explainOutcome(worst)}`]),
     ...(passed === 0 ? [] : [`${passed} of ${repeats.length} runs passed`]),
   ];
+  const bars = parties.map((party) => findPartyOutage(measured, party));
   return {
     experiment,
+    index: worst.index,
     label,
     reference: references.length === 0 ? '' : `see ${references.join(', ')}`,
     outcome,
     isAccepted: outcome === 'passed' && accepted.length > 0,
-    outages: parties.map((party) => formatLongestOutage(measured, party)),
+    outages: bars.map((bar) => bar?.text ?? '–'),
+    bars,
     reasons: [
       ...(outcome === 'passed' ? [] : listProblems()),
       ...accepted.map(({ why }) => `accepted: ${why}`),
@@ -169,31 +178,6 @@ const listNextSteps = (causes: readonly AnswerCause[]): string[] => [
         `After your changes: ${programName} run --last-failed`,
       ]),
 ];
-
-/** A healthy service has shorter pauses, too. */
-const noticeableMs = 1_000;
-
-const isSparse = (measure: string): boolean => /^(admin|newClients)\./.test(measure);
-
-function formatLongestOutage(runs: readonly Run[], party: Party): string {
-  const outages = runs
-    .filter(({ objectives }) => !objectives?.forcesOutage)
-    .flatMap((run) =>
-      listJudgedOutages(run).flatMap((each) => (each.party === party ? { run, ...each } : [])),
-    )
-    // Admin requests are so far apart that their threshold would hide the outages of writes and reads.
-    .filter(({ run, measure }) => !isSparse(measure) || getValue(run, measure) !== 0);
-  if (outages.length === 0) return '–';
-  const values = outages.map(({ run, measure }) => getValue(run, measure));
-  if (values.includes(null)) return 'unknown';
-  const ms = Math.max(...(values as number[]));
-  const ongoing = outages.some(({ run, measure }) => isOutageOngoing(run, measure));
-  const unnoticedMs = Math.max(
-    noticeableMs,
-    ...outages.map(({ run, measure }) => getThresholdMs(run, measure)),
-  );
-  return ms < unnoticedMs && !ongoing ? `< ${unnoticedMs / 1_000} s` : formatTime({ ms, ongoing });
-}
 
 function createHeadline(
   rows: readonly AnswerRow[],

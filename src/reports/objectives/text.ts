@@ -9,7 +9,15 @@ import type { ObjectivesAnswer } from './answer.ts';
 const wrap = (text: string, margin: string): string =>
   margin + wrapText(stripVTControlCharacters(text), 78 - margin.length).join(`\n${margin}  `);
 
-export function formatAnswer({ outcome, headline, causes, parties, rows, notes }: ObjectivesAnswer): string {
+export function formatAnswer({
+  outcome,
+  headline,
+  causes,
+  parties,
+  rows,
+  changes = [],
+  notes,
+}: ObjectivesAnswer): string {
   const [head, ...lines] = layOutRows([
     ['Longest outage of', ...parties, ''],
     ...rows.map(({ label, outages, reference }) => [label, ...outages, reference]),
@@ -27,6 +35,7 @@ export function formatAnswer({ outcome, headline, causes, parties, rows, notes }
       ])
       .join('\n'),
     [`    ${head}`, ...table].join('\n'),
+    changes.map((line) => wrap(line, '  ')).join('\n'),
     notes.map((note) => wrap(note, '  ')).join('\n'),
   ];
   return `\n${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
@@ -38,6 +47,7 @@ export function answerMarkdown({
   causes,
   parties,
   rows,
+  changes = [],
   notes,
 }: ObjectivesAnswer): string[] {
   return [
@@ -53,6 +63,7 @@ export function answerMarkdown({
         [reference, ...reasons].filter(Boolean).join('; '),
       ]),
     }),
+    ...changes.map(escapeMarkdown),
     ...notes.map(escapeMarkdown),
   ];
 }

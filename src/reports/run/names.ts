@@ -49,7 +49,7 @@ export const recoverySteps = [
   ['electedMs', 'new leader'],
   ['clientMs', 'client found the new leader'],
   ['firstAckMs', 'all partitions writable'],
-  ['steadyMs', 'back to normal'],
+  ['steadyMs', 'probe back to normal'],
   ['lagDrainedMs', 'consumer caught up'],
   ['fullIsrMs', 'full ISR'],
 ] as const;

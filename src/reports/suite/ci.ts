@@ -11,7 +11,7 @@ import { getFinalResults, nameVariant } from '../../judge/results/outcomes.ts';
 import { explainOutcome } from '../../judge/results/reasons.ts';
 import type { Result, Results } from '../../judge/results/results.ts';
 import { listMissedRisks } from '../../judge/results/risks.ts';
-import { listWorsened, listWorsenedOf } from '../compare/worsened.ts';
+import { isRegression, listWorsened, listWorsenedOf } from '../compare/worsened.ts';
 import { formatRows, labelRows } from '../rows.ts';
 import { detailRun } from '../run/details.ts';
 import { summarizeRun } from '../run/summary.ts';
@@ -84,7 +84,7 @@ function listGateCases({ isGated }: Results, compared: ComparedFolders | undefin
 
 function listRunCases(suite: Results, compared: ComparedFolders | undefined): TestCase[] {
   const counted = new Set(selectCounted(suite, compared));
-  const worsened = mapWorseRuns(compared, listWorsenedOf);
+  const worsened = mapWorseRuns(compared && { ...compared, newCells: [] }, listWorsenedOf);
   return [...Map.groupBy(suite.results, ({ experiment }) => experiment).values()].flatMap((same) => {
     const names = nameCases(same);
     return same.map((result, i) => {
@@ -155,7 +155,10 @@ const shownByGithub = 10;
 export function githubAnnotations(suite: Results, compared?: ComparedFolders): string[] {
   const gate = listGateCases(suite, compared)
     .filter(({ problem }) => problem === 'failure')
-    .map(({ text }) => `::error title=Worse than before::${escapeData(text)}`);
+    .map(
+      ({ text }) =>
+        `::error title=${isRegression(compared!) ? 'Worse than before' : 'New failures'}::${escapeData(text)}`,
+    );
   const final = selectCounted(suite, compared);
   const failed = final.filter(({ outcome }) => outcome === 'failed');
   const unclear = final.filter(({ outcome }) => outcome !== 'failed' && outcome !== 'passed');

@@ -40,9 +40,9 @@ import { nameRecords } from '../../judge/results/test-records.ts';
 import { formatOutageOfPartitions, groupOutages } from '../../model/history/measures/outages.ts';
 import { alertTables } from '../alerts.ts';
 import { clientTables } from '../clients.ts';
-import { listWorsened } from '../compare/worsened.ts';
+import { isRegression, listWorsened } from '../compare/worsened.ts';
 import { listLeadingColumns } from '../figures.ts';
-import { answerObjectives } from '../objectives/answer.ts';
+import { answerNight } from '../objectives/night.ts';
 import { answerMarkdown } from '../objectives/text.ts';
 import { risksMarkdown } from '../risks.ts';
 import { nameCluster, outageLabels } from '../run/names.ts';
@@ -62,7 +62,8 @@ import { describeTime } from './time-spent.ts';
 
 function nameGateOutcome(compared: ComparedFolders): string {
   const passed = compared.cells.length === 0 ? 'no baseline yet' : '✅ no regression found';
-  return { passed, failed: '❌ regression', inconclusive: '❔ incomplete' }[getGateOutcome(compared)];
+  const failed = isRegression(compared) ? '❌ regression' : '❌ new failures';
+  return { passed, failed, inconclusive: '❔ incomplete' }[getGateOutcome(compared)];
 }
 
 /** @param compared the suite and earlier results */
@@ -73,7 +74,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const last = getFinalResults(results);
   const retries = results.length - last.length;
   const time = describeTime(results);
-  const answer = answerObjectives(suite);
+  const answer = answerNight(suite, compared);
   const gate = suite.isGated && compared ? `${nameGateOutcome(compared)}; ` : '';
   const tables = [...(answer ? [] : clientTables(results)), ...alertTables(results)];
   const parts = [
@@ -83,7 +84,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
       ? []
       : [`${pluralize(retries, 'inconclusive run')} ${retries === 1 ? 'was' : 'were'} retried.`]),
     ...(missed > 0 ? risks : []),
-    ...(compared === undefined ? [] : worsenedMd(compared)),
+    ...(compared === undefined || answer ? [] : worsenedMd(compared)),
     ...(answer ? answerMarkdown(answer) : runsMd(suite)),
     ...(missed > 0 ? [] : risks),
     ...tables.flatMap((table) => [`## ${table.title}`, ...(table.notes ?? []), markdownTable(table)]),

@@ -35,7 +35,7 @@ const style = `
 /** Series of the same mode have the same colour and different lines. */
 const dashes = ['', '7 4', '2 4', '10 3 2 3'] as const;
 
-export function trendSvg(all: readonly Series[], measure: Measure): string {
+export function trendSvg(all: readonly Series[], measure: Measure, name: string = measure): string {
   const points = all.flatMap(({ nights }) => nights.flatMap((night) => night.points));
   const hasNever = points.some(({ value }) => value === Infinity);
   const top = margin.top + all.length * legendLine + (hasNever ? neverOffset : 0);
@@ -86,7 +86,7 @@ export function trendSvg(all: readonly Series[], measure: Measure): string {
     );
     return shape('g', { class: mode }, ...(medians.length < 2 ? [] : [lineOf(i, path)]), ...runs);
   });
-  const title = `${all[0]!.experiment}: ${measure}`;
+  const title = `${all[0]!.experiment}: ${name}`;
   const height = bottom + margin.bottom;
   const drawing = shape(
     'svg',

@@ -23,7 +23,7 @@ export function formatLastNights({ last, before, compared }: LastNights): string
   return `${formatWorsened(compared)}  Compared the night of ${formatTimestamp(last)} with those up to ${formatTimestamp(before)}.\n\n`;
 }
 
-export function formatTrend(all: readonly Series[], measure: Measure, label?: string): string {
+export function formatTrend(all: readonly Series[], measure: Measure, name: string = measure): string {
   const max = Math.max(
     0,
     ...all.flatMap(({ nights }) => nights.map(({ numbers }) => numbers?.median ?? 0)).filter(Number.isFinite),
@@ -39,7 +39,7 @@ export function formatTrend(all: readonly Series[], measure: Measure, label?: st
     ]);
     return [seriesName(series), ...layOutRows(rows), compareLastNight(series, measure)].join('\n');
   });
-  const title = `${all[0]!.experiment}: ${nameMeasure(measure, label)}`;
+  const title = `${all[0]!.experiment}: ${name}`;
   return `${[title, ...explainApart(all), ...parts].join('\n\n')}\n`;
 }
 
@@ -52,7 +52,7 @@ function explainApart(all: readonly Series[]): string[] {
 }
 
 /** One line for each series: its last night, the median of the nights before, and a sparkline. */
-export function formatTrends(all: readonly Series[], measure: Measure, label?: string): string {
+export function formatTrends(all: readonly Series[], measure: Measure, name: string = measure): string {
   const newest = Math.max(...all.map(({ nights }) => nights.at(-1)!.startedAt.getTime()));
   const rows = all.map((series) => {
     const { experiment, nights } = series;
@@ -71,14 +71,20 @@ export function formatTrends(all: readonly Series[], measure: Measure, label?: s
     ];
   });
   const heads = ['experiment', '', 'last', 'before', '', ''];
-  const title = `${nameMeasure(measure, label)}\nlast: the most recent night; before: the median of the earlier nights`;
+  const title = `${name}\nlast: the most recent night; before: the median of the earlier nights`;
   const parts = [title, ...explainApart(all), terminalTable({ heads, rows })];
   return `${parts.join('\n\n')}\n`;
 }
 
-/** "writes unavailable (produce.longestMs)". */
-function nameMeasure(measure: Measure, label: string | undefined): string {
-  return label === undefined ? measure : `${label} (${measure})`;
+/** @returns undefined if no series has objectives */
+export function nameJudgedOutages(
+  all: readonly Series[],
+  judged: ReadonlyMap<string, unknown>,
+): string | undefined {
+  const { length } = all.filter(({ experiment }) => judged.has(experiment));
+  if (length === 0) return undefined;
+  const others = length < all.length ? '\nfor experiments without objectives: writes unavailable' : '';
+  return `longest outage of Kafka, your clients or your service${others}`;
 }
 
 /** "zk 3.9.2, broker:zookeeper.session.timeout.ms=6000". */

@@ -83,10 +83,14 @@ function describeSetup({ topics = [] }: Planned, { setup }: WantedCluster): stri
 }
 
 export function describeObjectives(objectives: Objectives | undefined, topics?: Planned['topics']): string[] {
-  const describeLimits = ({ maxOutageMs, limits }: Pick<Objectives, 'maxOutageMs' | 'limits'>): string[] => [
+  const describeLimits = ({
+    maxOutageMs,
+    of,
+    limits,
+  }: Omit<Objectives['accepted'][number], 'topics' | 'why'>): string[] => [
     ...(maxOutageMs === undefined || objectives?.forcesOutage
       ? []
-      : [`no outage is longer than ${formatDuration(maxOutageMs)}`]),
+      : [`no outage${of ? ` of ${of.join(' or ')}` : ''} is longer than ${formatDuration(maxOutageMs)}`]),
     ...Object.entries(limits).map(([measure, limit]) => `${measure} ≤ ${formatMeasure(measure, limit)}`),
   ];
   return [

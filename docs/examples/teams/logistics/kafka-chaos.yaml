@@ -21,6 +21,7 @@ longest-pause: 2s
 accept:
   service-crashes:
     max-outage: 50s
+    of: service
     why: the depots have unreliable links, so the service keeps a session timeout of 35 s
 
 upgrade:

@@ -64,7 +64,10 @@ export const resultCommands = {
         '<file>',
         'database that keeps the measurements, even after you delete old results (default: trend.duckdb in the results folder)',
       ),
-      measure: text('<name>', 'the metric to show, as named in run.json (default: produce.longestMs)'),
+      measure: text(
+        '<name>',
+        'the metric to show, as named in run.json (default: the longest outage that your objectives judge, or else produce.longestMs)',
+      ),
       mode: option('<modes>', 'show only these modes, such as zk,kraft', listOfModes),
       kafka: option('<version>', 'show only this Kafka version', versions),
       svg: text(

@@ -2,10 +2,20 @@
 import { UsageError } from '../../../base/errors.ts';
 import { parseBytes, parseRate } from '../../../base/text/bytes.ts';
 import { lineError } from '../../../base/text/parse-yaml.ts';
+import { allParties } from '../../../features/feature.ts';
 import { explainUnknownMeasure, getTraits } from '../../../judge/results/measures.ts';
 import { isRiskName } from '../../../judge/results/risks.ts';
-import { decimal, duration } from '../options/values.ts';
-import { type Field, readMap, readNames, readProse, readValue, refuse, refuseUnknown } from './field.ts';
+import { decimal, duration, oneOf } from '../options/values.ts';
+import {
+  type Field,
+  readItems,
+  readMap,
+  readNames,
+  readProse,
+  readValue,
+  refuse,
+  refuseUnknown,
+} from './field.ts';
 import type { Acceptance, Limits } from './project.ts';
 
 export function readLimits(field: Field): Limits {
@@ -28,13 +38,13 @@ function readLimit(text: string, measure: string): number {
   throw new UsageError(`${measure} ${text} is not ${expected}`);
 }
 
-export const acceptanceKeys = ['why', 'max-outage', 'limits', 'topics'] as const;
+export const acceptanceKeys = ['why', 'max-outage', 'limits', 'topics', 'of'] as const;
 
 export function readAcceptance(field: Field): Acceptance {
   const fields = readMap(field);
   const unknown = fields.find(({ key }) => !acceptanceKeys.some((each) => each === key));
   if (unknown !== undefined) throw refuseUnknown(unknown, acceptanceKeys, `use ${acceptanceKeys.join(', ')}`);
-  const [why, maxOutage, limits, topics] = acceptanceKeys.map((each) =>
+  const [why, maxOutage, limits, topics, of] = acceptanceKeys.map((each) =>
     fields.find(({ key }) => key === each),
   );
   if (why === undefined) throw refuse(field, 'is accepted without a reason; add the key "why"');
@@ -43,7 +53,11 @@ export function readAcceptance(field: Field): Acceptance {
     maxOutageMs: maxOutage && readValue(maxOutage, duration),
     limits: limits === undefined ? {} : readLimits(limits),
     topics: topics === undefined ? [] : readNames(topics),
+    ...(of && { of: readItems(of).map((item) => readValue(item, oneOf(allParties))) }),
   };
+  if (of !== undefined && maxOutage === undefined)
+    throw refuse(of, 'says whose outages max-outage covers; add max-outage, or remove the key');
+  if (acceptance.of?.length === 0) throw refuse(of!, `is empty; add any of ${allParties.join(', ')}`);
   if (isRiskName(field.key)) {
     const limit = maxOutage ?? limits;
     if (limit !== undefined) throw refuse(limit, 'does not apply to a risk; use only why and topics');

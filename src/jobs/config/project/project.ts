@@ -1,4 +1,5 @@
 /** What kafka-chaos.yaml says besides the values of options. */
+import type { Party } from '../../../features/feature.ts';
 export interface Project {
   /** As messages show it. */
   path: string;
@@ -22,6 +23,8 @@ export type Limits = Readonly<Record<string, number>>;
 export interface Acceptance {
   why: string;
   maxOutageMs?: number | undefined;
+  /** Whose outages `maxOutageMs` covers; missing for all. */
+  of?: Party[] | undefined;
   limits: Limits;
   /** Names or patterns of topics that may be unavailable. */
   topics: readonly string[];

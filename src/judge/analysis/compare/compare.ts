@@ -1,5 +1,6 @@
 /** Compares two folders of results: the metrics of each common cell, the guarantees, and the statements. */
 
+import { allParties } from '../../../features/feature.ts';
 import { listSetup } from '../../results/identity.ts';
 import type { Metric } from '../../results/metrics.ts';
 import { listUsedAcceptances } from '../../results/objectives/acceptances.ts';
@@ -84,6 +85,9 @@ export function compareFolders(base: Results, head: Results, threshold = default
   return {
     ...{ base: summarizeSide(base), head: summarizeSide(head) },
     ...{ cells, newCells, overall, onlyBase, onlyHead, differing, ...judgement },
+    excluded: (base.excluded ?? []).filter(({ experiment }) =>
+      head.results.some((each) => each.experiment === experiment),
+    ),
     gaps: listGaps(base, head, { common: both.length, missing: onlyBase.length, suspects }),
   };
 }
@@ -93,15 +97,20 @@ function isNewlyAccepted({
   cell: { base, head },
   longerOutages,
 }: Pick<ComparedCell, 'cell' | 'longerOutages'>): boolean {
-  const describe = ({ maxOutageMs, limits, topics }: Objectives['accepted'][number]): string =>
-    JSON.stringify([maxOutageMs, limits, topics]);
-  const known = base.at(-1)?.objectives?.accepted.map(describe);
+  // One text for each party, so that an entry is new if it is widened, but not if it is narrowed.
+  const describe = ({ maxOutageMs, of, limits, topics }: Objectives['accepted'][number]): string[] =>
+    (of ?? allParties).map((party) => JSON.stringify([maxOutageMs, party, limits, topics]));
+  const known = base.at(-1)?.objectives?.accepted.flatMap(describe);
   if (known === undefined || head.some(({ outcome }) => outcome !== 'passed')) return false;
-  const added = head.flatMap(listUsedAcceptances).filter((each) => !known.includes(describe(each)));
+  const added = head
+    .flatMap(listUsedAcceptances)
+    .filter((each) => describe(each).some((text) => !known.includes(text)));
   const isNamed = (metric: Metric): boolean =>
     added.some(
-      ({ maxOutageMs, limits }) =>
-        maxOutageMs !== undefined || metric.measure in limits || findWholeOutage(metric) in limits,
+      ({ maxOutageMs, of, limits }) =>
+        (maxOutageMs !== undefined && (of?.includes(metric.party ?? 'service') ?? true)) ||
+        metric.measure in limits ||
+        findWholeOutage(metric) in limits,
     );
   return (
     added.length > 0 && longerOutages.every(({ metric, state }) => state === 'erratic' || isNamed(metric))

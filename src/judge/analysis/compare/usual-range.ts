@@ -15,7 +15,7 @@ import { type MeasuredValue, readValues } from './measures.ts';
 import { getNaturalSpreadMs, type Sides } from './natural-spread.ts';
 
 /** Compared with the median of the earlier runs. */
-const unusual = { ratio: 1.3, ms: 2_000 };
+const unusual = { ratio: 1.25, ms: 2_000 };
 /** Compared with the longest of the earlier runs. Such an outage needs no repetition. */
 const certain = { ratio: 1.75, ms: 5_000 };
 /** A length that earlier runs had is usual, even if their median is much shorter. */
@@ -96,7 +96,7 @@ function getUnseenMs(metric: Metric, runs: readonly Run[]): number {
   return Math.min(...runs.map(getOwnMs));
 }
 
-const missesLimit = ({ objectives, expectations }: Run, metric: Metric): boolean =>
+export const missesLimit = ({ objectives, expectations }: Run, metric: Metric): boolean =>
   objectives !== undefined &&
   expectations.some(({ measure, outcome }) => outcome === 'failed' && measure === findWholeOutage(metric));
 

@@ -21,7 +21,7 @@ export function readStoredBaseline(folders: readonly string[]): Results {
   const all = folders.map((each) =>
     listResults(readStored(join(each, fileName), suiteSchema, suiteSchemaVersion)),
   );
-  const filled = all.filter(({ results }) => results.length > 0);
+  const filled = all.filter(({ results, excluded = [] }) => results.length + excluded.length > 0);
   return filled.length === 0 ? all[0]! : mergeResults(filled);
 }
 

@@ -3,7 +3,7 @@
  * waiting.
  */
 import { getIdentity, listSetup } from '../../results/identity.ts';
-import { isTooSlowForBaseline } from '../../results/outcomes.ts';
+import { filterConclusive, getFinalResults, isTooSlowForBaseline } from '../../results/outcomes.ts';
 import { getRepeatKey } from '../../results/repeats.ts';
 import type { Result, Results } from '../../results/results.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -20,10 +20,15 @@ export function advanceBaseline(baseline: Results, night: Results): Results {
   const byRun = new Map([...baseline.results, ...night.results].map((result) => [result.run, result]));
   const findResults = (runs: readonly Run[]): Result[] => runs.map((run) => byRun.get(run)!);
 
-  const advanced = [...compared.cells, ...compared.newCells].flatMap((each) => {
+  const cells = [...compared.cells, ...compared.newCells];
+  const reasons = new Map(
+    cells.flatMap((each) => each.cell.head.map((run) => [run, explainExclusion(run, each, isOverallWorse)])),
+  );
+
+  const advanced = cells.flatMap((each) => {
     const earlier = findResults(each.cell.base);
-    const latest = findResults(selectUsualRuns(each));
-    if (latest.length === 0 || (isOverallWorse && !each.isAccepted)) return earlier;
+    const latest = findResults(each.cell.head.filter((run) => reasons.get(run) === undefined));
+    if (latest.length === 0) return earlier;
     const isReplaced = each.isAccepted && hasGrown(each);
     const isKept = (result: Result) => !isReplaced && isStillUsual(result, latest);
     const all = [...earlier.filter(isKept).map(dropConfiguration), ...latest];
@@ -33,7 +38,27 @@ export function advanceBaseline(baseline: Results, night: Results): Results {
   const untouched = findResults(unmatched.flatMap(({ base }) => base));
   const results = [...untouched, ...advanced].map((result, index) => ({ ...result, index, attempt: 1 }));
   const { what, startedAt, seed, parallel } = night;
-  return { what, startedAt, seed, parallel, results };
+  return { what, startedAt, seed, parallel, results, excluded: listExcluded(baseline, night, reasons) };
+}
+
+/** A red run is remembered until its experiment has a newer conclusive one, so that a fix shows. */
+function listExcluded(
+  { excluded = [] }: Results,
+  night: Results,
+  reasons: ReadonlyMap<Run, string | undefined>,
+): Results['excluded'] {
+  const final = getFinalResults(night.results);
+  const older = excluded.filter(({ experiment, mode, run }) =>
+    (run ? filterConclusive(final) : final).every(
+      (each) => each.experiment !== experiment || each.mode !== mode,
+    ),
+  );
+  const newer = final.flatMap(({ run, ...result }) => {
+    if (run === undefined || !reasons.has(run)) return { ...result, why: result.outcome };
+    const why = reasons.get(run);
+    return why === undefined ? [] : { ...dropConfiguration({ ...result, run }), why };
+  });
+  return [...older, ...newer].map((result, index) => ({ ...result, index, attempt: 1 }));
 }
 
 /** `--accept-worse all` should not cost the other experiments their baseline. */
@@ -43,14 +68,16 @@ const hasGrown = ({ comparisons }: ComparedCell): boolean =>
       verdict === 'worse' || (measure.role === 'outage' && difference.value >= margin),
   );
 
-/** The runs of HEAD that may join the baseline. */
-function selectUsualRuns(compared: ComparedCell): Run[] {
-  const { cell, isAccepted, longerOutages, newFailures } = compared;
-  const reliable = cell.head.filter((run) => !isTooSlowForBaseline(run));
-  if (isAccepted) return reliable;
-  if (listWorse(compared).length > 0 || longerOutages.some(({ state }) => state !== 'erratic')) return [];
+/** @returns undefined if the run may join the baseline */
+function explainExclusion(run: Run, compared: ComparedCell, isOverallWorse: boolean): string | undefined {
+  const { isAccepted, longerOutages, newFailures } = compared;
+  if (isTooSlowForBaseline(run)) return 'the test machine was overloaded';
+  if (isAccepted) return undefined;
   // Otherwise, a failure by chance would excuse a real one in the next night.
-  return reliable.filter((run) => !newFailures.some(({ name }) => listFailed(run).includes(name)));
+  if (newFailures.some(({ name }) => listFailed(run).includes(name))) return 'failed, and not accepted';
+  if (listWorse(compared).length > 0) return 'worse, and not accepted';
+  if (longerOutages.some(({ state }) => state !== 'erratic')) return 'an unusually long outage';
+  return isOverallWorse ? 'most outages of that night were longer' : undefined;
 }
 
 /** An earlier run is outdated if the setup has changed, or if it has a defect that is fixed now. */

@@ -68,15 +68,32 @@ export function readMeasure(text: string): Measure {
   return measure as Measure;
 }
 
-/** All runs with their values of one measure, the oldest first. */
-export async function readPoints(db: DuckDBConnection, measure: Measure): Promise<TrendPoint[]> {
+/**
+ * All runs with their values of one measure, the oldest first.
+ * @param instead for these experiments, the value is the greatest of their own measures
+ */
+export async function readPoints(
+  db: DuckDBConnection,
+  measure: Measure,
+  instead: ReadonlyMap<string, readonly Measure[]> = new Map(),
+): Promise<TrendPoint[]> {
+  const pairs = [...instead].flatMap(([experiment, measures]) =>
+    measures.map((name) => `${experiment} ${name}`),
+  );
   const rows = await db.runAndReadAll(
     `SELECT night, started_at AS "startedAt", experiment, mode, kafka_version AS "kafkaVersion", settings,
        probe_timeout_ms AS "probeTimeoutMs", repeat, attempt, outcome, value, coalesce(ongoing, false) AS ongoing,
        (SELECT identity FROM identities WHERE identities.run_id = id) AS identity
-     FROM runs LEFT JOIN (SELECT * FROM run_measures WHERE name = $measure) ON run_id = id
+     FROM runs LEFT JOIN (
+       SELECT run_id, max(value) AS value, bool_or(ongoing) AS ongoing
+       FROM run_measures JOIN runs ON run_id = id
+       WHERE CASE WHEN experiment IN (SELECT unnest(string_split($experiments, chr(10))))
+         THEN experiment || ' ' || name IN (SELECT unnest(string_split($pairs, chr(10))))
+         ELSE name = $measure END
+       GROUP BY run_id
+     ) ON run_id = id
      ORDER BY night, started_at, id`,
-    { measure },
+    { measure, experiments: [...instead.keys()].join('\n'), pairs: pairs.join('\n') },
   );
   const points = rows
     .getRowObjectsJS()

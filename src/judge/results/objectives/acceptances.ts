@@ -22,3 +22,14 @@ export function listUsedAcceptances(run: MeasuredRun): Objectives['accepted'] {
     return needsLimit || unavailable.some(({ topic }) => isAccepted(topic));
   });
 }
+
+/** Whether Kafka is within its limit only because of an acceptance that does not say whom it covers. */
+export function isKafkaAcceptedImplicitly(run: MeasuredRun): boolean {
+  if (run.objectives === undefined) return false;
+  const accepted = run.objectives.accepted.map((each) => ({ ...each, of: each.of ?? [] }));
+  const [limits, explicit] = [listLimits(run), listLimits(run, { ...run.objectives, accepted })];
+  return listJudgedOutages(run).some(({ measure, party }) => {
+    const ms = getComparableValue(run, measure) ?? 0;
+    return party === 'kafka' && ms > (explicit.get(measure) ?? Infinity) && ms <= limits.get(measure)!;
+  });
+}

@@ -73,20 +73,20 @@ export function listLimits(run: MeasuredRun, objectives = findObjectives(run)): 
   if (objectives === undefined) return limits;
   const parties = new Map(listJudgedOutages(run, objectives).map(({ measure, party }) => [measure, party]));
   // Each layer replaces the limits of those before it.
-  const layers: Pick<Objectives['accepted'][number], 'maxOutageMs' | 'limits' | 'isGeneral'>[] = [
+  const layers: Omit<Objectives['accepted'][number], 'topics' | 'why'>[] = [
     { ...objectives, isGeneral: objectives.isPlanned },
     ...objectives.accepted,
     { limits: readOptionLimits(run) },
   ];
-  for (const { maxOutageMs, limits: byName, isGeneral } of layers) {
+  for (const { maxOutageMs, of, limits: byName, isGeneral } of layers) {
     // A limit that leaves room for a crash must not let a killed broker pass for a clean shutdown.
     const setLimit = (measure: Measure, limit: number): void => {
       const ceiling = isGeneral && parties.get(measure) === 'kafka' ? limits.get(measure) : undefined;
       limits.set(measure, Math.min(limit, ceiling ?? Infinity));
     };
     if (maxOutageMs !== undefined)
-      for (const measure of parties.keys())
-        setLimit(measure, Math.max(maxOutageMs, limits.get(measure) ?? 0));
+      for (const [measure, party] of parties)
+        if (of?.includes(party!) ?? true) setLimit(measure, Math.max(maxOutageMs, limits.get(measure) ?? 0));
     for (const [measure, atMost] of Object.entries(byName) as [Measure, number][])
       if (parties.has(measure) || isMeasured(run, measure)) setLimit(measure, atMost);
   }

@@ -1,6 +1,7 @@
 /** A team's setup and objectives, as the header of a history and run.json store them. */
 import { z } from 'zod';
 import { matchPatterns } from '../../../base/text/patterns.ts';
+import { allParties } from '../../../features/feature.ts';
 
 const limits = {
   maxOutageMs: z.number().optional().describe('The longest allowed outage, in ms'),
@@ -9,6 +10,7 @@ const limits = {
 
 const acceptance = z.object({
   ...limits,
+  of: z.array(z.enum(allParties)).optional().describe('Whose outages maxOutageMs covers; missing for all'),
   topics: z.array(z.string()).readonly().describe('Names or patterns of topics that may be unavailable'),
   why: z.string().describe('Why the team accepts the weakness'),
   isGeneral: z

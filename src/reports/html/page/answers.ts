@@ -4,6 +4,9 @@ import { type Child, h } from './dom.ts';
 
 export const listAnswers = ({ view }: PageRun): Answer[] => view.answers;
 
+/** Whether the run says more about the user's system than the probe does. */
+export const hasOwnResults = ({ view }: PageRun): boolean => view.answers.length + view.outages.length > 0;
+
 /** In large type. */
 export function answerList(run: PageRun | undefined): Child {
   const items = (run === undefined ? [] : listAnswers(run)).map(({ subject, text, note, isHarmed }) =>

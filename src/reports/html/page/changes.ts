@@ -14,7 +14,9 @@ export function changeOf(data: PageData, result: PageResult): Change | undefined
   const before = data.previous.results.filter((each) => getRepeatKey(each) === key);
   const worse = now.flatMap((each) => each.worse ?? []);
   const texts = [
-    before.length === 0 ? worse.length === 0 && 'new' : compareOutcomes(before, now),
+    before.length === 0
+      ? worse.length === 0 && (data.isGated ? 'no baseline yet' : 'new')
+      : compareOutcomes(before, now),
     worse.length > 0 && `worse: ${[...new Set(worse)].join(', ')}`,
   ].filter((text) => typeof text === 'string');
   return texts.length === 0 ? undefined : { text: texts.join('; '), isWorse: worse.length > 0 };

@@ -21,9 +21,10 @@ import {
 import { isLossExpected, listExpectedFindings } from '../../run/expected-findings.ts';
 import { nameCluster, recoverySteps } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
-import { answerList, listAnswers } from './answers.ts';
+import { answerList, hasOwnResults } from './answers.ts';
 import { type Child, h, list, section, table } from './dom.ts';
 import { breadcrumb } from './filter.ts';
+import { judgedOutages } from './outage-bars.ts';
 import { recoveryText } from './recovery.ts';
 import {
   descriptionOf,
@@ -159,7 +160,7 @@ function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTM
   return results.map((result) => {
     const { run, outcome, reasons } = result;
     const outage = outageOf(run.produce);
-    const hasOwn = listAnswers(run).length > 0;
+    const hasOwn = hasOwnResults(run);
     const answer = outage?.atMostMs === 0 ? 'no outage' : `${outageLabel('writes')} ${outageText(outage)}`;
     const ofProbe = [answer, safetyText(run.safety, listExpectedFindings(run))];
     return h(
@@ -167,6 +168,7 @@ function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTM
       { class: 'variant' },
       h('h2', clusterLink(result), resultMark(result), !hasOwn && ofProbe.map((text) => h('span', text))),
       reasons.length > 0 && h('div', { class: `reasons ${outcomeClass(outcome)}` }, list(reasons)),
+      judgedOutages(run),
       answerList(run),
       hasOwn && h('p', { class: 'under' }, `Probe: ${ofProbe.join(', ')}`),
       drawnOf(result).map((drawn) => timelineCharts(drawn, signal, frame, ['events'])),

@@ -15,12 +15,13 @@ import {
   sumFindings,
 } from '../../../judge/results/repeats.ts';
 import { getServiceAvailability, listServices } from '../../../judge/results/services.ts';
-import { getLongestOutage } from '../../../model/history/measures/outages.ts';
+import { getLongestOutage, type MeasuredTime } from '../../../model/history/measures/outages.ts';
 import { listExpectedFindings } from '../../run/expected-findings.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
 import { listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
 import { type Child, h } from './dom.ts';
+import { bar, percent } from './outage-bars.ts';
 import {
   lowerBoundText,
   type Outage,
@@ -62,9 +63,29 @@ export function entriesOf(
   return [details];
 }
 
+/** The probe's write outage, unless the clients have left its cluster. */
+export function getShownOutage({ produce, view: { afterSwitch } }: PageRun): MeasuredTime | null {
+  if (afterSwitch === null) return getLongestOutage(produce);
+  return afterSwitch.ms === null ? null : { ms: afterSwitch.ms, ongoing: false };
+}
+
+function outageParts(run: PageRun | undefined, scaleMs: number): HTMLElement[] {
+  if (run === undefined) return [h('span', '–'), bar()];
+  const { afterSwitch } = run.view;
+  if (afterSwitch !== null)
+    return [
+      outageCell(afterSwitch.text, undefined, run),
+      spreadBar(computeSpread([getShownOutage(run)]), scaleMs, undefined),
+    ];
+  const outage = outageOf(run.produce);
+  return [
+    outageCell(outageText(outage), lowerBoundText(outage), run),
+    outageBar(outage, scaleMs, run.predicted?.atMostMs),
+  ];
+}
+
 function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat = false): HTMLElement {
   const { run, outcome, n, attempt, reasons } = result;
-  const outage = outageOf(run?.produce ?? null);
   const isRetried = !isFinalAttempt(result, data.results);
   const details = [
     ...(n > 1 || isRepeat ? [`repeat ${n}`] : []),
@@ -77,8 +98,7 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
     { class: `entry ${outcomeClass(outcome)}${isRetried ? ' earlier' : ''}`, href: runAddress(result) },
     ...answerLines(run),
     resultMark(result),
-    run === undefined ? h('span', '–') : outageCell(outageText(outage), lowerBoundText(outage), run),
-    outageBar(outage, scaleMs, run?.predicted?.atMostMs),
+    ...outageParts(run, scaleMs),
     ...entryText(reasons, details, isRepeat ? undefined : changeOf(data, result)),
   );
 }
@@ -87,7 +107,7 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
 function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: number): HTMLElement {
   const finished = results.flatMap(({ run }) => run ?? []);
   const runs = filterConclusive(results).flatMap(({ run }) => run ?? []);
-  const spread = computeSpread(runs.map(({ produce }) => getLongestOutage(produce)));
+  const spread = computeSpread(runs.map(getShownOutage));
   const parts = spread && formatSpreadParts(spread, 'no outage');
   const expected = finished.flatMap(listExpectedFindings);
   const safety = sumFindings(finished.map((run) => run.safety));
@@ -119,7 +139,7 @@ function outageCell(length: string, details: string | undefined, run: PageRun): 
   return h(
     'span',
     { class: 'outage', title: outageLabel('writes') },
-    listAnswers(run).length > 0 && 'probe: ',
+    listAnswers(run).length > 0 && (run.view.afterSwitch ? 'after the switch: ' : 'probe: '),
     h('b', length),
     ' ',
     details !== undefined && h('small', `(${details})`),
@@ -144,6 +164,7 @@ function entryText(
 
 /** Outages of other services than writes, and the time to a full ISR: medians if there are several runs. */
 function runDetails(runs: readonly PageRun[]): string[] {
+  if (runs.some(({ view }) => view.afterSwitch)) return [];
   const text = (spread: Spread) => {
     const { median, around } = formatSpreadParts(spread);
     return runs.length > 1 ? `${median} (${around})` : median;
@@ -192,10 +213,6 @@ function spreadBar(
     predictedLine(scaleMs, predictedMs),
   );
 }
-
-const bar = (...parts: Child[]) => h('span', { class: 'bar', 'aria-hidden': 'true' }, ...parts);
-
-const percent = (ms: number, scaleMs: number) => `${Math.min(100, (100 * ms) / scaleMs).toFixed(2)}%`;
 
 function predictedLine(scaleMs: number, predictedMs: number | undefined): Child {
   if (predictedMs === undefined || predictedMs > scaleMs) return null;

@@ -1,23 +1,69 @@
-/** The table of the failures that the team's setup survives. */
-import type { ObjectivesAnswer } from '../../objectives/answer.ts';
-import { aside, h, list, section, table } from './dom.ts';
-import { experimentAddress, outcomeMark } from './run-text.ts';
+/** The answer of a night: what to change, and one list of the failures, the worst first. */
+import { getFinalResults, outcomeOrder } from '../../../judge/results/outcomes.ts';
+import type { AnswerRow, ObjectivesAnswer } from '../../objectives/answer.ts';
+import type { PageData, PageResult } from '../page-data.ts';
+import { aside, type Child, h, list, table } from './dom.ts';
+import { getScaleMs, judgedBar } from './outage-bars.ts';
+import { outcomeClass, outcomeMark, runAddress } from './run-text.ts';
 
-export function objectivesSection({ headline, causes, parties, rows, notes }: ObjectivesAnswer): HTMLElement {
-  const cells = rows.map(({ experiment, label, outcome, isAccepted, outages, reference, reasons }) => [
-    h('a', { href: experimentAddress(experiment) }, label),
-    outcomeMark(outcome, isAccepted ? 'accepted' : outcome),
-    ...outages,
-    h('div', reference, ...reasons.map((reason) => h('div', reason))),
-  ]);
-  const heads = ['failure', 'result', ...parties, 'why'];
-  return section(
-    headline,
-    ...causes.map(({ text, details }, i) =>
-      h('div', { class: 'reasons' }, h('b', `${i + 1}.`), list([h('b', text), ...details])),
+export function objectivesSection(answer: ObjectivesAnswer, { results, previous }: PageData): HTMLElement {
+  const { outcome, headline, parties, rows, changes: [ofGate, ...changes] = [], notes } = answer;
+  const final = getFinalResults(results);
+  const bars = rows.flatMap((row) => row.bars);
+  const cells = rows
+    .toSorted(
+      (a, b) =>
+        outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome) ||
+        b.reasons.length - a.reasons.length,
+    )
+    .map((row) => rowCells(row, final.find(({ index }) => index === row.index)!, getScaleMs(bars)));
+  const hasEarlier = bars.some((bar) => bar?.earlier?.length);
+  return h(
+    'section',
+    { class: 'night' },
+    h('h2', outcomeMark(outcome, headline)),
+    causeBoxes(answer, rows),
+    table(
+      { title: 'longest outages', heads: ['failure', 'result', ...parties, 'why'], rows: cells },
+      hasEarlier ? 'objectives compared' : 'objectives',
     ),
-    table({ title: 'longest outages', heads, rows: cells }, 'objectives'),
-    aside('Each time is the longest outage during that failure.'),
-    ...notes.map((note) => aside(note)),
+    aside(
+      'Each bar is the longest outage during that failure, and the line is your limit.',
+      hasEarlier &&
+        ' The small columns are the runs of the baseline and of the last night, the oldest first.',
+    ),
+    previous &&
+      h(
+        'div',
+        { class: `reasons changes ${outcomeClass(previous.outcome)}` },
+        list([h('b', ofGate), ...changes]),
+      ),
+    notes.map((note) => h('p', note)),
   );
+}
+
+/** The causes that occurred in these rows, with their numbers in the whole answer. */
+export function causeBoxes({ causes }: ObjectivesAnswer, rows: readonly AnswerRow[]): Child[] {
+  return causes.map(({ text, details, labels }, i) => {
+    const row = rows.find(({ label }) => labels.includes(label));
+    const kind = `reasons cause ${outcomeClass(row?.outcome ?? 'failed')}`;
+    return (
+      (row !== undefined || rows.length > 1) &&
+      h('div', { class: kind }, h('b', `${i + 1}.`), list([h('b', text), ...details]))
+    );
+  });
+}
+
+function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] {
+  const { label, outcome, isAccepted, bars, reference, reasons } = row;
+  const view = result.run?.view;
+  // These runs are about records, which no bar shows.
+  const isAboutRecords = view?.afterSwitch || bars.every((bar) => bar === null);
+  const ofRecords = view && isAboutRecords ? view.answers.map(({ text }) => text) : [];
+  return [
+    h('a', { href: runAddress(result) }, label),
+    outcomeMark(outcome, isAccepted ? 'accepted' : outcome),
+    ...bars.map((bar) => (bar === null ? '–' : judgedBar(bar, scaleMs))),
+    [reference, ...ofRecords, ...reasons].filter(Boolean).join('; '),
+  ];
 }

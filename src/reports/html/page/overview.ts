@@ -8,7 +8,7 @@ import { modes } from '../../../model/cluster/mode.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
 import { aside, type Child, h, list, section, table } from './dom.ts';
-import { entriesOf } from './entry.ts';
+import { entriesOf, getShownOutage } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
 import { objectivesSection } from './objectives.ts';
 import { risksSection } from './risks.ts';
@@ -16,7 +16,22 @@ import { experimentAddress, outcomeClass, outcomeMark, tallyResults } from './ru
 import { sweepSection } from './sweep.ts';
 
 export function overview(data: PageData): HTMLElement {
-  const { results, tradeoff, objectives, risks } = data;
+  const { tradeoff, objectives, risks } = data;
+  return h(
+    'div',
+    heading(data),
+    tradeoff !== undefined && sweepSection(tradeoff),
+    objectives !== undefined && objectivesSection(objectives, data),
+    risks !== undefined && risks.state !== 'open' && risksSection(risks),
+    objectives === undefined && runList(data),
+    ...data.alerts.map(alertSection),
+    timeTotals(data),
+  );
+}
+
+/** Without objectives, the runs are listed with what the probe measured. */
+function runList(data: PageData): Child[] {
+  const { results } = data;
   const container = h('div', { id: 'overview' });
   const hits = h('p', { class: 'hits', role: 'status' });
   const update = () => {
@@ -27,22 +42,14 @@ export function overview(data: PageData): HTMLElement {
   };
   update();
   const removed = removedSince(data);
-  return h(
-    'div',
-    heading(data),
-    tradeoff !== undefined && sweepSection(tradeoff),
-
-    objectives !== undefined && objectivesSection(objectives),
-    risks !== undefined && risks.state !== 'open' && risksSection(risks),
+  return [
     outcomeShares(data),
     filterBar(data, update),
     legend(data),
     hits,
     container,
     removed.length > 0 && aside(`These runs are only in the earlier results: ${removed.join('; ')}.`),
-    ...data.alerts.map(alertSection),
-    timeTotals(data),
-  );
+  ];
 }
 
 function alertSection(alerts: Table): HTMLElement {
@@ -57,6 +64,7 @@ function heading({
   parallel,
   results,
   previous,
+  objectives,
   risks,
   leftOut,
 }: PageData): HTMLElement {
@@ -75,7 +83,7 @@ function heading({
     h('h1', shortenList(what)),
     h('p', { class: 'under' }, facts.join(' · ')),
     risks?.state === 'open' && risksSection(risks),
-    previous !== null && gateAnswer(previous),
+    previous !== null && objectives === undefined && gateAnswer(previous),
     leftOut.length > 0 && aside(`To keep this file small, it leaves out ${leftOut.join(', ')}.`),
   );
 }
@@ -102,7 +110,8 @@ function outcomeShares(data: PageData): HTMLElement {
       'ul',
       ...totals.map(({ outcome, word, times }) => item(times, outcomeMark(outcome, word))),
       retried > 0 && item(retried, 'retried'),
-      data.previous !== null && item(worse, h('span', { class: 'change worse' }, 'worse than before')),
+      Boolean(data.previous?.results.length) &&
+        item(worse, h('span', { class: 'change worse' }, 'worse than before')),
     ),
     shareBar(totals.map(({ outcome, times }) => ({ kind: outcomeClass(outcome), size: times }))),
   );
@@ -162,7 +171,7 @@ function resultTable(data: PageData, shown: readonly PageResult[], onSort: () =>
   );
   const repeats = Map.groupBy(data.results, getRepeatKey);
   const columns = modes.filter((mode) => shown.some((result) => result.mode === mode));
-  const scaleMs = Math.max(1, ...data.results.map(({ run }) => run?.produce.longestMs ?? 0));
+  const scaleMs = Math.max(1, ...data.results.map(({ run }) => (run && getShownOutage(run)?.ms) ?? 0));
   const hasVersions = new Set(data.results.map(({ kafkaVersion }) => kafkaVersion)).size > 1;
   const cell = (row: readonly PageResult[], mode: string) => {
     const results = row.filter((result) => result.mode === mode);

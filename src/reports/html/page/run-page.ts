@@ -11,10 +11,12 @@ import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';
 import { nameCluster } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
-import { answerList, listAnswers } from './answers.ts';
+import { answerList, hasOwnResults } from './answers.ts';
 import { changeOf } from './changes.ts';
 import { aside, type Child, collapsedTable, collapsible, h, list, section, table, verbatim } from './dom.ts';
 import { breadcrumb } from './filter.ts';
+import { causeBoxes } from './objectives.ts';
+import { judgedOutages } from './outage-bars.ts';
 import { recoveryStairs } from './recovery.ts';
 import { changeSections, checkTable } from './run-change.ts';
 import { delayBreakdown } from './run-delays.ts';
@@ -47,6 +49,7 @@ function heading(data: PageData, result: PageResult): HTMLElement {
   const experimentLink = (text: string) => h('a', { href: experimentAddress(experiment) }, text);
   // An upgrade also gives reasons for a go.
   const reasons = run?.upgrade && run.decision ? listGrounds(run.decision) : result.reasons;
+  const { objectives } = data;
   const change = changeOf(data, result);
   return h(
     'header',
@@ -58,7 +61,14 @@ function heading(data: PageData, result: PageResult): HTMLElement {
       resultMark(result),
       reasons.length > 0 && list(reasons),
     ),
+    judgedOutages(run),
     answerList(run),
+    outcome === 'failed' &&
+      objectives &&
+      causeBoxes(
+        objectives,
+        objectives.rows.filter(({ index }) => index === result.index),
+      ),
     descriptionOf(data, experiment),
     change !== undefined && h('p', { class: 'under' }, `Compared with the earlier results: ${change.text}`),
     siblings.length > 0 &&
@@ -113,7 +123,7 @@ function findings(run: PageRun): Child[] {
       { class: 'pair' },
       run.faults.length === 1 &&
         section(
-          listAnswers(run).length > 0 ? 'Recovery of Kafka and the probe' : 'Recovery',
+          hasOwnResults(run) ? 'Recovery of Kafka and the probe' : 'Recovery',
           recoveryStairs(run),
           ...elections,
         ),

@@ -90,6 +90,9 @@ test.each([
   ['limits: { recovery.fullIsrMs: 60 }', 2, 'not a duration'],
   ['limits: { replication.isrShrinks: 2s }', 2, 'not a number'],
   ['accept:\n  all:\n    max-outage: 1m', 3, 'without a reason'],
+  ['accept:\n  all: { max-outage: 1m, of: brokers, why: x }', 3, 'choose one of kafka, clients, service'],
+  ['accept:\n  all: { max-outage: 1m, of: [], why: x }', 3, 'is empty'],
+  ['accept:\n  all: { topics: a, of: clients, why: x }', 3, 'add max-outage'],
   ['accept: { all: { why: known } }', 2, 'what is accepted'],
   ['accept: { all: { topics: a, why: old, and unused } }', 2, 'comma in quotes'],
 ])('refuses %j', (text, line, advice) => {

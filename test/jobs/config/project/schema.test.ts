@@ -38,6 +38,7 @@ const limits = z
 const acceptance = z.strictObject({
   why: z.string().min(1).describe('the reason, which the results show'),
   'max-outage': value.describe('replaces max-outage for this experiment').optional(),
+  of: values.describe('whose outages max-outage covers: kafka, clients or service (default: all)').optional(),
   limits: limits.optional(),
   topics: values.describe('names or patterns of topics that may be unavailable').optional(),
 } satisfies Record<(typeof acceptanceKeys)[number], z.ZodType>);

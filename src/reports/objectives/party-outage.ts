@@ -1,0 +1,55 @@
+/** The longest judged outage of Kafka, of the team's clients or of its service, with its limit. */
+import type { Party } from '../../features/feature.ts';
+import { getThresholdMs, getValue, isOutageOngoing } from '../../judge/results/measures.ts';
+import { listJudgedOutages, listLimits } from '../../judge/results/objectives/limits.ts';
+import { type AnyOutcome, countOutcomes } from '../../judge/results/outcomes.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
+
+export interface PartyOutage {
+  party: Party;
+  /** "9.7 s", "< 2 s", or "17.0 s ?" if its check was inconclusive. */
+  text: string;
+  /** null if it is unknown. */
+  ms: number | null;
+  limitMs: number | undefined;
+  /** The worst outcome of the checks of this party's outages. */
+  outcome: AnyOutcome;
+  /** The same outage in earlier runs, the oldest first. */
+  earlier?: PartyOutage[];
+}
+
+/** A healthy service has shorter pauses, too. */
+const noticeableMs = 1_000;
+
+const isSparse = (measure: string): boolean => /^(admin|newClients)\./.test(measure);
+
+/** @returns null if the runs judged no outage of this party */
+export function findPartyOutage(runs: readonly Run[], party: Party): PartyOutage | null {
+  const outages = runs
+    .filter(({ objectives }) => !objectives?.forcesOutage)
+    .flatMap((run) =>
+      listJudgedOutages(run)
+        .filter((each) => each.party === party)
+        .map(({ measure }) => ({ run, measure, ms: getValue(run, measure) })),
+    )
+    // Admin requests are so far apart that their threshold would hide the outages of writes and reads.
+    .filter(({ measure, ms }) => !isSparse(measure) || ms !== 0)
+    .sort((a, b) => (b.ms ?? Infinity) - (a.ms ?? Infinity));
+  const [longest] = outages;
+  if (longest === undefined) return null;
+  const { ms } = longest;
+  const checks = outages.flatMap(({ run, measure }) =>
+    run.expectations.filter((each) => each.measure === measure),
+  );
+  const outcome = countOutcomes(checks)[0]?.outcome ?? 'passed';
+  const judged = { party, ms, outcome, limitMs: listLimits(longest.run).get(longest.measure) };
+  if (ms === null) return { ...judged, text: 'unknown' };
+  const ongoing = outages.some(({ run, measure }) => isOutageOngoing(run, measure));
+  const unnoticedMs = Math.max(
+    noticeableMs,
+    ...outages.map(({ run, measure }) => getThresholdMs(run, measure)),
+  );
+  const text = ms < unnoticedMs && !ongoing ? `< ${unnoticedMs / 1_000} s` : formatTime({ ms, ongoing });
+  return { ...judged, text: outcome === 'inconclusive' ? `${text} ?` : text };
+}
