@@ -39,6 +39,7 @@ const parts = {
   options: 'jobs/config/options',
   project: 'jobs/config/project',
   risks: 'jobs/risks',
+  patch: 'jobs/patch',
   session: 'jobs/session',
   init: 'jobs/init',
   watch: 'jobs/watch',
@@ -100,7 +101,9 @@ const mayImport = {
   project: [...results, 'sweep', 'options', 'runner'],
   explore: [...running, 'text', 'results', 'faults', 'runner'],
   risks: [...results, 'access', 'kafka', 'project', 'runner', 'setup'],
+  patch: [...results, 'access', 'analysis', 'reports', 'risks', 'setup'],
   session: [
+    'patch',
     'access',
     'risks',
     'project',

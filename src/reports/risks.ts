@@ -4,7 +4,7 @@ import { programName } from '../base/program-name.ts';
 import { escapeMarkdown } from '../base/text/markup.ts';
 import { pluralize, wrapText } from '../base/text/words.ts';
 import type { Assessment, Risk } from '../judge/results/risks.ts';
-import { isOpenRisk } from '../judge/results/risks.ts';
+import { isOpenRisk, listMissedRisks } from '../judge/results/risks.ts';
 import { markdownSigns, terminalSigns } from './signs.ts';
 
 export interface RiskAnswer {
@@ -26,7 +26,7 @@ interface RiskItem {
 
 const states = ['open', 'listed', 'accepted'] as const;
 
-const toSentence = (phrase: string): string =>
+export const toSentence = (phrase: string): string =>
   // The name of a setting keeps its case.
   `${phrase.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())}.`;
 
@@ -46,6 +46,21 @@ export function answerRisks({ risks, isJudged, basis, notChecked }: Assessment):
       ...(open > 0 ? [howToAccept] : []),
     ],
   };
+}
+
+/** For an answer that has the missed risks among its causes. */
+export function listRiskNotes(assessment: Assessment): string[] {
+  const { risks, basis } = assessment;
+  const missed = listMissedRisks(assessment);
+  const { headline, items, notes } = answerRisks({
+    ...assessment,
+    risks: risks.filter((risk) => !missed.includes(risk)),
+  });
+  return [
+    ...items.map(({ title, lines }) => `Risk ${title}: ${lines.join(' ')}`),
+    missed.length > 0 ? basis.replace('Computed', 'The risks were computed') : `${headline}. ${basis}`,
+    ...notes.filter((note) => note !== basis),
+  ];
 }
 
 function createHeadline(risks: readonly Risk[]): string {

@@ -1,10 +1,12 @@
 /** `report`: writes the reports of existing results again, or combines the shards of a suite. */
 
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
+import { formatCommand } from '../../base/format-command.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenList } from '../../base/text/words.ts';
+import { reassignmentName } from '../../jobs/risks/rules/racks.ts';
 import {
   createResultsFolder,
   lockResultsFolder,
@@ -18,6 +20,7 @@ import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
 import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
 import { copyMasked } from '../../judge/results/copy-masked.ts';
 import { formatOutcomeCounts, getFinalResults } from '../../judge/results/outcomes.ts';
+import { applyCommand, patchName } from '../../judge/results/patch.ts';
 import { findSuites, mergeResults, readResults } from '../../judge/results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../../judge/results/results.ts';
 import { listMissedRisks } from '../../judge/results/risks.ts';
@@ -71,7 +74,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
     writeReports(folder, results, { previous, experiments });
   });
   if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
-  if (results.assessment !== undefined) process.stdout.write(formatRisks(results.assessment));
+
   process.stdout.write(formatFindings(results, compared));
   process.stdout.write(formatAlerts(results.results));
   printTotals({ suite: results, folder, hasReports: true, compared });
@@ -83,7 +86,8 @@ function formatFindings(suite: Results, compared: ComparedFolders | undefined): 
   if (answer !== undefined) return formatAnswer(answer);
   const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
   const runs = notPassed.length === 0 ? '' : formatResults(notPassed);
-  return compared === undefined ? runs : formatWorsened(compared) + (runs || '\n');
+  const risks = suite.assessment ? formatRisks(suite.assessment) : '';
+  return risks + (compared === undefined ? runs : formatWorsened(compared) + (runs || '\n'));
 }
 
 /** Results with the folder of their files. */
@@ -130,6 +134,10 @@ function copyRuns(sources: readonly Source[], to: string, { results, ...about }:
         writeFileSync(join(target, 'run.json'), serializeRun(result.run));
     }
   }
+  for (const name of [patchName, reassignmentName]) {
+    const source = sources.map(({ folder }) => join(folder, name)).find((path) => existsSync(path));
+    if (source !== undefined) copyFileSync(source, join(to, name));
+  }
   const planned = getFinalResults(results).map(({ index, experiment, mode, n, set }) => ({
     index,
     experiment,
@@ -155,6 +163,7 @@ export function printTotals(
   const lines = [
     ...(missed.length > 0 ? [`  Risks   ${shortenList(missed.join(', '), 3)} (see above)`] : []),
     ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}${worse}`] : []),
+    ...(suite.patched ? [`  Patch   ${formatCommand([...applyCommand, join(path, patchName)])}`] : []),
     hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
     ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),
   ];

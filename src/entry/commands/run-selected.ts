@@ -28,6 +28,7 @@ import type { Result, Results } from '../../judge/results/results.ts';
 import { listMissedRisks } from '../../judge/results/risks.ts';
 import type { RuleFile } from '../../model/cluster/driver.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
+import { parseSettings } from '../../model/cluster/settings.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
 import type { ObjectivesAnswer } from '../../reports/objectives/answer.ts';
@@ -115,14 +116,21 @@ export async function runSelected(
     retry: retry && !keep,
     keep,
     hasSummary: true,
+    patchSetup: {
+      ...setup,
+      paths: request,
+      overrides: parseSettings(request.set ?? []),
+      risks: assessment?.risks ?? [],
+    },
   });
 
   const { results, ...about } = ended.suite;
   const stream = json ? process.stderr : process.stdout;
-  const risks = assessment === undefined ? '' : formatRisks(assessment, riskFiles);
-  const areRisksFirst = listMissedRisks(assessment).length > 0;
-  if (areRisksFirst) stream.write(`\n${risks.trimEnd()}\n`);
   const answer = json ? undefined : answerNight(ended.suite, ended.compared);
+  const risks = assessment === undefined || answer ? '' : formatRisks(assessment, riskFiles);
+  const areRisksFirst = !answer && listMissedRisks(assessment).length > 0;
+  if (areRisksFirst) stream.write(`\n${risks.trimEnd()}\n`);
+
   if (json) process.stdout.write(`${JSON.stringify({ ...about, folder: ended.folder, results }, null, 2)}\n`);
   else process.stdout.write(formatSuite(ended.suite, answer, verbose, variation));
   if (!areRisksFirst) stream.write(risks);

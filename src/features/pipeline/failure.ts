@@ -22,7 +22,10 @@ const isAboutWaiting = ({ kind }: Cause): boolean =>
   ['open-transaction', 'long-session', 'no-leave', 'slow-handler', 'consumer-stopped'].includes(kind);
 
 export const explainDamage = ({ causes, expect }: MeasuredPipeline): string[] =>
-  causes.filter((each) => !isAboutWaiting(each)).map((each) => explainCause(each, expect).summary);
+  causes
+    .filter((each) => !isAboutWaiting(each))
+    .map((each) => explainCause(each, expect))
+    .flatMap(({ summary, advice }) => [summary, advice]);
 
 export function explainSilence({ causes, expect, group, silenceMs, queries }: MeasuredPipeline): string[] {
   const found = causes.filter(isAboutWaiting).map((each) => explainCause(each, expect).summary);

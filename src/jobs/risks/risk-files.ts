@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
 import { isOpenRisk } from '../../judge/results/risks.ts';
 import type { FullAssessment } from './assess.ts';
-import { listImpacts } from './impacts.ts';
+import { listImpacts, namePartition } from './impacts.ts';
 import { reassignmentName } from './rules/racks.ts';
 
 /**
@@ -32,12 +32,12 @@ export function writeRiskFiles(folder: string, assessment: FullAssessment): stri
 
 /** For `kafka-reassign-partitions.sh`. */
 function formatReassignment({ risks }: FullAssessment): string | undefined {
-  const lines = risks
-    .filter(isOpenRisk)
-    .flatMap(({ reassigned = [] }) => reassigned)
-    .map(({ topic, index, replicas }) =>
+  const plans = risks.filter(isOpenRisk).flatMap(({ reassigned = [] }) => reassigned);
+  // Kafka refuses a partition that is listed twice.
+  const lines = Array.from(Map.groupBy(plans, namePartition).values(), ([first]) => first!).map(
+    ({ topic, index, replicas }) =>
       JSON.stringify({ topic, partition: index, replicas: replicas.map(Number) }),
-    );
+  );
   return lines.length === 0 ? undefined : `{"version":1,"partitions":[\n${lines.join(',\n')}\n]}\n`;
 }
 

@@ -24,6 +24,13 @@ export interface FoundRisk extends Risk {
   partitions?: readonly DescribedPartition[];
   /** The same partitions with the replicas that end the risk. */
   reassigned?: readonly DescribedPartition[];
+  /** The settings of these topics that end the risk. */
+  topicChange?: TopicChange;
+}
+
+export interface TopicChange {
+  replicationFactor?: number;
+  minIsr: number;
 }
 
 export type Weakness = Omit<FoundRisk, 'name' | 'accepted'>;

@@ -6,13 +6,17 @@ import type { Say } from '../../base/say.ts';
 import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
 import { storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
 import { getNightOutcome, needsRepetition } from '../../judge/analysis/gate/gate.ts';
+import { patchName } from '../../judge/results/patch.ts';
 import type { Results } from '../../judge/results/results.ts';
+import { answerObjectives } from '../../reports/objectives/answer.ts';
 import { progress } from '../../reports/suite/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../../reports/write-reports.ts';
 import { observeOtherClusters } from '../../runner/disturbances/other-clusters.ts';
 import { listOtherVersions } from '../../runner/experiment/experiment.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
 import { runSuite, type Suite, type SuiteReporter, storeResults } from '../../runner/suite/run-suite.ts';
+import type { PatchSetup } from '../patch/write-patch.ts';
+import { writePatch } from '../patch/write-patch.ts';
 import { display } from './display.ts';
 import { type Gate, planRepetition } from './gate-options.ts';
 import { writeInto } from './results-folder.ts';
@@ -36,7 +40,7 @@ export interface EndedSuite {
  * @throws EnvironmentError if the folder is not writable, or an image is missing
  */
 export async function runAndReport(
-  { gate, ...request }: Suite & { gate?: Gate | undefined },
+  { gate, patchSetup, ...request }: Suite & { gate?: Gate | undefined; patchSetup?: PatchSetup },
   say: Say,
   signal: AbortSignal,
   begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
@@ -68,17 +72,35 @@ export async function runAndReport(
       ? planRepetition(each, gate)
       : undefined;
   const results = await runSuite({ ...request, findRepetition }, reporter, signal);
-  const suite = { ...about, results };
+  const patch = patchSetup && tryToPatch(folder, { ...about, results }, patchSetup, say);
+  const suite = { ...about, ...patch, results };
 
   const hasReports = tryToWrite(() => {
     releaseSpace(folder);
-    storeResults(request, results);
+    storeResults({ ...request, about: { ...about, ...patch } }, results);
     writeReports(folder, suite, { experiments, previous: gate?.baseline });
   }, say);
   const isComplete = hasReports && !signal.aborted;
   const compared = gate && compareFolders(gate.baseline, suite);
   const status = isComplete ? exitStatus[getNightOutcome(suite, compared)] : exitStatus.inconclusive;
   return { suite, folder, hasReports, compared, status };
+}
+
+/** The team may have changed its files during the runs. That must not cost the results. */
+function tryToPatch(folder: string, suite: Results, setup: PatchSetup, say: Say): Pick<Results, 'patched'> {
+  const causes = answerObjectives(suite)?.causes ?? [];
+  if (causes.length === 0) return {};
+  try {
+    const patched = writePatch(
+      folder,
+      causes.flatMap(({ changes = [] }) => changes),
+      setup,
+    );
+    return patched.length === 0 ? {} : { patched };
+  } catch (error) {
+    say(`${patchName} could not be written: ${(error as Error).message}`);
+    return {};
+  }
 }
 
 /** Provides all Kafka versions that the experiments use, before a cluster boots. */

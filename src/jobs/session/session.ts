@@ -19,6 +19,7 @@ import { dryRun } from '../../runner/suite/dry-run.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 import type { Suite, SuiteReporter } from '../../runner/suite/run-suite.ts';
 import { type Sharing, shareClusters } from '../../runner/suite/share-clusters.ts';
+import type { PatchSetup } from '../patch/write-patch.ts';
 import type { Gate } from './gate-options.ts';
 import { prepareWorkers } from './parallel/workers.ts';
 import { type DriverRequest, prepareDriver } from './prepare-driver.ts';
@@ -44,6 +45,7 @@ type SuiteOptions = {
     | Results[Name]
     | undefined;
 } & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
+    patchSetup?: PatchSetup;
     folder?: string;
     gate?: Gate | undefined;
     retry?: boolean | undefined;

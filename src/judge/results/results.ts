@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { translate } from '../../base/compatibility/formats.ts';
 import { modes } from '../../model/cluster/mode.ts';
 import type { Measure } from './measures.ts';
+import { patchedFile } from './patch.ts';
 import { assessmentSchema } from './risks.ts';
 import { type Run, runSchema } from './run-json.ts';
 import type { Timeline } from './timeline/timeline-json.ts';
@@ -84,6 +85,8 @@ const suite = z.object({
   skipped: z.array(z.object({ experiment: z.string(), reason: z.string() })).optional(),
   /** The risks of the team's own cluster. */
   assessment: assessmentSchema.optional(),
+  /** The files that changes.patch changes. */
+  patched: z.array(patchedFile).optional(),
   /** Only in a baseline: the newest runs of each experiment that did not join it, with the reason. */
   excluded: z.array(listedRun.extend({ why: z.string() })).optional(),
 });

@@ -1,6 +1,7 @@
 /** The settings of a client's configuration file that decide how clients behave: timeouts, retries, acks. */
 import { nameInErrors, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import type { EncodedText } from '../../base/text/read-text-file.ts';
 import { shortenList } from '../../base/text/words.ts';
 import { type PropertiesFile, readPropertiesFile } from './properties-file.ts';
 
@@ -62,10 +63,11 @@ export const readClientSettings = (path: string, say?: Say): Record<string, stri
 
 /**
  * @param say gets what the user may not expect, such as the Spring profile that is used
+ * @param content replaces that of the file
  * @throws UsageError if the file cannot be read, has no settings, or has a timeout that is not a number
  */
-export function readClientFile(path: string, say?: Say): ClientFile {
-  const file = readPropertiesFile(path, say);
+export function readClientFile(path: string, say?: Say, content?: EncodedText): ClientFile {
+  const file = readPropertiesFile(path, say, content);
   const { names, get } = file;
   const read = (name: string): string => {
     const value = get(name)!;

@@ -60,8 +60,11 @@ function findFormat(text: string, path: string): Format {
  * @param say gets what the user may not expect, such as the Spring profile that is used
  * @throws UsageError if the file cannot be read, or has no settings
  */
-export function readPropertiesFile(path: string, say: Say = () => {}): PropertiesFile {
-  const file = readEncodedText(path, { allowLatin1: true });
+export function readPropertiesFile(
+  path: string,
+  say: Say = () => {},
+  file: EncodedText = readEncodedText(path, { allowLatin1: true }),
+): PropertiesFile {
   const format = findFormat(file.text, path);
   const read = (decode: Decode, say: Say): ClientValues => {
     const text = decode(file, path);

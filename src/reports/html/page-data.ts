@@ -133,6 +133,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   const known = [...experiments].filter(([name]) => names.has(name));
   const compared = previous && compareFolders(previous, results);
   const worse = mapWorseRuns(compared && { ...compared, newCells: [] });
+  const objectives = answerNight(results, compared);
   return {
     ...results,
     results: results.results.map(({ run, ...result }) => ({
@@ -147,8 +148,8 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     previous: previous === undefined ? null : describePrevious(previous, compared!),
     timeSpent: addUpTime(results.results),
     tradeoff: pageTradeoff(results),
-    objectives: answerNight(results, compared),
-    risks: results.assessment && answerRisks(results.assessment),
+    objectives,
+    risks: objectives ? undefined : results.assessment && answerRisks(results.assessment),
     alerts: alertTables(results.results),
     program: programName,
     leftOut: [],

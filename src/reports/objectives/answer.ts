@@ -1,6 +1,5 @@
 /** Which failures does the team's setup survive? One table, for the terminal, summary.md and report.html. */
 
-import { programName } from '../../base/program-name.ts';
 import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
 import { getValue } from '../../judge/results/measures.ts';
@@ -19,10 +18,12 @@ import { groupRepeats } from '../../judge/results/repeats.ts';
 import type { Result, Results } from '../../judge/results/results.ts';
 import { listMissedRisks } from '../../judge/results/risks.ts';
 import type { Run } from '../../judge/results/run-json.ts';
+import { listRiskNotes } from '../risks.ts';
 import { nameCluster } from '../run/names.ts';
 import type { AnswerCause } from './causes.ts';
 import { collectCauses } from './causes.ts';
 import { partyNames } from './misses.ts';
+import { listNextSteps } from './next-steps.ts';
 import { findPartyOutage, type PartyOutage } from './party-outage.ts';
 
 export interface ObjectivesAnswer {
@@ -61,6 +62,7 @@ export function answerObjectives({
   results,
   skipped = [],
   assessment,
+  patched,
 }: Results): ObjectivesAnswer | undefined {
   const final = getFinalResults(results);
   const runs = final.flatMap(({ run }) => run ?? []);
@@ -83,6 +85,7 @@ export function answerObjectives({
     groups.flatMap(({ label, worst: { outcome, run } }) =>
       outcome === 'failed' && run ? { label, run } : [],
     ),
+    { assessment, patched },
   );
   const rows = groups.map((group) => createRow(group, parties, causes));
   return {
@@ -90,7 +93,7 @@ export function answerObjectives({
     headline:
       createHeadline(rows, runs, causes) +
       (listMissedRisks(assessment).length > 0 && getSuiteOutcome(results) === 'passed'
-        ? ', apart from the risks above'
+        ? ', apart from the risks below'
         : ''),
     causes,
     parties: parties.map((party) => partyNames[party]),
@@ -108,11 +111,12 @@ export function answerObjectives({
           ? `In ${experiment}, ${pluralize(mirror.lost, 'acknowledged record')} never reached the standby cluster. To limit that, add mirror.lost to "limits".`
           : [],
       ),
+      ...(assessment ? listRiskNotes(assessment) : []),
       ...listUnchecked(runs, parties),
       ...(assessment || runs.some(({ setup }) => setup?.topics.length)
         ? []
         : ['Not checked: your topics. Add --topics.']),
-      ...listNextSteps(causes),
+      ...listNextSteps(causes, patched),
     ],
   };
 }
@@ -123,10 +127,7 @@ function createRow(
   parties: readonly Party[],
   causes: readonly AnswerCause[],
 ): AnswerRow {
-  const references = [
-    ...(worst.outcome === 'failed' ? (worst.run?.objectives?.risks?.triggered ?? []) : []),
-    ...causes.flatMap(({ labels }, i) => (labels.includes(label) ? i + 1 : [])),
-  ];
+  const references = causes.flatMap(({ labels }, i) => (labels.includes(label) ? i + 1 : []));
   const { experiment, outcome, run } = worst;
   const accepted = run === undefined ? [] : listUsedAcceptances(run).filter((each) => !isOnlyForTopics(each));
   const passed = repeats.filter((each) => each.outcome === 'passed').length;
@@ -166,18 +167,6 @@ const describeAcceptedTopics = (runs: readonly Run[]): Set<string> =>
       .filter(isOnlyForTopics)
       .map(({ topics, why }) => `Accepted: outages of ${shortenList(topics.join(', '))} (${why}).`),
   );
-
-const listNextSteps = (causes: readonly AnswerCause[]): string[] => [
-  ...(causes.some(({ kind }) => kind === 'outage')
-    ? [`For timeouts that fit your limit: ${programName} recommend`]
-    : []),
-  ...(causes.length === 0
-    ? []
-    : [
-        'To live with a weakness, add it to "accept" in the project file.',
-        `After your changes: ${programName} run --last-failed`,
-      ]),
-];
 
 function createHeadline(
   rows: readonly AnswerRow[],

@@ -52,7 +52,9 @@ export function answerMarkdown({
 }: ObjectivesAnswer): string[] {
   return [
     `**${markdownSigns[outcome]} ${escapeMarkdown(headline)}.**`,
-    ...causes.map(({ text, details }, i) => `${i + 1}. ${escapeMarkdown([text, ...details].join('; '))}`),
+    ...causes.map(
+      ({ text, details }, i) => `${i + 1}. ${[text, ...details].map(escapeMarkdown).join('\n    - ')}`,
+    ),
     'The table shows the longest outages.',
     markdownTable({
       heads: ['', 'Failure', ...parties, 'Why'],

@@ -70,11 +70,12 @@ function nameGateOutcome(compared: ComparedFolders): string {
 export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const { what, startedAt, seed, parallel, results, assessment } = suite;
   const { length: missed } = listMissedRisks(assessment);
-  const risks = assessment === undefined ? [] : risksMarkdown(assessment);
+  const answer = answerNight(suite, compared);
+  const risks = assessment === undefined || answer ? [] : risksMarkdown(assessment);
   const last = getFinalResults(results);
   const retries = results.length - last.length;
   const time = describeTime(results);
-  const answer = answerNight(suite, compared);
+
   const gate = suite.isGated && compared ? `${nameGateOutcome(compared)}; ` : '';
   const tables = [...(answer ? [] : clientTables(results)), ...alertTables(results)];
   const parts = [

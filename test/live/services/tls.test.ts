@@ -20,6 +20,7 @@ test('an early commit is found with client certificates', async () => {
 });
 
 test('the kill falls inside a transaction', async () => {
-  const settings = ['--set', 'consumer:session.timeout.ms=10000', '--security', 'SASL_SSL:SCRAM-SHA-512'];
+  // The built-in pipeline's own timeout of 10 s is too short to be named as a cause.
+  const settings = ['--set', 'producer:transaction.timeout.ms=30000', '--security', 'SASL_SSL:SCRAM-SHA-512'];
   expect(await listCauses(0, 'consumer-crashes-in-transaction', ...settings)).toContain('open-transaction');
 });

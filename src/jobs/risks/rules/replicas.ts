@@ -4,8 +4,10 @@ import { pluralize } from '../../../base/text/words.ts';
 import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import { listConcerned, listImpacts, namePartition } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
-import type { Rule, Weakness } from '../rule.ts';
+import { addReplicas } from '../reassign.ts';
+import type { RealSetup, Rule, Weakness } from '../rule.ts';
 import { formatSome, getNames, referTo } from '../rule.ts';
+import { reassignmentName } from './racks.ts';
 
 const consequences = new Map([
   ['__consumer_offsets', 'consumer groups cannot commit offsets'],
@@ -16,13 +18,13 @@ const consequences = new Map([
 
 export const tooFewReplicas: Rule = {
   isPerTopic: true,
-  find({ topics }) {
-    const weak = topics.map(selectWeakPartitions).filter(needsAllReplicas);
+  find(setup) {
+    const weak = setup.topics.map(selectWeakPartitions).filter(needsAllReplicas);
     const groups = Map.groupBy(
       weak,
       ({ isAssumed = false, replicationFactor }) => `${isAssumed} ${Math.min(replicationFactor, 3)}`,
     );
-    return Array.from(groups.values(), describeWeakTopics);
+    return Array.from(groups.values(), (topics) => describeWeakTopics(topics, setup));
   },
 };
 
@@ -38,25 +40,47 @@ export function selectWeakPartitions(topic: RealTopic): RealTopic {
 }
 
 /** @param topics have the same remedy */
-function describeWeakTopics(topics: readonly RealTopic[]): Weakness {
+function describeWeakTopics(topics: readonly RealTopic[], setup: RealSetup): Weakness {
   const [{ isAssumed = false, replicationFactor }] = topics as [RealTopic];
   const names = topics.flatMap(({ name, partitions, partitionCount }) =>
     partitions.length > 0 && partitions.length < partitionCount ? partitions.map(namePartition) : name,
   );
   const stopped = topics.flatMap(({ name }) => consequences.get(name) ?? []).join(' and ');
   const causes = formatSome(topics.map(describeReplication));
-  const fewest = topics.reduce((least, each) => Math.min(least, each.replicationFactor), Infinity);
-  const change =
-    replicationFactor > 2
-      ? `set min.insync.replicas=${fewest - 1} for ${referTo(topics)}`
-      : 'reassign each partition to 3 brokers, and then set min.insync.replicas=2';
+  const { remedy, ...changes } =
+    replicationFactor > 2 ? lowerMinIsr(topics) : raiseReplication(topics, setup);
   return {
     failure: 'broker',
     isAssumed,
     problem: `while one broker is down, ${replicationFactor === 1 ? 'reads and ' : ''}writes to ${formatSome(names)} fail (${causes})${stopped && `, so ${stopped}`}`,
-    remedy: isAssumed ? `if the topic exists as your broker settings describe it, ${change}` : change,
+    remedy: isAssumed ? `if the topic exists as your broker settings describe it, ${remedy}` : remedy,
+    ...changes,
     topics: getNames(topics),
     partitions: topics.flatMap(({ partitions }) => partitions),
+  };
+}
+
+type Remedy = Pick<Weakness, 'remedy' | 'topicChange' | 'reassigned'>;
+
+function lowerMinIsr(topics: readonly RealTopic[]): Remedy {
+  const minIsr = topics.reduce((least, each) => Math.min(least, each.replicationFactor), Infinity) - 1;
+  return {
+    remedy: `if ${minIsr} copies of an acknowledged record are enough, set min.insync.replicas=${minIsr} for ${referTo(topics)}`,
+    topicChange: { minIsr },
+  };
+}
+
+function raiseReplication(topics: readonly RealTopic[], setup: RealSetup): Remedy {
+  const names = new Set(getNames(topics));
+  // With the higher minimum, the other partitions of these topics need three replicas too.
+  const partitions = setup.topics
+    .flatMap((topic) => (names.has(topic.name) ? topic.partitions : []))
+    .filter(({ replicas }) => replicas.length < 3);
+  const reassigned = addReplicas(partitions, 3, setup);
+  const isPossible = (setup.nodes.brokers ?? 3) >= 3 && reassigned.length === partitions.length;
+  return {
+    remedy: `reassign each partition to 3 brokers${reassigned.length > 0 ? ` (${reassignmentName})` : ''}, and then set min.insync.replicas=2`,
+    ...(isPossible && { reassigned, topicChange: { replicationFactor: 3, minIsr: 2 } }),
   };
 }
 

@@ -1,0 +1,33 @@
+/** What a team does with the list of causes. */
+
+import { programName } from '../../base/program-name.ts';
+import type { PatchedFile } from '../../judge/results/patch.ts';
+import { applyCommand, patchName } from '../../judge/results/patch.ts';
+import type { AnswerCause } from './causes.ts';
+import { findPatchedPath, getChangeKey } from './setting-lines.ts';
+
+export function listNextSteps(
+  causes: readonly AnswerCause[],
+  patched: readonly PatchedFile[] = [],
+): string[] {
+  if (causes.length === 0) return [];
+  const changes = causes.flatMap(({ changes = [] }) => changes);
+  const copies = patched.filter(({ isCopy }) => isCopy);
+  const [ofService] = changes.flatMap(
+    (change) => (change.owner === 'service' && findPatchedPath(getChangeKey(change), patched)) || [],
+  );
+  return [
+    patched.length > 0 &&
+      `${patchName} makes the changes in ${listPaths(patched)}. Apply it with "${applyCommand.join(' ')}".`,
+    copies.length > 0 &&
+      `Editing ${listPaths(copies)} changes only the test cluster. Production must change too.`,
+    ofService && `If your service does not read ${ofService}, give it these settings too.`,
+    causes.some(({ kind }) => kind === 'outage') &&
+      `To see what shorter timeouts cost: ${programName} recommend`,
+    'To live with a weakness, add it to "accept" in the project file.',
+    `After your changes: ${programName} run --last-failed`,
+  ].filter((line) => typeof line === 'string');
+}
+
+const listPaths = (files: readonly PatchedFile[]): string =>
+  new Intl.ListFormat('en-GB').format(files.map(({ path }) => path));

@@ -1,0 +1,52 @@
+/** The settings that a cause needs, by the place where they belong. */
+
+import type { PatchedFile } from '../../judge/results/patch.ts';
+import type { SettingChange } from '../timeouts/remedy.ts';
+
+/** In the order of applying them: brokers need their heartbeats before controllers expect them. */
+const places = { broker: 'brokers', controller: 'controllers', producer: 'producers', consumer: 'consumers' };
+
+export const getChangeKey = ({ target, library, name }: SettingChange): string =>
+  [library, target, name].filter(Boolean).join(' ');
+
+export const findPatchedPath = (key: string, patched: readonly PatchedFile[]): string | undefined =>
+  patched.find(({ covers }) => covers.includes(key))?.path;
+
+/** @param earlier the changes of each earlier cause, which are not listed again */
+export function listSettingLines(
+  changes: readonly SettingChange[],
+  earlier: readonly (readonly SettingChange[])[],
+  patched: readonly PatchedFile[],
+): string[] {
+  const distinct = [...new Map(changes.map((change) => [getChangeKey(change), change])).values()];
+  const findNumber = (change: SettingChange): number =>
+    1 + earlier.findIndex((others) => others.map(getChangeKey).includes(getChangeKey(change)));
+  const numbers = [...new Set(distinct.map(findNumber))].filter(Boolean).sort();
+  const order = Object.keys(places);
+  const fresh = distinct
+    .filter((change) => findNumber(change) === 0)
+    .sort((a, b) => order.indexOf(a.target) - order.indexOf(b.target));
+  // A value that producers and consumers share, or brokers and controllers, is named once.
+  const bySetting = Map.groupBy(fresh, ({ library, name, value }) => [library, name, value].join());
+  const byPlace = Map.groupBy(bySetting.values(), (same) => describePlace(same, patched));
+  return [
+    ...new Set(
+      fresh.flatMap(({ isRisky, name, cost }) => (isRisky ? `Before you change ${name}: ${cost}` : [])),
+    ),
+    ...Array.from(
+      byPlace,
+      ([place, same]) =>
+        `${place}, set ${same.map(([first]) => `${first!.name}=${first!.value}`).join(', ')}`,
+    ),
+    ...(numbers.length === 0
+      ? []
+      : [`${fresh.length > 0 ? 'It also needs' : 'It needs'} the settings in ${numbers.join(' and ')}.`]),
+  ];
+}
+
+function describePlace(same: readonly SettingChange[], patched: readonly PatchedFile[]): string {
+  const { library } = same[0]!;
+  const path = findPatchedPath(getChangeKey(same[0]!), patched);
+  const targets = same.map(({ target }) => places[target]).join(' and ');
+  return `${path ? `In ${path}, for` : 'For'} ${library ? `${library} ` : ''}${targets}`;
+}

@@ -1,0 +1,134 @@
+/** Patches are applied with Git, and the files are then read again. */
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { writePatch } from '../../../src/jobs/patch/write-patch.ts';
+import { assessRisks } from '../../../src/jobs/risks/assess.ts';
+import { applyCommand, patchName } from '../../../src/judge/results/patch.ts';
+import { isOpenRisk } from '../../../src/judge/results/risks.ts';
+import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
+import { listSettingLines } from '../../../src/reports/objectives/setting-lines.ts';
+import type { SettingChange } from '../../../src/reports/timeouts/remedy.ts';
+import { createFolder } from '../init/folder.ts';
+
+const changes: SettingChange[] = [
+  { target: 'broker', name: 'replica.lag.time.max.ms', value: '7000', cost: 'It costs.', isRisky: true },
+  { target: 'producer', library: 'java', name: 'request.timeout.ms', value: '9000' },
+  { target: 'consumer', library: 'java', name: 'request.timeout.ms', value: '9000' },
+  { target: 'consumer', library: 'librdkafka', name: 'socket.timeout.ms', value: '8000' },
+];
+
+function patch(option: string, name: string, text: string, overrides = {}) {
+  const cwd = createFolder({ [name]: text });
+  const spy = vi.spyOn(process, 'cwd').mockReturnValue(cwd);
+  onTestFinished(() => spy.mockRestore());
+  const paths = { [option]: join(cwd, name) };
+  const read = () => {
+    const files = readSetup(paths, () => {});
+    return { files, risks: assessRisks('run', files, paths).risks.filter(isOpenRisk) };
+  };
+  const patched = writePatch(cwd, changes, { ...read(), paths, overrides, clients: ['java'] });
+  const diff = existsSync(join(cwd, patchName)) ? readFileSync(join(cwd, patchName), 'utf8') : '';
+  if (diff !== '') execFileSync('git', [...applyCommand.slice(1), patchName], { cwd, stdio: 'pipe' });
+  return { patched, diff, after: readFileSync(join(cwd, name), 'utf8'), risks: read().risks };
+}
+
+const strimzi = (kind: string) =>
+  `apiVersion: kafka.strimzi.io/v1beta2\nkind: ${kind}\nmetadata: { name: a }\nspec:\n`;
+const topic = (replicas: string, configs: string) =>
+  `Topic: a\tPartitionCount: 1\tReplicationFactor: ${replicas}\tConfigs: ${configs}\n`;
+const partition = (replicas: string) =>
+  `\tTopic: a\tPartition: 0\tLeader: 2\tReplicas: ${replicas}\tIsr: ${replicas}\n`;
+const sound = (topic('3', 'min.insync.replicas=2') + partition('2,1,3')).replaceAll(': a', ': b');
+
+/** `«old|new»` marks what changes. */
+const cases = [
+  [
+    'brokerConfig',
+    'my server.properties',
+    '# Größe\nreplica.lag.time.max.ms = «30000|7000»\nnum.io.threads=8\n',
+  ],
+  [
+    'brokerConfig',
+    'server.properties',
+    '#replica.lag.time.max.ms=1\nnum.io.threads=8«|\nreplica.lag.time.max.ms=7000\n»',
+  ],
+  ['brokerConfig', 'kafka.env', 'KAFKA_CFG_NUM_IO_THREADS=8\n«|KAFKA_CFG_REPLICA_LAG_TIME_MAX_MS=7000\n»'],
+  [
+    'brokerConfig',
+    'kafka.yaml',
+    `${strimzi('Kafka')}  kafka:\n    config:\n        num.io.threads: 8 # many\n«|        replica.lag.time.max.ms: 7000\n»\n    # Three zones\n    listeners: [{ name: a, port: 9092, type: internal, tls: false }]\n    replicas: 3\n`,
+  ],
+  ['clientConfig', 'client.properties', 'acks=«1|all»\n«|request.timeout.ms=9000\n»'],
+  ['clientConfig', 'client.properties', 'consumer.socket.timeout.ms=«60000|8000»\n'],
+  [
+    'clientConfig',
+    'application.properties',
+    'spring.kafka.producer.acks=all\n«|spring.kafka.producer.properties.request.timeout.ms=9000\nspring.kafka.consumer.properties.request.timeout.ms=9000\n»',
+  ],
+  [
+    'clientConfig',
+    'application.yml',
+    'spring:\n  kafka:\n    producer:\n      acks: «1|all»\n«|      properties:\n        request.timeout.ms: 9000\n    consumer:\n      properties:\n        request.timeout.ms: 9000\n»server:\n  port: 80\n',
+  ],
+  [
+    'topics',
+    'topics.txt',
+    topic('«1|3»', '«|min.insync.replicas=2,»retention.ms=5') + partition('2«|,1,3»') + sound,
+  ],
+  ['topics', 'topics.txt', topic('3', 'min.insync.replicas=«3|2»') + partition('2,1,3')],
+  [
+    'topics',
+    'topics.yaml',
+    '- name: a\n  partitions: 1\n  replicationFactor: «1|3»\n«|  config:\n    min.insync.replicas: 2\n»- { name: b, partitions: 1, replicationFactor: 3 }\n',
+  ],
+  [
+    'topics',
+    'topics.json',
+    '[{«|"config":{"min.insync.replicas":"2"},»"name":"a","partitions":1,"replicationFactor":«1|3»}]',
+  ],
+  [
+    'topics',
+    'topics.yaml',
+    `${strimzi('KafkaTopic')}  partitions: 1\n  replicas: 3\n  config:\n    min.insync.replicas: "«3|2»"\n`,
+  ],
+] as const;
+
+test.each(cases)('changes only the listed values: %s %s (%#)', (option, name, marked) => {
+  for (const saved of [marked, `\ufeff${marked.replaceAll('\n', '\r\n')}`]) {
+    const [before, after] = ['$1', '$2'].map((side) => saved.replaceAll(/«([^|]*)\|([^»]*)»/g, side));
+    expect(patch(option, name, before!)).toMatchObject({
+      after,
+      risks: [],
+      patched: [{ isCopy: name === 'topics.txt' }],
+    });
+  }
+});
+
+test('a patch never has a password of the file', () => {
+  const text = 'acks=all\nssl.truststore.password=correct-horse';
+  expect(patch('clientConfig', 'client.properties', `${text}\n`).diff).toMatch(/@@\n\+request\S+\n$/);
+  expect(patch('clientConfig', 'client.properties', text).diff).not.toContain('horse');
+});
+
+test('a file stays out of the patch if the change would have no effect', () => {
+  const overrides = { broker: { 'replica.lag.time.max.ms': '30000' } };
+  expect(patch('brokerConfig', 'server.properties', 'num.io.threads=8\n', overrides).patched).toEqual([]);
+  const profile =
+    'spring.config.activate.on-profile: default\nspring.kafka.producer.properties.request.timeout.ms: 1';
+  expect(
+    patch('clientConfig', 'application.yml', `spring:\n  kafka:\n    client-id: a\n---\n${profile}\n`)
+      .patched,
+  ).toEqual([]);
+});
+
+test('the list names each setting once, with its file, and a risk before it', () => {
+  const { patched } = patch('clientConfig', 'client.properties', 'acks=all\n');
+  expect(listSettingLines(changes, [[], changes.slice(3)], patched)).toEqual([
+    'Before you change replica.lag.time.max.ms: It costs.',
+    'For brokers, set replica.lag.time.max.ms=7000',
+    'In client.properties, for java producers and consumers, set request.timeout.ms=9000',
+    'It also needs the settings in 2.',
+  ]);
+});
