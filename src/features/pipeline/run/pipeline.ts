@@ -135,8 +135,7 @@ export async function startPipeline(
       mayRegister: !isExisting(cluster),
       startsWithinMs: Math.max(patienceMs, defaultStartMs),
     });
-  // A higher rate would only slow down a new cluster, and the clients that are starting.
-  inputs.write('warm-up');
+  inputs.write('warm-up', options.warmUpRate);
   await requireFlowing(parts);
   const consumed = isHttp ? await openTopics(await groups?.listTopics()) : [];
   await app?.startOthers();
