@@ -29,7 +29,7 @@ export interface RunContext {
   workload: Workload;
   objectives?: { clients: readonly string[]; forcesOutage: boolean } | undefined;
   cluster: { nodes: readonly NamedNode[] };
-  faults: readonly { injectedAtMs: number }[];
+  faults: readonly { kind: string; injectedAtMs: number }[];
   actions: readonly object[];
   /** null unless `watch` measured the run. */
   change: { maxOutageMs: number | null } | null;

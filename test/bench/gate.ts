@@ -1,22 +1,26 @@
 /**
- * How often the gate is wrong, counted on the stored runs. Each case is a baseline of one run, tonight's run,
- * and a repetition if the gate asks for one: three different runs of the same setup. A case is held out if
- * tonight's run was not known when the rules were chosen.
+ * How often the gate is wrong, counted on all stored setups that have three or more runs. Each case is a
+ * baseline, tonight's run, and the repetitions that the gate asks for: different runs of the same setup.
  */
 
 import { join } from 'node:path';
 import { variedByChance } from '../../src/base/compatibility/names.ts';
-import { compareFolders, defaultThreshold, listWorse } from '../../src/judge/analysis/compare/compare.ts';
+import { markdownTable } from '../../src/base/text/table.ts';
+import type { ComparedCell } from '../../src/judge/analysis/compare/compare.ts';
+import { compareFolders, listWorse } from '../../src/judge/analysis/compare/compare.ts';
 import { listOutages } from '../../src/judge/analysis/compare/measures.ts';
-import { findLongerOutage } from '../../src/judge/analysis/compare/usual-range.ts';
+import { keptNights } from '../../src/judge/analysis/gate/baseline.ts';
 import { needsRepetition } from '../../src/judge/analysis/gate/gate.ts';
 import { emptyBaseline } from '../../src/judge/analysis/gate/read-baseline.ts';
-import { getIdentity } from '../../src/judge/results/identity.ts';
+import { getIdentity, listSetup } from '../../src/judge/results/identity.ts';
 import { getValue } from '../../src/judge/results/measures.ts';
+import { computeMedianInterval } from '../../src/judge/results/median.ts';
+import type { Metric } from '../../src/judge/results/metrics.ts';
 import { filterConclusive, isTooSlowForBaseline } from '../../src/judge/results/outcomes.ts';
 import { findSuites, readResults, removeCopies } from '../../src/judge/results/read-results.ts';
 import { getRepeatKey } from '../../src/judge/results/repeats.ts';
 import type { Result, Results } from '../../src/judge/results/results.ts';
+import type { Run } from '../../src/judge/results/run-json.ts';
 import { listWorsenedOf } from '../../src/reports/compare/worsened.ts';
 import { withValue } from '../judge/analysis/gate/worsen.ts';
 
@@ -25,36 +29,41 @@ const reference = join(import.meta.dirname, '../../results/reference');
  * The rules were chosen with the runs before this time. Move it whenever you change them after looking at
  * runs.
  */
-const rulesFixedAt = '2026-12-28T04:51';
-/** The earlier runs of these experiments show a defect that is fixed: see results/reference/README.md. */
-const fixedAt: Record<string, string> = {
-  'wrong-certificate': '2026-12-28T03:50',
-  'pause-leader-briefly': '2026-12-28T05:50',
-  'starved-leader': '2026-12-28T05:10',
-  'expired-certificate-of-broker': '2026-12-28T05:10',
-};
-const runsPerNight = 130;
-/** Otherwise, the setup with 40 runs would take nearly all the time. */
-const mostRunsPerSetup = 8;
+const rulesFixedAt = '2026-12-30T00:00';
+/** Otherwise, the setup with 40 runs would take most of the time. */
+const mostCasesPerRun = 6;
+const wantedShare = 0.9;
 
+interface Case {
+  base: Result[];
+  /** Tonight's run, and those that can serve as its repetitions. */
+  later: Result[];
+  /** The cases of a setup have a weight of 1 together, as in a night. */
+  weight: number;
+}
+
+interface Detection {
+  kind: string;
+  weight: number;
+  isFound: boolean;
+  /** By how much two runs in a row exceed the baseline, where 1 means 50 % and 3 s. */
+  excess: { unchanged: number; longer: number };
+}
+
+/** @param which `tuning` for the runs with which the rules were chosen, or else the later ones */
 export async function benchGate(_repeats: number, which = 'held-out'): Promise<boolean> {
   const all = findSuites(reference).flatMap((folder) => filterConclusive(readResults(folder).results));
-  const runs = removeCopies(all)
-    .filter(({ experiment, run }) => run!.startedAt >= (fixedAt[experiment] ?? ''))
-    .filter((result) => which !== 'tuning' || !isHeldOut(result));
-  const reliable = runs.filter(({ run }) => !isTooSlowForBaseline(run!));
-  const setups = [...Map.groupBy(reliable, describeSetup).values()]
-    .filter((same) => same.length > 1 && (which === 'tuning' || same.some(isHeldOut)))
-    .filter(({ length }) => which !== 'tuning' || length > 2)
-    .map((same) =>
-      same.toSorted((a, b) => Number(isHeldOut(b)) - Number(isHeldOut(a))).slice(0, mostRunsPerSetup),
-    );
-  console.log(`${which}: ${setups.flat().length} runs of ${setups.length} setups`);
-  console.table({
-    'without a repetition': countFalseAlarms(setups, 2),
-    'with a repetition': countFalseAlarms(setups, 3),
-  });
-  console.table(countDetections(setups));
+  const runs = removeCopies(all).filter(({ run }) => run!.startedAt < rulesFixedAt === (which === 'tuning'));
+  const setups = [...Map.groupBy(runs, describeSetup).values()].filter(({ length }) => length >= 3);
+  console.log(`${which}: ${setups.flat().length} of ${runs.length} runs, in ${setups.length} setups`);
+  printCounts(
+    'a baseline of one run',
+    setups.flatMap((same) => listCases(same, 1)),
+  );
+  printCounts(
+    `a baseline of 3 to ${keptNights} runs`,
+    setups.flatMap((same) => (same.length < 5 ? [] : listCases(same, Math.min(keptNights, same.length - 2)))),
+  );
   return true;
 }
 
@@ -62,111 +71,108 @@ export async function benchGate(_repeats: number, which = 'held-out'): Promise<b
 function describeSetup(result: Result): string {
   const { workload, faults, expectations, cluster } = result.run!;
   return JSON.stringify([
-    ...[getRepeatKey(result), getIdentity(result.run!), workload.probeTimeoutMs, workload.partitions],
-    ...[cluster.nodes.length, faults.map(({ kind }) => kind), expectations.map(({ measure }) => measure)],
+    ...[getRepeatKey(result), getIdentity(result.run!), listSetup(result.run!)],
+    ...[workload.probeTimeoutMs, workload.partitions, cluster.nodes.length],
+    ...[faults.map(({ kind }) => kind), expectations.map(({ measure }) => measure)],
   ]);
 }
 
-/** All ordered selections of `size` different runs. */
-const arrange = (runs: readonly Result[], size: number): Result[][] =>
-  size === 0
-    ? [[]]
-    : runs.flatMap((run, i) => arrange(runs.toSpliced(i, 1), size - 1).map((rest) => [run, ...rest]));
+const rotate = <T>(all: readonly T[], by: number): T[] => [...all.slice(by), ...all.slice(0, by)];
 
-const isHeldOut = ({ run }: Result): boolean => run!.startedAt >= rulesFixedAt;
-
-/** A setup with only two runs has no repetition. Its second run stands in for one, and so always agrees. */
-function listCases(runs: readonly Result[], size: number): Result[][] {
-  const cases =
-    runs.length >= size
-      ? arrange(runs, size)
-      : arrange(runs, 2).map(([base, tonight]) => [
-          base!,
-          tonight!,
-          { ...tonight!, run: { ...tonight!.run! } },
-        ]);
-  return cases.filter(([, tonight]) => isHeldOut(tonight!) || !runs.some(isHeldOut));
+/** Each run is tonight's run in turn. As in a real night, an overloaded run is no part of the baseline. */
+function listCases(runs: readonly Result[], baselineRuns: number): Case[] {
+  const cases = runs.flatMap((tonight, i) => {
+    const others = rotate(runs, i).slice(1);
+    return others.slice(0, mostCasesPerRun).flatMap((_, by) => {
+      const order = rotate(others, by);
+      const base = order.slice(0, baselineRuns).filter(({ run }) => !isTooSlowForBaseline(run!));
+      return base.length === 0 ? [] : { base, later: [tonight, ...order.slice(baselineRuns)] };
+    });
+  });
+  return cases.map((each) => ({ ...each, weight: 1 / cases.length }));
 }
 
-const asSuite = (...results: Result[]): Results => ({
+const asSuite = (results: readonly Result[]): Results => ({
   ...emptyBaseline,
-  isGated: results.length > 1,
+  isGated: true,
   results: results.map((result, index) => ({ ...result, index, isRepetition: index > 0 })),
 });
-const mean = (values: readonly number[]) => values.reduce((a, b) => a + b, 0) / values.length;
-const formatShare = (share: number) => `${(100 * share).toFixed(1)} %`;
 
-/** Each setup has the same weight, as in a night. */
-function countFalseAlarms(setups: readonly Result[][], size: number) {
-  const alarms = new Set<string>();
-  const judge = ([base, tonight, repetition]: Result[]) => {
-    const isRepeated = needsRepetition(asSuite(base!), asSuite(tonight!), tonight!);
-    const night = isRepeated && repetition ? asSuite(tonight!, repetition) : asSuite(tonight!);
-    const [cell] = compareFolders(asSuite(base!), night).cells;
-    const isRed = listWorse(cell!).length > 0;
-    if (isRed) alarms.add(`${base!.experiment} ${base!.mode}: ${listWorsenedOf(cell!).join('; ')}`);
-    return { isRed, isRepeated };
-  };
-  const cases = setups.map((runs) => listCases(runs, size).map(judge));
-  const getShare = (key: 'isRed' | 'isRepeated') =>
-    mean(cases.map((own) => mean(own.map((each) => Number(each[key])))));
-  console.log(`False alarms with ${size} runs:`, [...alarms]);
-  return {
-    setups: cases.length,
-    cases: cases.flat().length,
-    red: cases.flat().filter(({ isRed }) => isRed).length,
-    'looked worse': formatShare(getShare('isRepeated')),
-    'red nights': formatShare(1 - (1 - getShare('isRed')) ** runsPerNight),
-  };
+function playNight({ base, later }: Omit<Case, 'weight'>): ComparedCell {
+  const baseline = asSuite(base);
+  const upTo = (count: number): Results => asSuite(later.slice(0, count));
+  let count = 1;
+  while (count < later.length && needsRepetition(baseline, upTo(count), later[count - 1]!)) count++;
+  return compareFolders(baseline, upTo(count)).cells[0]!;
 }
 
-const lengthen = (ms: number) => Math.max(1.5 * ms, ms + 3_000);
+const lengthen = (ms: number): number => Math.max(1.5 * ms, ms + 3_000);
 
-/**
- * Makes one outage 50 % and at least 3 s longer, in tonight's run and in its repetition: longer than in the
- * baseline, or longer than it was in each of the two runs. The second is harder, because chance can cancel a
- * part of it.
- */
-function countDetections(setups: readonly Result[][]) {
-  const cases = setups.flatMap((runs) =>
-    listCases(runs, 3).flatMap(([base, ...later]) =>
-      listOutages([base!.run!]).flatMap((metric) => {
-        const read = ({ run }: Result) => getValue(run!, metric.measure);
-        const values = [base!, ...later].map(read);
-        if (values.includes(null) || values.every((ms) => ms === 0)) return [];
-        const isFound = (from: (result: Result) => Result) => {
-          const longer = later.map((each) =>
-            withValue(each.run!, metric.measure, lengthen(read(from(each))!)),
-          );
-          return (
-            findLongerOutage(
-              metric,
-              { base: [base!.run!], head: longer, hasChanged: false },
-              defaultThreshold,
-            )?.state === 'worse'
-          );
-        };
-        const isRandom = base!.run!.variesByChance ?? variedByChance(base!.experiment);
-        const kind = metric.chanceMs || isRandom ? 'varies by chance' : metric.measure.split('.')[0]!;
-        return { runs, kind, found: [isFound(() => base!), isFound((each) => each)] };
-      }),
-    ),
-  );
-  const summarize = (own: typeof cases) => {
-    const bySetup = [...Map.groupBy(own, ({ runs }) => runs).values()];
-    const getShare = (i: number) =>
-      formatShare(mean(bySetup.map((same) => mean(same.map(({ found }) => Number(found[i]))))));
+/** Makes one outage at a time 50 % and at least 3 s longer than it was, in all of tonight's runs. */
+function listDetections({ base, later, weight }: Case): Detection[] {
+  const isOverloaded = later.slice(0, 2).some(({ run }) => isTooSlowForBaseline(run!));
+  return listOutages([base[0]!.run!]).flatMap((metric) => {
+    const read = ({ run }: Result): number => getValue(run!, metric.measure) ?? NaN;
+    const values = [...base, ...later].map(read);
+    if (values.includes(NaN) || values.every((ms) => ms === 0)) return [];
+    const longer = later.map((each) => ({
+      ...each,
+      run: withValue(each.run!, metric.measure, lengthen(read(each))),
+    }));
+    const { median } = computeMedianInterval(base.map(read));
+    const shorterMs = Math.min(...later.slice(0, 2).map(read));
+    const toExcess = (ms: number): number => (ms - median) / (lengthen(median) - median);
     return {
-      setups: bySetup.length,
-      cases: own.length,
-      'than the baseline': getShare(0),
-      'than itself': getShare(1),
+      kind: isOverloaded ? 'runs on an overloaded machine' : nameKind(metric, base[0]!.run!),
+      weight,
+      isFound: listWorse(playNight({ base, later: longer })).includes(metric.label),
+      excess: { unchanged: toExcess(shorterMs), longer: toExcess(lengthen(shorterMs)) },
     };
-  };
-  const byKind = Map.groupBy(cases, ({ kind }) => kind);
-  byKind.set(
-    'all that do not vary',
-    cases.filter(({ kind }) => kind !== 'varies by chance'),
+  });
+}
+
+function nameKind({ measure, party = 'kafka' }: Metric, { variesByChance, experiment, mode }: Run): string {
+  if (variesByChance ?? variedByChance(experiment)) return 'experiments with variesByChance';
+  if (measure.startsWith('groups.')) return 'consumer groups';
+  if (measure.startsWith('pipeline.') || party === 'service') return 'the service';
+  return `${party === 'kafka' ? 'Kafka' : 'producers'}, ${mode.startsWith('zk') ? 'ZooKeeper' : 'KRaft'}`;
+}
+
+const weigh = (all: readonly { weight: number }[]): number => all.reduce((sum, each) => sum + each.weight, 0);
+
+const formatShare = <T extends { weight: number }>(all: T[], counts: (each: T) => boolean): string =>
+  `${((100 * weigh(all.filter(counts))) / weigh(all)).toFixed(1)} %`;
+
+/** The false alarms of the highest plain limit that finds the wanted share. They show the natural spread. */
+function formatCostOfWantedShare(all: Detection[]): string {
+  const sorted = all.toSorted((a, b) => b.excess.longer - a.excess.longer);
+  let missing = wantedShare * weigh(all);
+  const limit = sorted.find(({ weight }) => {
+    missing -= weight;
+    return missing <= 0;
+  })!.excess.longer;
+  return formatShare(all, ({ excess }) => excess.unchanged >= limit);
+}
+
+function printCounts(title: string, cases: readonly Case[]): void {
+  if (cases.length === 0) return;
+  const unchanged = cases.map((each) => ({ ...playNight(each), weight: each.weight }));
+  const alarms = unchanged.filter((each) => listWorse(each).length > 0);
+  console.log(`\nWith ${title}: ${Math.round(weigh(cases))} setups`);
+  console.log(`Repeated without a change: ${formatShare(unchanged, ({ cell }) => cell.head.length > 1)}`);
+  console.log(`False alarms: ${alarms.length} of ${cases.length} cases`);
+  for (const each of alarms)
+    console.log(`  ${each.cell.experiment} ${each.cell.mode}: ${listWorsenedOf(each).join('; ')}`);
+
+  const detections = cases.flatMap(listDetections).sort((a, b) => a.kind.localeCompare(b.kind));
+  const rows = Array.from(
+    Map.groupBy(detections, ({ kind }) => kind).set('all', detections),
+    ([kind, own]) => [
+      kind,
+      `${Math.round(weigh(own))}`,
+      formatShare(own, ({ isFound }) => isFound),
+      formatCostOfWantedShare(own),
+    ],
   );
-  return Object.fromEntries(Array.from(byKind, ([kind, own]) => [kind, summarize(own)]));
+  console.log(markdownTable({ heads: ['outage of', 'outages', 'found', 'false alarms at 90 %'], rows }));
 }

@@ -1,6 +1,7 @@
 /** Client libraries (`--client`): their producers, and their consumer groups. */
 import { z } from 'zod';
 import { pluralize } from '../../base/text/words.ts';
+import { hasEffect } from '../../model/history/fault-effects.ts';
 import { client, measureClient } from '../../model/history/measures/client.ts';
 import { combineNamed } from '../../model/history/measures/fold.ts';
 import { formatOutage } from '../../model/history/measures/outages.ts';
@@ -35,14 +36,15 @@ export const clients: Feature<Record<string, z.output<typeof client>>> = {
           measureClient({ name, intervalMs, partitions, nodes }, ledger),
         ]),
     ),
-  metrics: (clients, { workload, objectives }) =>
+  metrics: (clients, { workload, objectives, faults }) =>
     Object.keys(clients).flatMap((name) => [
       {
         field: `${name}.produce.longestMs`,
         label: `${name} could not write`,
         ...outage(name),
-        // In some runs, this library waits for its request timeout before it looks for the new leader.
-        ...(name === 'platformatic' && { chanceMs: 30_000 }),
+        // If a leader does not respond, this library waits for its request timeout only in some runs.
+        ...(name === 'platformatic' &&
+          faults.some(({ kind }) => !hasEffect(kind, 'closes connections')) && { chanceMs: 30_000 }),
       },
       guarantee(name, 'lost', `acknowledged records of ${name} lost`),
       // Only a team can say that its producer must not give up, and only in an outage of natural length.

@@ -95,3 +95,12 @@ describe('every declared outage and guarantee turns the gate red when it gets wo
     expect(getGateOutcome(compared)).toBe('failed');
   });
 });
+
+test('the writes of @platformatic/kafka vary by chance only if the leader does not respond', () => {
+  const { results } = read('clients');
+  const getChanceMs = (name: string) =>
+    listMetrics(results.find(({ experiment }) => experiment === name)!.run!).find(
+      ({ measure }) => measure === 'clients.platformatic.produce.longestMs',
+    )!.chanceMs;
+  expect(['kill-leader', 'frozen-leader'].map(getChanceMs)).toEqual([undefined, 30_000]);
+});
