@@ -28,6 +28,13 @@ const open = pages(async () => {
     'early-duplicates': render({ ...pipeline, timeline: { ...pipeline.timeline!, pipeline: early } }),
     'two-modes': render(pipeline, { ...pipeline, index: 1, mode: 'zk' }),
     'no-go': render(watchResult(app, 'no-go')),
+    fenced: render({
+      ...app,
+      timeline: {
+        ...app.timeline!,
+        signs: [{ atMs: 14_000, what: 'fenced', node: 'node-2', line: 'Fencing broker 3', times: 1 }],
+      },
+    }),
     'late-isr': render({ ...app, run: lateIsr }),
   };
 }, '#page > *');
@@ -135,3 +142,11 @@ it('does not call the cluster healthy before its ISR is full', () =>
 it.each(['pipeline', 'app'])('is readable on every device: %s', (name) =>
   open(name, {}, (page) => expectReadable(page, name)),
 );
+
+it('the timeline does not present the node that logged a fencing as the fenced one', () =>
+  open('fenced', {}, async (page) => {
+    await page.evaluate(`window.drawn = [];
+      CanvasRenderingContext2D.prototype.fillText = (text) => drawn.push(text);
+      document.dispatchEvent(new Event('themechange'))`);
+    await expect.poll(() => page.evaluate('drawn')).toContain('fenced (log of node-2)');
+  }));

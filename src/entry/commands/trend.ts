@@ -11,7 +11,7 @@ import { resultsFolder } from '../../base/installation.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { prepareSchema, removeEmptyDatabase, withDatabase } from '../../judge/analysis/trend/database.ts';
-import { ingestSuites } from '../../judge/analysis/trend/ingest.ts';
+import { ingestSuites, readNights } from '../../judge/analysis/trend/ingest.ts';
 import { findJudgedMeasures } from '../../judge/analysis/trend/judged-outages.ts';
 import { compareLastNights } from '../../judge/analysis/trend/last-nights.ts';
 import {
@@ -45,7 +45,8 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   if (suites.length === 0 && !existsSync(file)) throw nothing;
   if (removeEmptyDatabase(file)) say(`${file} was empty: rebuilding it from the results folders`);
 
-  const judged = findJudgedMeasures(request.measure === undefined ? suites : []);
+  const nights = readNights(suites);
+  const judged = request.measure === undefined ? findJudgedMeasures(nights) : new Map();
   const { points, label } = await withDatabase(file, async (database) => {
     await prepareSchema(database, file);
     await ingestSuites(database, suites, say, signal);
@@ -63,7 +64,7 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   if (wanted.every(({ value }) => value === null)) {
     throw new UsageError(`none of these runs has a value for ${measure}`);
   }
-  const lastNights = compareLastNights(suites, isWanted);
+  const lastNights = compareLastNights(nights, isWanted);
   const worse = lastNights === undefined ? '' : formatLastNights(lastNights);
   const series = groupIntoSeries(wanted);
   const ofTeam = nameJudgedOutages(series, judged);

@@ -8,6 +8,7 @@ import { trend } from '../../../src/entry/commands/trend.ts';
 import { writeHistory } from '../../features/load/load-history.ts';
 import { ask, resultsOf, writeNight } from '../../judge/analysis/trend/nights.ts';
 import { literalRun } from '../../judge/results/literal-results.ts';
+import { redNight } from '../../reports/team-nights.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 let root: string;
@@ -212,4 +213,16 @@ test('runs with another pipeline are another series', async () => {
   await call('kill-leader');
   expect(printed()[0]).toContain('kraft 3.9.2, pipeline: none\n');
   expect(printed()[0]).toContain('kraft 3.9.2, pipeline: streams\n');
+});
+
+test("shows a team the longest judged outage, and the probe's only on request", async () => {
+  writeNight(join(results, 'team'), 23, redNight.results);
+  writeNight(join(results, 'other'), 24, resultsOf(24, [{ longestMs: 8_000 }]));
+  await call();
+  await call(undefined, { measure: 'produce.longestMs' });
+  const [judged, ofProbe] = printed();
+  expect(judged).toMatch(/^longest outage of Kafka, your clients or your service\nfor experiments without/);
+  expect(judged).toMatch(/service-crashes .* 10.5 s/);
+  expect(judged).toMatch(/kill-leader .* 8.0 s/);
+  expect(ofProbe).toMatch(/service-crashes .* 0 ms/);
 });

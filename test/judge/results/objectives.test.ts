@@ -13,6 +13,7 @@ import { readResults } from '../../../src/judge/results/read-results.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
 import { listWorsened } from '../../../src/reports/compare/worsened.ts';
 import { answerObjectives } from '../../../src/reports/objectives/answer.ts';
+import { answerNight } from '../../../src/reports/objectives/night.ts';
 import { summaryMd } from '../../../src/reports/suite/summary-md.ts';
 import { literalResult, literalResults, literalRun } from './literal-results.ts';
 
@@ -154,6 +155,29 @@ test('a newly accepted topic does not excuse a longer outage', () => {
   const limit = { maxOutageMs: 30_000 };
   const tonight = judge(28_000, withTopics({}), { ...limit, ...accept({ topics: ['audit'] }) });
   expect(isWorse(compare(judge(9_700, {}, limit), tonight))).toBe(true);
+});
+
+test('an acceptance for slow clients raises neither the limit nor the baseline of Kafka', () => {
+  const groups = { kafkajs: literalRun({}, 60_000).produce } as Run['groups'];
+  const slow = (kafkaMs: number) =>
+    judge(kafkaMs, { groups }, { clients: ['kafkajs'], ...accept({ maxOutageMs: 70_000, of: ['clients'] }) });
+  expect([9_000, 40_000].map((ms) => slow(ms).outcome)).toEqual(['passed', 'failed']);
+  expect([5_000, 14_000].map((ms) => isWorse(compare(judge(5_000), slow(ms))))).toEqual([false, true]);
+});
+
+test('an acceptance that names nobody covers Kafka too, and the answer says so', () => {
+  const explain = (of?: ['kafka']) =>
+    answerNight(night(judge(40_000, {}, accept({ maxOutageMs: 70_000, of }))))!.rows[0]!.reasons;
+  expect(explain()).toEqual(['accepted: known', expect.stringContaining('Kafka itself needed')]);
+  expect(explain(['kafka'])).toEqual(['accepted: known']);
+});
+
+test('a night within its objectives has a red headline if it got worse', () => {
+  const tonight = night(judge(14_000));
+  expect(answerNight(tonight, compareFolders(night(judge(5_000)), tonight))).toMatchObject({
+    outcome: 'failed',
+    headline: expect.stringMatching(/^Worse than before: .*14.0 s instead of 5.0 s/),
+  });
 });
 
 test('a known loss that grows is worse', () => {

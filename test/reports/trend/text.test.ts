@@ -4,7 +4,9 @@ import { drawBar, drawSparkline, formatTrend, formatTrends } from '../../../src/
 import { point } from '../../judge/analysis/trend/nights.ts';
 
 const inFull = (...points: TrendPoint[]) =>
-  formatTrend(groupIntoSeries(points), 'produce.longestMs', 'writes unavailable').split('\n');
+  formatTrend(groupIntoSeries(points), 'produce.longestMs', 'writes unavailable (produce.longestMs)').split(
+    '\n',
+  );
 
 test('shows the nights of an experiment for each series', () => {
   const set = { settings: 'broker:broker.session.timeout.ms=4000 topic:min.insync.replicas=2' };
@@ -68,7 +70,9 @@ test('shows all experiments with one line for each series', () => {
     point(25, 8_000, { outcome: 'failed' }),
     point(25, 600, { experiment: 'stop-leader', mode: 'zk' }),
   ]);
-  expect(formatTrends(all, 'produce.longestMs', 'writes unavailable').split('\n')).toEqual([
+  expect(
+    formatTrends(all, 'produce.longestMs', 'writes unavailable (produce.longestMs)').split('\n'),
+  ).toEqual([
     'writes unavailable (produce.longestMs)',
     'last: the most recent night; before: the median of the earlier nights',
     '',

@@ -70,7 +70,9 @@ function readIntactRuns(folder: string, suite: Results): { results: Result[]; er
 }
 
 /** For each readable folder: when its night began, and the list of its runs. */
-export function readNights(folders: readonly string[]): Map<string, { night: string; listed: Results }> {
+export type SuitesByFolder = Map<string, { night: string; listed: Results }>;
+
+export function readNights(folders: readonly string[]): SuitesByFolder {
   const suites = folders.flatMap((folder) => {
     const suite = unlessDamaged(() => readResultList(folder));
     return suite === undefined ? [] : { ...suite, folder };

@@ -4,14 +4,14 @@ import { listJudgedOutages } from '../../results/objectives/limits.ts';
 import { filterConclusive } from '../../results/outcomes.ts';
 import { readRun } from '../../results/read-results.ts';
 import { unlessDamaged } from '../../results/stored-file.ts';
-import { readNights } from './ingest.ts';
+import type { SuitesByFolder } from './ingest.ts';
 
 /**
  * The newest run of an experiment decides for all of its nights, so that they stay comparable.
  * @returns the measures of each experiment that has objectives
  */
-export function findJudgedMeasures(folders: readonly string[]): Map<string, Measure[]> {
-  const oldestFirst = [...readNights(folders)].sort(([, a], [, b]) => a.night.localeCompare(b.night));
+export function findJudgedMeasures(suites: SuitesByFolder): Map<string, Measure[]> {
+  const oldestFirst = [...suites].sort(([, a], [, b]) => a.night.localeCompare(b.night));
   const newest = new Map(
     oldestFirst.flatMap(([folder, { listed }]) =>
       filterConclusive(listed.results).map((result) => [result.experiment, { folder, result }]),

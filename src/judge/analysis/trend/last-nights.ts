@@ -10,7 +10,7 @@ import { type ComparedFolders, compareFolders } from '../compare/compare.ts';
 import { keptNights } from '../gate/baseline.ts';
 import { readStoredBaseline } from '../gate/baseline-file.ts';
 import { buildBaseline } from '../gate/read-baseline.ts';
-import { readNights } from './ingest.ts';
+import type { SuitesByFolder } from './ingest.ts';
 
 export interface LastNights {
   /** When the nights began. */
@@ -19,15 +19,11 @@ export interface LastNights {
   compared: ComparedFolders;
 }
 
-/**
- * @param folders of suites
- * @returns undefined unless an earlier night has an experiment of the last one, and both can be read
- */
+/** @returns undefined unless an earlier night has an experiment of the last one, and both can be read */
 export function compareLastNights(
-  folders: readonly string[],
+  suites: SuitesByFolder,
   isWanted: (result: Result) => boolean,
 ): LastNights | undefined {
-  const suites = readNights(folders);
   const listOf = (folder: string) => suites.get(folder)!.listed;
   const nights = Map.groupBy(suites, ([, { night }]) => night);
   const foldersOf = (night: string) => nights.get(night)!.map(([folder]) => folder);

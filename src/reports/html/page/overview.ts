@@ -152,7 +152,7 @@ function legend({ results }: PageData): HTMLElement {
     h('summary', 'Each bar shows the longest time for which the probe could not write to a partition.'),
     aside(
       'The outage lasted at least to the end of the solid part, and at most to the end of the pale part. The thin line is the predicted maximum. ',
-      '“≥” means that the outage had not ended when the run ended.',
+      '“≥” means that the outage had not ended when the run ended. After a switch to a standby cluster, the bar shows the time until clients resumed there.',
     ),
     hasRepeats &&
       aside(

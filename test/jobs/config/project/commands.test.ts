@@ -201,6 +201,13 @@ test('a watch lists the parts of the project that it does not check', async () =
   expect(notChecked!.map(({ subject }) => subject)).toEqual(['your service', 'your client settings']);
 });
 
+test('an acceptance reaches the plan with the parties that it names', async () => {
+  const yaml = 'max-outage: 15s\naccept: { all: { max-outage: 70s, of: [clients, service], why: slow } }';
+  expect(JSON.stringify(await execute('run broker-hangs --dry-run', yaml))).toContain(
+    'no outage of clients or service',
+  );
+});
+
 test('an accepted internal topic does not block an upgrade', async () => {
   const files = { 'server.properties': 'offsets.topic.replication.factor=2\nmin.insync.replicas=2' };
   const yaml = 'kafka: 3.9.2\nbroker-config: server.properties\n';

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { compare } from '../../../../src/entry/commands/compare.ts';
 import { report } from '../../../../src/entry/commands/report.ts';
 import { readGate } from '../../../../src/jobs/session/gate-options.ts';
 import { openSession } from '../../../../src/jobs/session/session.ts';
@@ -111,6 +112,29 @@ test('an outlier is not red, and does not hide the next regression', async () =>
   await night([30, 9], { set: ['broker:num.io.threads=4'] });
   expect(await night([14, 14])).toMatchObject(red());
   expect(await night([9])).toMatchObject(green());
+});
+
+test('a regression of 50 % is found on the second night, also if the first was rather long', async () => {
+  await night([10]);
+  expect(await night([13.2, 13.5])).toMatchObject(red());
+});
+
+test('a red night is named as left out, and its fix is shown once', async () => {
+  const { expectations } = failing('a');
+  const slow = outage(102, { outcome: 'failed', expectations });
+  const first = await night([slow, slow]);
+  const unclear = outage(9, { outcome: 'inconclusive' });
+  await night([unclear, unclear]);
+  const fixed = await night([17]);
+  const better = 'Better: kill-leader kraft: writes unavailable 17.0 s instead of 102 s';
+  const leftOut = 'Left out of the baseline (failed, and not accepted): 2 earlier runs';
+  for (const line of [better, leftOut, '(inconclusive): 1 earlier run of kill-leader'])
+    expect(fixed.text).toContain(line);
+  expect((await night([17])).text).toBe('Nothing got worse in 1 experiment.');
+
+  await compare({ base: first.out, head: fixed.out }, terminalOf());
+  for (const line of [better, leftOut])
+    expect(process.stdout.write).toHaveBeenLastCalledWith(expect.stringContaining(line));
 });
 
 test('a better setting becomes the new standard', async () => {
