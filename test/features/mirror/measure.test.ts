@@ -123,3 +123,10 @@ test('lost records break a guarantee, unless the switch was sudden', () => {
       .role;
   expect([findRole(true), findRole(false)]).toEqual(['guarantee', undefined]);
 });
+
+test('a setting that only topics have is not advised for brokers', () => {
+  const differences = [{ name: 'message.timestamp.type', primary: 'LogAppendTime', standby: 'CreateTime' }];
+  expect(listCauses(lostRegion({ differences }).end()).map(({ advice }) => advice)).toContain(
+    'Set message.timestamp.type=LogAppendTime on the topic in the standby cluster.',
+  );
+});

@@ -85,7 +85,8 @@ function constrainProducers(
   const firstBackoffMs = setting('producer', 'retry.backoff.ms', 100)(situation).current;
   const retries: Constraint = {
     find: setting('producer', 'retries', 2 ** 31 - 1),
-    atLeast: Math.ceil(outageMs / Math.max(1, Math.min(firstBackoffMs, producerBackoff))),
+    // All libraries read this name, so the value must also suit the shortest default backoff.
+    atLeast: Math.ceil(outageMs / Math.max(1, Math.min(100, firstBackoffMs, producerBackoff))),
     gain,
     cost,
     risk: findRetryRisk(situation),

@@ -86,9 +86,10 @@ const findBest = (state: State, group: Group): number =>
 
 function assign(state: State, group: Group, value: number): State {
   const next = [...state];
-  for (const slot of group) {
-    const { index, timeout, found } = slot;
-    const atLeast = isKept(slot) ? found.current : 0;
+  // The same line can be far from the default of only one library.
+  const kept = group.filter(isKept).map(({ found }) => found.current);
+  for (const { index, timeout, found } of group) {
+    const atLeast = kept.includes(found.current) ? found.current : 0;
     const atMost = timeout.raised === undefined ? found.current : Infinity;
     next[index] = { ...next[index]!, [timeout.id]: Math.min(atMost, Math.max(atLeast, value)) };
   }

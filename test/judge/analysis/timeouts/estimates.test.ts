@@ -63,3 +63,15 @@ test('no client or service of the stored night has an outage above its estimate'
   }
   expect(checked.size).toBe(7);
 });
+
+test("a transaction waits for the brokers' request timeout, and then for that of its producer", () => {
+  const set = [
+    'producer:request.timeout.ms=12000',
+    'consumer:request.timeout.ms=12000',
+    'producer:metadata.max.age.ms=5000',
+  ];
+  const outages = estimate({ dir: [], expect: 'exactly-once', set });
+  expect(
+    outages.find(({ failure }) => failure.title.endsWith('hangs in a transaction'))!.currentMs,
+  ).toBeGreaterThan(30_000 + 10_000 + 12_000);
+});
