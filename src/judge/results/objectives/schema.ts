@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { matchPatterns } from '../../../base/text/patterns.ts';
+import { allParties } from '../../../features/feature.ts';
 import { teamTraits } from './team-traits.ts';
 
 const limits = {
@@ -11,6 +12,7 @@ const limits = {
 
 const acceptance = z.object({
   ...limits,
+  of: z.array(z.enum(allParties)).optional().describe('Whose outages maxOutageMs covers; missing for all'),
   topics: z.array(z.string()).readonly().describe('Names or patterns of topics that may be unavailable'),
   why: z.string().describe('Why the team accepts the weakness'),
   isGeneral: z
