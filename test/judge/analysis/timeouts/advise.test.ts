@@ -69,8 +69,7 @@ const print = (team: Team): string =>
   formatAdvice(adviseTeam(team), { maxOutageMs: team.maxOutageMs, syntax: plainSyntax, lacksReplicas: false })
     .join(' ')
     .replaceAll(/\s+/g, ' ');
-const forAllTeams = (check: (team: Team) => void): void =>
-  fc.assert(fc.property(teams, check), { numRuns: Number(process.env.N ?? 100) });
+const forAllTeams = (check: (team: Team) => void): void => fc.assert(fc.property(teams, check));
 
 test('advice that is applied gives the promised outages, and asking again changes nothing', () =>
   forAllTeams((team) => {
