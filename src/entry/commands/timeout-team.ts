@@ -78,5 +78,6 @@ function findServiceSoftware(service: string, since: string | undefined, say: Sa
     say(`according to ${folder}, your service uses ${[...names].join(' and ')}`);
     return [...names];
   }
+  say(`no run in ${since ?? 'results/'} shows the client library of your service`);
   return undefined;
 }

@@ -195,10 +195,8 @@ describe('a stall', () => {
     },
   );
 
-  test('for a long session gets broker settings that Kafka accepts together', () => {
-    expect(explainCause({ kind: 'long-session' }).advice).toMatch(
-      /group\.consumer\.session\.timeout\.ms=(\d+) and group\.consumer\.min\.session\.timeout\.ms=\1 /,
-    );
+  test('for a long session gets no fixed values, which recommend would contradict', () => {
+    expect(explainCause({ kind: 'long-session' }).advice).toMatch(/^[^=]*"recommend"[^=]*$/);
   });
 
   test('of a member that drops out and returns points to a slow handler, unless its instance was frozen', () => {

@@ -144,6 +144,7 @@ describe('a configuration of Amazon MSK', () => {
   test.each([btoa(properties), properties])('is read from %j', (text) => {
     expect(readRevision(text)).toEqual({
       isPartial: true,
+      isManaged: true,
       settings: { 'num.partitions': '4', 'num.io.threads': '16' },
       notes: [expect.stringContaining("neither MSK's own defaults")],
     });

@@ -52,6 +52,7 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   client: ['kafkajs'],
   'service-client': ['librdkafka', service],
   'advice-for': ['clients'],
+  since: ['nights', service],
   acks: [1],
   'interval-ms': [70],
   load: ['2MB/s'],
