@@ -52,7 +52,10 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
   process.stdout.write(text);
   if (out !== undefined)
     writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${stripVTControlCharacters(text)}\`\`\`\n`);
-  const isReached = advice.every(isMet) && !lacksReplicas && listMissedRisks(assessment).length === 0;
+  const isReached =
+    advice.every(isMet) &&
+    !(lacksReplicas && assessment.isJudged) &&
+    listMissedRisks(assessment).length === 0;
   return isReached || maxOutage === undefined ? exitStatus.passed : exitStatus.failed;
 }
 

@@ -251,7 +251,8 @@ test.each([1, 2])('a shorter lag time needs a warning only with a low min ISR: %
 test('a crash that blocks writes until the broker is back gets no estimate', async () => {
   const { prose, status } = await ask('broker', 'default.replication.factor=3\nmin.insync.replicas=3');
   expect(prose).toContain('a broker crashes until it is back until it is back');
-  expect(status).toBe(1);
+  // Without a project file, risks do not change the exit status.
+  expect(status).toBe(0);
 });
 
 test('a raised poll interval is kept, and counts in a rebalance', async () => {
