@@ -20,7 +20,7 @@ import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
 import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
 import { copyMasked } from '../../judge/results/copy-masked.ts';
 import { formatOutcomeCounts, getFinalResults } from '../../judge/results/outcomes.ts';
-import { applyCommand, patchName } from '../../judge/results/patch.ts';
+import { patchName } from '../../judge/results/patch.ts';
 import { findSuites, mergeResults, readResults } from '../../judge/results/read-results.ts';
 import { type Result, type Results, serializeSuite } from '../../judge/results/results.ts';
 import { listMissedRisks } from '../../judge/results/risks.ts';
@@ -163,7 +163,7 @@ export function printTotals(
   const lines = [
     ...(missed.length > 0 ? [`  Risks   ${shortenList(missed.join(', '), 3)} (see above)`] : []),
     ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}${worse}`] : []),
-    ...(suite.patched ? [`  Patch   ${formatCommand([...applyCommand, join(path, patchName)])}`] : []),
+    ...(suite.patched ? [`  Patch   ${formatCommand(['git', 'apply', join(path, patchName)])}`] : []),
     hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
     ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),
   ];

@@ -26,9 +26,10 @@ export function createDiff(edit: FileEdit): Buffer | undefined {
     .map((editor) => mark + editor(text.slice(mark.length)))
     .find((each) => each !== text && isAccepted(edit, each));
   if (edited === undefined) return undefined;
-  // Results are shared, and a line of context could have a password.
-  const options = { context: 0, maxEditLength: maxChangedLines, headerOptions: FILE_HEADERS_ONLY };
+
+  const options = { context: 1, maxEditLength: maxChangedLines, headerOptions: FILE_HEADERS_ONLY };
   const diff = createTwoFilesPatch(`a/${name}`, `b/${name}`, text, edited, undefined, undefined, options);
+  // Results are shared, and a line of context can have a password.
   return diff !== undefined && maskText(diff) === diff ? Buffer.from(diff, encoding) : undefined;
 }
 

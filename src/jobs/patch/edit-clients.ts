@@ -1,13 +1,14 @@
 /** Changes the file of `--client-config`. */
 
-import { editProperties } from '../../base/text/edit-properties.ts';
-import type { YamlValues } from '../../base/text/edit-yaml.ts';
-import { editYaml } from '../../base/text/edit-yaml.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';
 import type { ClientFile, ClientTraits } from '../../kafka/access/client-settings.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import { getChangeKey } from '../../reports/objectives/setting-lines.ts';
 import type { SettingChange } from '../../reports/timeouts/remedy.ts';
+import { shortenPath } from '../session/results-folder.ts';
+import { editProperties } from './edit-properties.ts';
+import type { YamlValues } from './edit-yaml.ts';
+import { editYaml } from './edit-yaml.ts';
 import { collectValues, type FileEdit } from './file-edit.ts';
 
 type ClientChange = SettingChange & { target: 'producer' | 'consumer' };
@@ -32,27 +33,47 @@ export function editClients(
     path,
     isCopy: false,
     covers: own.map((change) => (change === safeAcks ? 'weak-acks' : getChangeKey(change))),
+    caution:
+      file.format === 'plain'
+        ? undefined
+        : `Check that no profile or environment variable of production overrides the new values in ${shortenPath(path)}.`,
     editors: [(text) => (isYaml(text, path) ? editTree(text, places) : editLines(text, places))],
     isCorrect(text) {
       const { settings } = readClientFile(path, undefined, { text, isUnmarkedUtf8: false });
+      const read = (target: string, name: string): string | undefined =>
+        settings[`${target}.${name}`] ?? settings[name];
       const isSet = ({ target, name }: ClientChange): boolean =>
         own.some(
-          (each) => each.name === name && each.value === (settings[`${target}.${name}`] ?? settings[name]),
+          (each) =>
+            each.name === name && each.value === (read(target, name) ?? read(target, spell(name, file))),
         );
       const isKept = ([name, value]: [string, string]): boolean =>
-        settings[name] === value || own.some((each) => name.endsWith(each.name));
+        settings[name] === value ||
+        own.some((each) => name.endsWith(each.name) || name.endsWith(spell(each.name, file)));
       return own.every(isSet) && Object.entries(file.settings).every(isKept);
     },
   };
 }
 
+/** librdkafka has two names for these settings, and uses the one that is set last. */
+const synonyms = [
+  ['acks', 'request.required.acks'],
+  ['delivery.timeout.ms', 'message.timeout.ms'],
+  ['retries', 'message.send.max.retries'],
+];
+
+function spell(name: string, { library, names }: ClientFile): string {
+  const candidates = library?.name === 'java' ? [] : synonyms.find((pair) => pair.includes(name));
+  return candidates?.find((each) => names.includes(each) || names.includes(`producer.${each}`)) ?? name;
+}
+
 /** The keys that lead to a setting. Only Spring has more than one. */
 function locate(
   { target, name }: ClientChange,
-  { format }: ClientFile,
+  file: ClientFile,
   { isStreams, prefixes }: ClientTraits,
 ): string[] {
-  if (format !== 'spring') return [prefixes[target] + name];
+  if (file.format !== 'spring') return [prefixes[target] + spell(name, file)];
   if (name === 'acks' && !isStreams) return ['spring', 'kafka', target, name];
   return ['spring', 'kafka', isStreams ? 'streams' : target, 'properties', prefixes[target] + name];
 }

@@ -1,14 +1,14 @@
 /** Changes the file of `--topics`, so that it has none of the risks. */
 import { isDeepStrictEqual } from 'node:util';
 import type { YAMLMap } from 'yaml';
-import type { YamlValues } from '../../base/text/edit-yaml.ts';
-import { editYaml } from '../../base/text/edit-yaml.ts';
 import { readDescribedPartitions } from '../../kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readTopics } from '../../kafka/setup/topics-file.ts';
 import { namePartition } from '../risks/impacts.ts';
 import type { FoundRisk, TopicChange } from '../risks/rule.ts';
 import { getNames } from '../risks/rule.ts';
+import type { YamlValues } from './edit-yaml.ts';
+import { editYaml } from './edit-yaml.ts';
 import type { FileEdit } from './file-edit.ts';
 
 export function editTopics(path: string, files: SetupFiles, risks: readonly FoundRisk[]): FileEdit {
@@ -23,7 +23,10 @@ export function editTopics(path: string, files: SetupFiles, risks: readonly Foun
     ),
   );
   const moved = new Map(
-    own.flatMap(({ reassigned = [] }) => reassigned).map((each) => [namePartition(each), each.replicas]),
+    own
+      .toReversed()
+      .flatMap(({ reassigned = [] }) => reassigned)
+      .map((each) => [namePartition(each), each.replicas]),
   );
   const wanted = topics.map((topic) => {
     const change = changes.get(topic.name);
@@ -84,10 +87,11 @@ function chooseValues(map: YAMLMap, changes: ReadonlyMap<unknown, TopicChange>):
   const change = changes.get(
     isResource ? (map.getIn(['spec', 'topicName']) ?? map.getIn(['metadata', 'name'])) : map.get('name'),
   );
-  if (change === undefined) return undefined;
+  // The Topic Operator may refuse the new replicas. The higher minimum alone would then stop all writes.
+  if (change === undefined || (isResource && change.replicationFactor)) return undefined;
   const { replicationFactor, minIsr } = change;
   const values = {
-    ...(replicationFactor && { [isResource ? 'replicas' : 'replicationFactor']: String(replicationFactor) }),
+    ...(replicationFactor && { replicationFactor: String(replicationFactor) }),
     config: { 'min.insync.replicas': String(minIsr) },
   };
   return isResource ? { spec: values } : values;

@@ -10,7 +10,7 @@ export interface FileEdit extends PatchedFile {
 
 export type Values = Record<string, string>;
 
-/** Producers and consumers can share a line, and so can brokers and controllers. The longer timeout is safe. */
+/** If producers and consumers share a line, it gets the longer timeout. */
 export function collectValues(entries: readonly (readonly [name: string, value: string])[]): Values {
   const values: Values = {};
   for (const [name, value] of entries) if (!(Number(values[name]) > Number(value))) values[name] = value;

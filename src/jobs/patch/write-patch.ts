@@ -37,7 +37,8 @@ export function writePatch(
     return diff === undefined ? [] : { ...edit, diff };
   });
   if (parts.length > 0) writeFileSync(join(folder, patchName), Buffer.concat(parts.map(({ diff }) => diff)));
-  return parts.map(({ path, isCopy, covers }) => ({
+  return parts.map(({ path, isCopy, covers, caution }) => ({
+    ...(caution && { caution }),
     path: shortenPath(path),
     isCopy: isCopy || findOrigin(path) !== undefined,
     covers: [...new Set(covers)],

@@ -7,11 +7,13 @@ import { UsageError } from '../../base/errors.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { readMirrorFlows } from '../../features/mirror/run/config-file.ts';
+import type { Gap } from '../../features/statement.ts';
 import type { Assessment, RiskName } from '../../judge/results/risks.ts';
 import { riskNames } from '../../judge/results/risks.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
+import { listIgnoredByStrimzi } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
 import type { Acceptance, Project } from '../config/project/project.ts';
 import { inspectBasis } from './basis.ts';
@@ -96,8 +98,19 @@ export function assessRisks(
     // Without a project file, a script that names an experiment asks only about that experiment.
     isJudged: project !== undefined || options.suite === 'essentials',
     basis,
-    notChecked: [...gaps, ...(files.origin?.notChecked ?? []), ...listUnknowns(setup)],
+    notChecked: [
+      ...gaps,
+      ...(files.origin?.notChecked ?? []),
+      ...listUnknowns(setup),
+      ...listOperatorGaps(files),
+    ],
   };
+}
+
+function listOperatorGaps({ brokerConfig }: SetupFiles): Gap[] {
+  const names = listIgnoredByStrimzi(brokerConfig?.cluster, Object.keys(brokerConfig?.settings ?? {}));
+  const subject = `whether production uses your ${names.join(' and ')}`;
+  return names.length === 0 ? [] : [{ subject, reason: 'Strimzi ignores such settings before version 0.48' }];
 }
 
 /** The options with which another command gets the same setup. */

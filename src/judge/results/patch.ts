@@ -2,8 +2,6 @@
 import { z } from 'zod';
 
 export const patchName = 'changes.patch';
-/** The patch has no lines of context. */
-export const applyCommand = ['git', 'apply', '--unidiff-zero'];
 
 export const patchedFile = z.object({
   path: z.string(),
@@ -11,5 +9,7 @@ export const patchedFile = z.object({
   isCopy: z.boolean(),
   /** The names of the risks and the keys of the settings that the patch handles in this file. */
   covers: z.array(z.string()),
+  /** Why the changed file may not be enough for production, as a sentence. */
+  caution: z.string().optional(),
 });
 export type PatchedFile = z.output<typeof patchedFile>;

@@ -32,13 +32,15 @@ export function findClientTraits({ names, prefixes }: PropertiesFile, isOfSpring
   const isStreams = isOfSpring
     ? !hasPrefixes && names.some((name) => name.startsWith('streams.'))
     : names.includes('application.id');
+  // Without a prefix, a setting configures the worker itself, and not the clients of its tasks.
+  const isConnectWorker = names.some((name) => name.startsWith('offset.storage.'));
   const main = names.some((name) => name.includes('main.consumer.')) ? 'main.' : '';
   return {
     isStreams,
     hasTransactionalId: names.some((name) => name.endsWith('transactional.id')),
     prefixes:
       prefixes ??
-      (isStreams || (hasPrefixes && !isOfSpring)
+      (isStreams || isConnectWorker || (hasPrefixes && !isOfSpring)
         ? { producer: 'producer.', consumer: `${main}consumer.` }
         : { producer: '', consumer: '' }),
   };

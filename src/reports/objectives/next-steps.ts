@@ -2,7 +2,7 @@
 
 import { programName } from '../../base/program-name.ts';
 import type { PatchedFile } from '../../judge/results/patch.ts';
-import { applyCommand, patchName } from '../../judge/results/patch.ts';
+import { patchName } from '../../judge/results/patch.ts';
 import type { AnswerCause } from './causes.ts';
 import { findPatchedPath, getChangeKey } from './setting-lines.ts';
 
@@ -18,9 +18,10 @@ export function listNextSteps(
   );
   return [
     patched.length > 0 &&
-      `${patchName} makes the changes in ${listPaths(patched)}. Apply it with "${applyCommand.join(' ')}".`,
+      `${patchName} makes the changes in ${listPaths(patched)}. Apply it with "git apply".`,
     copies.length > 0 &&
       `Editing ${listPaths(copies)} changes only the test cluster. Production must change too.`,
+    ...patched.map(({ caution }) => caution),
     ofService && `If your service does not read ${ofService}, give it these settings too.`,
     causes.some(({ kind }) => kind === 'outage') &&
       `To see what shorter timeouts cost: ${programName} recommend`,

@@ -1,4 +1,4 @@
-/** What advice cannot achieve, and what it costs. `recommend` and the answer of a night use the same words. */
+/** What advice cannot achieve, and what it costs. `recommend` and `run` use the same words. */
 import { formatDuration } from '../../base/text/words.ts';
 import type { Advice, Kept, Outage } from '../../judge/analysis/timeouts/advise.ts';
 import type { Failure } from '../../judge/analysis/timeouts/failures.ts';

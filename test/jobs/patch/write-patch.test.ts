@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { writePatch } from '../../../src/jobs/patch/write-patch.ts';
 import { assessRisks } from '../../../src/jobs/risks/assess.ts';
-import { applyCommand, patchName } from '../../../src/judge/results/patch.ts';
+import { patchName } from '../../../src/judge/results/patch.ts';
 import { isOpenRisk } from '../../../src/judge/results/risks.ts';
 import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
 import { listSettingLines } from '../../../src/reports/objectives/setting-lines.ts';
@@ -19,7 +19,7 @@ const changes: SettingChange[] = [
   { target: 'consumer', library: 'librdkafka', name: 'socket.timeout.ms', value: '8000' },
 ];
 
-function patch(option: string, name: string, text: string, overrides = {}) {
+function patch(option: string, name: string, text: string, overrides = {}, wanted = changes) {
   const cwd = createFolder({ [name]: text });
   const spy = vi.spyOn(process, 'cwd').mockReturnValue(cwd);
   onTestFinished(() => spy.mockRestore());
@@ -28,9 +28,13 @@ function patch(option: string, name: string, text: string, overrides = {}) {
     const files = readSetup(paths, () => {});
     return { files, risks: assessRisks('run', files, paths).risks.filter(isOpenRisk) };
   };
-  const patched = writePatch(cwd, changes, { ...read(), paths, overrides, clients: ['java'] });
+  const patched = writePatch(cwd, wanted, { ...read(), paths, overrides, clients: ['java'] });
   const diff = existsSync(join(cwd, patchName)) ? readFileSync(join(cwd, patchName), 'utf8') : '';
-  if (diff !== '') execFileSync('git', [...applyCommand.slice(1), patchName], { cwd, stdio: 'pipe' });
+  const apply = () => execFileSync('git', ['apply', patchName], { cwd, stdio: 'pipe' });
+  if (diff !== '') {
+    apply();
+    expect(apply).toThrow('does not apply');
+  }
   return { patched, diff, after: readFileSync(join(cwd, name), 'utf8'), risks: read().risks };
 }
 
@@ -52,7 +56,7 @@ const cases = [
   [
     'brokerConfig',
     'server.properties',
-    '#replica.lag.time.max.ms=1\nnum.io.threads=8«|\nreplica.lag.time.max.ms=7000\n»',
+    '#replica.lag.time.max.ms=1\n«|replica.lag.time.max.ms=7000\n»num.io.threads=8',
   ],
   ['brokerConfig', 'kafka.env', 'KAFKA_CFG_NUM_IO_THREADS=8\n«|KAFKA_CFG_REPLICA_LAG_TIME_MAX_MS=7000\n»'],
   [
@@ -93,6 +97,18 @@ const cases = [
     'topics.yaml',
     `${strimzi('KafkaTopic')}  partitions: 1\n  replicas: 3\n  config:\n    min.insync.replicas: "«3|2»"\n`,
   ],
+  ['brokerConfig', 'env.sh', 'export KAFKA_NUM_IO_THREADS=8\n«|export KAFKA_REPLICA_LAG_TIME_MAX_MS=7000\n»'],
+  ['clientConfig', 'client.properties', 'request.required.acks=«1|all»\nsocket.timeout.ms=«1|8000»\n'],
+  [
+    'clientConfig',
+    'connect.properties',
+    'offset.storage.topic=a\n«|producer.request.timeout.ms=9000\nconsumer.request.timeout.ms=9000\n»',
+  ],
+  [
+    'clientConfig',
+    'application.properties',
+    `spring.kafka.producer.properties[request.timeout.ms]=«1|9000»\nspring.kafka.consumer.properties.request.timeout.ms=\${WAIT:«1|9000»}\n`,
+  ],
 ] as const;
 
 test.each(cases)('changes only the listed values: %s %s (%#)', (option, name, marked) => {
@@ -107,9 +123,34 @@ test.each(cases)('changes only the listed values: %s %s (%#)', (option, name, ma
 });
 
 test('a patch never has a password of the file', () => {
-  const text = 'acks=all\nssl.truststore.password=correct-horse';
-  expect(patch('clientConfig', 'client.properties', `${text}\n`).diff).toMatch(/@@\n\+request\S+\n$/);
-  expect(patch('clientConfig', 'client.properties', text).diff).not.toContain('horse');
+  const login = 'sasl.jaas.config=Module required \\\n  password="correct-horse";\n';
+  const [apart, beside] = ['all', '1'].map(
+    (acks) =>
+      patch(
+        'clientConfig',
+        'client.properties',
+        `linger.ms=5\nacks=${acks}\n${login}ssl.key.password=correct-horse`,
+      ).diff,
+  );
+  expect(apart).toContain('+request.timeout.ms');
+  expect(apart! + beside).not.toContain('horse');
+  expect(patch('clientConfig', 'client.properties', 'acks=1\nssl.key.password=correct-horse\n').diff).toBe(
+    '',
+  );
+});
+
+test('a KafkaTopic does not get a minimum for replicas that it may never get', () => {
+  expect(
+    patch('topics', 'topics.yaml', `${strimzi('KafkaTopic')}  partitions: 1\n  replicas: 1\n`).diff,
+  ).toBe('');
+});
+
+test.each([
+  ['server.properties', 'process.roles=broker\n', "the controllers' own file"],
+  ['kafka.yaml', cases[3][2].replace(/«.*»/s, ''), 'Strimzi ignores broker.session.timeout.ms'],
+])('says that production may not take the session from %s', (name, text, caution) => {
+  const session: SettingChange = { target: 'controller', name: 'broker.session.timeout.ms', value: '5000' };
+  expect(patch('brokerConfig', name, text, {}, [session]).patched[0]!.caution).toContain(caution);
 });
 
 test('a file stays out of the patch if the change would have no effect', () => {

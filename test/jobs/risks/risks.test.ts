@@ -135,12 +135,17 @@ describe('replicas', () => {
         const { replicas: all, config } = topics.find(({ name }) => name === topic)!;
         const before = all[partition]!;
         const spare = before.length - Number(config['min.insync.replicas'] ?? 2);
+        all[partition] = replicas;
+        if (spare <= 0) {
+          expect(replicas[0]).toBe(before[0]);
+          expect(new Set(replicas.map((id: number) => racks[id - 1])).size).toBe(3);
+          continue;
+        }
         const excess = [...Map.groupBy(before, (id) => racks[id - 1]).values()].flatMap((ids) =>
           ids.slice(spare),
         );
         expect(new Set(replicas).difference(new Set(before)).size).toBe(excess.length);
         expect([replicas[0], new Set(replicas).size]).toEqual([before[0], before.length]);
-        all[partition] = replicas;
       }
       expect(
         (await assess({ 'broker-config': printBrokers(racks), topics: printTopics(topics) })).text,

@@ -42,7 +42,7 @@ function rowOf(run: Run) {
   const { rows, causes } = answerObjectives(night(run))!;
   return {
     ...rows[0]!,
-    reasons: [...causes.flatMap(({ text, details }) => [text, ...details.slice(0, -1)]), ...rows[0]!.reasons],
+    reasons: [...causes.flatMap(({ text, details }) => [text, ...details.slice(1)]), ...rows[0]!.reasons],
   };
 }
 

@@ -4,7 +4,7 @@ import { pluralize } from '../../../base/text/words.ts';
 import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import { listConcerned, listImpacts, namePartition } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
-import { addReplicas } from '../reassign.ts';
+import { addReplicas, createReassign } from '../reassign.ts';
 import type { RealSetup, Rule, Weakness } from '../rule.ts';
 import { formatSome, getNames, referTo } from '../rule.ts';
 import { reassignmentName } from './racks.ts';
@@ -76,7 +76,11 @@ function raiseReplication(topics: readonly RealTopic[], setup: RealSetup): Remed
   const partitions = setup.topics
     .flatMap((topic) => (names.has(topic.name) ? topic.partitions : []))
     .filter(({ replicas }) => replicas.length < 3);
-  const reassigned = addReplicas(partitions, 3, setup);
+  // The present replicas may share a rack.
+  const spread = createReassign(setup);
+  const reassigned = addReplicas(partitions, 3, setup).map(
+    (each) => spread({ ...each, inSync: each.replicas }, 2) ?? each,
+  );
   const isPossible = (setup.nodes.brokers ?? 3) >= 3 && reassigned.length === partitions.length;
   return {
     remedy: `reassign each partition to 3 brokers${reassigned.length > 0 ? ` (${reassignmentName})` : ''}, and then set min.insync.replicas=2`,

@@ -3,7 +3,7 @@
  * the quotes of other lines.
  */
 import { isMap, isScalar, isSeq, parseAllDocuments, stringify, type YAMLMap } from 'yaml';
-import { findLineEnd } from './edit-properties.ts';
+import { findLineEnd, replaceValue } from './edit-properties.ts';
 
 export interface YamlValues {
   [key: string]: string | YamlValues;
@@ -32,15 +32,18 @@ function listMaps(node: unknown): YAMLMap[] {
 }
 
 function merge(text: string, map: YAMLMap, values: YamlValues): Splice[] {
+  // Spring also accepts a key in brackets.
+  const findNode = (key: string): unknown => map.get(key, true) ?? map.get(`[${key}]`, true);
   const { present = [], missing } = Object.groupBy(Object.entries(values), ([key]) =>
-    map.has(key) ? 'present' : 'missing',
+    findNode(key) ? 'present' : 'missing',
   );
   const changed = present.flatMap(([key, value]): Splice[] => {
-    const node: unknown = map.get(key, true);
+    const node = findNode(key);
     if (typeof value !== 'string') return isMap(node) ? merge(text, node, value) : [];
     if (!isScalar(node) || String(node.value) === value) return [];
     const [from, to] = node.range!;
-    return [{ from, to, text: node.type === 'PLAIN' ? value : JSON.stringify(value) }];
+    const replaced = replaceValue(String(node.value), value);
+    return [{ from, to, text: node.type === 'PLAIN' ? replaced : JSON.stringify(replaced) }];
   });
   return missing === undefined ? changed : [...changed, append(text, map, Object.fromEntries(missing))];
 }
