@@ -5,14 +5,10 @@ import { basename, join, resolve } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import type { Say } from '../../base/say.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { shortenList } from '../../base/text/words.ts';
 import { reassignmentName } from '../../jobs/risks/rules/racks.ts';
-import {
-  createResultsFolder,
-  lockResultsFolder,
-  shortenPath,
-  writeInto,
-} from '../../jobs/session/results-folder.ts';
+import { createResultsFolder, lockResultsFolder, writeInto } from '../../jobs/session/results-folder.ts';
 import type { EndedSuite } from '../../jobs/session/run-and-report.ts';
 import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
 import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';

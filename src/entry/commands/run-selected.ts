@@ -5,6 +5,7 @@
 
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { readRuleFiles } from '../../features/alerts/run/rule-files.ts';
 import { chooseSeed } from '../../jobs/config/options/values.ts';
@@ -13,7 +14,6 @@ import { addUntested } from '../../jobs/risks/assign-risks.ts';
 import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
 import { askEngineForLimits } from '../../jobs/session/engine-limits.ts';
 import { readGate } from '../../jobs/session/gate-options.ts';
-import { shortenPath } from '../../jobs/session/results-folder.ts';
 import {
   type ChosenCluster,
   readRunningCluster,

@@ -6,10 +6,10 @@
 import { join } from 'node:path';
 import { exitStatus } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { readClusterFlags } from '../../jobs/config/options/cluster.ts';
 import { chooseSeed } from '../../jobs/config/options/values.ts';
 import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
-import { shortenPath } from '../../jobs/session/results-folder.ts';
 import { tryToWrite } from '../../jobs/session/run-and-report.ts';
 import { describeSession, openSession } from '../../jobs/session/session.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../jobs/session/team-setup.ts';

@@ -1,5 +1,6 @@
 /** Changes the file of `--broker-config`. */
 import { isDeepStrictEqual } from 'node:util';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
 import type { BrokerConfigFile } from '../../kafka/setup/read-setup.ts';
 import { findMode } from '../../kafka/setup/read-setup.ts';
@@ -7,7 +8,6 @@ import { listIgnoredByStrimzi } from '../../kafka/setup/strimzi/ignored-settings
 import { getChangeKey } from '../../reports/objectives/setting-lines.ts';
 import type { SettingChange } from '../../reports/timeouts/remedy.ts';
 import { getNames } from '../risks/rule.ts';
-import { shortenPath } from '../session/results-folder.ts';
 import { editProperties } from './edit-properties.ts';
 import { editYaml } from './edit-yaml.ts';
 import { collectValues, type FileEdit, type Values } from './file-edit.ts';

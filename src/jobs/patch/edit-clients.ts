@@ -1,11 +1,11 @@
 /** Changes the file of `--client-config`. */
 
+import { shortenPath } from '../../base/shorten-path.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';
 import type { ClientFile, ClientTraits } from '../../kafka/access/client-settings.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import { getChangeKey } from '../../reports/objectives/setting-lines.ts';
 import type { SettingChange } from '../../reports/timeouts/remedy.ts';
-import { shortenPath } from '../session/results-folder.ts';
 import { editProperties } from './edit-properties.ts';
 import type { YamlValues } from './edit-yaml.ts';
 import { editYaml } from './edit-yaml.ts';

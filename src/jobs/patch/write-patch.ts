@@ -1,6 +1,7 @@
 /** Writes the changes that the answer lists as a patch for the team's files. It never edits those files. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import type { PatchedFile } from '../../judge/results/patch.ts';
 import { patchName } from '../../judge/results/patch.ts';
@@ -10,7 +11,6 @@ import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { SettingChange } from '../../reports/timeouts/remedy.ts';
 import type { FoundRisk } from '../risks/rule.ts';
-import { shortenPath } from '../session/results-folder.ts';
 import { createDiff } from './create-diff.ts';
 import { editBrokers } from './edit-brokers.ts';
 import { editClients, safeAcks } from './edit-clients.ts';

@@ -1,10 +1,11 @@
 /** The folder of a suite's results. */
 import { createHash } from 'node:crypto';
 import { accessSync, constants, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/installation.ts';
 import { tryLock } from '../../base/lock.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { shortenName } from '../../judge/results/run-folder.ts';
 
 /** A locked folder: no other kafka-chaos writes to it until it is disposed, or this process ends. */
@@ -59,12 +60,6 @@ function createWritable(path: string, isNew: boolean): string {
   } catch (error) {
     throw new UsageError(`results cannot be written to ${path}: ${(error as Error).message}`);
   }
-}
-
-/** Relative, as the user would type it, if the folder is below the current one. */
-export function shortenPath(path: string): string {
-  const below = relative('', path);
-  return below.startsWith('..') ? path : below || '.';
 }
 
 /** Adds a number to the name if another suite began in the same second. */

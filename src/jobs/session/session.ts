@@ -5,6 +5,7 @@
 
 import { resolve } from 'node:path';
 import type { Say } from '../../base/say.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
 import type { ClusterFile } from '../../drivers/attached/cluster-file.ts';
 import { attachedDriver } from '../../drivers/attached/driver.ts';
 import type { DockerDriver } from '../../drivers/docker/driver.ts';
@@ -23,7 +24,7 @@ import type { PatchSetup } from '../patch/write-patch.ts';
 import type { Gate } from './gate-options.ts';
 import { prepareWorkers } from './parallel/workers.ts';
 import { type DriverRequest, prepareDriver } from './prepare-driver.ts';
-import { createResultsFolder, lockResultsFolder, refuseUsedFolder, shortenPath } from './results-folder.ts';
+import { createResultsFolder, lockResultsFolder, refuseUsedFolder } from './results-folder.ts';
 import { type EndedSuite, runAndReport } from './run-and-report.ts';
 
 export interface SessionRequest {
