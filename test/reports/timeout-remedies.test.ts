@@ -8,8 +8,10 @@ import { adviseRun } from '../../src/judge/analysis/timeouts/of-run.ts';
 import type { TeamTraits } from '../../src/judge/results/objectives/team-traits.ts';
 import type { Run } from '../../src/judge/results/run-json.ts';
 import { mergeSettings, parseSettings } from '../../src/model/cluster/settings.ts';
+import { answerObjectives } from '../../src/reports/objectives/answer.ts';
 import type { Miss, SettingChange } from '../../src/reports/objectives/misses.ts';
 import { listMisses } from '../../src/reports/objectives/misses.ts';
+import { formatAnswer } from '../../src/reports/objectives/text.ts';
 import { summarizeRun } from '../../src/reports/run/summary.ts';
 import { execute } from '../entry/commands/execute.ts';
 import { readFolder } from '../findings/stored-runs.ts';
@@ -94,4 +96,26 @@ test('with brokers that cannot change, a miss says what can be reached', () => {
   const { changes, details } = findServiceMiss(withTraits({ ...hang, serviceSoftware: undefined }, traits));
   expect(new Set(changes.map(({ target }) => target))).toEqual(new Set(['producer', 'consumer']));
   expect(details[0]).toMatch(/No set of timeouts is sure to reach 15.0 s.* You can reach 27.5 s/);
+});
+
+test('lost records, a bad topic and slow clients are one list, which ends with what to do', () => {
+  const problem = 'while one broker is down, writes to audit fail';
+  const risks = [{ name: 'too-few-replicas', failure: 'broker' as const, problem, remedy: 'add replicas' }];
+  const answer = answerObjectives({
+    results: readFolder('essentials').map((result, i) => ({ ...result, run: night[i]! })),
+    assessment: { risks, isJudged: true, basis: 'Computed from your files.', notChecked: [] },
+    patched: [{ path: 'topics.txt', isCopy: true, covers: ['too-few-replicas'] }],
+  } as never)!;
+  expect(answer.causes.map(({ kind }) => kind)).toEqual(['records', 'risk', 'outage', 'outage', 'outage']);
+  const text = formatAnswer(answer).replaceAll(/\s+/g, ' ');
+  for (const part of [
+    'enable.auto.commit=false',
+    'audit',
+    'socket.timeout.ms=',
+    'Production must change too',
+    'recommend',
+    '"accept"',
+    '--last-failed',
+  ])
+    expect(text.split(part), part).toHaveLength(2);
 });
