@@ -14,6 +14,8 @@ export interface Sides {
 /** @returns by how much chance alone can exceed the usual limit of the outage, in ms */
 export function getNaturalSpreadMs(metric: Metric, sides: Sides): number {
   if (sides.head.some((run) => run.variesByChance ?? variedByChance(run.experiment))) return Infinity;
+  // The steps decide its length, and a single output between two steps splits it into two shorter outages.
+  if (sides.head.some(({ objectives }) => objectives?.forcesOutage)) return Infinity;
   return (
     (metric.chanceMs ?? 0) +
     allowForLeadership(metric, sides) +

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { listOutages } from '../../../../src/judge/analysis/compare/measures.ts';
+import { findLongerOutage } from '../../../../src/judge/analysis/compare/usual-range.ts';
+import { readFolder } from '../../../findings/stored-runs.ts';
+
+test.each([
+  [true, 'erratic'],
+  [false, 'worse'],
+])('with forcesOutage=%s, a longer silence is %s', (forcesOutage, state) => {
+  const run = readFolder('essentials').find(({ experiment }) => experiment === 'service-dies-before-output')!
+    .run!;
+  const [before, ...head] = [14_700, 19_200, 19_900].map((silenceMs) => ({
+    ...run,
+    objectives: { ...run.objectives!, forcesOutage },
+    pipeline: { ...run.pipeline!, silenceMs },
+  }));
+  const metric = listOutages(head).find(({ measure }) => measure === 'pipeline.silenceMs')!;
+  expect(
+    findLongerOutage(metric, { base: [before!], head, hasChanged: false }, { percent: 0, ms: 0 })?.state,
+  ).toBe(state);
+});
