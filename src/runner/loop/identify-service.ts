@@ -16,7 +16,7 @@ const otherRequestsMs = 750;
 /** The runs that share a cluster ask only once for each service. */
 const identified = new WeakMap<Access, { service: string; software: string[] }>();
 
-/** @returns nothing if the service cannot be told from other clients, or the cluster existed before */
+/** @returns nothing in an existing cluster, or if other clients could be mistaken for the service */
 export async function identifyService(scene: Scene): Promise<string[]> {
   const { cluster, experiment } = scene;
   const { pipeline, app, mirror, load } = experiment.workload;
