@@ -7,6 +7,7 @@
  * FetchParams.fetchOnlyLeader is false (KIP-392; checked in 3.9 to 4.3). Only a leader with a
  * replica.selector.class may redirect to another replica.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from '@platformatic/kafka';
 import type { Admin, TopicState } from './admin.ts';
 import { chooseVersion, findVersion, type Offer, sendRequest } from './apis.ts';
@@ -78,6 +79,7 @@ const consumerReplica = -1;
 const fetchBytes = 1_048_576;
 /** Short, because other requests on the connection wait as long. */
 export const shortWaitMs = 100;
+const leaderBehindWaitMs = 25;
 
 export const canFetchFromFollowers = (offer: Offer): boolean =>
   (findVersion(offer, 'Fetch')?.version ?? 0) >= 11;
@@ -110,5 +112,8 @@ export async function fetchPage(
   const topics = [{ topicId: api.version >= firstVersionWithIds ? topicId : topic, partitions: [wanted] }];
   const level = isolationLevels[isolation];
   const [page] = await api.async(connection, maxWaitMs, 1, fetchBytes, level, 0, -1, topics, [], '');
+  // A new leader can know an older high watermark, and keeps it while the ISR is too small. It answers a
+  // fetch beyond it at once, so a reader would send a thousand requests a second.
+  if (page!.bytes.length === 0 && offset > page!.highWatermark) await sleep(leaderBehindWaitMs);
   return page!;
 }

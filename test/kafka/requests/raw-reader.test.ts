@@ -56,6 +56,17 @@ test('gives up if the record does not become visible', async () => {
   expect(await read()).toMatchObject({ outcome: 'unknown', error: { name: 'CLIENT_TIMEOUT' } });
 });
 
+test('does not flood a new leader whose high watermark is behind', async () => {
+  newest = 5;
+  let fetches = 0;
+  broker.fetchReply = () => {
+    fetches++;
+    return empty;
+  };
+  expect(await read()).toMatchObject({ outcome: 'unknown' });
+  expect(fetches).toBeLessThan(25);
+});
+
 test('does not count a damaged record as read', async () => {
   const bytes = batch(1, ['a']);
   bytes[bytes.length - 1]! ^= 1;
