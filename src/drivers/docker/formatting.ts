@@ -14,7 +14,12 @@ import type { ContainerFile } from './tar.ts';
 
 interface Formatter {
   /** @returns what the tool wrote; storage.ts puts the ids of the node into it */
-  format(node: Node, clusterId: string, context: ConfigurationContext): Promise<readonly ContainerFile[]>;
+  format(
+    node: Node,
+    clusterId: string,
+    context: ConfigurationContext,
+    image?: BootOptions['image'],
+  ): Promise<readonly ContainerFile[]>;
   /** Fails if the tool does. */
   sharedFiles: Promise<unknown>;
   /** The first voters of a dynamic quorum know the ids of each other's data directories. By node name. */
@@ -60,10 +65,11 @@ export function createFormatter(
   return {
     directoryIds,
     sharedFiles,
-    async format(node, clusterId, context) {
+    async format(node, clusterId, context, imageOfNode = image) {
       if (directoryIds.has(node.name)) return await filesOfVoters;
-      if (!separately && !node.isSpare) return await filesOfAll;
-      return await formatDataDirectory(docker, image, {
+      // The shared files have the metadata version of the image with which the cluster booted.
+      if (!separately && !node.isSpare && imageOfNode === image) return await filesOfAll;
+      return await formatDataDirectory(docker, imageOfNode, {
         node: { properties: nodeProperties(node, context), clusterId },
         users: node.isSpare ? [] : await options.users,
         options: isDynamic && node.isSpare ? [...release, '--no-initial-controllers'] : release,

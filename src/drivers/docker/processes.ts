@@ -42,7 +42,12 @@ export function createProcesses(
     clientPorts: Promise<ConfigurationContext['clientPorts']>;
     protection: Promise<Protection | undefined>;
     hosts: ReadonlyMap<string, Host>;
-    format(node: Node, clusterId: string, context: ConfigurationContext): Promise<readonly ContainerFile[]>;
+    format(
+      node: Node,
+      clusterId: string,
+      context: ConfigurationContext,
+      image: KafkaImage,
+    ): Promise<readonly ContainerFile[]>;
     /** The ids of the data directories of a dynamic quorum's first voters, by node name. */
     directoryIds?: ReadonlyMap<string, string>;
   },
@@ -63,7 +68,8 @@ export function createProcesses(
   let latestClusterId: string | undefined;
 
   /** Without a cluster id, the node keeps the files on its disk. */
-  const start = async (node: Node, clusterId?: string) => {
+  const start = async (node: Node, clusterId?: string, change?: NodeChange) => {
+    if (change !== undefined) changes.set(node.name, change);
     latestClusterId = clusterId ?? latestClusterId;
     const image = findImage(changes.get(node.name)?.kafkaVersion);
     const coordinatedBy = getCoordination(node);
@@ -79,7 +85,9 @@ export function createProcesses(
     };
     let data: ContainerFile[] = [];
     if (clusterId !== undefined) {
-      const formatted = needsFormatting(node, coordinatedBy) ? await format(node, clusterId, context) : [];
+      const formatted = needsFormatting(node, coordinatedBy)
+        ? await format(node, clusterId, context, image)
+        : [];
       data = dataFiles(node, coordinatedBy, clusterId, formatted, {
         directories: listLogDirectories(node.roles.includes('broker') ? settings : {}),
         directoryId: options.directoryIds?.get(node.name),
@@ -119,10 +127,7 @@ export function createProcesses(
     replacement: {
       identify: (node) => containerOf(node).id,
       start,
-      async join(node, change = {}) {
-        changes.set(node.name, change);
-        await start(node, latestClusterId);
-      },
+      join: (node, change = {}) => start(node, latestClusterId, change),
       async replace(node, clusterId = latestClusterId) {
         await containers.get(node.name)!.remove({ force: true, v: true });
         await clear(node);

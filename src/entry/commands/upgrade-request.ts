@@ -1,20 +1,22 @@
-/** Reads the flags of `upgrade`: a rolling upgrade, or a migration from ZooKeeper to KRaft. */
+/** Reads the flags of `upgrade`: a rolling upgrade, a migration from ZooKeeper to KRaft, or both. */
 
 import { UsageError } from '../../base/errors.ts';
 import { readClusterFlags, requireOneMode } from '../../jobs/config/options/cluster.ts';
 import { duration } from '../../jobs/config/options/values.ts';
 import { defaultPlannedOutageMs } from '../../jobs/session/team-setup.ts';
 import { readFaultIn } from '../../jobs/upgrade/rehearsal/fault-in.ts';
-import { migrationExperiment } from '../../jobs/upgrade/rehearsal/migration-experiment.ts';
+import { findBridgeVersion, migrationExperiment } from '../../jobs/upgrade/rehearsal/migration-experiment.ts';
 import {
   addBrokerSettings,
+  fitToTwoBrokers,
   upgradeExperiment,
   upgradeParts,
+  zooKeeperUpgradeParts,
 } from '../../jobs/upgrade/rehearsal/upgrade-experiment.ts';
 import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
 import { findMode, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { isReversible, migrationPhases } from '../../model/cluster/migration.ts';
-import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
+import { defaultKafkaVersion, type Mode } from '../../model/cluster/mode.ts';
 import { parseSettings, rejectReservedSettings } from '../../model/cluster/settings.ts';
 import { rollbackPoints } from '../../model/cluster/upgrade-plan.ts';
 import { compareBeforeAfter } from '../../reports/upgrade/before-after.ts';
@@ -44,9 +46,10 @@ export function readUpgrade(flags: Request<'upgrade'>, files: SetupFiles): Rehea
       '--before and --after must be used together: --before is the folder with results on the old version, and --after is the folder with results on the new version',
     );
   }
-  const isMigration = from === 'zk' || to === 'kraft';
+  const isMigration = from === 'zk' || to === 'kraft' || (`${flags.mode}` === 'zk' && needsKRaft(to));
   const read = isMigration ? readMigration : readRollingUpgrade;
-  const { request, experiment } = read(from, to, flags, { ...files, maxOutageMs });
+  const { request, experiment: usual } = read(from, to, flags, { ...files, maxOutageMs });
+  const experiment = flags.brokers === 2 ? fitToTwoBrokers(usual) : usual;
   if (flags.toImage !== undefined && request.from === request.to) {
     throw new UsageError(
       `--to-image needs a new version; specify it with ${isMigration ? '--then' : '--to'}, or remove the option`,
@@ -67,6 +70,8 @@ export function readUpgrade(flags: Request<'upgrade'>, files: SetupFiles): Rehea
     settingsAfter,
   };
 }
+
+const needsKRaft = (version: string): boolean => Number.parseInt(version, 10) >= 4;
 
 function readSettingsAfter(
   texts: readonly string[] = [],
@@ -102,13 +107,17 @@ function readRollingUpgrade(
       `--${option === 'skipBroker' ? 'skip-broker' : option} is only for a migration: --from zk --to kraft`,
     );
   }
-  const isCombined = brokerConfig && findMode(brokerConfig) === 'kraft-combined' && !needsControllers(flags);
-  const defaultMode = isCombined ? 'kraft-combined' : 'kraft';
+  const defaultMode = chooseMode(brokerConfig && findMode(brokerConfig), to, flags);
   const cluster = readClusterFlags({ mode: flags.mode ?? [defaultMode], kafka: from }, []);
   const mode = requireOneMode(cluster, 'upgrade works with one mode at a time');
-  const rollbackAfter = readRollback(flags.rollbackAfter, rollbackPoints, 'finalize');
+  if (mode === 'zk-to-kraft') throw new UsageError(`--mode ${mode}: use --from zk --to kraft`);
+  const rollbackAfter = readRollback(
+    flags.rollbackAfter,
+    rollbackPoints,
+    mode === 'zk' ? 'protocol' : 'finalize',
+  );
   const request = { from, to, mode, rollbackAfter, maxOutageMs };
-  const meanwhile = readFaults(flags.faultIn, upgradeParts);
+  const meanwhile = readFaults(flags.faultIn, mode === 'zk' ? zooKeeperUpgradeParts : upgradeParts);
   const experiment = upgradeExperiment({
     from,
     to,
@@ -118,8 +127,13 @@ function readRollingUpgrade(
     meanwhile,
     mayKeepVersion: flags.load !== undefined,
   });
-  if (mode === 'zk-to-kraft') throw new UsageError(`--mode ${mode}: use --from zk --to kraft`);
-  return { request: { ...request, mode }, experiment };
+  return { request, experiment };
+}
+
+/** Without `--mode zk`, a user may not expect a migration, so the checks of the file report that it is due. */
+function chooseMode(ofFile: Mode | undefined, to: string, flags: Request<'upgrade'>): Mode {
+  if (ofFile === undefined || needsControllers(flags)) return 'kraft';
+  return ofFile === 'zk' && needsKRaft(to) ? 'kraft' : ofFile;
 }
 
 /** Whether an option refers to separate controllers. */
@@ -132,16 +146,18 @@ function readMigration(
   flags: Request<'upgrade'>,
   { maxOutageMs, topics }: CommonOptions,
 ): Rehearsal {
-  if (from !== 'zk' || to !== 'kraft') {
+  if (to !== 'kraft' && !needsKRaft(to)) {
     throw new UsageError(
-      `--from ${from} --to ${to}: a ZooKeeper cluster must migrate to KRaft first; use --from zk --to kraft --then 4.3.1`,
+      `--from ${from} --to ${to}: to stay with ZooKeeper, use --mode zk and give your version to --from; to migrate, use --to kraft`,
     );
   }
-  if (flags.mode !== undefined)
+  if (flags.mode !== undefined && `${flags.mode}` !== 'zk')
     throw new UsageError(
       '--mode does not apply to a migration, which always goes from ZooKeeper to KRaft; remove it',
     );
-  const { kafka = defaultKafkaVersion, then } = flags;
+  const kafka = from === 'zk' ? (flags.kafka ?? defaultKafkaVersion) : from;
+  const via = findBridgeVersion(kafka);
+  const then = to === 'kraft' ? flags.then : to;
   const rollbackAfter = readRollback(flags.rollbackAfter, migrationPhases.filter(isReversible), 'finalized');
   const meanwhile = readFaults(flags.faultIn, migrationPhases);
   const skippedNodes = flags.skipBroker === undefined ? {} : { 'migration-mode': [flags.skipBroker] };
@@ -155,7 +171,8 @@ function readMigration(
   });
   const request = {
     from: kafka,
-    to: then ?? kafka,
+    ...(via && { via }),
+    to: then ?? via ?? kafka,
     mode: 'zk-to-kraft',
     rollbackAfter,
     maxOutageMs,

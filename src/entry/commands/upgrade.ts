@@ -36,6 +36,7 @@ import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
 import { mergeSettings } from '../../model/cluster/settings.ts';
 import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
 import { formatPreflight } from '../../reports/upgrade/sections/preflight.ts';
+import { formatStages } from '../../reports/upgrade/sections/procedure.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { plan } from '../../runner/suite/plan.ts';
@@ -67,6 +68,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
     notChecked: [...setup.assessment.notChecked, ...differences],
   };
   if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
+  process.stdout.write(formatStages(request));
   if (flags.dryRun) {
     const steps = describeSession(wanted, planned, cluster);
     const preview = previewConfiguration(request, { ...files, assessment });

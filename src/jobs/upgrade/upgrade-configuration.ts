@@ -45,7 +45,7 @@ interface UserConfiguration extends SetupFiles {
 export function addMetadataVersion(cluster: WantedCluster, { brokerConfig }: SetupFiles): WantedCluster {
   const { settings, kafkaVersion, modes } = cluster;
   const metadataVersion = brokerConfig?.cluster?.metadataVersion;
-  if (metadataVersion === undefined || modes.includes('zk-to-kraft')) return cluster;
+  if (metadataVersion === undefined || modes.some((mode) => mode.startsWith('zk'))) return cluster;
   if (compareVersions(getRelease(metadataVersion), getRelease(kafkaVersion)) >= 0) return cluster;
   return { ...cluster, settings: { ...settings, cluster: { metadataVersion, ...settings.cluster } } };
 }
@@ -87,7 +87,7 @@ export async function checkConfiguration(
   { docker, image, newImage }: DockerDriver & { newImage: KafkaImage },
   say: Say,
 ): Promise<{ settings: Settings; topics: TopicSpec[]; configuration: ConfigurationSummary }> {
-  const { from, to, mode } = request;
+  const { from, via, to, mode } = request;
   const openRelease = async (of: KafkaImage, kafkaVersion: string): Promise<Release> => ({
     ...(await readKnown({ docker, image: of, kafkaVersion }, original)),
     runJava: (args, file) => readJavaOutput(docker, of, args, file),
@@ -99,7 +99,10 @@ export async function checkConfiguration(
   // Throws if the files cannot be those of a cluster with the old version.
   fitSetup(original, before, brokers);
 
-  const { findings, notChecked } = await inspectSetup(original, request, { before, after }, settingsAfter);
+  const openBridge = async (version: string): Promise<Release> =>
+    version === to ? after : openRelease(await findKafkaImage(docker, { version, say }), version);
+  const releases = { before, after, ...(via && { bridge: await openBridge(via) }) };
+  const { findings, notChecked } = await inspectSetup(original, request, releases, settingsAfter);
   const files = applyFindings(original, findings);
   const { brokerConfig, topics = [] } = files;
   const written = brokerConfig?.settings ?? {};

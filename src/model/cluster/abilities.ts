@@ -331,7 +331,7 @@ export interface Replacement {
   /** Identifies the present process of a node, with its disk. */
   identify(node: Node): string;
   /** Starts a node on an empty disk, which is formatted for the cluster of this id if the node needs it. */
-  start(node: Node, clusterId: string): Promise<void>;
+  start(node: Node, clusterId: string, change?: NodeChange): Promise<void>;
   /** Starts a spare in the present cluster. */
   join(node: Node, change?: NodeChange): Promise<void>;
   /**

@@ -38,6 +38,23 @@ export const migrationPhases = [
 ] as const;
 export type MigrationPhase = (typeof migrationPhases)[number];
 
+interface Gate {
+  metric: 'ZkMigrationState' | 'MigratingZkBrokerCount';
+  value: number | 'the number of brokers';
+}
+
+/**
+ * What the active controller reports at the end of a phase. The rehearsal waits for it, and so does the
+ * printed procedure. `dual-write` has no metric: a new topic in ZooKeeper proves it.
+ */
+export const migrationGates: Readonly<Record<Exclude<MigrationPhase, 'dual-write'>, Gate>> = {
+  controllers: { metric: 'ZkMigrationState', value: 2 },
+  'migration-mode': { metric: 'MigratingZkBrokerCount', value: 'the number of brokers' },
+  copied: { metric: 'ZkMigrationState', value: 1 },
+  'kraft-brokers': { metric: 'MigratingZkBrokerCount', value: 0 },
+  finalized: { metric: 'ZkMigrationState', value: 3 },
+};
+
 /** The phases after which a rollback to ZooKeeper is possible. */
 export type ReversiblePhase = Exclude<MigrationPhase, 'finalized'>;
 

@@ -3,20 +3,24 @@
  * judgement both follow from this plan.
  */
 import { type MigrationPhase, migrationPhases, type ReversiblePhase } from './migration.ts';
-import type { Mode } from './mode.ts';
+import { getRelease, type Mode } from './mode.ts';
 
 /** As a method executes it. */
-export type Part =
+export type Part = ForwardPart | { do: 'revert'; from: ReversiblePhase };
+
+export type ForwardPart =
   | { do: 'roll'; role: 'controller' | 'broker'; kafka: string }
   | { do: 'finalize' }
-  | { do: 'migrate'; phase: MigrationPhase }
-  | { do: 'revert'; from: ReversiblePhase };
+  | { do: 'raise-protocol'; protocol: string }
+  | { do: 'migrate'; phase: MigrationPhase; kafka?: string };
 
 export interface UpgradePlan {
+  /** The upgrade that an old cluster needs before it can migrate. */
+  preparation: ForwardPart[];
   /** What is done to be undone; empty without a rehearsed rollback. */
   attempt: Part[];
   rollback: Part[];
-  final: Part[];
+  final: ForwardPart[];
 }
 
 /** A rollback can begin when all controllers have the new version, or when all nodes have it. */
@@ -38,37 +42,48 @@ export function planRollingUpgrade({
   const counts = { controllers: 1, brokers: upgrade.length };
   const attempt = rollbackAfter === undefined ? [] : upgrade.slice(0, counts[rollbackAfter]);
   return {
+    preparation: [],
     attempt,
     // The role that was upgraded last is rolled back first.
     rollback: attempt.map((part) => ({ ...part, kafka: from })).reverse(),
-    final: [...upgrade, { do: 'finalize' }],
+    final: upgradeCompletely(mode, to),
   };
 }
 
 export function planMigration({
   rollbackAfter,
+  via,
   thenUpgradeTo,
 }: {
+  /** The version of an upgrade before the migration. */
+  via?: string | undefined;
   rollbackAfter?: ReversiblePhase | undefined;
   /** The version of an upgrade after the migration. */
   thenUpgradeTo?: string | undefined;
 }): UpgradePlan {
-  const phases = migrationPhases.map((phase): Part => ({ do: 'migrate', phase }));
-  const upgrade: Part[] =
-    thenUpgradeTo === undefined ? [] : [...roll('kraft', thenUpgradeTo), { do: 'finalize' }];
+  const phases = migrationPhases.map(
+    (phase): ForwardPart => ({ do: 'migrate', phase, ...(via && phase === 'controllers' && { kafka: via }) }),
+  );
+  const upgrade = thenUpgradeTo === undefined ? [] : upgradeCompletely('kraft', thenUpgradeTo);
   return {
+    preparation: via === undefined ? [] : upgradeCompletely('zk', via),
     attempt: rollbackAfter === undefined ? [] : phases.slice(0, migrationPhases.indexOf(rollbackAfter) + 1),
     rollback: rollbackAfter === undefined ? [] : [{ do: 'revert', from: rollbackAfter }],
     final: [...phases, ...upgrade],
   };
 }
 
+const upgradeCompletely = (mode: Mode, kafka: string): ForwardPart[] => [
+  ...roll(mode, kafka),
+  mode === 'zk' ? { do: 'raise-protocol', protocol: getRelease(kafka) } : { do: 'finalize' },
+];
+
 /**
- * Controllers first, then brokers, as Kafka's documentation does it; other orders work too. In mode
- * `kraft-combined` every node is both.
+ * Controllers first, then brokers, as Kafka's documentation does it; other orders work too. Only the mode
+ * `kraft` has separate controllers.
  */
 function roll(mode: Mode, kafka: string) {
-  const roles = mode === 'kraft-combined' ? (['broker'] as const) : (['controller', 'broker'] as const);
+  const roles = mode === 'kraft' ? (['controller', 'broker'] as const) : (['broker'] as const);
   return roles.map((role) => ({ do: 'roll' as const, role, kafka }));
 }
 
@@ -77,7 +92,8 @@ function roll(mode: Mode, kafka: string) {
  */
 export type PlannedStep =
   | { what: 'roll'; node: string; kafka: string }
-  | { what: 'finalize' }
+  | { what: 'finalize'; node?: undefined }
+  | { what: 'raise-protocol'; node?: undefined }
   | { what: 'migrate'; phase: MigrationPhase; node?: string | undefined }
   | { what: 'revert'; phase: MigrationPhase; node?: undefined }
   | { what: 'revert'; phase: MigrationPhase; node: string; into: 'migration mode' | 'ZooKeeper' };
@@ -94,7 +110,7 @@ export function listSteps(
     finalized: 'controller',
   };
   const list = (part: Part): PlannedStep[][] => {
-    if (part.do === 'finalize') return [[{ what: 'finalize' }]];
+    if (part.do === 'finalize' || part.do === 'raise-protocol') return [[{ what: part.do }]];
     if (part.do === 'roll')
       return [namesOf(part.role).map((node) => ({ what: 'roll', node, kafka: part.kafka }))];
     if (part.do === 'revert') return listRollback(part.from, namesOf('broker'));

@@ -351,6 +351,7 @@ export const actionNames = [
   'churn-topics',
   'roll',
   'finalize',
+  'raise-protocol',
   'migrate',
   'revert',
   'replace',

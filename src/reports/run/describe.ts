@@ -11,6 +11,7 @@ const actionPhrases: Record<Run['actions'][number]['what'], string> = {
   'churn-topics': 'created and deleted topics',
   roll: 'upgraded the nodes',
   finalize: 'upgraded the features',
+  'raise-protocol': 'upgraded the protocol',
   migrate: 'migrated',
   replace: 'replaced a dead node',
   revert: 'rolled back',

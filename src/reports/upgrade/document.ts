@@ -40,12 +40,14 @@ export function nameRehearsal({
   request,
   endsOnOldVersion,
 }: Pick<Rehearsal, 'request' | 'endsOnOldVersion'>): string {
-  const { from, to, rollbackAfter, mode } = request;
+  const { from, via = from, to, rollbackAfter, mode } = request;
   if (mode !== 'zk-to-kraft') {
-    return `Kafka ${from} to ${to}${endsOnOldVersion ? ' and back' : ''} in ${modeNames[mode]}`;
+    return `Kafka ${from} to ${to}${endsOnOldVersion ? ' and back' : ''} ${mode === 'zk' ? 'with' : 'in'} ${modeNames[mode]}`;
   }
   const rollback = rollbackAfter === undefined ? '' : `, with a rollback after ${rollbackAfter}`;
-  return `ZooKeeper to KRaft on Kafka ${from}${rollback}${to === from ? '' : `, then to ${to}`}`;
+  const start =
+    via === from ? `ZooKeeper to KRaft on Kafka ${from}` : `Kafka ${from} to ${via}, then ZooKeeper to KRaft`;
+  return `${start}${rollback}${to === via ? '' : `, then to ${to}`}`;
 }
 
 /** "Go, Kafka 3.9.2 to 4.3.1 in KRaft". */

@@ -9,12 +9,12 @@ import type { RunPlan } from './plan.ts';
 import type { Scene } from './scene.ts';
 
 export function createStepContext(
-  { cluster, admin, topic, signal, clock, enter, emit, emitQuietly, experiment }: Scene,
+  { cluster, admin, topic, signal, clock, enter, emit, emitQuietly, experiment, settings }: Scene,
   parts: Pick<StepContext, 'view' | 'probe' | 'faults' | 'participants'>,
   { seed, objectives, topics = [] }: RunPlan,
 ): StepContext {
   return {
-    ...{ cluster, admin, topic, signal, clock, enter, emit },
+    ...{ cluster, admin, topic, signal, clock, enter, emit, settings },
     ...parts,
     libraries: nameLibraries(experiment.workload),
     ...(objectives && { maxOutageMs: getLongestAllowedMs(objectives) }),

@@ -34,7 +34,7 @@ export async function readControllerMetric(
   );
 }
 
-interface WaitOptions {
+export interface WaitOptions {
   withinMs: number;
   /** Adds the cause to the timeout error. */
   findCause?: () => Promise<string | undefined>;

@@ -4,12 +4,14 @@
  */
 
 import type { Coordination, MigrationPhase } from '../../model/cluster/migration.ts';
+import { migrationGates } from '../../model/cluster/migration.ts';
 import { waitUntilServing } from '../../model/cluster/node-start.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import {
   findMissingBrokers,
   findRefusedNode,
   verifyDualWrite,
+  type WaitOptions,
   waitForLogLine,
   waitForMetric,
 } from './migration-progress.ts';
@@ -17,6 +19,8 @@ import { restartOneByOne } from './rolling-restart.ts';
 import type { UpgradeContext } from './upgrade-context.ts';
 
 export interface MigrationPhaseOptions {
+  /** The version of the new controllers, if the cluster booted with another one. */
+  kafka?: string | undefined;
   /** Nodes that the phase does not restart, to test what happens when an operator misses one. */
   skippedNodes?: readonly string[] | undefined;
   /** How long each sign of completion may take after the restarts, in ms. */
@@ -28,21 +32,18 @@ export interface MigrationPhaseOptions {
 /** Restarts all nodes with the role; `result` says what they are after it. */
 type Restart = (role: 'broker' | 'controller', by: Coordination, result: string) => Promise<void>;
 
-/** Values of the metric ZkMigrationState. */
-const states = { preMigration: 2, migration: 1, postMigration: 3 } as const;
-
 /** @throws EnvironmentError if the phase does not complete; the cluster stays as it is then */
 export async function runMigrationPhase(
   context: UpgradeContext,
   phase: MigrationPhase,
-  { skippedNodes = [], withinMs = 60_000, onStart }: MigrationPhaseOptions = {},
+  { kafka, skippedNodes = [], withinMs = 60_000, onStart }: MigrationPhaseOptions = {},
 ): Promise<void> {
   const { cluster, recordAction } = context;
   const restart: Restart = async (role, coordinatedBy, result) => {
     const nodes = findNodes(cluster.topology, role).filter(({ name }) => !skippedNodes.includes(name));
     await restartOneByOne(context, nodes, { coordinatedBy }, { what: 'migrate', phase, result });
   };
-  if (phase === 'controllers') await startControllers(context);
+  if (phase === 'controllers') await startControllers(context, kafka);
   await onStart?.();
   const evidence = await phases[phase](context, { withinMs }, restart);
   recordAction({ what: 'migrate', phase, detail: evidence.join('; ') });
@@ -58,16 +59,15 @@ const phases: Record<
       ...limit,
       findCause: () => findRefusedNode(context),
     }),
-    await waitForMetric(context, 'ZkMigrationState', states.preMigration, limit),
+    await waitForGate(context, 'controllers', limit),
   ],
 
   async 'migration-mode'(context, limit, restart) {
     await restart('broker', 'both', 'is running in migration mode');
     const options = { ...limit, findCause: () => findMissingBrokers(context) };
-    const brokers = findNodes(context.cluster.topology, 'broker').length;
     return [
       await waitForLogLine(context, /Zk brokers are registered and ready for migration/i, options),
-      await waitForMetric(context, 'MigratingZkBrokerCount', brokers, options),
+      await waitForGate(context, 'migration-mode', options),
     ];
   },
 
@@ -75,7 +75,7 @@ const phases: Record<
     const options = { ...limit, findCause: () => findMissingBrokers(context) };
     return [
       await waitForLogLine(context, /Completed migration of metadata from ZooKeeper to KRaft/i, options),
-      await waitForMetric(context, 'ZkMigrationState', states.migration, limit),
+      await waitForGate(context, 'copied', limit),
     ];
   },
 
@@ -89,17 +89,14 @@ const phases: Record<
     const started = findNodes(context.cluster.topology, 'broker').map((node) =>
       waitForLogLine(context, /started \(kafka\.server\.KafkaRaftServer\)/, { ...limit, nodes: [node] }),
     );
-    return [
-      ...(await Promise.all(started)),
-      await waitForMetric(context, 'MigratingZkBrokerCount', 0, limit),
-    ];
+    return [...(await Promise.all(started)), await waitForGate(context, 'kraft-brokers', limit)];
   },
 
   async finalized(context, limit, restart) {
     await restart('controller', 'quorum', 'is running without ZooKeeper');
     const evidence = [
       await waitForLogLine(context, /Completing the ZK migration/, limit),
-      await waitForMetric(context, 'ZkMigrationState', states.postMigration, limit),
+      await waitForGate(context, 'finalized', limit),
     ];
     const { cluster } = context;
     for (const node of findNodes(cluster.topology, 'zookeeper')) await cluster.replacement.end(node);
@@ -107,13 +104,27 @@ const phases: Record<
   },
 };
 
+function waitForGate(
+  context: UpgradeContext,
+  phase: keyof typeof migrationGates,
+  options: WaitOptions,
+): Promise<string> {
+  const { metric, value } = migrationGates[phase];
+  const brokers = findNodes(context.cluster.topology, 'broker').length;
+  return waitForMetric(context, metric, value === 'the number of brokers' ? brokers : value, options);
+}
+
 /**
  * Starts all controllers at once: no broker depends on them yet. They join the existing cluster by its id.
  */
-async function startControllers({ cluster, admin, signal }: UpgradeContext): Promise<void> {
+async function startControllers(
+  { cluster, admin, signal }: UpgradeContext,
+  kafkaVersion?: string,
+): Promise<void> {
   const controllers = findNodes(cluster.topology, 'controller');
   const clusterId = await admin.clusterId();
-  for (const node of controllers) await cluster.replacement.start(node, clusterId);
+  for (const node of controllers)
+    await cluster.replacement.start(node, clusterId, kafkaVersion ? { kafkaVersion } : {});
   await Promise.all(
     controllers.map((node) => waitUntilServing(node, (end) => cluster.logs.follow(node, end), { signal })),
   );

@@ -1,5 +1,3 @@
-/** All kinds of steps. A new one is a file beside this one, and a line here. */
-
 export { awaitClients } from './await-clients.ts';
 export { awaitInSync } from './await-in-sync.ts';
 export { awaitLoad } from './await-load.ts';
@@ -17,6 +15,7 @@ export { inject } from './inject.ts';
 export { measureEnsemble } from './measure-ensemble.ts';
 export { measureHeap } from './measure-heap.ts';
 export { migrate } from './migrate.ts';
+export { raiseProtocol } from './raise-protocol.ts';
 export { random } from './random.ts';
 export { repeat } from './repeat.ts';
 export { replace } from './replace.ts';

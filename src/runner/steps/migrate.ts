@@ -1,10 +1,11 @@
 /** Executes a phase of a migration from ZooKeeper to KRaft. If it gets stuck, the cluster is rolled back. */
+
 import { z } from 'zod';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../model/cluster/migration.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { runMigrationPhase } from '../procedures/migration.ts';
 import { rollBackToZooKeeper } from '../procedures/rollback.ts';
-import { upgradeContext, upgradeNeeds } from './roll.ts';
+import { upgradeContext, upgradeNeeds, versionSchema } from './roll.ts';
 import { attempt, createTrouble, defineStep } from './step.ts';
 
 const descriptions: Record<MigrationPhase, string> = {
@@ -23,6 +24,9 @@ export const migrate = defineStep({
   schema: z.strictObject({
     do: z.literal('migrate'),
     phase: z.enum(migrationPhases),
+    kafka: versionSchema
+      .optional()
+      .describe('the Kafka version of the new controllers, if the brokers were upgraded first'),
     skippedNodes: z
       .array(z.string())
       .optional()
@@ -46,12 +50,13 @@ export const migrate = defineStep({
     const unknown = skippedNodes.find((name) => !topology.nodes.some((node) => node.name === name));
     return unknown === undefined ? undefined : `migrate: there is no node "${unknown}"`;
   },
+  kafkaVersion: ({ kafka }) => kafka,
   replacesProcesses: true,
   phase: 'fault',
   async execute(step, context, meanwhile) {
-    const { phase, expectStuck = false, skippedNodes, withinMs } = step;
+    const { phase, kafka, expectStuck = false, skippedNodes, withinMs } = step;
     const task = { task: 'migrate', phase };
-    const options = { skippedNodes, withinMs, onStart: meanwhile.start };
+    const options = { kafka, skippedNodes, withinMs, onStart: meanwhile.start };
     const run = () => runMigrationPhase(upgradeContext(context), phase, options);
     const isComplete = await attempt(context, task, run, { isFailureExpected: expectStuck });
     const areOthersDone = await meanwhile.finish();

@@ -9,6 +9,13 @@ import { defineStep, type StepContext } from './step.ts';
 
 export const upgradeNeeds = ['processes', 'logs', 'replacement', 'java'] as const;
 
+export const versionSchema = z.string().regex(/^\d+\.\d+\.\d+$/, 'is not a Kafka version such as 4.3.1');
+
+export const brokerSettingsSchema = z
+  .record(z.string(), z.string())
+  .optional()
+  .describe('broker settings that the nodes get with this restart, until their next one');
+
 export const roll = defineStep({
   kind: 'roll',
   summary: 'restarts brokers or controllers with another Kafka version, one at a time',
@@ -16,14 +23,8 @@ export const roll = defineStep({
   schema: z.strictObject({
     do: z.literal('roll'),
     role: z.enum(['controller', 'broker']),
-    kafka: z
-      .string()
-      .regex(/^\d+\.\d+\.\d+$/, 'is not a Kafka version such as 4.3.1')
-      .describe('the Kafka version to restart the nodes with'),
-    brokerSettings: z
-      .record(z.string(), z.string())
-      .optional()
-      .describe('broker settings that the nodes get with this restart, until their next one'),
+    kafka: versionSchema.describe('the Kafka version to restart the nodes with'),
+    brokerSettings: brokerSettingsSchema,
   }),
   nested: 'meanwhile',
   needs: upgradeNeeds,
@@ -34,7 +35,7 @@ export const roll = defineStep({
   validate({ role, kafka }, topology) {
     const { mode } = topology;
     if (findNodes(topology, role).length === 0) return `roll: a cluster in ${mode} mode has no ${role}`;
-    // A cluster that migrates is in KRaft mode when it is upgraded.
+    // A cluster that migrates can run every version, at the latest in KRaft mode.
     return explainUnsupported(mode === 'zk-to-kraft' ? 'kraft' : mode, kafka);
   },
   kafkaVersion: ({ kafka }) => kafka,

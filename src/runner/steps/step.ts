@@ -1,6 +1,7 @@
 /**
  * What a kind of step consists of: its schema, a line for a dry run, a check before boot, and its execution.
  */
+
 import type { z } from 'zod';
 import { EnvironmentError, HarnessError, isDiskFull, UsageError } from '../../base/errors.ts';
 import type { FaultContext } from '../../faults/fault.ts';
@@ -9,6 +10,7 @@ import type { Probe } from '../../kafka/workloads/probe.ts';
 import type { AbilityName } from '../../model/cluster/abilities.ts';
 import type { MigrationPhase } from '../../model/cluster/migration.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 import type { Node, Topology } from '../../model/cluster/topology.ts';
 import type { RunClock } from '../../model/history/clock.ts';
 import type { BodyOf, EventBody, PhaseName } from '../../model/history/entry.ts';
@@ -28,6 +30,8 @@ export interface StepContext<Needs extends AbilityName = never> extends FaultCon
     areServed(): boolean;
     haveFinishedReading(offsets: ReadonlyMap<number, number>): boolean;
   };
+  /** Those with which the cluster booted. */
+  settings?: Settings;
   /** The longest outage that the user's objectives allow. */
   maxOutageMs?: number;
   /** Whether a participant is a service. */
@@ -80,7 +84,7 @@ export interface StepKind<
   /** The faults that the step may inject. */
   faults?(step: z.output<Schema>): readonly CheckedUse[];
   /** The version of Kafka that the step upgrades nodes to. */
-  kafkaVersion?(step: z.output<Schema>): string;
+  kafkaVersion?(step: z.output<Schema>): string | undefined;
   /** Whether nodes get new processes on their old disks, which must outlive the containers then. */
   replacesProcesses?: true;
   /** Whether the healed cluster differs from a new one, so that no other run should use it. */

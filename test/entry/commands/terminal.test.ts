@@ -116,7 +116,7 @@ const examples: Record<string, readonly string[]> = {
     'upgrade --from 3.9.2 --to 4.3.1 --rollback-after brokers',
     'upgrade --from 3.9.2 --to 4.3.1 --seed 7 --dry-run',
     'upgrade --to 4.3.1',
-    'upgrade --from zk --to 4.3.1',
+    'upgrade --from zk --to 3.9.2',
     'upgrade --from 3.9.2 --to 4.3.1 --fault-in brokers=kil:broker-1',
   ],
   report: [

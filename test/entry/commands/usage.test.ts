@@ -210,9 +210,9 @@ test.each<[string, string[], RegExp]>([
   ],
   ['a downgrade', ['upgrade', '--from', '4.3.1', '--to', '3.9.2'], /is newer than --to 3\.9\.2/],
   [
-    'an upgrade with ZooKeeper',
-    ['upgrade', '--from', '3.9.2', '--to', '4.3.1', '--mode', 'zk'],
-    /upgrades in ZooKeeper mode cannot be rehearsed/,
+    'an upgrade with ZooKeeper, but without the present version',
+    ['upgrade', '--from', 'zk', '--to', '3.9.2'],
+    /use --mode zk and give your version to --from/,
   ],
   ['"up" in a migration mode', ['up', '--mode', 'zk-to-kraft'], /only for migrations/],
   [

@@ -256,6 +256,17 @@ describe('with the jars', () => {
     expect(notChecked).toMatchObject([{ subject: 'the upgrade in ZooKeeper mode' }]);
   });
 
+  test.each([
+    { from: '3.6.2', to: '3.9.2', mode: 'zk' },
+    { ...migration, from: '3.6.2', via: '3.9.2' },
+  ] as const)('keeps the old protocol while ZooKeeper brokers are upgraded: $mode', (change) => {
+    expect(inspectFiles(withBrokers({ 'broker.id': '1' }), change)).toMatchObject([
+      { severity: 'required', edit: { [protocol]: '3.6' } },
+    ]);
+    // The first stage raises it, so it does not stand in the way of the migration.
+    expect(inspectFiles(withBrokers({ [protocol]: '2.8' }), change)).toEqual([]);
+  });
+
   test('does not take a crash for approval', async () => {
     const after = { ...release(), runJava: async () => '' };
     await expect(inspect({ 'a.ms': '1' }, after)).rejects.toThrow('could not check');

@@ -1,5 +1,5 @@
 /** Each example team gets the answers of docs/examples/teams/README.md. Select tests with -t 'shop/watch'. */
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, test as base, expect, inject } from 'vitest';
 import { parse } from 'yaml';
@@ -85,6 +85,14 @@ for (const { name, cluster, resources, topics, weakIn } of teams) {
   test('stalled-watch', (project) =>
     expectStallToFail(project, 'max-planned-outage', () => watchRollingRestart(project)));
 }
+
+base('logistics/whole-way', async () => {
+  const project = await openProject('logistics', 'whole-way');
+  for (const path of [project.file, join(project.folder, 'server.properties')])
+    writeFileSync(path, readFileSync(path, 'utf8').replace('3.9', '3.6'));
+  await expectGo(project, project.start('upgrade', '--to', '4.4.0', '--out', project.out));
+  expect(readLastRun(project).upgrade).toMatchObject({ from: '3.6.2', via: '3.9.2', to: '4.4.0' });
+});
 
 /** @returns the name of the cluster, and the arguments with its address and login */
 async function connectToProduction(project: Project): Promise<{ cluster: string; access: string[] }> {

@@ -32,3 +32,16 @@ test('upgrades 3.9.2 to 4.4.0 without losing a record, while writes continue', a
   expect(existsSync(join(out, 'upgrade.html'))).toBe(true);
   expect(await listResources()).toEqual([]);
 });
+
+test('upgrades two brokers with ZooKeeper, after a rollback', async () => {
+  const out = resultsFolder();
+  const args = 'upgrade --mode zk --brokers 2 --from 3.6.2 --to 3.9.2 --rollback-after brokers'.split(' ');
+  const { status, stdout, stderr } = await execute([...args, '--out', out]);
+  expect(status, stderr + stdout).toBe(0);
+  const { actions, safety } = readResults(out).results.at(-1)!.run!;
+  expect(actions.map(({ kafka, detail }) => kafka ?? detail)).toEqual([
+    ...['3.9.2', '3.9.2', '3.6.2', '3.6.2', '3.9.2', '3.9.2'],
+    'inter.broker.protocol.version from 3.6 to 3.9',
+  ]);
+  expect(safety).toMatchObject({ lost: 0, divergent: 0 });
+});

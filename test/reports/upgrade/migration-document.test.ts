@@ -78,7 +78,7 @@ describe('the document of a migration', () => {
       | --- | --- |
       | Every replica is in sync before you start, and again after each broker restart. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions prints nothing. |
       | Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts. | Both kafka-topics.sh --bootstrap-server HOST:9092 --describe --at-min-isr-partitions and kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions print nothing. |
-      | Every broker has a configured broker.id and the protocol version 3.9. Do not change the protocol version or the metadata version during the migration. | kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers shows broker.id and inter.broker.protocol.version. |
+      | Before the migration, every broker has a configured broker.id and the protocol version 3.9. Do not change the protocol version or the metadata version during the migration. | kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers shows broker.id and inter.broker.protocol.version. |
       | No log directory is offline. During the migration, a broker shuts down if one of its directories fails (KAFKA-16431). | The metric OfflineLogDirectoryCount is 0 on every broker. |
       | Your authorizer, principal builder and policies are installed on the controllers, and do not need ZooKeeper. | Check the documentation of each plug-in. |
       | No tool needs ZooKeeper or changes advertised.listeners dynamically, and your monitoring includes the controllers. | List ZooKeeper's clients. In KRaft mode, the kafka.controller metrics come from the controllers. |
@@ -131,17 +131,16 @@ describe('the document of a migration', () => {
 
       ## How to migrate
 
-      | phase | instructions |
-      | --- | --- |
-      | controllers | Format each controller with Kafka 3.9.2 and the id of the existing cluster. Set process.roles=controller, a node.id that no broker has, listeners, controller.listener.names, controller.quorum.voters and zookeeper.metadata.migration.enable=true. Copy inter.broker.listener.name or security.inter.broker.protocol, the protocol and login of that listener, and the zookeeper.\\* settings from the brokers. With ACLs, set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer, and add the users of all nodes to super.users. |
-      | controllers | Before the controllers start, copy the brokers' default.replication.factor, min.insync.replicas, num.partitions to them. Otherwise, new topics get one partition and one replica (KAFKA-19655). Also copy the settings for leader elections, topic deletion, policies and authorization. |
-      | controllers, migration-mode | If the controller listener uses SASL, set sasl.mechanism.controller.protocol, which is GSSAPI by default, and the JAAS configuration of that listener on all controllers and brokers. If it uses TLS, they all need a key store and a trust store for it. |
-      | migration-mode | Restart each broker with zookeeper.metadata.migration.enable=true, controller.quorum.voters and controller.listener.names. Add the controller listener to listener.security.protocol.map. |
-      | copied, dual-write | Wait until ZkMigrationState is 1 on the active controller. The copy begins only when every broker that has a replica is running, so first reassign the replicas of retired brokers. |
-      | kraft-brokers | Restart each broker with process.roles=broker, and with its id in node.id instead of broker.id. Remove inter.broker.protocol.version, log.message.format.version, control.plane.listener.name and the zookeeper.\\* settings. With ACLs, set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer. |
-      | finalized | Restart each controller without the zookeeper.\\* settings. When ZkMigrationState is 3, shut down ZooKeeper. |
+      | step | instructions | continue when |
+      | --- | --- | --- |
+      | controllers | Format each controller with Kafka 3.9.2 and the id of the existing cluster. Set process.roles=controller, a node.id that no broker has, listeners, controller.listener.names, controller.quorum.voters and zookeeper.metadata.migration.enable=true. Copy inter.broker.listener.name or security.inter.broker.protocol, the protocol and login of that listener, and the zookeeper.\\* settings from the brokers. With ACLs, set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer, and add the users of all nodes to super.users. Before the controllers start, copy the brokers' default.replication.factor, min.insync.replicas, num.partitions to them. Otherwise, new topics get one partition and one replica (KAFKA-19655). Also copy the settings for leader elections, topic deletion, policies and authorization. With tiered storage, also set remote.log.storage.system.enable=true on them. If the controller listener uses SASL, set sasl.mechanism.controller.protocol, which is GSSAPI by default, and the JAAS configuration of that listener on all controllers and brokers. If it uses TLS, they all need a key store and a trust store for it. | ZkMigrationState is 2 on the active controller |
+      | migration-mode | Restart each broker with zookeeper.metadata.migration.enable=true, controller.quorum.voters and controller.listener.names. Add the controller listener to listener.security.protocol.map. | MigratingZkBrokerCount is the number of brokers on the active controller |
+      | copied | The controllers copy the metadata. They begin only when every broker that has a replica is running, so first reassign the replicas of retired brokers. | ZkMigrationState is 1 on the active controller |
+      | dual-write | Create a topic, and delete it. | both changes appear under /brokers/topics in ZooKeeper |
+      | kraft-brokers | Restart each broker with process.roles=broker, and with its id in node.id instead of broker.id. Remove inter.broker.protocol.version, log.message.format.version, control.plane.listener.name and the zookeeper.\\* settings. With ACLs, set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer. | MigratingZkBrokerCount is 0 on the active controller |
+      | finalized | This step cannot be undone. Restart each controller without the zookeeper.\\* settings. Shut down ZooKeeper only when this step is complete. | ZkMigrationState is 3 on the active controller |
 
-      Restart one node at a time, and wait until all replicas are in sync before you continue.
+      Restart one node at a time, and the active controller last. After each restart, wait until the node serves requests and all replicas are in sync.
 
       ## How to roll back
 

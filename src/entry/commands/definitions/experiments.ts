@@ -302,7 +302,7 @@ export const experimentCommands = {
         to: option('<version>', 'the Kafka version to upgrade to, or "kraft" for a migration', versions),
         mode: option(
           '<mode>',
-          'kraft (separate controllers) or kraft-combined (each node is broker and controller) (default: as in --broker-config, or kraft)',
+          'kraft (separate controllers), kraft-combined (each node is broker and controller), or zk (ZooKeeper; the way to Kafka 4 includes the migration) (default: as in --broker-config, or kraft)',
           listOfModes,
         ),
         rollbackAfter: text(
@@ -344,7 +344,7 @@ export const experimentCommands = {
       'Migration:': {
         kafka: option(
           '<version>',
-          `Kafka version on which the migration runs (default: ${defaultKafkaVersion})`,
+          `with --from zk, the Kafka version that you run now; a version before 3.9 is upgraded first (default: ${defaultKafkaVersion})`,
           versions,
         ),
         // biome-ignore lint/suspicious/noThenProperty: an option is no function, so nothing waits for it
@@ -375,7 +375,7 @@ export const experimentCommands = {
       'upgrade --from 3.9.2 --to 4.3.1',
       'upgrade --from 3.9.2 --to 4.3.1 --rollback-after brokers',
       'upgrade --from 3.9.2 --to 4.4.0 --load 10MB/s',
-      'upgrade --from zk --to kraft --then 4.3.1 --dry-run',
+      'upgrade --mode zk --from 3.6.2 --to 4.4.0 --dry-run',
     ],
     project: 'options',
   },

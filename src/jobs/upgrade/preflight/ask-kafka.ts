@@ -14,6 +14,8 @@ export interface Release extends KnownSettings {
 
 export interface Releases {
   before: Release;
+  /** The version on which an older cluster migrates. */
+  bridge?: Release;
   after: Release;
 }
 

@@ -13,6 +13,7 @@ export type Edit = Readonly<Record<string, string | null>>;
 
 export interface Upgrade {
   from: string;
+  via?: string | undefined;
   to: string;
   mode: Mode;
 }

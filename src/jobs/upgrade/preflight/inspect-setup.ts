@@ -1,4 +1,5 @@
 /** Checks the user's files against an upgrade, before any cluster boots. */
+
 import { allSettledOrThrow } from '../../../base/promises.ts';
 import { findRefusedValues } from '../../../kafka/setup/broker-config.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
@@ -16,18 +17,19 @@ import {
   type Unchecked,
   type Upgrade,
 } from './finding.ts';
-
 import { checkMigrationLimits } from './migration-limits.ts';
 import { askParser } from './parser.ts';
 import { omitKeys, zooKeeperKeys } from './parser-input.ts';
+import { checkProtocolVersion, withBridgeProtocol } from './protocol-version.ts';
 import { checkReplicas } from './replicas.ts';
 import { checkUpgradeNotes } from './upgrade-notes.ts';
 
 /** The checks that need no Kafka image. */
 export function inspectFiles(files: SetupFiles, upgrade: Upgrade): Finding[] {
-  const settings = files.brokerConfig?.settings ?? {};
+  const settings = withBridgeProtocol(files.brokerConfig?.settings ?? {}, upgrade);
   return [
-    ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(settings, upgrade.from) : []),
+    ...checkProtocolVersion(files, upgrade),
+    ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(settings, upgrade.via ?? upgrade.from) : []),
     ...checkControllerQuorum(files, upgrade),
 
     ...checkReplicas(files, upgrade),
@@ -60,7 +62,7 @@ export async function inspectSetup(
     askParser(file, upgrade, releases, refused.length === 0 ? settingsAfter : {}),
   ]);
   const notChecked = [...hidden, ...answers.flatMap((answer) => answer.notChecked)];
-  if (findMode(file) === 'zk' && upgrade.mode !== 'zk-to-kraft') {
+  if (findMode(file) === 'zk' && upgrade.mode.startsWith('kraft')) {
     const reason = 'your brokers use ZooKeeper, but the test cluster uses KRaft';
     notChecked.unshift({ subject: 'the upgrade in ZooKeeper mode', reason });
   }

@@ -6,6 +6,7 @@ import type { Coordination } from '../../../model/cluster/migration.ts';
 import { findRefusal, type Release, type Releases } from './ask-kafka.ts';
 import { type Finding, type Inspection, listNames, type Properties, type Upgrade } from './finding.ts';
 import { completeConfiguration, listenerKeys, omitKeys, selectParsable } from './parser-input.ts';
+import { withBridgeProtocol } from './protocol-version.ts';
 
 interface Stage {
   /** Completes "no broker starts". */
@@ -77,22 +78,25 @@ function suggestRemedy(message: string, keys: string[], subject: string): Pick<F
 /** The first stage is the present one. */
 function listStages(
   written: Properties,
-  { from, to, mode }: Upgrade,
-  { before, after }: Releases,
+  upgrade: Upgrade,
+  { before, bridge = before, after }: Releases,
   settingsAfter: Properties,
 ): [Stage, ...Stage[]] {
-  const old = { release: before, written };
-  const inKRaft: Stage = { ...old, name: 'in KRaft mode', coordinatedBy: 'quorum' };
+  const { from, via = from, to, mode } = upgrade;
+  const today: Stage = { release: before, written, name: 'with ZooKeeper', coordinatedBy: 'zookeeper' };
+  const migrating = { release: bridge, written: withBridgeProtocol(written, upgrade) };
+  const inKRaft: Stage = { ...migrating, name: 'in KRaft mode', coordinatedBy: 'quorum' };
   const upgraded: Stage = {
     name: `with Kafka ${to}`,
     release: after,
-    coordinatedBy: 'quorum',
+    coordinatedBy: mode === 'zk' ? 'zookeeper' : 'quorum',
     written: { ...written, ...settingsAfter },
   };
-  if (mode !== 'zk-to-kraft') return [inKRaft, upgraded];
+  if (mode !== 'zk-to-kraft') return [mode === 'zk' ? today : inKRaft, upgraded];
   return [
-    { ...old, name: 'with ZooKeeper', coordinatedBy: 'zookeeper' },
-    { ...old, name: 'in migration mode', coordinatedBy: 'both' },
+    today,
+    ...(via === from ? [] : [{ ...today, release: bridge, name: `with Kafka ${via}` }]),
+    { ...migrating, name: 'in migration mode', coordinatedBy: 'both' },
     inKRaft,
     ...(from === to ? [] : [upgraded]),
   ];

@@ -36,7 +36,7 @@ function requireKRaft({ brokerConfig: file }: SetupFiles): Finding[] {
   if (file === undefined) return [];
   if (findMode(file) === 'zk') {
     const problem = 'your brokers use ZooKeeper, which Kafka 4 does not support';
-    const remedy = 'migrate first, and rehearse that with --from zk --to kraft';
+    const remedy = 'migrate first, and rehearse the whole way with --mode zk';
     return [{ severity: 'blocking', problem, remedy }];
   }
   const version = file.cluster?.metadataVersion;

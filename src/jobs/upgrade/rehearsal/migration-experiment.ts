@@ -8,7 +8,12 @@ import {
   migrationPhases,
   type ReversiblePhase,
 } from '../../../model/cluster/migration.ts';
-import { explainUnsupported } from '../../../model/cluster/mode.ts';
+import {
+  compareVersions,
+  defaultKafkaVersion,
+  explainUnsupported,
+  getRelease,
+} from '../../../model/cluster/mode.ts';
 import { planMigration } from '../../../model/cluster/upgrade-plan.ts';
 import {
   type Experiment,
@@ -17,11 +22,13 @@ import {
 } from '../../../runner/experiment/experiment.ts';
 import type { StepInput } from '../../../runner/method.ts';
 import { createMethod } from './rehearsal-method.ts';
-import { unchangedInventory, upgradeExpectations, usualTopic } from './upgrade-experiment.ts';
+import { keepProtocol, unchangedInventory, upgradeExpectations, usualTopic } from './upgrade-experiment.ts';
 
 export interface MigrationOptions {
-  /** The version of Kafka during the migration. */
+  /** The version of Kafka at the start. */
   kafka: string;
+  /** The version to upgrade to before the migration. */
+  via?: string | undefined;
   /** Roll back to ZooKeeper after this phase, then migrate completely. */
   rollbackAfter?: ReversiblePhase | undefined;
   /** The version to upgrade to after the migration. */
@@ -42,16 +49,27 @@ export interface MigrationOptions {
   crashes?: number;
 }
 
-/** The last release with ZooKeeper. Older ones cannot do the whole migration. */
-const bridgeRelease = '3.9';
+/**
+ * Only the last release with ZooKeeper can do the whole migration.
+ * @returns the version to which an older cluster has to be upgraded first
+ */
+export const findBridgeVersion = (kafka: string): string | undefined =>
+  getRelease(kafka) === getRelease(defaultKafkaVersion) ? undefined : defaultKafkaVersion;
 
 /** @throws UsageError if Kafka does not support the migration */
 export function migrationExperiment({ kafka, ...request }: MigrationOptions): Experiment {
   refuseUnsupported(kafka, request.thenUpgradeTo);
+  const via = findBridgeVersion(kafka);
   const shows =
     'Migrates a cluster under load from ZooKeeper to KRaft, as an operator would, and checks that no data is lost.';
   return parseExperiment(
-    migration({ name: 'rehearsed-migration', shows, suites: [], ...request }),
+    migration({
+      name: 'rehearsed-migration',
+      shows,
+      suites: [],
+      ...(via && { via, settings: keepProtocol(kafka) }),
+      ...request,
+    }),
     'upgrade',
   );
 }
@@ -63,6 +81,7 @@ export type MigrationInput = Pick<ExperimentInput, 'name' | 'shows' | 'suites' |
 export function migration(input: MigrationInput): ExperimentInput {
   const {
     rollbackAfter,
+    via,
     thenUpgradeTo,
     meanwhile = {},
     meanwhileFirst = {},
@@ -73,7 +92,7 @@ export function migration(input: MigrationInput): ExperimentInput {
     crashes,
     ...about
   } = renameFields(input);
-  const method = createMethod(planMigration({ rollbackAfter, thenUpgradeTo }), {
+  const method = createMethod(planMigration({ rollbackAfter, via, thenUpgradeTo }), {
     first: { meanwhile: meanwhileFirst },
     meanwhile,
     skippedNodes,
@@ -111,14 +130,11 @@ function refuseUnsupported(kafka: string, thenUpgradeTo: string | undefined): vo
     explainUnsupported('zk-to-kraft', kafka) ??
     (thenUpgradeTo === undefined ? undefined : explainUnsupported('kraft', thenUpgradeTo));
   if (reason !== undefined) throw new UsageError(reason);
-  if (!kafka.startsWith(`${bridgeRelease}.`)) {
-    throw new UsageError(
-      `a migration needs Kafka ${bridgeRelease}, the last release with ZooKeeper, not ${kafka}; first upgrade the brokers to that release, following its upgrade notes`,
-    );
-  }
+  if (compareVersions(getRelease(kafka), getRelease(defaultKafkaVersion)) > 0)
+    throw new UsageError(`a migration needs Kafka 3.9, the last release with ZooKeeper, not ${kafka}`);
   if (thenUpgradeTo !== undefined && !/^4\./.test(thenUpgradeTo)) {
     throw new UsageError(
-      `--then ${thenUpgradeTo}: after the migration on Kafka ${kafka}, only an upgrade to 4.x is possible`,
+      `--then ${thenUpgradeTo}: after the migration on Kafka ${findBridgeVersion(kafka) ?? kafka}, only an upgrade to 4.x is possible`,
     );
   }
 }

@@ -3,8 +3,8 @@ import type { Part, UpgradePlan } from '../../../model/cluster/upgrade-plan.ts';
 import type { StepInput } from '../../../runner/method.ts';
 
 /**
- * What happens beside the parts of a plan, by their names: `controllers`, `brokers`, `features`, and the
- * phases of a migration.
+ * What happens beside the parts of a plan, by their names: `controllers`, `brokers`, `features`,
+ * `protocol`, and the phases of a migration.
  */
 interface Beside {
   meanwhile?: Readonly<Record<string, StepInput[] | undefined>>;
@@ -17,13 +17,14 @@ interface Beside {
  * @param options.isCompared whether the content of the cluster is compared with that before the upgrade
  */
 export function createMethod(
-  { attempt, rollback, final }: UpgradePlan,
+  { preparation, attempt, rollback, final }: UpgradePlan,
   { first = {}, isCompared, ...beside }: Beside & { first?: Beside; isCompared: boolean },
 ): StepInput[] {
   const compare: StepInput[] = isCompared ? [{ do: 'compare-inventory' }] : [];
   // Raised features may add configurations: Kafka 4.1 sets min.insync.replicas (KIP-966).
   const compareAfterFeatures: StepInput[] = isCompared ? [{ do: 'compare-inventory', judged: false }] : [];
   return [
+    ...preparation.flatMap((part) => [toStep(part, {}), ...compare]),
     ...[...attempt, ...rollback].map((part) => toStep(part, first)),
     ...(rollback.length > 0 ? compare : []),
     ...final.flatMap((part, index): StepInput[] => {
@@ -50,5 +51,6 @@ function toStep(part: Part, { meanwhile = {}, skippedNodes = {} }: Beside): Step
 function nameOf(part: Part): string {
   if (part.do === 'roll') return `${part.role}s`;
   if (part.do === 'finalize') return 'features';
+  if (part.do === 'raise-protocol') return 'protocol';
   return part.do === 'migrate' ? part.phase : 'rollback';
 }

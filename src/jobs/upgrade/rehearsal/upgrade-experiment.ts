@@ -1,14 +1,15 @@
-/** Makes the experiment for a rolling upgrade in KRaft mode. */
+/** Makes the experiment for a rolling upgrade. */
 
 import { UsageError } from '../../../base/errors.ts';
 import { comparedMs } from '../../../features/load/measure/phase.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
-import { compareVersions, explainUnsupported, type Mode } from '../../../model/cluster/mode.ts';
+import { compareVersions, explainUnsupported, getRelease, type Mode } from '../../../model/cluster/mode.ts';
 import {
   planRollingUpgrade,
   type RollbackPoint,
   rollbackPoints,
 } from '../../../model/cluster/upgrade-plan.ts';
+import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
 import { intact, type WrittenExpectation } from '../../../runner/experiment/expectation.ts';
 import {
   type Experiment,
@@ -20,7 +21,8 @@ import type { Step, StepInput } from '../../../runner/method.ts';
 import { createMethod } from './rehearsal-method.ts';
 
 export const upgradeParts = [...rollbackPoints, 'features'] as const;
-type UpgradePart = (typeof upgradeParts)[number];
+export const zooKeeperUpgradeParts = ['brokers', 'protocol'] as const;
+type UpgradePart = (typeof upgradeParts | typeof zooKeeperUpgradeParts)[number];
 
 export interface UpgradeOptions {
   from: string;
@@ -50,9 +52,10 @@ export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
   const inName = (version: string) => version.replaceAll('.', '-');
   return {
     name: `upgrade-${inName(from)}-to-${inName(to)}`,
-    shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then upgrades the feature levels.`,
+    shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then upgrades the ${mode === 'zk' ? 'protocol version' : 'feature levels'}.`,
     modes: [mode],
     suites: [],
+    ...(mode === 'zk' && { settings: keepProtocol(from) }),
     workload: { administer: { intervalMs: 1_000 }, newClients: { intervalMs: 1_000 } },
     ...(topics !== undefined && { topic: usualTopic }),
     method: [
@@ -69,6 +72,21 @@ export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
 
 /** With the user's own topics in the cluster, the measured one need not stand for them. */
 export const usualTopic = { replicationFactor: 3, config: { 'min.insync.replicas': '2' } };
+
+/** Otherwise, the first upgraded broker would use a protocol that the others do not know. */
+export const keepProtocol = (version: string): { broker: Record<string, string> } => ({
+  broker: { [protocolKey]: getRelease(version) },
+});
+
+/** With two brokers, a topic can be written during a restart only if one in-sync replica is enough. */
+export function fitToTwoBrokers(experiment: Experiment): Experiment {
+  const config = { 'min.insync.replicas': '1' };
+  if (experiment.topic.replicationFactor !== undefined)
+    return { ...experiment, topic: { ...experiment.topic, replicationFactor: 2, config } };
+  // The test topic stands for the user's topics here, so the user's defaults override these.
+  const broker = { 'default.replication.factor': '2', ...config, ...experiment.settings.broker };
+  return { ...experiment, settings: { ...experiment.settings, broker } };
+}
 
 export const unchangedInventory = {
   name: 'topics, configurations, offsets and ACLs are unchanged',
@@ -91,7 +109,8 @@ export function addBrokerSettings(
   brokerSettings: Record<string, string>,
 ): Experiment {
   const method = experiment.method.map((step) =>
-    step.do === 'roll' && step.role === 'broker' && step.kafka === version
+    (step.do === 'roll' && step.role === 'broker' && step.kafka === version) ||
+    (step.do === 'raise-protocol' && step.protocol === getRelease(version))
       ? { ...step, brokerSettings }
       : step,
   );
@@ -158,7 +177,7 @@ function refuseUnsupported({
   meanwhile,
   mayKeepVersion,
 }: UpgradeOptions): void {
-  const reason = explainUnsupported('kraft', from) ?? explainUnsupported('kraft', to);
+  const reason = explainUnsupported(mode, from) ?? explainUnsupported(mode, to);
   if (reason !== undefined) throw new UsageError(reason);
   if (from === to && (!mayKeepVersion || rollbackAfter !== undefined))
     throw new UsageError(
@@ -166,13 +185,12 @@ function refuseUnsupported({
     );
   if (compareVersions(from, to) > 0)
     throw new UsageError(`--from ${from} is newer than --to ${to}: Kafka does not support downgrades`);
-  if (mode === 'zk' || mode === 'zk-to-kraft') {
-    throw new UsageError(
-      'upgrades in ZooKeeper mode cannot be rehearsed: upgrade the brokers to 3.9, following its upgrade notes, and then rehearse the migration with --from zk --to kraft --then 4.3.1',
-    );
-  }
-  if (mode !== 'kraft-combined') return;
-  const hint = 'in kraft-combined mode, every node is both a controller and a broker; use "brokers" instead';
+  if (mode === 'kraft') return;
+  const why =
+    mode === 'zk'
+      ? 'with ZooKeeper, one of the brokers is the controller'
+      : 'in kraft-combined mode, every node is both a controller and a broker';
+  const hint = `${why}; use "brokers" instead`;
   if (meanwhile?.controllers !== undefined) throw new UsageError(`--fault-in controllers: ${hint}`);
   if (rollbackAfter === 'controllers') throw new UsageError(`--rollback-after controllers: ${hint}`);
 }

@@ -1,6 +1,7 @@
 /** In which state the rehearsal left the cluster, and the step that failed. */
 
 import type { PlannedStep } from '../../../model/cluster/upgrade-plan.ts';
+import { findStage, getStageKind } from '../../../model/cluster/upgrade-stages.ts';
 import type { MeasuredRun } from '../measures.ts';
 import type { Execution } from './execution.ts';
 import { isMigrationStep } from './step-names.ts';
@@ -9,7 +10,7 @@ type Trouble = MeasuredRun['harness']['troubles'][number];
 
 /** Early versions named the task only at the start of the text. */
 const isOfUpgrade = ({ what, task = what }: Trouble): boolean =>
-  /^(roll|finalize|migrate|revert)\b/.test(task);
+  /^(roll|finalize|raise-protocol|migrate|revert)\b/.test(task);
 
 /** The steps of the upgrade that Kafka did not complete. */
 export const findTroubles = ({ harness }: MeasuredRun): Trouble[] => harness.troubles.filter(isOfUpgrade);
@@ -42,16 +43,15 @@ export function findFailedStep(execution: Execution): FailedStep | undefined {
   const { missing } = groups[group]!;
   const error = (cause && trouble.error) ?? what;
   const words = error.split(/[^\w-]+/);
-  const named = missing.filter(
-    (step) => step.what !== 'finalize' && step.node !== undefined && words.includes(step.node),
-  );
+  const named = missing.filter((step) => step.node !== undefined && words.includes(step.node));
   return { group, candidates: named.length === 1 ? named : missing, error };
 }
 
 /** `incomplete`: between ZooKeeper and KRaft, but a rollback is possible; `irreversible`: it is not. */
-type MigrationState = 'KRaft' | 'ZooKeeper' | 'incomplete' | 'irreversible';
+type MigrationState = 'not started' | 'KRaft' | 'ZooKeeper' | 'incomplete' | 'irreversible';
 
-export function findMigrationState({ steps, run }: Execution): MigrationState {
+export function findMigrationState({ request, steps, run }: Execution): MigrationState {
+  if (request.via && steps.every(({ what }) => what === 'roll')) return 'not started';
   const last = steps.findLast(isMigrationStep);
   const [trouble] = run.harness.troubles;
   const isFinalizing = last?.what === 'migrate' && last.phase === 'finalized';
@@ -66,6 +66,7 @@ export function findMigrationState({ steps, run }: Execution): MigrationState {
 
 /** What is wrong with the state. */
 export const migrationStateWords: Record<MigrationState, string | undefined> = {
+  'not started': 'the migration did not start',
   KRaft: undefined,
   ZooKeeper: 'the cluster was rolled back to ZooKeeper',
   incomplete: 'the cluster was not rolled back to ZooKeeper',
@@ -76,9 +77,11 @@ export function getFinalVersion({ request, endsOnOldVersion }: Execution): strin
   return endsOnOldVersion ? request.from : request.to;
 }
 
-export function findVersion(node: string, { request, steps }: Execution): string {
+export function findVersion(node: string, { request, steps, run }: Execution): string {
   const last = steps.findLast((step) => step.what === 'roll' && step.node === node);
-  return last?.what === 'roll' ? last.kafka : request.from;
+  if (last?.what === 'roll') return last.kafka;
+  const isBroker = run.cluster.nodes.some(({ name, roles }) => name === node && roles.includes('broker'));
+  return isBroker ? request.from : (request.via ?? request.from);
 }
 
 /** Nodes whose upgrade failed may run either version. */
@@ -103,6 +106,6 @@ export function findWrongVersions(execution: Execution): string[] {
 
 /** Whether the upgrade after a migration did not start. */
 export function isUpgradeMissing({ request, steps }: Execution): boolean {
-  const { mode, from, to } = request;
-  return mode === 'zk-to-kraft' && to !== from && steps.every(isMigrationStep);
+  const isPlanned = request.mode === 'zk-to-kraft' && findStage(request, 'upgrade') !== undefined;
+  return isPlanned && steps.every((step) => getStageKind(step, request) !== 'upgrade');
 }

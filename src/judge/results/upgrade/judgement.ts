@@ -3,6 +3,7 @@
 import { formatDuration } from '../../../base/text/words.ts';
 import type { Statement } from '../../../features/statement.ts';
 import { weighEvidence } from '../../../features/statement.ts';
+import { findStage } from '../../../model/cluster/upgrade-stages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { checkNewClients, checkServing, getJudgedReads } from '../checks/availability.ts';
 import {
@@ -87,6 +88,7 @@ function listStatements(execution: Execution): Statement[] {
 
   const { safety, performance } = checkFeatureResults(run);
   const isMigration = request.mode === 'zk-to-kraft';
+  const hasNewVersion = request.from !== request.to;
   const preflight = request.configuration?.preflight;
   return [
     // A go begins with its condition.
@@ -98,7 +100,8 @@ function listStatements(execution: Execution): Statement[] {
     ...[
       checkSteps(execution),
       ...(isMigration ? [checkMigration(execution)] : []),
-      ...(request.from === request.to ? [] : [checkVersions(execution), checkFeatures(execution)]),
+      ...(hasNewVersion ? [checkVersions(execution)] : []),
+      ...(hasNewVersion && findStage(request, 'upgrade') ? [checkFeatures(execution)] : []),
     ].map(ofProgress),
     ofEffects(checkReplicas(execution)),
     ...(isMigration || run.inventory !== null ? [ifComplete(checkInventory(run))] : []),

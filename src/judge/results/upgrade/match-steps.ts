@@ -7,13 +7,13 @@ import {
   planRollingUpgrade,
   type UpgradePlan,
 } from '../../../model/cluster/upgrade-plan.ts';
+import { findStage } from '../../../model/cluster/upgrade-stages.ts';
 import type { Run } from '../run-json.ts';
 import type { UpgradeRequest } from './request.ts';
 
-function planRequest(request: UpgradeRequest): UpgradePlan {
+export function planRequest(request: UpgradeRequest): UpgradePlan {
   if (request.mode !== 'zk-to-kraft') return planRollingUpgrade(request);
-  const { from, to, rollbackAfter } = request;
-  return planMigration({ rollbackAfter, thenUpgradeTo: to === from ? undefined : to });
+  return planMigration({ ...request, thenUpgradeTo: findStage(request, 'upgrade')?.to });
 }
 
 /** @param endsOnOldVersion the rollback was the end of the rehearsal */
@@ -22,8 +22,8 @@ export function planSteps(
   nodes: Run['cluster']['nodes'],
   endsOnOldVersion: boolean,
 ): PlannedStep[][] {
-  const { attempt, rollback, final } = planRequest(request);
-  return listSteps([...attempt, ...rollback, ...(endsOnOldVersion ? [] : final)], nodes);
+  const { preparation, attempt, rollback, final } = planRequest(request);
+  return listSteps([...preparation, ...attempt, ...rollback, ...(endsOnOldVersion ? [] : final)], nodes);
 }
 
 /** A group of planned steps, compared with the executed steps. */

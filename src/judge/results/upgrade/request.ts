@@ -52,6 +52,7 @@ export type FailureComparison = z.output<typeof failureComparison>;
 
 const common = z.object({
   from: z.string().describe('The Kafka version at the start'),
+  via: z.string().optional().describe('The Kafka version of a migration, if the brokers are upgraded first'),
   to: z.string().describe('The Kafka version at the end'),
   maxOutageMs: ms('The longest accepted outage'),
   maxReadOutageMs: ms('The longest accepted outage of reads; by default, maxOutageMs').optional(),
@@ -69,7 +70,7 @@ const rollingUpgrade = common.extend({
 });
 export type RollingUpgradeRequest = z.output<typeof rollingUpgrade>;
 
-/** From ZooKeeper to KRaft on version `from`, then to version `to` if it differs. */
+/** From ZooKeeper to KRaft on version `via` or `from`, then to version `to` if it differs. */
 const migration = common.extend({
   mode: z.literal('zk-to-kraft'),
   rollbackAfter: z

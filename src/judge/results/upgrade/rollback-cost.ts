@@ -3,6 +3,7 @@
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../../model/cluster/migration.ts';
 import { listSteps } from '../../../model/cluster/upgrade-plan.ts';
+import { listStages } from '../../../model/cluster/upgrade-stages.ts';
 import { getStart, measureUnavailability, type Unavailability } from '../checks/unavailability.ts';
 import type { Execution } from './execution.ts';
 import { isSameStep } from './match-steps.ts';
@@ -13,7 +14,7 @@ export type RollbackOption = {
   /** null if no complete rollback was rehearsed from here. */
   cost: RollbackCost | null;
 } & (
-  | { of: 'upgrade'; after: 'controllers' | 'brokers' | 'finalize' }
+  | { of: 'upgrade' | 'zookeeper-upgrade'; after: 'controllers' | 'brokers' | 'finalize' | 'raise-protocol' }
   | { of: 'migration'; after: MigrationPhase }
 );
 
@@ -27,28 +28,29 @@ interface RollbackCost {
 
 export function listRollbacks(execution: Execution): RollbackOption[] {
   const { request, steps } = execution;
-  const { mode, from, to, rollbackAfter } = request;
-  const isMigration = mode === 'zk-to-kraft';
-  const phases = isMigration ? migrationPhases : [];
-  // Patch releases have no new features.
-  const hasNewFeatures = !steps.some((step) => step.what === 'finalize' && !isIrreversible(step));
-  const points = [
-    ...(mode === 'kraft-combined' ? [] : (['controllers'] as const)),
-    'brokers' as const,
-    ...(hasNewFeatures ? (['finalize'] as const) : []),
-  ];
-  return [
-    ...phases.map((after) => ({
-      of: 'migration' as const,
+  const { mode, rollbackAfter } = request;
+  return listStages(request).flatMap(({ kind: of, from, to }): RollbackOption[] => {
+    if (of === 'migration')
+      return migrationPhases.map((after) => ({
+        of,
+        after,
+        cost: measureMigrationRollback(after, execution),
+      }));
+    if (from === to) return [];
+    const last = of === 'upgrade' ? 'finalize' : 'raise-protocol';
+    // Patch releases have no new features, and no new protocol.
+    const isLastIrreversible = steps.every((step) => step.what !== last || isIrreversible(step));
+    const points = [
+      ...(of === 'upgrade' && mode !== 'kraft-combined' ? (['controllers'] as const) : []),
+      'brokers' as const,
+      ...(isLastIrreversible ? ([last] as const) : []),
+    ];
+    return points.map((after) => ({
+      of,
       after,
-      cost: measureMigrationRollback(after, execution),
-    })),
-    ...(from === to ? [] : points).map((after) => ({
-      of: 'upgrade' as const,
-      after,
-      cost: !isMigration && after === rollbackAfter ? measureUpgradeRollback(execution) : null,
-    })),
-  ];
+      cost: mode !== 'zk-to-kraft' && after === rollbackAfter ? measureUpgradeRollback(execution) : null,
+    }));
+  });
 }
 
 function measureUpgradeRollback(execution: Execution): RollbackCost | null {
@@ -76,7 +78,7 @@ function measureMigrationRollback(phase: MigrationPhase, execution: Execution): 
 function measureRollback(steps: readonly Step[], { run }: Execution): RollbackCost | null {
   const [first, last] = [steps[0], steps.at(-1)];
   if (first === undefined || last === undefined) return null;
-  const restarted = steps.flatMap((step) => (step.what === 'finalize' ? [] : (step.node ?? [])));
+  const restarted = steps.flatMap(({ node }) => node ?? []);
   return {
     nodes: new Set(restarted).size,
     restarts: restarted.length,

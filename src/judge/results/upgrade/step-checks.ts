@@ -53,7 +53,7 @@ function nameFailed({ candidates }: FailedStep, request: UpgradeRequest): string
 function findSkippedSteps(execution: Execution, groups: readonly StepGroup[]): string[] {
   const expected = getFinalVersion(execution);
   const isHidden = (step: PlannedStep) =>
-    isMigrationStep(step) || (step.what === 'roll' && findVersion(step.node, execution) === expected);
+    step.what === 'roll' ? findVersion(step.node, execution) === expected : step.what !== 'finalize';
   const hidden = groups.map(({ done, missing }) => ({ done, missing: missing.filter(isHidden) }));
   const names = nameMissingSteps(hidden, execution.request);
   return names.length === 0 ? [] : [`skipped: ${names.join(', ')}`];

@@ -47,6 +47,8 @@ export function nameStep(step: PlannedStep, { from, to }: Pick<UpgradeRequest, '
   switch (step.what) {
     case 'finalize':
       return 'feature upgrade';
+    case 'raise-protocol':
+      return 'protocol upgrade';
     case 'roll':
       if (from === to) return `restart of ${step.node}`;
       return `${step.node} ${step.kafka === from ? 'back to' : 'to'} ${step.kafka}`;

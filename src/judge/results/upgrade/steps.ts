@@ -4,12 +4,13 @@
  */
 
 import type { PlannedStep } from '../../../model/cluster/upgrade-plan.ts';
+import { getStageKind } from '../../../model/cluster/upgrade-stages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { type Bounds, getStart, measureOutages, type Outages, type Span } from '../checks/unavailability.ts';
 import type { MeasuredRun } from '../measures.ts';
 import type { Timeline } from '../timeline/timeline-json.ts';
 import type { UpgradeRequest } from './request.ts';
-import { isMigrationStep, nameStep } from './step-names.ts';
+import { nameStep } from './step-names.ts';
 
 /** null means unknown. */
 interface StepDamage extends Outages {
@@ -55,13 +56,14 @@ export function measureSteps(
     inSync: outOfSync === undefined ? wasInSync(step.toMs, timeline) : false,
     canRollBack: !steps
       .slice(0, index + 1)
-      .some((each) => isIrreversible(each) && isMigrationStep(each) === isMigrationStep(step)),
+      .some((each) => isIrreversible(each) && getStageKind(each, request) === getStageKind(step, request)),
   }));
 }
 
 /** @param step with what it recorded: an upgrade of features that were new already changes nothing */
 export function isIrreversible(step: PlannedStep & { detail: string }): boolean {
-  if (step.what === 'finalize') return / from \d+ to \d+/.test(step.detail);
+  if (step.what === 'finalize' || step.what === 'raise-protocol')
+    return / from [\d.]+ to \d/.test(step.detail);
   return step.what === 'migrate' && step.phase === 'finalized';
 }
 
@@ -69,7 +71,7 @@ type Action = MeasuredRun['actions'][number];
 
 function readStep(action: Action, actions: readonly Action[]): PlannedStep | undefined {
   const { what, node, kafka, phase } = action;
-  if (what === 'finalize') return { what };
+  if (what === 'finalize' || what === 'raise-protocol') return { what };
   if (what === 'roll') return node === undefined || kafka === undefined ? undefined : { what, node, kafka };
   if (phase === undefined) return undefined;
   if (what === 'migrate') return node === undefined ? { what, phase } : { what, phase, node };

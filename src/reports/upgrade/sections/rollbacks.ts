@@ -7,6 +7,7 @@ import type { UpgradeReport } from '../../../judge/results/upgrade/rehearsal.ts'
 import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
 import { formatRollback, type RollbackOption } from '../../../judge/results/upgrade/rollback-cost.ts';
 import type { MigrationPhase } from '../../../model/cluster/migration.ts';
+import { findStage, protocolKey } from '../../../model/cluster/upgrade-stages.ts';
 
 const phaseRollbacks: Record<MigrationPhase, string> = {
   controllers: 'Remove the controllers. No broker restarts.',
@@ -20,7 +21,7 @@ const phaseRollbacks: Record<MigrationPhase, string> = {
 export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Table {
   const rows = rollbacks.map((option) => [
     ...describeRollback(option, request),
-    option.after === 'finalized' || option.after === 'finalize'
+    ['finalized', 'finalize', 'raise-protocol'].includes(option.after)
       ? '–'
       : formatKnown(
           option.cost,
@@ -36,11 +37,16 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
   return { title: 'Rollback', heads: ['after', 'how to roll back', 'cost'], rows: merged };
 }
 
-function describeRollback(
-  { of, after }: RollbackOption,
-  { from, to, mode }: UpgradeRequest,
-): [string, string] {
+function describeRollback({ of, after }: RollbackOption, request: UpgradeRequest): [string, string] {
   if (of === 'migration') return [after, phaseRollbacks[after]];
+  const { from, to } = findStage(request, of)!;
+  if (after === 'raise-protocol')
+    return [
+      'protocol upgrade',
+      `Not possible, because Kafka does not support a lower ${protocolKey} after that.`,
+    ];
+  if (of === 'zookeeper-upgrade')
+    return [`all brokers on ${to}`, `Restart each broker with Kafka ${from} on its old disk.`];
   if (after === 'finalize') {
     return [
       'feature upgrade',
@@ -50,6 +56,7 @@ function describeRollback(
   if (after === 'controllers') {
     return [`all controllers on ${to}`, `Restart each controller with Kafka ${from} on its old disk.`];
   }
-  const order = mode === 'kraft-combined' ? 'each node' : 'the brokers, then the controllers, one at a time,';
+  const order =
+    request.mode === 'kraft-combined' ? 'each node' : 'the brokers, then the controllers, one at a time,';
   return [`all nodes on ${to}`, `Restart ${order} with Kafka ${from} on the old disks.`];
 }

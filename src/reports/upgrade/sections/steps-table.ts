@@ -9,9 +9,10 @@ import {
 } from '../../../judge/results/checks/unavailability.ts';
 import { isSameStep } from '../../../judge/results/upgrade/match-steps.ts';
 import type { Rehearsal, UpgradeReport } from '../../../judge/results/upgrade/rehearsal.ts';
-import { isMigrationStep, phaseResults } from '../../../judge/results/upgrade/step-names.ts';
+import { phaseResults } from '../../../judge/results/upgrade/step-names.ts';
 import type { Step } from '../../../judge/results/upgrade/steps.ts';
 import { migrationPhases } from '../../../model/cluster/migration.ts';
+import { findStage, getStageKind, type Route } from '../../../model/cluster/upgrade-stages.ts';
 import { describeFeatureUpgrade } from './instructions.ts';
 
 const stepColumns = [
@@ -23,7 +24,7 @@ const stepColumns = [
 export function writeSteps({ request, endsOnOldVersion }: Rehearsal, report: UpgradeReport): Table {
   const { steps, outside, missing } = report;
   const hasOutside = outside.writes.spans.length + (outside.reads?.spans.length ?? 0) > 0;
-  const rows = steps.map((step, i) => writeStep(step, i + 1, request.from));
+  const rows = steps.map((step, i) => writeStep(step, i + 1, request));
   if (hasOutside) {
     const [writes, reads] = formatOutages(outside);
     rows.push(['', 'between or after steps', '–', '–', writes, reads, '–', '–', '–', '–', '–', '–']);
@@ -42,9 +43,10 @@ export function writeSteps({ request, endsOnOldVersion }: Rehearsal, report: Upg
   };
 }
 
-function writeStep(step: Step, number: number, from: string): string[] {
+function writeStep(step: Step, number: number, route: Route): string[] {
   const { name, fromMs, toMs, damage, canRollBack } = step;
-  const target = isMigrationStep(step) ? 'ZooKeeper' : from;
+  const kind = getStageKind(step, route);
+  const target = kind === 'migration' ? 'ZooKeeper' : (findStage(route, kind) ?? route).from;
   return [
     String(number),
     name,

@@ -3,6 +3,7 @@
 import type { UpgradeRequest } from '../../../judge/results/upgrade/request.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
 import { commands } from '../../../model/cluster/upgrade-commands.ts';
+import { findStage } from '../../../model/cluster/upgrade-stages.ts';
 
 type Check = [check: string, how: string];
 
@@ -67,7 +68,7 @@ const ofTargets: readonly [versions: RegExp, ...Check][] = [
 
 const ofMigration: readonly Check[] = [
   [
-    'Every broker has a configured broker.id and the protocol version 3.9. Do not change the protocol version or the metadata version during the migration.',
+    'Before the migration, every broker has a configured broker.id and the protocol version 3.9. Do not change the protocol version or the metadata version during the migration.',
     `${commands.describeBrokerSettings.text} shows broker.id and inter.broker.protocol.version.`,
   ],
   [
@@ -89,6 +90,11 @@ const metadataVersion: Check = [
   `${commands.describeFeatures.text} shows metadata.version. If it is older, rehearse with --set cluster:metadataVersion=VERSION.`,
 ];
 
+const protocolVersion: Check = [
+  'Before the first restart, every broker has its present inter.broker.protocol.version in its configuration file.',
+  `${commands.describeBrokerSettings.text} shows the present value.`,
+];
+
 export function listUpgradeNotes(request: UpgradeRequest): Check[] {
   const { mode, to, configuration } = request;
   const own = configuration?.controllerSettings ?? [];
@@ -101,7 +107,9 @@ export function listUpgradeNotes(request: UpgradeRequest): Check[] {
     ...ofTargets.filter(([versions]) => versions.test(to)),
   ];
   return [
-    ...(mode === 'zk-to-kraft' ? ofMigration : [metadataVersion]),
+    ...(findStage(request, 'zookeeper-upgrade') ? [protocolVersion] : []),
+    ...(mode === 'zk-to-kraft' ? ofMigration : []),
+    ...(mode.startsWith('kraft') ? [metadataVersion] : []),
     ...(mode === 'kraft' && own.length > 0 ? [controllers] : []),
     ...ofRelease.map(([, ...check]) => check),
   ];

@@ -128,7 +128,7 @@ describe('a migration', () => {
   const node = { node: 'broker-9' } as const;
   test.each<[string, Partial<MigrationOptions>, RegExp]>([
     ['a version without ZooKeeper', { kafka: '4.3.1' }, /^Kafka 4\.3\.1 has no ZooKeeper mode/],
-    ['a release before 3.9', { kafka: '3.8.1' }, /needs Kafka 3\.9, .* not 3\.8\.1/],
+    ['a release before 3.3', { kafka: '2.8.2' }, /Kafka 2\.8\.2 is too old/],
     ['3.90, which is not 3.9', { kafka: '3.90.0' }, /not 3\.90\.0/],
     ['an invalid version', { kafka: '3.9' }, /"3\.9" is not a valid Kafka version/],
     [

@@ -84,7 +84,7 @@ describe('a rolling upgrade', () => {
     ['an older version', { from: '4.3.1', to: '3.9.2' }, /4\.3\.1 is newer than --to 3\.9\.2/],
     ['a downgrade from 3.10 to 3.9', { from: '3.10.0', to: '3.9.2' }, /3\.10\.0 is newer/],
     ['a version before 3.3', { from: '3.2.3' }, /3\.2\.3 is too old/],
-    ['ZooKeeper', { mode: 'zk' }, /upgrades in ZooKeeper mode cannot be rehearsed/],
+    ['Kafka 4 with ZooKeeper', { mode: 'zk' }, /has no ZooKeeper mode/],
     [
       'a rollback after controllers in kraft-combined',
       { mode: 'kraft-combined', rollbackAfter: 'controllers' },

@@ -1,0 +1,25 @@
+/** During an upgrade with ZooKeeper, old and new brokers must speak the same protocol. */
+import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { getRelease } from '../../../model/cluster/mode.ts';
+import { findStage, protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import type { Finding, Properties, Upgrade } from './finding.ts';
+
+export function checkProtocolVersion({ brokerConfig }: SetupFiles, upgrade: Upgrade): Finding[] {
+  const stage = findStage(upgrade, 'zookeeper-upgrade');
+  // Strimzi's operator sets the protocol version by itself.
+  if (!stage || !brokerConfig || brokerConfig.cluster || brokerConfig.settings[protocolKey]) return [];
+  const [old, next] = [getRelease(stage.from), getRelease(stage.to)];
+  if (old === next) return [];
+  return [
+    {
+      severity: 'required',
+      problem: `without ${protocolKey}, the first upgraded broker uses the protocol ${next} at once, and Kafka supports no rollback after that`,
+      remedy: `set ${protocolKey}=${old} until all brokers run Kafka ${stage.to}`,
+      edit: { [protocolKey]: old },
+    },
+  ];
+}
+
+/** The brokers' settings at the start of the migration. */
+export const withBridgeProtocol = (settings: Properties, { via }: Upgrade): Properties =>
+  via === undefined ? settings : { ...settings, [protocolKey]: getRelease(via) };

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { readUpgrade } from '../../../src/entry/commands/upgrade-request.ts';
+import { readClusterFlags } from '../../../src/jobs/config/options/cluster.ts';
+import { plan } from '../../../src/runner/suite/plan.ts';
+
+const read = (flags: object, files = {}) => readUpgrade(flags as never, files);
+const withZooKeeper = {
+  brokerConfig: { path: 'a.properties', settings: { 'zookeeper.connect': 'zk:2181' } },
+};
+
+test.each([
+  { mode: ['zk'], from: '3.6.2', to: '4.4.0' },
+  { from: 'zk', kafka: '3.6.2', to: '4.4.0' },
+])('an old ZooKeeper cluster goes the whole way: %j', (flags) => {
+  const { request, experiment } = read(flags);
+  expect(request).toMatchObject({ mode: 'zk-to-kraft', from: '3.6.2', via: '3.9.2', to: '4.4.0' });
+  expect(experiment.settings.broker).toEqual({ 'inter.broker.protocol.version': '3.6' });
+  expect(experiment.method.filter((step) => 'kafka' in step || 'protocol' in step)).toMatchObject([
+    { do: 'roll', role: 'broker', kafka: '3.9.2' },
+    { do: 'raise-protocol', protocol: '3.9' },
+    { do: 'migrate', phase: 'controllers', kafka: '3.9.2' },
+    { do: 'roll', role: 'controller', kafka: '4.4.0' },
+    { do: 'roll', role: 'broker', kafka: '4.4.0' },
+  ]);
+});
+
+test('a file with ZooKeeper is upgraded with ZooKeeper, and keeps --set-after in the last restart', () => {
+  const flags = { from: '3.6.2', to: '3.9.2', rollbackAfter: 'brokers', setAfter: ['broker:a=1'] };
+  const { request, experiment } = read(flags, withZooKeeper);
+  expect(request.mode).toBe('zk');
+  expect(experiment.method).toMatchObject([
+    ...['3.9.2', '3.6.2', '3.9.2'].map((kafka) => ({ do: 'roll', kafka })),
+    { do: 'raise-protocol', brokerSettings: { a: '1' } },
+    { do: 'wait' },
+  ]);
+});
+
+test.each([{}, { topics: [{ name: 'a', partitions: 1, replicationFactor: 2, config: {} }] }])(
+  'two brokers are enough: %j',
+  (files) => {
+    const { experiment } = read({ from: '3.9.2', to: '4.4.0', brokers: 2 }, files);
+    expect(plan([experiment], readClusterFlags({ brokers: 2 }, ['kraft']))).toHaveLength(1);
+  },
+);
