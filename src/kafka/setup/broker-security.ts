@@ -16,9 +16,7 @@ export const securitySettings =
 export function findSecurity(settings: Readonly<Record<string, string>>): string | undefined {
   const protocol = findProtocol(settings);
   if (protocol === 'PLAINTEXT') return undefined;
-  const enabled = Object.entries(settings)
-    .filter(([key]) => /(^|\.)sasl\.enabled\.mechanisms$/.test(key))
-    .flatMap(([, value]) => value.toUpperCase().split(/\s*,\s*/));
+  const enabled = listMechanisms(settings);
   const mechanism = mechanisms.find((each) => enabled.includes(each));
   if (protocol !== 'SSL') return mechanism && `${protocol}:${mechanism}`;
   // With TLS on one listener and a login on another, neither may go untested.
@@ -45,16 +43,32 @@ export function findProtocol(settings: Readonly<Record<string, string>>): string
   return protocols.find((each) => used.includes(each)) ?? 'PLAINTEXT';
 }
 
-function listProtocols(settings: Readonly<Record<string, string>>): string[] {
-  // Kafka ignores the case of listeners' names, and spaces.
-  const list = (key: string) => (settings[key] ?? '').split(',').map((each) => each.trim().toUpperCase());
-  const ofControllers = list('controller.listener.names');
-  // Container images derive missing listeners from the advertised ones.
-  const listeners = list('listeners' in settings ? 'listeners' : 'advertised.listeners');
-  const names = listeners.flatMap((each) => /^([\w.-]+):\/\//.exec(each)?.[1] ?? []);
-  const mapped = new Map(
-    list('listener.security.protocol.map').map((each) => each.split(/\s*:\s*/) as [string, string]),
+/** Kafka ignores the case of listeners' names, and spaces. */
+const splitNames = (list = ''): string[] => list.split(',').map((each) => each.trim().toUpperCase());
+
+/** The SASL mechanisms of all listeners but those of controllers. */
+export function listMechanisms(settings: Readonly<Record<string, string>>): string[] {
+  const ofControllers = splitNames(settings['controller.listener.names']).map(
+    (name) => `listener.name.${name.toLowerCase()}.sasl.enabled.mechanisms`,
   );
-  // Without an entry, the name of a listener is its protocol.
-  return names.filter((name) => !ofControllers.includes(name)).map((name) => mapped.get(name) ?? name);
+  return Object.entries(settings)
+    .filter(([key]) => /(^|\.)sasl\.enabled\.mechanisms$/.test(key) && !ofControllers.includes(key))
+    .flatMap(([, value]) => splitNames(value));
+}
+
+/** Without an entry in the map, the name of a listener is its protocol. */
+export function findListenerProtocol(settings: Readonly<Record<string, string>>, listener: string): string {
+  const name = listener.toUpperCase();
+  const entries = splitNames(settings['listener.security.protocol.map']).map((each) => each.split(/\s*:\s*/));
+  return entries.findLast(([each]) => each === name)?.[1] ?? name;
+}
+
+function listProtocols(settings: Readonly<Record<string, string>>): string[] {
+  const ofControllers = splitNames(settings['controller.listener.names']);
+  // Container images derive missing listeners from the advertised ones.
+  const listeners = splitNames(settings.listeners ?? settings['advertised.listeners']);
+  const names = listeners.flatMap((each) => /^([\w.-]+):\/\//.exec(each)?.[1] ?? []);
+  return names
+    .filter((name) => !ofControllers.includes(name))
+    .map((name) => findListenerProtocol(settings, name));
 }
