@@ -112,7 +112,7 @@ function describeOriginal(cluster: ReadCluster): Original {
 /** What origin.json says about the cluster. */
 export function describeCopiedCluster(
   cluster: ReadCluster,
-): Pick<CopyOrigin, 'cluster' | 'unreadTopics' | 'notChecked'> {
+): Pick<CopyOrigin, 'cluster' | 'state' | 'unreadTopics' | 'notChecked'> {
   const { id, topology, brokerSettings, strimzi } = cluster;
   const { version, mode, voters, security } = describeOriginal(cluster);
   const brokers = findNodes(topology, 'broker');
@@ -128,6 +128,7 @@ export function describeCopiedCluster(
       pools: strimzi?.pools,
       hasLogsInTmp: brokerSettings.some(hasLogsInTmp),
     },
+    state: cluster.state,
     unreadTopics: listUnreadTopics(cluster.topics),
     notChecked: listUnread(cluster),
   };

@@ -13,10 +13,12 @@ import { type Config, describeConfig, fetchTopicConfigs } from '../../kafka/requ
 import { fetchMetadata, ifAvailable, type Request, sendWithRetries } from '../../kafka/requests/request.ts';
 import { findVisibility } from '../../kafka/requests/visibility.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
+import type { ClusterState } from '../../kafka/setup/cluster-state.ts';
 import type { StrimziCluster } from '../../kafka/setup/strimzi/kafka.ts';
 import { defaultMaxMessageBytes } from '../risks/real-topics.ts';
 import { type FoundCluster, findClusterWith } from '../watch/find-cluster.ts';
 import type { Properties } from './original.ts';
+import { readState } from './read-state.ts';
 
 export interface ReadTopic {
   name: string;
@@ -42,6 +44,7 @@ export interface ReadCluster
   extends ClusterContents,
     Pick<FoundCluster, 'id' | 'release' | 'topology' | 'access'> {
   strimzi?: StrimziCluster | undefined;
+  state?: ClusterState;
 }
 
 /** The settings of a topic that decide which failures it survives. */
@@ -62,7 +65,9 @@ export async function readCluster(wanted: WantedCluster, say: Say): Promise<Read
   const found = await findClusterWith(bootstrapServers.join(), security, say);
   await using admin = openAdmin(found.access, 'kafka-chaos-init');
   const ids = found.brokers.map(({ id }) => id);
-  return { ...found, strimzi, ...(await readContents(admin, ids)) };
+  const contents = await readContents(admin, ids);
+  const state = await readState(admin.connections, contents.brokerSettings);
+  return { ...found, strimzi, ...contents, state: { ...state, operator: strimzi?.operator } };
 }
 
 /** Brokers report neither their exact version nor their storage. */

@@ -6,6 +6,7 @@
 import type { Connection } from '@platformatic/kafka';
 import * as kafka from '@platformatic/kafka';
 import { electLeadersV2 } from './elect-leaders.ts';
+import { listFencedBrokersV2 } from './fenced-brokers.ts';
 import { listGroupsV1, offsetFetchV3 } from './old-group-requests.ts';
 import { rawFetchV4, rawFetchV11, rawFetchV13 } from './raw-fetch.ts';
 import { rawProduceV3, rawProduceV7 } from './raw-produce.ts';
@@ -61,6 +62,7 @@ const apis = {
   // 4 has the free space.
   DescribeLogDirs: [kafka.describeLogDirsV4, kafka.describeLogDirsV1],
   DescribeCluster: [kafka.describeClusterV0],
+  ListFencedBrokers: [listFencedBrokersV2],
   // 2 has the addresses of the voters.
   DescribeQuorum: [kafka.describeQuorumV2, kafka.describeQuorumV0],
   UnregisterBroker: [kafka.unregisterBrokerV0],

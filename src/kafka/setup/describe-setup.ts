@@ -2,7 +2,7 @@
 
 import { listMaskedSettings } from '../../base/secrets/mask-settings.ts';
 import { indent, pluralize, shortenList } from '../../base/text/words.ts';
-import { defaultSizes, getRelease, modeNames } from '../../model/cluster/mode.ts';
+import { compareVersions, defaultSizes, getRelease, modeNames } from '../../model/cluster/mode.ts';
 import type { Difference } from '../../model/cluster/setup.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { TopicSpec } from '../requests/topics.ts';
@@ -10,6 +10,7 @@ import { fitBrokerConfig } from './broker-config.ts';
 import { findProtocol, findSecurity } from './broker-security.ts';
 import type { SetupFiles } from './read-setup.ts';
 import { findRealNodes } from './real-nodes.ts';
+import { findRealState } from './real-state.ts';
 
 /**
  * Says where the test cluster differs from the cluster that the file describes, and which option would close
@@ -21,9 +22,9 @@ export function listDifferences(
   { modes, kafkaVersion, sizes, settings }: WantedCluster,
   upgradeTo?: string,
 ): Difference[] {
-  const { settings: written = {}, cluster } = files.brokerConfig ?? {};
+  const { settings: written = {} } = files.brokerConfig ?? {};
   const { version, mode, brokers = 0, voters, racks = {}, security } = findRealNodes(files);
-  const metadataVersion = cluster?.metadataVersion;
+  const { metadataVersion } = findRealState(files);
   const test = { ...defaultSizes, ...sizes };
   const isMigration = modes.includes('zk-to-kraft');
   const startMode = isMigration ? 'zk' : modes[0]!;
@@ -48,7 +49,7 @@ export function listDifferences(
       },
     metadataVersion !== undefined &&
       [version ?? kafkaVersion, kafkaVersion].every(
-        (each) => getRelease(each) !== getRelease(metadataVersion),
+        (each) => compareVersions(getRelease(metadataVersion), getRelease(each)) < 0,
       ) &&
       settings.cluster?.metadataVersion === undefined && {
         subject: 'your metadata version',

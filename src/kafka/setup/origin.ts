@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
+import { clusterStateSchema } from './cluster-state.ts';
 import { maxTopicsMegabytes } from './topics-file.ts';
 
 export const originName = 'origin.json';
@@ -41,6 +42,7 @@ const originSchema = z.object({
       .optional(),
     hasLogsInTmp: z.boolean(),
   }),
+  state: clusterStateSchema.optional(),
   /** Their settings could not be read. */
   unreadTopics: z.array(z.string()),
   notChecked: z.array(z.object({ subject: z.string(), reason: z.string() })),

@@ -13,6 +13,7 @@ import {
   optionalMap,
   parseResource,
 } from './resources.ts';
+import { type OperatorStatus, readOperatorStatus, statusSchema } from './status.ts';
 
 /**
  * What the resources say about the cluster besides its settings. A field is missing if they do not say it.
@@ -29,6 +30,7 @@ export interface StrimziCluster {
   pools?: NodePool[];
   /** Keys of `spec.kafka.config` that the operator does not give to the brokers. */
   ignored: string[];
+  operator?: OperatorStatus | undefined;
 }
 
 export interface NodePool {
@@ -62,7 +64,7 @@ const volumeSchema = z.object({ type: z.string().optional() });
 const storageSchema = optionalMap(volumeSchema.extend({ volumes: optionalMap(z.array(volumeSchema)) }));
 
 const kafkaSchema = z.object({
-  metadata: metadataSchema,
+  metadata: metadataSchema.extend({ generation: z.string().optional() }),
   spec: z.object({
     kafka: z.object({
       version: z.string().optional(),
@@ -78,9 +80,7 @@ const kafkaSchema = z.object({
     config: misplaced('spec.kafka'),
     authorization: misplaced('spec.kafka'),
   }),
-  status: optionalMap(
-    z.object({ kafkaVersion: z.string().optional(), kafkaMetadataVersion: z.string().optional() }),
-  ),
+  status: optionalMap(statusSchema),
 });
 
 const poolSchema = z.object({
@@ -157,6 +157,7 @@ export function readStrimziKafka(
       ...(allPools.length > 0 && { pools: allPools }),
       ...(hasZooKeeper && { mode: 'zk', zookeepers: spec.zookeeper?.replicas }),
       ignored,
+      operator: readOperatorStatus(status, metadata.generation),
     },
   };
 }
