@@ -20,6 +20,7 @@ import {
 } from '../../kafka/setup/broker-config.ts';
 import { copyInternalReplicas, fitSetup, listLeftOut, spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { findRealState } from '../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
@@ -30,6 +31,7 @@ import type { Inspection } from './preflight/finding.ts';
 import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
 import { checkRisks } from './preflight/risks.ts';
 import { listUnchecked } from './preflight/unchecked.ts';
+import { listUnknownState } from './preflight/unknown-state.ts';
 
 const offsetReplicas = 'offsets.topic.replication.factor';
 
@@ -41,11 +43,13 @@ interface UserConfiguration extends SetupFiles {
   assessment?: Assessment | undefined;
 }
 
-/** Starts the test cluster with the metadata version of the file if that is older, unless `--set` has one. */
-export function addMetadataVersion(cluster: WantedCluster, { brokerConfig }: SetupFiles): WantedCluster {
+/** Starts the test cluster with the user's metadata version if that is older, unless `--set` has one. */
+export function addMetadataVersion(cluster: WantedCluster, files: SetupFiles): WantedCluster {
   const { settings, kafkaVersion, modes } = cluster;
-  const metadataVersion = brokerConfig?.cluster?.metadataVersion;
-  if (metadataVersion === undefined || modes.includes('zk-to-kraft')) return cluster;
+  const { metadataVersion } = findRealState(files);
+  if (metadataVersion === undefined || modes.some((mode) => mode.startsWith('zk'))) return cluster;
+  // Kafka cannot format a disk with an older one.
+  if (compareVersions(metadataVersion, '3.3') < 0) return cluster;
   if (compareVersions(getRelease(metadataVersion), getRelease(kafkaVersion)) >= 0) return cluster;
   return { ...cluster, settings: { ...settings, cluster: { metadataVersion, ...settings.cluster } } };
 }
@@ -56,7 +60,9 @@ export function previewConfiguration(request: UpgradeRequest, files: UserConfigu
   const hasFiles = (files.brokerConfig ?? files.topics) !== undefined;
   return summarize(files, {
     findings: inspectFiles(files, request),
-    notChecked: hasFiles ? [{ subject, reason: 'a dry run does not use the Kafka images' }] : [],
+    notChecked: hasFiles
+      ? [{ subject, reason: 'a dry run does not use the Kafka images' }, ...listUnknownState(files, request)]
+      : [],
   });
 }
 
@@ -108,7 +114,10 @@ export async function checkConfiguration(
   for (const { subject, reason } of listLeftOut(fitted)) say(`ignoring ${subject}, because ${reason}`);
   const { kept, security, ...others } = fitted.brokerConfig;
   const leftOut = { ofBrokers: others.leftOut, ofTopics: fitted.leftOutOfTopics };
-  notChecked.push(...listUnchecked(files, { before, after }, leftOut));
+  notChecked.push(
+    ...listUnchecked(files, { before, after }, leftOut),
+    ...listUnknownState(original, request),
+  );
 
   const internal = copyInternalReplicas(files, brokers);
   // The user's offsets topic then has a lower minimum of its own, which no broker setting can copy.

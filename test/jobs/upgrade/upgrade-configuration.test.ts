@@ -99,11 +99,14 @@ test('rehearses with the diff, and a go says so first', async () => {
 test('goes on if the only setting of the file was removed', async () => {
   const { settings, configuration } = await check('offsets.commit.required.acks=-1');
   expect(settings.broker).toEqual({});
-  expect(configuration.preflight?.findings).toMatchObject([{ severity: 'optional' }]);
+  expect(configuration.preflight?.findings).toMatchObject([
+    { remedy: expect.stringMatching(/^upgrade to/) },
+    { severity: 'optional', remedy: 'remove it' },
+  ]);
 });
 
 test('adds nothing to the verdict without files', async () => {
-  const { configuration } = await checkConfiguration(request, {}, environment, say);
+  const { configuration } = await checkConfiguration({ ...request, to: '4.4.0' }, {}, environment, say);
   expect(configuration.preflight).toBeUndefined();
 });
 

@@ -122,6 +122,7 @@ describe('without an image', () => {
     const files = { ...withBrokers({ 'min.insync.replicas': '2' }), topics, partitions };
     expect(preview(files, upgrade)).toMatchObject([
       { severity: 'required', problem: expect.stringContaining('the ISR of strict-1, lenient-1 has shrunk') },
+      { severity: 'required', problem: expect.stringContaining('strict are being reassigned') },
     ]);
   });
 

@@ -40,9 +40,22 @@ test('finds an offsets topic with one replica, and outdated settings of topics',
     'Topic: clicks PartitionCount: 2 ReplicationFactor: 3 Configs: message.timestamp.difference.max.ms=60000',
     'Topic: views PartitionCount: 2 ReplicationFactor: 3 Configs: message.downconversion.enable=false',
   ]);
-  expect(report).toMatch(/^# No-go[^;]*__consumer_offsets fail .*only 1 replica[^;\n]*\n/);
+  expect(report).toMatch(
+    /^# No-go[^;]*__consumer_offsets fail .*only 1 replica[^;\n]*(; not checked: [^;\n]*)?\n/,
+  );
   expect(report).toContain('+message.timestamp.before.max.ms=60000');
   expect(report).toMatch(/\| optional \|.*message\.downconversion\.enable/);
+});
+
+test('finds the controller listener that Kafka 3.9.0 refuses', async () => {
+  const report = await expectNoGo(['--from', '3.8.1', '--to', '3.9.0'], '--broker-config', [
+    'process.roles=broker,controller',
+    'controller.listener.names=CONTROLLER',
+    'listeners=PLAINTEXT://0.0.0.0:9092,CONTROLLER://0.0.0.0:9093',
+    'advertised.listeners=PLAINTEXT://kafka.invalid:9092',
+  ]);
+  expect(report).toMatch(/^# No-go.*nonroutable/);
+  expect(report).toContain('upgrade to 3.9.2 instead');
 });
 
 test('finds what prevents a migration', async () => {

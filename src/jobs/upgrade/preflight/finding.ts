@@ -4,7 +4,7 @@ import { maskSetting } from '../../../base/secrets/mask-settings.ts';
 import { shortenList } from '../../../base/text/words.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import type { Mode } from '../../../model/cluster/mode.ts';
+import { getRelease, type Mode } from '../../../model/cluster/mode.ts';
 
 export type Properties = Readonly<Record<string, string>>;
 
@@ -16,6 +16,10 @@ export interface Upgrade {
   to: string;
   mode: Mode;
 }
+
+/** Whether an upgrade of a KRaft cluster ends with a new metadata version. A patch has none. */
+export const raisesMetadataVersion = ({ from, to, mode }: Upgrade): boolean =>
+  mode.startsWith('kraft') && getRelease(from) !== getRelease(to);
 
 export interface Finding {
   /** `blocking` is a no-go. A go depends on the `required` changes, but not on the `optional` ones. */

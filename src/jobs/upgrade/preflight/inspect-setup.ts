@@ -2,8 +2,10 @@
 import { allSettledOrThrow } from '../../../base/promises.ts';
 import { findRefusedValues } from '../../../kafka/setup/broker-config.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findRealState } from '../../../kafka/setup/real-state.ts';
 import type { Releases } from './ask-kafka.ts';
 import { checkClasses } from './classes.ts';
+import { checkControllerLogin } from './controller-login.ts';
 import { checkControllerQuorum } from './controller-quorum.ts';
 import { findDocumentedChanges, findMissingClaims } from './documented-changes.ts';
 import { applyFindings } from './edits.ts';
@@ -16,22 +18,25 @@ import {
   type Unchecked,
   type Upgrade,
 } from './finding.ts';
-
 import { checkMigrationLimits } from './migration-limits.ts';
 import { askParser } from './parser.ts';
 import { omitKeys, zooKeeperKeys } from './parser-input.ts';
+import { checkPatches } from './patches.ts';
+import { checkPresentState } from './present-state.ts';
 import { checkReplicas } from './replicas.ts';
 import { checkUpgradeNotes } from './upgrade-notes.ts';
 
 /** The checks that need no Kafka image. */
 export function inspectFiles(files: SetupFiles, upgrade: Upgrade): Finding[] {
-  const settings = files.brokerConfig?.settings ?? {};
+  const { settings } = findRealState(files);
   return [
-    ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(settings, upgrade.from) : []),
+    ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(files, upgrade.from) : []),
     ...checkControllerQuorum(files, upgrade),
-
+    ...checkControllerLogin(settings, upgrade),
+    ...checkPresentState(files, upgrade),
     ...checkReplicas(files, upgrade),
     ...checkUpgradeNotes(files, upgrade),
+    ...checkPatches(settings, upgrade),
   ];
 }
 

@@ -1,17 +1,28 @@
 /** What a migration requires of the brokers before it begins. These checks also work in a dry run. */
+import { findListenerProtocol } from '../../../kafka/setup/broker-security.ts';
+import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findRealState } from '../../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer } from './classes.ts';
 import { type Finding, type Properties, splitList, unknownValue } from './finding.ts';
 
-export const checkMigrationLimits = (settings: Properties, kafkaVersion: string): Finding[] => [
-  ...requireBrokerId(settings),
-  ...requireProtocol(settings, getRelease(kafkaVersion)),
-  ...refuseEarlyRoles(settings),
-  ...refuseTakenId(settings),
-  ...replaceAuthorizer(settings),
-  ...requireControllerLogin(settings),
-  ...removeControlPlane(settings),
-];
+export function checkMigrationLimits(files: SetupFiles, kafkaVersion: string): Finding[] {
+  const { settings, operator } = findRealState(files);
+  const isStrimzi = (files.brokerConfig?.cluster ?? operator) !== undefined;
+  const release = getRelease(kafkaVersion);
+  return [
+    ...requireBrokerId(settings),
+    ...requireProtocol(settings, release),
+    ...refuseEarlyRoles(settings),
+    ...refuseTakenId(settings),
+    // The operator replaces the authorizer and the listeners itself.
+    ...(isStrimzi
+      ? requireMessageFormat(settings, release)
+      : [...replaceAuthorizer(settings), ...removeControlPlane(settings)]),
+    // Only a file shows super.users.
+    ...requireControllerLogin(files.brokerConfig?.settings ?? {}),
+  ];
+}
 
 function requireBrokerId(settings: Properties): Finding[] {
   const id = settings['broker.id'] ?? settings['node.id'];
@@ -54,6 +65,16 @@ function requireProtocol(settings: Properties, release: string): Finding[] {
   ];
 }
 
+/** Kafka ignores this setting, but the operator compares it with the metadata version. */
+function requireMessageFormat(settings: Properties, release: string): Finding[] {
+  const key = 'log.message.format.version';
+  if (getRelease(settings[key] ?? release) === release) return [];
+  const problem = `Strimzi does not begin a migration on Kafka ${release} with ${key}=${settings[key]}`;
+  return [
+    { severity: 'required', problem, remedy: 'remove it from spec.kafka.config', edit: { [key]: null } },
+  ];
+}
+
 /** A file without `zookeeper.connect` can be the one that the brokers will have after the migration. */
 function refuseEarlyRoles(settings: Properties): Finding[] {
   if (!settings['process.roles']?.includes('broker') || !settings['zookeeper.connect']) return [];
@@ -74,14 +95,14 @@ function refuseTakenId(settings: Properties): Finding[] {
 function replaceAuthorizer(settings: Properties): Finding[] {
   if (settings['authorizer.class.name'] !== zooKeeperAuthorizer) return [];
   const problem = 'a broker with AclAuthorizer does not start in KRaft mode';
-  const remedy = `use ${kraftAuthorizer} on the controllers, and on each broker from the phase kraft-brokers on`;
+  const remedy = `use ${kraftAuthorizer} on the controllers, and on each broker from the phase kraft-brokers on; the controllers also need the users of all nodes in super.users`;
   return [{ severity: 'required', problem, remedy }];
 }
 
 /** Until a controller has loaded the ACLs, it admits only super users. */
 function requireControllerLogin(settings: Properties): Finding[] {
   const [listener] = splitList(settings['controller.listener.names']);
-  const isAnonymous = splitList(settings['listener.security.protocol.map']).includes(`${listener}:PLAINTEXT`);
+  const isAnonymous = listener !== undefined && findListenerProtocol(settings, listener) === 'PLAINTEXT';
   const hasAcls = /\.(Acl|Standard)Authorizer$/.test(settings['authorizer.class.name'] ?? '');
   if (!isAnonymous || !hasAcls || settings['super.users']?.includes('User:ANONYMOUS')) return [];
   const problem = `all nodes are User:ANONYMOUS on the listener ${listener}, and the controllers will reject them`;

@@ -2,6 +2,7 @@
 
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findRealState } from '../../../kafka/setup/real-state.ts';
 import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';
 import {
   type Finding,
@@ -24,6 +25,7 @@ export function checkUpgradeNotes(files: SetupFiles, upgrade: Upgrade): Finding[
       ...inspectTopics(files, (config) =>
         findSuccessors(omitKeys(config, (key) => config[key] === settings[`log.${key}`])),
       ),
+      ...inspectTopics(files, (config) => findRemovedOverrides(config, upgrade.to)),
       ...keepJmxReporter(settings),
       ...allowOAuthUrls(settings),
     );
@@ -32,14 +34,15 @@ export function checkUpgradeNotes(files: SetupFiles, upgrade: Upgrade): Finding[
   return findings;
 }
 
-function requireKRaft({ brokerConfig: file }: SetupFiles): Finding[] {
+function requireKRaft(files: SetupFiles): Finding[] {
+  const file = files.brokerConfig;
   if (file === undefined) return [];
   if (findMode(file) === 'zk') {
     const problem = 'your brokers use ZooKeeper, which Kafka 4 does not support';
     const remedy = 'migrate first, and rehearse that with --from zk --to kraft';
     return [{ severity: 'blocking', problem, remedy }];
   }
-  const version = file.cluster?.metadataVersion;
+  const version = findRealState(files).metadataVersion;
   if (version !== undefined && compareVersions(version, '3.3') < 0) {
     const problem = `Kafka 4 needs the metadata version 3.3 or newer, not ${version}`;
     return [{ severity: 'blocking', problem, remedy: 'upgrade the metadata version first' }];
@@ -73,6 +76,19 @@ function findSuccessors(settings: Properties): Finding[] {
       edit: { [key]: null, ...Object.fromEntries(missing.map((each) => [each, settings[key]!])) },
     };
   });
+}
+
+/** The controller validates all overrides of a topic when one changes. Kafka 4.3 drops the unknown ones. */
+function findRemovedOverrides(config: Properties, version: string): Finding[] {
+  if (compareVersions(version, '4.3') >= 0) return [];
+  return ['message.format.version', 'message.downconversion.enable']
+    .filter((key) => key in config)
+    .map((key) => ({
+      severity: 'required',
+      problem: `because of KAFKA-19851, Kafka ${version} may refuse to change any setting of a topic that overrides ${key}`,
+      remedy: 'delete the override before the upgrade, unless the value is inherited from the brokers',
+      edit: { [key]: null },
+    }));
 }
 
 const jmxReporter = 'org.apache.kafka.common.metrics.JmxReporter';

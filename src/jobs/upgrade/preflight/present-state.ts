@@ -1,0 +1,113 @@
+/** Checks the present state of the user's cluster. The test cluster is new, so no rehearsal can show it. */
+import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findRealNodes } from '../../../kafka/setup/real-nodes.ts';
+import { findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
+import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
+import { commands, fillIn } from '../../../model/cluster/upgrade-commands.ts';
+import { type Finding, listNames, raisesMetadataVersion, type Upgrade } from './finding.ts';
+
+export function checkPresentState(files: SetupFiles, upgrade: Upgrade): Finding[] {
+  const state = findRealState(files);
+  const update = files.origin === undefined ? 'update your files' : 'run "init --refresh"';
+  return [
+    ...checkOperator(state),
+    ...checkMetadataVersion(state, upgrade),
+    ...checkFencedBrokers(state, files, upgrade),
+    ...checkMigration(state, files, upgrade),
+    ...checkReassignments(state),
+  ].map((finding) => ({ ...finding, remedy: `${finding.remedy}; then ${update}` }));
+}
+
+/** A newer operator waits for a supported Kafka version, and a new controller pool for the migration. */
+const endsWithUpgrade = /Unsupported Kafka\S*version|invalid roles/i;
+
+function checkOperator({ operator }: RealState): Finding[] {
+  if (operator?.isPaused) {
+    const problem = 'the reconciliation of your Kafka resource is paused, so Strimzi will not upgrade it';
+    return [
+      { severity: 'required', problem, remedy: 'remove the annotation strimzi.io/pause-reconciliation' },
+    ];
+  }
+  if (operator?.notReady !== undefined) {
+    return [
+      {
+        severity: endsWithUpgrade.test(operator.notReady) ? 'required' : 'blocking',
+        problem: `Strimzi reports that your cluster is not ready ("${operator.notReady}")`,
+        remedy: "fix the cause, which the operator's log explains",
+      },
+    ];
+  }
+  if (!operator?.isOutdated) return [];
+  const problem = 'Strimzi has not finished applying the last change of your Kafka resource';
+  return [{ severity: 'required', problem, remedy: 'wait until the resource is ready' }];
+}
+
+function checkMetadataVersion({ metadataVersion, operator }: RealState, upgrade: Upgrade): Finding[] {
+  if (!upgrade.mode.startsWith('kraft')) return [];
+  const release = getRelease(upgrade.from);
+  const isBehind = compareVersions(getRelease(metadataVersion ?? release), release) < 0;
+  if (operator?.metadataFailure !== undefined) {
+    return [
+      {
+        // Otherwise, Kafka may only have refused a downgrade.
+        severity: isBehind && raisesMetadataVersion(upgrade) ? 'blocking' : 'required',
+        problem: `Strimzi's last update of the metadata version failed ("${operator.metadataFailure}")`,
+        remedy: `find the cause in the operator's log; if a removed broker is still registered, run ${commands.unregisterBroker.text}`,
+      },
+    ];
+  }
+  if (!isBehind) return [];
+  return [
+    {
+      severity: 'optional',
+      problem: `your metadata version ${metadataVersion} is older than Kafka ${upgrade.from}, so the last upgrade was not finalized`,
+      remedy: `upgrade the metadata version to ${release} first`,
+    },
+  ];
+}
+
+/** The controller compares a new feature level with the last registration of every broker, fenced or not. */
+function checkFencedBrokers(
+  { fencedBrokers = [] }: RealState,
+  { partitions = [] }: SetupFiles,
+  upgrade: Upgrade,
+): Finding[] {
+  return fencedBrokers.map((id) => {
+    // A broker with replicas may only have been restarting.
+    const hasReplicas = partitions.some(({ replicas }) => replicas.includes(`${id}`));
+    const severity = hasReplicas ? 'required' : 'blocking';
+    return {
+      severity: raisesMetadataVersion(upgrade) ? severity : 'optional',
+      problem: `broker ${id} is fenced but still registered, and Kafka refuses a metadata version that this broker does not support`,
+      remedy: `start the broker, or if it was removed, run ${fillIn(commands.unregisterBroker, { ID: `${id}` })}`,
+    };
+  });
+}
+
+function checkMigration(
+  { migrationSign, operator }: RealState,
+  files: SetupFiles,
+  { mode }: Upgrade,
+): Finding[] {
+  if (migrationSign === undefined || mode === 'zk-to-kraft') return [];
+  // On a broker in KRaft mode, the setting can be a leftover.
+  const isCertain = operator?.metadataState !== undefined || findRealNodes(files).mode === 'zk';
+  return [
+    {
+      severity: isCertain ? 'blocking' : 'required',
+      problem: `your migration to KRaft ${isCertain ? 'is' : 'seems to be'} unfinished (${migrationSign}), and the metadata version cannot change during a migration`,
+      remedy: 'finalize the migration or roll it back',
+    },
+  ];
+}
+
+function checkReassignments({ reassignedTopics = [] }: RealState): Finding[] {
+  if (reassignedTopics.length === 0) return [];
+  return [
+    {
+      severity: 'required',
+      problem: `partitions of ${listNames(reassignedTopics)} are being reassigned, but the rehearsal assumes that all replicas are in sync`,
+      remedy: 'wait until the reassignment is complete, or cancel it',
+    },
+  ];
+}

@@ -1,0 +1,95 @@
+/** The state of the user's cluster that can stop an upgrade, but that could not be read or rehearsed. */
+import { listMechanisms } from '../../../kafka/setup/broker-security.ts';
+import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findRealNodes } from '../../../kafka/setup/real-nodes.ts';
+import { findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
+import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';
+import { commands } from '../../../model/cluster/upgrade-commands.ts';
+import { raisesMetadataVersion, type Unchecked, type Upgrade } from './finding.ts';
+
+export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Unchecked[] {
+  if ((files.brokerConfig ?? files.topics) === undefined) return [];
+  const state = findRealState(files);
+  const { mode, version, security = '' } = findRealNodes(files);
+  const hasScram = [security, ...listMechanisms(state.settings)].some((login) => login.includes('SCRAM'));
+  return [
+    files.brokerConfig?.cluster !== undefined &&
+      state.operator === undefined && {
+        subject: 'whether Strimzi is ready',
+        reason: 'your Kafka resource has no status; pass the output of kubectl get',
+      },
+    files.origin !== undefined &&
+      state.reassignedTopics === undefined && {
+        subject: 'reassignments in progress',
+        reason: 'run "init --refresh" with a login that has the Describe permission on the cluster',
+      },
+    ...(upgrade.mode === 'zk-to-kraft' ? listMigrationGaps(state, version, upgrade) : []),
+    ...(mode !== 'zk' && raisesMetadataVersion(upgrade) ? listFeatureGaps(state, upgrade) : []),
+    hasScram &&
+      reachesVersion(upgrade, '4.0') && {
+        subject: 'clients with librdkafka older than 2.6.1',
+        reason: 'Kafka 4 rejects their SCRAM logins, so upgrade them first',
+      },
+  ].filter((gap) => gap !== false);
+}
+
+function listMigrationGaps(
+  { migrationSign }: RealState,
+  version: string | undefined,
+  { from }: Upgrade,
+): Unchecked[] {
+  if (migrationSign !== undefined) {
+    const reason = `${migrationSign}, but the rehearsal starts from the beginning`;
+    return [{ subject: 'the migration that is in progress', reason }];
+  }
+  return [
+    {
+      subject: 'a /migration znode of an earlier attempt',
+      reason: 'if a rollback left it in ZooKeeper, the controllers do not copy your metadata again',
+    },
+    from.startsWith(`${version}.`) && {
+      subject: `whether your brokers run Kafka ${from}`,
+      reason: 'they do not report their patch version, and earlier patches have bugs in the migration',
+    },
+  ].filter((gap) => gap !== false);
+}
+
+/** The metadata version from which a new cluster has a feature enabled. */
+const enabledSince: Readonly<Record<string, string>> = {
+  'group.version': '4.0',
+  'transaction.version': '4.0',
+  'eligible.leader.replicas.version': '4.1',
+  'share.version': '4.2',
+  'streams.version': '4.2',
+};
+
+function listFeatureGaps(
+  { features, metadataVersion, fencedBrokers, operator }: RealState,
+  { from, mode }: Upgrade,
+): Unchecked[] {
+  const disabled = Object.entries(enabledSince).flatMap(([name, since]) =>
+    features && metadataVersion && compareVersions(metadataVersion, since) >= 0 && !features[name]
+      ? name
+      : [],
+  );
+  return [
+    metadataVersion === undefined && {
+      subject: 'the metadata version of your cluster',
+      reason: `your files do not show it, but ${commands.describeFeatures.text} does`,
+    },
+    disabled.length > 0 && {
+      subject: `enabling ${disabled.join(' and ')}`,
+      reason: 'the feature level is 0 in your cluster, but the test cluster starts with the default',
+    },
+    {
+      subject: `removed ${fencedBrokers ? '' : 'brokers and '}controllers that are still registered`,
+      reason: 'they make the feature upgrade fail; "init" can list only brokers, and only from Kafka 4.0 on',
+    },
+    mode === 'kraft' &&
+      compareVersions(from, '4.0') < 0 &&
+      operator?.metadataState === undefined && {
+        subject: 'an unfinished migration from ZooKeeper',
+        reason: 'the metric ZkMigrationState of your controllers must be 0 (never migrated) or 3 (finalized)',
+      },
+  ].filter((gap) => gap !== false);
+}
