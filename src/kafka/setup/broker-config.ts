@@ -131,7 +131,7 @@ export function findRefusedValues(
 
 /** Controllers read these too, but those of the test cluster do not get them. */
 const alsoOfControllers =
-  /^(delete\.topic|principal\.builder|delegation\.token|password\.encoder)\.|\.policy\.class\.name$|^(ssl|sasl\.kerberos)\.principal\./;
+  /^(delete\.topic|principal\.builder|delegation\.token|password\.encoder|remote\.log\.storage\.system)\.|\.policy\.class\.name$|^(ssl|sasl\.kerberos)\.principal\./;
 
 /** The settings of a broker's file that separate controllers need too, as `key=value` without secrets. */
 export function listControllerSettings(written: Readonly<Record<string, string>>): string[] {

@@ -3,8 +3,10 @@
 import { allSettledOrThrow } from '../../../base/promises.ts';
 import { findRefusedValues } from '../../../kafka/setup/broker-config.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findRealState } from '../../../kafka/setup/real-state.ts';
 import type { Releases } from './ask-kafka.ts';
 import { checkClasses } from './classes.ts';
+import { checkControllerLogin } from './controller-login.ts';
 import { checkControllerQuorum } from './controller-quorum.ts';
 import { findDocumentedChanges, findMissingClaims } from './documented-changes.ts';
 import { applyFindings } from './edits.ts';
@@ -20,20 +22,24 @@ import {
 import { checkMigrationLimits } from './migration-limits.ts';
 import { askParser } from './parser.ts';
 import { omitKeys, zooKeeperKeys } from './parser-input.ts';
-import { checkProtocolVersion, withBridgeProtocol } from './protocol-version.ts';
+import { checkPatches } from './patches.ts';
+import { checkPresentState } from './present-state.ts';
+import { checkProtocolVersion } from './protocol-version.ts';
 import { checkReplicas } from './replicas.ts';
 import { checkUpgradeNotes } from './upgrade-notes.ts';
 
 /** The checks that need no Kafka image. */
 export function inspectFiles(files: SetupFiles, upgrade: Upgrade): Finding[] {
-  const settings = withBridgeProtocol(files.brokerConfig?.settings ?? {}, upgrade);
+  const { settings } = findRealState(files);
   return [
     ...checkProtocolVersion(files, upgrade),
-    ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(settings, upgrade.via ?? upgrade.from) : []),
+    ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(files, upgrade) : []),
     ...checkControllerQuorum(files, upgrade),
-
+    ...checkControllerLogin(settings, upgrade),
+    ...checkPresentState(files, upgrade),
     ...checkReplicas(files, upgrade),
     ...checkUpgradeNotes(files, upgrade),
+    ...checkPatches(settings, upgrade),
   ];
 }
 
