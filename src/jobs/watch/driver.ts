@@ -3,6 +3,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
+import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
 import { commitOffsets } from '../../kafka/requests/seed.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
@@ -33,6 +34,7 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
       ids.set(server, id);
       if (!bootstrapServers.includes(server)) bootstrapServers.push(server);
     }
+    for (const server of bootstrapServers) getBudget(server).isWatched = true;
   };
 
   const provide: Driver['provide'] = async (_, __, signal) => {

@@ -31,6 +31,10 @@ export interface FakeBroker {
   /** What it offers to kafka-chaos itself, and how often it was asked for it. */
   offer: Offer;
   versionRequests: number;
+  /** How late it handles each request. */
+  delayMs: number;
+  /** How many connections it has accepted. */
+  accepted: number;
   /** How many connections are open. */
   connections(): number;
   close(): void;
@@ -59,6 +63,7 @@ export async function fakeBroker(
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket);
+    broker.accepted++;
     socket.on('close', () => sockets.delete(socket));
     socket.on('error', () => {});
     let rest: Buffer = Buffer.alloc(0);
@@ -67,7 +72,8 @@ export async function fakeBroker(
       while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE(0)) {
         const request = rest.subarray(4, 4 + rest.readInt32BE(0));
         rest = rest.subarray(4 + request.length);
-        answer(socket, request);
+        if (broker.delayMs === 0) answer(socket, request);
+        else setTimeout(answer, broker.delayMs, socket, request);
       }
     });
   });
@@ -86,6 +92,8 @@ export async function fakeBroker(
     requests: [],
     offer: fullOffer,
     versionRequests: 0,
+    delayMs: 0,
+    accepted: 0,
     connections: () => sockets.size,
     close() {
       server.close();

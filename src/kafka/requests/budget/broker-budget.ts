@@ -78,6 +78,8 @@ export class BrokerBudget {
    * priorities.
    */
   isDedicated = false;
+  /** The broker belongs to a watched cluster, which may be in production. */
+  isWatched = false;
   /** Nothing is measured yet, so all clients can wait. */
   isWarmingUp = false;
   /** How many responses the broker has sent, on any connection. */

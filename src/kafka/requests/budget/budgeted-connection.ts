@@ -35,6 +35,8 @@ const maxInflights = 50;
  * responses even slower.
  */
 const graceFactor = 20;
+/** A watched broker gets this long even if handshakes are cheap, because it may limit new connections. */
+const watchedGraceMs = 4_000;
 
 const loginStatuses: string[] = [ConnectionStatuses.AUTHENTICATING, ConnectionStatuses.REAUTHENTICATING];
 
@@ -156,8 +158,9 @@ export class BudgetedConnection extends Connection {
     let hasTimedOut = false;
     let timer = setTimeout(() => {
       hasTimedOut = true;
-      if (this.#graceMs === 0) this.giveUp();
-      else timer = setTimeout(() => this.giveUp(), this.#graceMs);
+      const graceMs = Math.max(this.#graceMs, this.#budget.isWatched ? watchedGraceMs : 0);
+      if (graceMs === 0) this.giveUp();
+      else timer = setTimeout(() => this.giveUp(), graceMs);
       callback(createTimeoutError());
     }, this.#options.requestTimeoutMs);
     const sentMs = performance.now();
