@@ -88,8 +88,8 @@ export function listAbsences({ happenings }: MeasuredChange): Absence[] {
 /** Metadata is polled, and clients need a moment to find a new leader. */
 const seenWithinMs = 1_000;
 const electedWithinMs = 5_000;
-/** A controlled shutdown hands its partitions over faster. */
-const shortestSessionMs = 2_500;
+/** If a broker leaves sooner than this, writes have not waited for it to leave. */
+const shortestWaitMs = 2_500;
 
 /** The cause of the longest outage of writes, as far as metadata shows it. */
 export function explainLongestOutage({ produce, controllers }: Run, change: MeasuredChange): string {
@@ -101,14 +101,15 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
     );
   if (has('silent')) return 'no broker responded: all brokers were down or unreachable';
   const away = listAbsences(change).filter((each) => each.fromMs < toMs + seenWithinMs && each.toMs > fromMs);
-  const dead = away.filter(
-    (each) => !ongoing && each.fromMs > fromMs + shortestSessionMs && each.fromMs > toMs - electedWithinMs,
+  const awaited = away.filter(
+    (each) => !ongoing && each.fromMs > fromMs + shortestWaitMs && each.fromMs > toMs - electedWithinMs,
   );
   const name = (all: readonly Absence[]) =>
     shortenList([...new Set(all.map(({ broker }) => nameBroker(broker)))].join(', '));
   const hasElected = controllers.epochs.slice(1).some(({ atMs }) => atMs > fromMs && atMs < toMs);
-  if (dead.length > 0 && dead.length === away.length)
-    return `until ${hasElected ? 'a new controller' : 'the cluster'} declared ${name(dead)} dead`;
+  // Metadata does not tell an expired session from a slow controlled shutdown.
+  if (awaited.length > 0 && awaited.length === away.length)
+    return `until ${hasElected ? 'a new controller was elected and ' : ''}${name(awaited)} left the cluster`;
   // In a controlled shutdown, a broker leaves after its leaders have moved.
   const gone = away.filter((each) => each.fromMs < toMs);
   if (gone.length > 0)

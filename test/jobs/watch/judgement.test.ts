@@ -190,13 +190,13 @@ test('only duplicates of the probe count against a change', () => {
   expect(judge({ ...run, clients: retrying(1) })).toMatch(/^no-go: 2 duplicates/);
 });
 
-test('a broker was declared dead only if writes had waited for that', () => {
+test('says whether writes waited for a broker to leave, without suggesting a crash', () => {
   const explain = (atMs: number) =>
     explainLongestOutage(
       { ...base, produce: outage(9_000) },
       { ...change, happenings: [{ atMs, what: 'left', broker: 2 }] },
     );
-  expect(explain(13_700)).toBe('until the cluster declared broker-2 dead');
+  expect(explain(13_700)).toBe('until broker-2 left the cluster');
   expect(explain(5_200)).toBe('while broker-2 was out of the cluster');
   expect(explain(30_000)).toMatch(/^the metadata shows no cause/);
 });

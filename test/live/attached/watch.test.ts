@@ -47,7 +47,7 @@ describe.skipIf('missing' in compose)('watch', () => {
     watch.process.kill('SIGINT');
     const { status, text, all } = await watch.ended;
     expect(status, all).toBe(0);
-    expect(text).toContain(`declared broker-${leader} dead`);
+    expect(text).toMatch(new RegExp(`(until|elected and) broker-${leader} left the cluster`));
     expect(text).toContain('mark: a leader dies');
 
     const { produce, change } = watch.run();
