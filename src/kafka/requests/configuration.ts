@@ -16,6 +16,8 @@ export type Config = ReadonlyMap<
     isOverridden: boolean;
     /** Whether it is from the broker's server.properties. */
     isStatic?: boolean;
+    /** Whether nobody has set it. */
+    isDefault?: boolean;
   }
 >;
 
@@ -42,12 +44,13 @@ export async function describeConfig(
 export async function fetchConfigs(
   connection: Connection,
   resources: readonly ConfigResource[],
+  configurationKeys?: string[],
 ): Promise<Config[]> {
   const wanted = resources.map(toWire);
   const { results } = await sendRequest(
     connection,
     'DescribeConfigs',
-    wanted.map(({ resourceType, resourceName }) => ({ resourceType, resourceName })),
+    wanted.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...(configurationKeys && { configurationKeys }) })),
     false,
     false,
   );
@@ -57,7 +60,7 @@ export async function fetchConfigs(
 }
 
 type Described = ResponseOf<'DescribeConfigs'>;
-const staticSource = 4;
+const [staticSource, defaultSource] = [4, 5];
 
 const toConfig = ({ configs }: Described['results'][number], dynamicSource: number): Config =>
   new Map(
@@ -67,6 +70,7 @@ const toConfig = ({ configs }: Described['results'][number], dynamicSource: numb
         value: value ?? null,
         isOverridden: configSource === dynamicSource,
         isStatic: configSource === staticSource,
+        isDefault: configSource === defaultSource,
       },
     ]),
   );

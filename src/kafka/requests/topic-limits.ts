@@ -34,7 +34,8 @@ export function fetchRetention(admin: Asking, topics: readonly string[]): Promis
   });
 }
 
-async function fetchSettings<T>(
+/** Leaves out the topics whose configuration cannot be read. @throws Error if no broker answers */
+export async function fetchSettings<T>(
   { connections }: Asking,
   topics: readonly string[],
   keys: string[],

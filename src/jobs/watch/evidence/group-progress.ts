@@ -2,8 +2,9 @@
 
 import type { GroupState } from '../../../kafka/requests/group-states.ts';
 import { getTopic } from '../../../kafka/requests/partitions.ts';
-import { judgeCommits, judgeLostMembers } from './judge-group.ts';
+import { blameRestriction, judgeCommits, judgeLostMembers } from './judge-group.ts';
 import type { Backlog } from './open-transactions.ts';
+import type { Restrictions } from './restrictions.ts';
 import type { Offsets, Scene } from './scene.ts';
 import { TrackedGroup } from './tracked-group.ts';
 
@@ -24,6 +25,7 @@ export function trackGroupProgress(
   { clock, report, isAllowed }: Scene,
   ends: Offsets,
   recent: Offsets,
+  restrictions: Restrictions,
 ): GroupProgress {
   const tracked = new Map<string, TrackedGroup>();
   const withoutAllowed = (group: GroupState): GroupState => ({
@@ -56,7 +58,7 @@ export function trackGroupProgress(
         const judgement = group.hasLostMembers
           ? judgeLostMembers(group)
           : judgeCommits(group, backlog, { sinceNs, nowNs: clock.now() });
-        if (judgement !== undefined) report({ statement, ...judgement });
+        if (judgement !== undefined) report({ statement, ...blameRestriction(judgement, group, restrictions) });
         for (const each of group.resets.conclude()) report(each);
       }
       for (const { name, last, isDeleted } of tracked.values().filter(({ last }) => last.isShareGroup)) {

@@ -18,6 +18,7 @@ import { readAccessAgain, tryNewClient } from './new-client.ts';
 import { observeOffsets } from './offsets.ts';
 import { observePartitions } from './partitions.ts';
 import { observePermissions } from './permissions.ts';
+import { observeSettings, Restrictions } from './restrictions.ts';
 import { takeSnapshots } from './snapshots.ts';
 import { trackTruncation } from './truncation.ts';
 
@@ -55,13 +56,15 @@ export async function collectEvidence(
   const snapshots = await takeSnapshots(forMetadata);
   const truncation = trackTruncation(forOffsets, explainUnsupported(plan.cluster.offer, 'leaderEpochs'));
   const latency = trackLatency(scene);
-  const offsets = await observeOffsets(forOffsets, snapshots, truncation);
+  const restrictions = new Restrictions();
+  const settings = await observeSettings(forOffsets, snapshots.latest, restrictions);
+  const offsets = await observeOffsets(forOffsets, snapshots, truncation, restrictions);
   let intervalMs = Infinity;
   const parts = { plan, access, snapshots, truncation, latency, getIntervalMs: () => intervalMs };
   const partitions = await observePartitions(forOffsets, parts);
-  const permissions = await observePermissions(forOffsets, explainUnsupported(plan.cluster.offer, 'acls'));
-  const following = [partitions.follow(), offsets.follow(), permissions.follow()].map((observer) =>
-    observer.catch(({ message }: Error) => {
+  const permissions = await observePermissions(forOffsets, restrictions, explainUnsupported(plan.cluster.offer, 'acls'));
+  const following = [partitions, offsets, permissions, settings].map((observer) =>
+    observer.follow().catch(({ message }: Error) => {
       if (!signal.aborted) emit({ kind: 'trouble', what: `monitoring your topics failed: ${message}` });
     }),
   );
@@ -92,6 +95,8 @@ export async function collectEvidence(
     async conclude(isHealthy, say) {
       const waitMs = isHealthy ? plan.experiment.healAtMostMs : 0;
       report(await tryNewClient(() => readAccessAgain(plan, access), isHealthy, signal));
+      // In a large cluster, a short change can fall between two polls.
+      if (isHealthy) await Promise.all([settings.sample(), permissions.sample()]);
       if (latency.isTooSlow() && isHealthy) say('waiting until writes are as fast as before');
       await Promise.all([
         offsets.conclude(change, waitMs, say),

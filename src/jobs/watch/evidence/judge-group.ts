@@ -1,8 +1,10 @@
 /** Says why a group has not resumed after the change, and how certain that is. */
 
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
+import { getTopic } from '../../../kafka/requests/partitions.ts';
 import type { Finding } from '../../../model/history/entry.ts';
 import type { Backlog } from './open-transactions.ts';
+import type { Restrictions } from './restrictions.ts';
 import { listNames } from './scene.ts';
 import { fewOffsets, type Position, type TrackedGroup } from './tracked-group.ts';
 
@@ -91,4 +93,20 @@ export function judgeCommits(
     stuck.some((each) => isOverdue(each) && (each.wasCurrent || !readsOthers)),
     text,
   );
+}
+
+/** A consumer still works through the records that it has fetched, and commits them. */
+const lastCommitWithinNs = 20e9;
+
+/** Names the ACL or the quota at which a group stopped, if there is one. */
+export function blameRestriction(judgement: Judgement, group: TrackedGroup, restrictions: Restrictions): Judgement {
+  if (judgement.state !== 'broken' && judgement.state !== 'unknown') return judgement;
+  const causes = group.listInUse().flatMap(({ partition, committedAfterNs, intervalNs }) =>
+    restrictions
+      .listFor({ topic: getTopic(partition), group: group.name })
+      .filter(({ afterNs }) => afterNs - committedAfterNs <= 3 * intervalNs)
+      .filter(({ seenNs }) => committedAfterNs - seenNs <= lastCommitWithinNs),
+  );
+  const cause = causes.find(({ isTargeted }) => isTargeted) ?? causes[0];
+  return cause === undefined ? judgement : { ...judgement, text: `after ${cause.text}, ${judgement.text}` };
 }

@@ -18,6 +18,7 @@ import { awaitTraffic, type Patience } from './await-traffic.ts';
 import { rememberContents } from './emptied-topics.ts';
 import { trackGroupProgress } from './group-progress.ts';
 import { followOpenTransactions } from './open-transactions.ts';
+import type { Restrictions } from './restrictions.ts';
 import { trackExpiry } from './retention.ts';
 import { type ChangeTimes, type ConnectedScene, listTopics, type Offsets, type Snapshot } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
@@ -55,6 +56,7 @@ export async function observeOffsets(
   scene: ConnectedScene,
   snapshots: Snapshots,
   truncation: Truncation,
+  restrictions: Restrictions,
 ): Promise<OffsetObserver> {
   const { connections, clock, emit, report, signal, isAllowed } = scene;
   const first = snapshots.latest();
@@ -63,7 +65,8 @@ export async function observeOffsets(
   const ofUser = [...first.partitions.values()].filter(
     ({ topic, isInternal }) => !isInternal && !isOwn(topic) && !isAllowed(topic),
   );
-  const writes = trackWriteProgress(scene, ofUser, ends, await lookUpPastWrites(scene, first, ofUser));
+  const past = await lookUpPastWrites(scene, first, ofUser);
+  const writes = trackWriteProgress(scene, ofUser, ends, past, restrictions);
   const getEndPauseMs = () => pausesMs.perPartition * snapshots.latest().partitions.size;
   let unanswered: Partition[] = [];
   const sampleEnds = async () => {
@@ -78,7 +81,7 @@ export async function observeOffsets(
   const getGroupPauseMs = () => pausesMs.perCommittedOffset * offsetCount;
   const retention = await fetchRetention(scene, listTopics(first));
   const findEmptied = await rememberContents(scene, first, ends, retention);
-  const progress = trackGroupProgress(scene, ends, await findRecentRecords(scene, first, groups));
+  const progress = trackGroupProgress(scene, ends, await findRecentRecords(scene, first, groups), restrictions);
   const unread = trackUnreadRecords(scene, trackExpiry(scene, retention, ends, getGroupPauseMs), ends);
   const emitChangedLags = emitLags(emit);
 

@@ -8,6 +8,8 @@ import { formatDuration } from '../../../base/text/words.ts';
 import { fetchAcls, getAclResource, isDeny } from '../../../kafka/requests/inventory.ts';
 import { ifAvailable } from '../../../kafka/requests/request.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import { compareAcls } from './restriction-rules.ts';
+import type { Restrictions } from './restrictions.ts';
 import type { ConnectedScene } from './scene.ts';
 
 /** An ACL has about 50 bytes, so this keeps the responses below 5 KB/s. */
@@ -16,6 +18,7 @@ const pausesMs = { shortest: 1_000, perAcl: 10 };
 export interface PermissionObserver {
   /** Returns when the scene has ended. */
   follow(): Promise<void>;
+  sample(): Promise<void>;
   /** @param limitMs the longest outage that the user accepts */
   conclude(limitMs: number): void;
 }
@@ -23,6 +26,7 @@ export interface PermissionObserver {
 /** @param whyUnsupported if the brokers cannot list ACLs */
 export async function observePermissions(
   scene: ConnectedScene,
+  restrictions: Restrictions,
   whyUnsupported?: string,
 ): Promise<PermissionObserver> {
   const { connections, clock, report, signal, isAllowed } = scene;
@@ -31,7 +35,16 @@ export async function observePermissions(
   const first = await ifAvailable(read());
   const withdrawals = trackWithdrawals(first ?? []);
   const calmPauseMs = Math.max(pausesMs.shortest, pausesMs.perAcl * (first?.length ?? 0));
+  const sample = async (): Promise<void> => {
+    if (first == null || signal.aborted) return;
+    const askedNs = clock.now();
+    const acls = await read().catch(() => null);
+    if (acls === null) return;
+    withdrawals.add(acls, clock.now() / 1e6);
+    restrictions.add('ACLs', compareAcls(first, acls), askedNs, clock.now());
+  };
   return {
+    sample,
     async follow() {
       // Without an authorizer, or the permission to read its rules, there is nothing to follow.
       while (first != null && !signal.aborted) {
@@ -39,8 +52,7 @@ export async function observePermissions(
           withdrawals.isOngoing() ? Math.max(pausesMs.shortest, calmPauseMs / 10) : calmPauseMs,
           signal,
         );
-        const acls = signal.aborted ? null : await read().catch(() => null);
-        if (acls !== null) withdrawals.add(acls, clock.now() / 1e6);
+        await sample();
       }
     },
     conclude(limitMs) {

@@ -22,6 +22,8 @@ const longestSteadyPauseNs = 30e9;
 const shortestPatternNs = 3e9;
 const fewestWrites = 3;
 const jitterNs = 1e9;
+/** Producers need this long to find a new leader. */
+const shortestStopNs = 5e9;
 
 /**
  * @returns by partition name, the lookups from the oldest to the newest; only for partitions with recent
@@ -63,6 +65,7 @@ export class WritePattern {
 
   #firstNs = Infinity;
   #writes = 0;
+  #hasSkippedMarker = false;
   #electedNs = -Infinity;
   #last: (EpochOffset & { sampledNs: number }) | undefined;
 
@@ -99,17 +102,29 @@ export class WritePattern {
     return timeNs - this.writtenNs <= 2 * this.longestPauseNs + jitterNs;
   }
 
-  /** @param end the high watermark that the leader has just reported */
-  add({ offset, leaderEpoch }: EpochOffset, sampledNs: number): void {
+  isUnusuallySilentAt(timeNs: number): boolean {
+    return timeNs - this.writtenNs > Math.max(shortestStopNs, 3 * this.longestPauseNs);
+  }
+
+  /**
+   * @param end the high watermark that the leader has just reported
+   * @param isRestricted whether a setting, an ACL or a quota may have stopped the producer
+   */
+  add({ offset, leaderEpoch }: EpochOffset, sampledNs: number, isRestricted: () => boolean): void {
     const last = this.#last;
     this.#last = { offset, leaderEpoch, sampledNs };
     if (last === undefined) return;
-    if (offset > last.offset) {
+    const added = offset - last.offset;
+    // Kafka aborts the transaction of a producer that has died, with one marker in each partition.
+    const mayBeMarker = added <= this.#partitions;
+    if (added > 0)
+      this.#hasSkippedMarker =
+        !this.#hasSkippedMarker && mayBeMarker && this.isSteady && this.isUnusuallySilentAt(last.sampledNs) && isRestricted();
+    if (added > 0 && !this.#hasSkippedMarker) {
       const isFirstSinceElection = this.#electedNs >= this.writtenNs;
       this.#addWrite(sampledNs, isFirstSinceElection ? 0 : last.sampledNs - this.writtenNs);
       this.writtenAfterNs = last.sampledNs;
-      // Kafka aborts the transaction of a producer that has died, with one marker in each partition.
-      this.hasStoppedAtElection &&= isFirstSinceElection && offset - last.offset <= this.#partitions;
+      this.hasStoppedAtElection &&= isFirstSinceElection && mayBeMarker;
     }
     if (leaderEpoch === last.leaderEpoch) return;
     // The new records of this sample may all be from before the election.

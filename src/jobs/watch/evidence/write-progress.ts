@@ -3,6 +3,7 @@
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Partition } from '../../../kafka/requests/partitions.ts';
 import type { Finding } from '../../../model/history/entry.ts';
+import type { Restrictions, TimedRestriction } from './restrictions.ts';
 import { type ChangeTimes, listNames, type Offsets, type Scene, type Snapshot } from './scene.ts';
 import { type Lookup, WritePattern } from './write-pattern.ts';
 
@@ -23,15 +24,20 @@ interface Log {
 interface Topic extends Log {
   partitions: Log[];
   exists: boolean;
+  listRestrictions(): TimedRestriction[];
 }
 
 interface Stop extends Log {
-  kind: 'at-election' | 'long-running' | 'maybe-ended' | 'maybe-pausing';
+  kind: 'at-election' | 'restricted' | 'maybe-restricted' | 'long-running' | 'maybe-ended' | 'maybe-pausing';
+  /** The text of the restriction. */
+  cause?: string;
 }
 
 const statement = 'writes-resume';
-/** Producers need this long to find a new leader. */
-const shortestStopNs = 5e9;
+/** Brokers learn of a change at different times, and measure a quota over eleven seconds. */
+const takesEffectWithinNs: Record<TimedRestriction['kind'], number> = { setting: 2e9, acl: 2e9, quota: 15e9 };
+/** Between polls that are further apart, a batch job can easily end by chance. */
+const exactWithinNs = 8e9;
 
 /** @param past by partition name */
 export function trackWriteProgress(
@@ -39,6 +45,7 @@ export function trackWriteProgress(
   partitions: readonly Partition[],
   ends: Offsets,
   past: ReadonlyMap<string, Lookup[]>,
+  restrictions: Restrictions,
 ): WriteProgress {
   const topics = Array.from(
     Map.groupBy(partitions, ({ topic }) => topic),
@@ -53,6 +60,7 @@ export function trackWriteProgress(
         pattern: new WritePattern(past.get(each.name)),
       })),
       exists: true,
+      listRestrictions: () => restrictions.listFor({ topic: name }),
     }),
   );
   // The comparison at the end reports a deleted topic.
@@ -67,21 +75,23 @@ export function trackWriteProgress(
         topic.exists = snapshot.partitions.has(topic.partitions[0]!.name);
         const known = topic.partitions.filter(({ name }) => ends.has(name));
         const answered = known.filter(({ name }) => !skipped.has(name));
-        for (const { name, pattern } of answered) pattern.add(ends.get(name)!, nowNs);
+        const isRestricted = (): boolean => topic.listRestrictions().length > 0;
+        for (const { name, pattern } of answered) pattern.add(ends.get(name)!, nowNs, isRestricted);
         if (answered.length < known.length) continue;
         const sum = (key: 'offset' | 'leaderEpoch') =>
           known.reduce((total, { name }) => total + ends.get(name)![key], 0);
-        topic.pattern.add({ offset: sum('offset'), leaderEpoch: sum('leaderEpoch') }, nowNs);
+        topic.pattern.add({ offset: sum('offset'), leaderEpoch: sum('leaderEpoch') }, nowNs, isRestricted);
       }
     },
     findAwaited: (change) => listStops(change).flatMap(({ name, pattern }) => (pattern.isSteady ? name : [])),
     conclude(change) {
       const stops = listStops(change);
-      for (const same of Map.groupBy(stops, ({ kind }) => kind).values())
+      for (const same of Map.groupBy(stops, ({ kind, cause }) => `${kind} ${cause}`).values())
         report(describeStops(same, clock.now()));
       const resumed = topics.filter(
         (topic) => hasResumed(topic, change) && findStops(topic, change, clock.now()).length === 0,
       );
+      for (const finding of listPartlyChecked(resumed)) report(finding);
       const count = pluralize(resumed.length, stops.length > 0 ? 'other topic' : 'topic');
       report({ statement, state: 'proved', text: resumed.length > 0 ? `writes continue in ${count}` : '' });
     },
@@ -97,36 +107,68 @@ const mergeLookups = (lookups: readonly Lookup[]): Lookup[] =>
 const hasResumed = ({ pattern }: Log, { endedNs }: ChangeTimes): boolean =>
   pattern.writtenAfterNs >= endedNs && !pattern.hasStoppedAtElection;
 
-function findStops(topic: Topic, change: ChangeTimes, nowNs: number): Stop[] {
+const getEffectNs = ({ seenNs, kind }: TimedRestriction): number => seenNs + takesEffectWithinNs[kind];
+
+/** Such a setting rejects only some records, and the first of them can come at any time. */
+const isStricterSetting = ({ kind, isLifted }: TimedRestriction): boolean => kind === 'setting' && !isLifted;
+
+function findStops(topic: Topic, { beganNs, endedNs }: ChangeTimes, nowNs: number): Stop[] {
+  const restrictions = topic.listRestrictions();
+  // A command can return before the brokers apply its change.
+  const change = { beganNs, endedNs: Math.max(endedNs, ...restrictions.map(getEffectNs)) };
+  const classify = (log: Log): Stop => ({ ...log, ...classifyStop(log.pattern, restrictions, nowNs) });
   const hasStopped = (log: Log) =>
     log.pattern.isRepeated && log.pattern.wasActiveAt(change.beganNs) && !hasResumed(log, change);
-  if (hasStopped(topic)) return [{ ...topic, kind: classifyStop(topic.pattern, nowNs) }];
+  if (hasStopped(topic)) return [classify(topic)];
   // A producer without keys may have moved on to a partition that it did not write before.
   const mayHaveMoved = topic.partitions.some(
     (each) => hasResumed(each, change) && !each.pattern.wasSteadyAt(change.beganNs),
   );
   return topic.partitions
     .filter((each) => each.pattern.isSteady && hasStopped(each))
-    .map((each) => ({
-      ...each,
-      kind: mayHaveMoved && !each.pattern.isLongRunning ? 'maybe-pausing' : classifyStop(each.pattern, nowNs),
-    }));
+    .map((each) => (mayHaveMoved && !each.pattern.isLongRunning ? { ...each, kind: 'maybe-pausing' } : classify(each)));
 }
 
-function classifyStop(pattern: WritePattern, nowNs: number): Stop['kind'] {
-  const isUnusual = nowNs - pattern.writtenNs > Math.max(shortestStopNs, 3 * pattern.longestPauseNs);
-  if (!pattern.isSteady || !isUnusual) return 'maybe-pausing';
-  if (pattern.hasStoppedAtElection) return 'at-election';
-  return pattern.isLongRunning ? 'long-running' : 'maybe-ended';
+function classifyStop(
+  pattern: WritePattern,
+  restrictions: readonly TimedRestriction[],
+  nowNs: number,
+): Pick<Stop, 'kind' | 'cause'> {
+  if (!pattern.isSteady || !pattern.isUnusuallySilentAt(nowNs)) return { kind: 'maybe-pausing' };
+  if (pattern.hasStoppedAtElection) return { kind: 'at-election' };
+  const earlier = restrictions.filter(({ afterNs }) => pattern.wasActiveAt(afterNs));
+  const coinciding = earlier.filter((each) => pattern.writtenAfterNs <= getEffectNs(each));
+  const certain =
+    coinciding.find(({ isTargeted, afterNs, seenNs }) => isTargeted && seenNs - afterNs <= exactWithinNs) ??
+    (pattern.isLongRunning ? coinciding[0] : undefined);
+  if (certain !== undefined) return { kind: 'restricted', cause: certain.text };
+  const possible = coinciding[0] ?? earlier.findLast(isStricterSetting);
+  if (possible !== undefined) return { kind: 'maybe-restricted', cause: possible.text };
+  return { kind: pattern.isLongRunning ? 'long-running' : 'maybe-ended' };
 }
 
-/** @param stops of the same kind */
+function* listPartlyChecked(resumed: readonly Topic[]): Generator<Finding> {
+  const byCause = Map.groupBy(resumed, (topic) => topic.listRestrictions().find(isStricterSetting)?.text);
+  for (const [cause, topics] of byCause) {
+    if (cause === undefined) continue;
+    const text = `whether some records for ${listNames(topics.map(({ name }) => name))} are now rejected`;
+    yield { statement, state: 'not-checked', text, reason: `${cause}, and offsets show only accepted records` };
+  }
+}
+
+/** @param stops of the same kind and cause */
 function describeStops(stops: readonly Stop[], nowNs: number): Finding {
+  const { kind, cause } = stops[0]!;
   const writes = `writes to ${listNames(stops.map(({ name }) => name))}`;
   const lastNs = stops.reduce((ns, { pattern }) => Math.max(ns, pattern.writtenNs), -Infinity);
   const silence = `had not resumed ${formatDuration((nowNs - lastNs) / 1e6)} later`;
   const findings = {
     'at-election': { state: 'broken', text: `${writes} stopped at a leader election, and ${silence}` },
+    restricted: { state: 'broken', text: `${writes} stopped when ${cause}, and ${silence}` },
+    'maybe-restricted': {
+      state: 'unknown',
+      text: `${writes} stopped, and ${silence}: either a job ended, or the cause is that ${cause}`,
+    },
     'long-running': {
       state: 'unknown',
       text: `${writes} stopped during the change after an hour or more of steady traffic, and ${silence}`,
@@ -142,5 +184,5 @@ function describeStops(stops: readonly Stop[], nowNs: number): Finding {
       reason: 'no record has arrived since the change, but such a pause may be normal there',
     },
   } as const;
-  return { statement, ...findings[stops[0]!.kind] };
+  return { statement, ...findings[kind] };
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { trackGroupProgress } from '../../../../src/jobs/watch/evidence/group-progress.ts';
+import { compareAcls } from '../../../../src/jobs/watch/evidence/restriction-rules.ts';
+import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
 import type { GroupState } from '../../../../src/kafka/requests/group-states.ts';
 import { createScene } from './scene.ts';
 
@@ -11,6 +13,7 @@ function follow(
   getState: (second: number) => [offset: number, hasMembers: boolean],
   name = 'billing',
   perSecond = 10,
+  restrictions = new Restrictions(),
 ) {
   const { scene, time, said } = createScene();
   const ends = new Map([['orders-0', { offset: 100, leaderEpoch: 0 }]]);
@@ -21,7 +24,7 @@ function follow(
     ]);
   };
   // The records from offset 50 on were written in the last minutes.
-  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]));
+  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]), restrictions);
   progress.add(read(), 0, true);
   while (time.second++ < 69) {
     ends.set('orders-0', { offset: 100 + perSecond * time.second, leaderEpoch: 0 });
@@ -105,7 +108,7 @@ function followPartitions(
 ) {
   const { scene, time, said } = createScene();
   const ends = new Map<string, { offset: number; leaderEpoch: number }>();
-  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]));
+  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]), new Restrictions());
   for (; time.second < 70; time.second++) {
     const [end, offset] = getState(time.second);
     ends.set('orders-0', { offset: end, leaderEpoch: 0 });
@@ -165,4 +168,19 @@ test('a sink that has not flushed one of its partitions yet is not blamed', () =
 
 test('a group that was far behind is in doubt if it loses its members', () => {
   expect(follow((second) => [7, second < 5]).said).toEqual([expect.stringMatching(/^unknown: .* lost all/)]);
+});
+
+test.each([
+  ['READ on GROUP billing', 5, true],
+  ['READ on TOPIC orders', 5, true],
+  ['READ on GROUP audit', 5, false],
+  ['WRITE on TOPIC orders', 5, false],
+  ['READ on GROUP billing', 30, false],
+])('%s is removed at second %i; it is blamed for a stop at second 5: %s', (right, second, isBlamed) => {
+  const acl = `User:a from host * ALLOW ${right} (LITERAL)`;
+  const restrictions = new Restrictions();
+  restrictions.add('ACLs', [], second * 1e9, second * 1e9);
+  restrictions.add('ACLs', compareAcls([acl], []), (second + 1) * 1e9, (second + 1) * 1e9);
+  const [said] = follow((now) => [upTo(Math.min(now, 5)), true], 'billing', 10, restrictions).said;
+  expect(said).toContain(`broken: ${isBlamed ? `after ACL ${acl} was removed, ` : ''}group billing has not`);
 });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
 import { lookUpPastWrites } from '../../../../src/jobs/watch/evidence/write-pattern.ts';
 import { trackWriteProgress } from '../../../../src/jobs/watch/evidence/write-progress.ts';
 import { leadersOf } from './logs.ts';
@@ -34,6 +35,7 @@ async function follow(...producers: Producer[]) {
     partitions,
     ends,
     await lookUpPastWrites(scene, cluster, partitions),
+    new Restrictions(),
   );
   for (; time.second < 130; time.second++) {
     for (const [index, end] of [...ends.values()].entries()) {
