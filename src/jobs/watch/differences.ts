@@ -4,6 +4,7 @@
  */
 
 import { pluralize } from '../../base/text/words.ts';
+import type { SettingTest } from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
 import { countPartitions, type Difference, listDifferences } from '../../kafka/requests/compare-inventory.ts';
 import { type ByName, type Inventory, isDeny, type Properties } from '../../kafka/requests/inventory.ts';
 import { namePartition } from '../../kafka/requests/partitions.ts';
@@ -24,12 +25,14 @@ import {
  * @param allowed a difference that has one of these words, or whose subject matches one of these patterns, is
  *   only listed, too
  * @param expired groups whose missing offsets Kafka may have expired
+ * @param isRequested whether an operator was asked for this setting of the brokers, which is then only listed
  */
 export function compareSurveys(
   before: ClusterSurvey,
   after: ClusterSurvey,
   allowed: readonly string[],
   expired: readonly string[] = [],
+  isRequested: SettingTest = () => false,
 ): BodyOf<'inventory'> {
   const matches = matchAllowed(allowed);
   // Offsets go with their topic.
@@ -63,7 +66,9 @@ export function compareSurveys(
   const isAllowed = (difference: Difference) =>
     difference.text.split(/[\s:,]+/).some((word) => allowed.includes(word)) ||
     listSubjects(difference).some(matches);
-  const differences = listTexts(losses.filter((each) => !isAllowed(each)));
+  const isIntended = ({ kind, name = '', property = '' }: Difference): boolean =>
+    kind === 'the configuration of' && isRequested(property, is.brokerConfigs[name]?.[property]);
+  const differences = listTexts(losses.filter((each) => !isAllowed(each) && !isIntended(each)));
   const judged = new Set(differences);
   const listed = [...all, ...losses].filter(({ text }) => !judged.has(text));
   // What the user has named exactly is what the change is about.

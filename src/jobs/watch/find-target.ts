@@ -23,7 +23,7 @@ export interface WantedTarget {
 
 export interface Target extends Sources {
   cluster: FoundCluster;
-  /** Only if the watch waits for it. */
+  /** If the cluster is Strimzi's, and its resources can be read. */
   operator?: Operator | undefined;
 }
 
@@ -38,7 +38,9 @@ export async function findTarget(wanted: WantedTarget, say: Say): Promise<Target
     throw new UsageError(
       `the addresses in ${wanted.cluster} now lead to another cluster; run "attach" again`,
     );
-  const operator = wanted.waitForOperator ? await findOperator(kubernetes!, cluster.id) : undefined;
+  const operator = wanted.waitForOperator
+    ? await findOperator(kubernetes!, cluster.id)
+    : kubernetes?.strimzi && (await findOperator(kubernetes, cluster.id).catch(() => undefined));
   return { cluster, clientConfig: clientConfig && resolve(clientConfig), kubernetes, operator };
 }
 

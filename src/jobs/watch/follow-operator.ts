@@ -5,11 +5,14 @@ import { unlessAborted } from '../../base/promises.ts';
 import type { KubernetesSection } from '../../drivers/attached/cluster-file.ts';
 import { connectKubernetes } from '../../drivers/attached/kubernetes/kubectl.ts';
 import { trackOperator } from '../../drivers/attached/kubernetes/strimzi/operator-progress.ts';
+import { compareWarnings } from '../../drivers/attached/kubernetes/strimzi/operator-warnings.ts';
 import type { OperatorState } from '../../drivers/attached/kubernetes/strimzi/operator-work.ts';
 import { findKafka, getResource, listParts } from '../../drivers/attached/kubernetes/strimzi/resources.ts';
 
 export interface Operator {
   first: OperatorState;
+  /** What was read last. */
+  latest(): OperatorState;
   read(): Promise<OperatorState>;
 }
 
@@ -34,13 +37,22 @@ export async function findOperator(kubernetes: KubernetesSection, clusterId: str
     kafka: await getResource(kubectl, 'Kafka', metadata.name),
     ...(await listParts(kubectl, metadata.name)),
   });
-  return { first: await read(), read };
+  const first = await read();
+  let latest = first;
+  return {
+    first,
+    latest: () => latest,
+    async read() {
+      latest = await read();
+      return latest;
+    },
+  };
 }
 
 /** Call it before the user's command, during which the operator may already work or fail. */
 export function followOperator(
-  { first, read }: Operator,
-  { mark, doubt }: Record<'mark' | 'doubt', (text: string) => void>,
+  { first, latest, read }: Operator,
+  { mark, note, doubt }: Record<'mark' | 'note' | 'doubt', (text: string) => void>,
 ): FollowedOperator {
   const progress = trackOperator(first);
   const end = new AbortController();
@@ -65,6 +77,7 @@ export function followOperator(
       await unlessAborted(polling, signal).catch((error: Error) => {
         if (!signal.aborted) throw error;
       });
+      for (const quote of compareWarnings(first, latest()).others) note(`Strimzi's operator warns: ${quote}`);
       const problem = progress.findProblem();
       if (problem === undefined && !signal.aborted) mark("Strimzi's operator has finished");
       else doubt(problem ?? "the watch ended while it was waiting for Strimzi's operator");

@@ -2,6 +2,7 @@
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { formatDuration } from '../../base/text/words.ts';
+import { matchRequestedSettings, type SettingTest } from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
 import { type ClusterSurvey, surveyCluster } from '../../kafka/requests/survey.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -15,7 +16,7 @@ import { compareSurveys } from './differences.ts';
 import { watchedDriver } from './driver.ts';
 import { collectEvidence } from './evidence/index.ts';
 import { findExpiredGroups } from './expired-offsets.ts';
-import { type FollowedOperator, followOperator } from './follow-operator.ts';
+import { type FollowedOperator, followOperator, type Operator } from './follow-operator.ts';
 import { findMarksFile, followMarks } from './marks.ts';
 import type { WatchPlan, WatchRequest } from './plan.ts';
 
@@ -48,7 +49,7 @@ const noticeableSleepMs = 3_000;
 /** @throws UsageError if the folder of the results cannot be used */
 export async function watchChange(
   plan: WatchPlan,
-  { out, maxOutageMs, isChangeRequired, repeatCommand }: WatchRequest,
+  { out, maxOutageMs, isChangeRequired, repeatCommand, waitForOperator }: WatchRequest,
   { command, act, cutShort }: Changer,
   { say, signal, begin }: Surroundings,
 ) {
@@ -79,7 +80,8 @@ export async function watchChange(
         ...(isChangeRequired && { isRequired: true }),
       });
       const doubt = (what: string) => emit({ kind: 'trouble', what });
-      using operator = plan.operator && followOperator(plan.operator, { mark, doubt });
+      const note = (text: string) => emit({ kind: 'finding', statement: 'operator', state: 'noted', text });
+      using operator = waitForOperator ? followOperator(plan.operator!, { mark, note, doubt }) : undefined;
       emit({ kind: 'change-ended', ...(await unlessAborted(act({ marksFile, mark, operator }), disturbed)) });
       // The clock of the run does not advance while the machine is suspended.
       const sleptMs = Date.now() - beganMs - (performance.now() - runningMs);
@@ -94,7 +96,8 @@ export async function watchChange(
       try {
         const { before, after, unsupported } = findCommonGround(survey, await surveyCluster(admin));
         const expired = await findExpiredGroups(admin, before, after);
-        return { ...compareSurveys(before, after, allowed, expired), unsupported };
+        const isRequested = plan.operator && (await readRequestedSettings(plan.operator));
+        return { ...compareSurveys(before, after, allowed, expired, isRequested), unsupported };
       } catch (error) {
         return {
           kind: 'trouble',
@@ -117,3 +120,6 @@ export async function watchChange(
   const driver = watchedDriver(plan, { folder, onProvided: takeFirstSurvey }, say);
   return await session.run([run], driver, { change, retry: false, begin });
 }
+
+const readRequestedSettings = async ({ first, latest, read }: Operator): Promise<SettingTest> =>
+  matchRequestedSettings(first.kafka, (await read().catch(latest)).kafka);

@@ -310,6 +310,7 @@ export const statementNames = [
   'latency',
   'leader-spread',
   'brokers-measured',
+  'operator',
 ] as const;
 export type StatementName = (typeof statementNames)[number];
 /**

@@ -53,8 +53,8 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
     happenings.some(({ what }) => what !== 'mark') ||
     changed.length > incidental.length ||
     movedLeaders > 0 ||
-    // Consumers come and go by themselves.
-    findings.some(({ statement, state }) => state === 'noted' && statement !== 'groups-resume') ||
+    // Consumers come and go by themselves, and a warning changes nothing.
+    findings.some(({ statement, state }) => state === 'noted' && !['groups-resume', 'operator'].includes(statement)) ||
     Math.max(produce.longestMs ?? 0, app?.longestMs ?? 0) > noticeablePauseMs ||
     Boolean(controllers.changes)
   );
@@ -63,6 +63,8 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
 /** In the order in which their reasons are given. */
 function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
   const check = (name: StatementName) => checkStatement(name, change.findings);
+  const checkIfObserved = (name: StatementName): Statement[] =>
+    change.findings.some(({ statement }) => statement === name) ? [check(name)] : [];
   const { safety, performance } = checkFeatureResults(run);
   const topicRecords = check('topic-records');
   const testRecords = checkTestRecords(run);
@@ -90,13 +92,12 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
     ...checkOutages(run, change).map(ifWaited),
     ...(change.maxOutageMs === null ? [] : [checkWatchedTopics(run)]),
     // Earlier releases did not look at producers.
-    ...(change.findings.some(({ statement }) => statement === 'writes-resume')
-      ? [check('writes-resume')]
-      : []),
+    ...checkIfObserved('writes-resume'),
     check('groups-resume'),
     ...(performance.length === 0 ? [check('latency')] : performance),
     check('leader-spread'),
     check('brokers-measured'),
+    ...checkIfObserved('operator'),
   ];
 }
 

@@ -67,6 +67,7 @@ export const statements = {
     title: 'Writes were measured on every broker that leads your partitions',
     subject: 'new brokers',
   },
+  operator: { title: 'No new warning from the operator', subject: "the operator's warnings" },
 } as const satisfies Record<StatementName, Wording>;
 
 /** More failures or notes of one statement than this are only counted. The checklist has all of them. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { trackOperator } from '../../../../src/drivers/attached/kubernetes/strimzi/operator-progress.ts';
+import { compareWarnings } from '../../../../src/drivers/attached/kubernetes/strimzi/operator-warnings.ts';
 import type { OperatorState } from '../../../../src/drivers/attached/kubernetes/strimzi/operator-work.ts';
 import { createState } from './strimzi-state.ts';
 
@@ -89,4 +90,37 @@ test('a change can repair an earlier failure', () => {
   const state = createState();
   report('NotReady')(state);
   expect(play([editKafka, ...restarts, report('Ready')], state)).toEqual([15, undefined]);
+});
+
+const warn = (reason: string, message: string): Edit => ({ kafka }) =>
+  kafka.status!.conditions!.push({ type: 'Warning', status: 'True', reason, message });
+const revert = warn('ScaleDownPreventionCheck', 'Reverting scale-down');
+const ignoreStorage = warn('KafkaStorage', 'changes will be ignored');
+const rebalance = (state: string): Edit => ({ kafka }) => (kafka.status!.autoRebalance = { state });
+
+test.each([
+  ['"Reverting scale-down" (ScaleDownPreventionCheck)', revert],
+  ['"changes will be ignored" (KafkaStorage)', ignoreStorage],
+])('a rejected change is not finished: %s', (quote, reject) => {
+  expect(play([editPool([0, 1]), reject])).toEqual([150, expect.stringContaining(`has not carried out the change: ${quote}`)]);
+});
+
+test('waits for the automatic rebalance that unblocks a scale-down', () => {
+  const moving = [rebalance('RebalanceOnScaleDown'), () => {}, () => {}, rebalance('Idle')];
+  expect(play([editPool([0, 1]), revert, ...moving, report('Ready')])).toEqual([150, undefined]);
+});
+
+test('an earlier rejection counts only if a pool is edited again', () => {
+  const state = createState();
+  ignoreStorage(state);
+  expect(play([annotatePods, ...restarts], state)).toEqual([15, undefined]);
+  expect(play([editPool([0, 1])], state)[1]).toContain('has not carried out');
+});
+
+test('other warnings are quoted if they are new', () => {
+  const first = createState();
+  warn('DeprecatedFields', 'old')(first);
+  const now = structuredClone(first);
+  warn('KafkaStorage', 'ephemeral')(now);
+  expect(compareWarnings(first, now)).toEqual({ rejections: [], others: ['"ephemeral" (KafkaStorage)'] });
 });

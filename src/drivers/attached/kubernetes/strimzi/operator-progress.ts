@@ -1,5 +1,6 @@
 /** Decides from a series of states whether Strimzi's operator has begun, finished or failed. */
 import { formatDuration } from '../../../../base/text/words.ts';
+import { compareWarnings } from './operator-warnings.ts';
 import {
   canContinueLater,
   findFailure,
@@ -46,11 +47,15 @@ export function trackOperator(first: OperatorState): OperatorProgress {
   expectRestarts(listPodsToRoll(first));
 
   const isQuietFor = (durationMs: number): boolean => polledMs - changedMs >= durationMs;
-  const getSettlingMs = (): number => (canContinueLater(first, last) ? reconcilesWithinMs : settlesWithinMs);
+  const quoteRejections = (): string => compareWarnings(first, last).rejections.join(', ');
+  // Each reconciliation tries a reverted scale-down again.
+  const getSettlingMs = (): number => (canContinueLater(first, last) || quoteRejections() !== '' ? reconcilesWithinMs : settlesWithinMs);
   const hasFinished = (): boolean => hasBegun && pending.length === 0 && isQuietFor(getSettlingMs());
-  const describe = (): string =>
-    pending[0] ??
-    (hasBegun ? `more work may follow within ${formatDuration(getSettlingMs())}` : 'no change was requested');
+  const describe = (): string => {
+    if (pending[0] !== undefined) return pending[0];
+    if (quoteRejections() !== '') return `it may try again after ${quoteRejections()}`;
+    return hasBegun ? `more work may follow within ${formatDuration(getSettlingMs())}` : 'no change was requested';
+  };
   return {
     describe,
     add(state, nowMs) {
@@ -67,6 +72,7 @@ export function trackOperator(first: OperatorState): OperatorProgress {
       }
       const current = [
         pending,
+        quoteRejections(),
         formatGenerations(last),
         last.pods.map(({ metadata }) => metadata.uid),
       ].join();
@@ -84,6 +90,8 @@ export function trackOperator(first: OperatorState): OperatorProgress {
       if (failure !== undefined) return `Strimzi's operator reported a failure: ${failure}`;
       if (!hasFinished())
         return `Strimzi's operator has not ${hasBegun ? 'finished' : 'begun'}: ${describe()}`;
+      if (quoteRejections() !== '')
+        return `Strimzi's operator has not carried out the change: ${quoteRejections()}; undo the change in the resource, or the operator may apply it later, unwatched`;
       const skipped = last.pods.flatMap(({ metadata }) =>
         uidsToReplace.has(metadata.uid) ? metadata.name : [],
       );

@@ -56,6 +56,9 @@ export function listRequests(state: OperatorState): string[] {
     ...[kafka, ...pools]
       .filter(({ metadata, status }) => metadata.generation !== status?.observedGeneration)
       .map(({ metadata }) => `the change to ${metadata.name} is not reconciled`),
+    ...(kafka.status?.autoRebalance?.state?.startsWith('RebalanceOnScale')
+      ? [`Cruise Control is moving replicas (${kafka.status.autoRebalance.state})`]
+      : []),
   ];
 }
 

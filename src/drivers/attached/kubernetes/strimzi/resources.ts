@@ -7,18 +7,32 @@ import { kubernetesName } from '../../cluster-file.ts';
 import type { Kubectl, KubectlError } from '../kubectl.ts';
 import type { Metadata, Pod } from '../pod.ts';
 
+export interface Condition {
+  type: string;
+  status?: string;
+  reason?: string;
+  message?: string;
+}
+
+export interface NodePool {
+  metadata: Metadata;
+  spec?: { replicas?: number; roles?: string[] };
+  status?: { observedGeneration?: number; nodeIds?: number[]; conditions?: Condition[] };
+}
+
 export interface Kafka {
   apiVersion: string;
   metadata: Metadata;
   spec: {
-    kafka: { listeners: Listener[]; authorization?: { type: string; supportsAdminApi?: boolean } };
+    kafka: { listeners: Listener[]; config?: Record<string, unknown>; authorization?: { type: string; supportsAdminApi?: boolean } };
     entityOperator?: { userOperator?: { secretPrefix?: string } };
   };
   /** Has no listeners while the reconciliation is paused, and can lose them when a reconciliation fails. */
   status?: {
     clusterId?: string;
     observedGeneration?: number;
-    conditions?: { type: string; status?: string; reason?: string; message?: string }[];
+    conditions?: Condition[];
+    autoRebalance?: { state?: string };
     listeners?: { name: string; bootstrapServers?: string; certificates?: string[] }[];
   };
 }
@@ -42,7 +56,7 @@ export interface KafkaUser {
 
 /** The resources that belong to a Kafka. */
 export interface Parts {
-  pools: { metadata: Metadata; status?: { observedGeneration?: number; nodeIds?: number[] } }[];
+  pools: NodePool[];
   podSets: { metadata: Metadata; spec: { pods: { metadata: Metadata }[] } }[];
   pods: Pod[];
 }
