@@ -14,6 +14,7 @@ import { rememberHealth } from './health.ts';
 import { createSpreadTopic } from './placement.ts';
 import { javaNeedsDocker, type WatchPlan } from './plan.ts';
 import { openWatchJournal, type Traces } from './running-watches.ts';
+import { vacateEmptyBrokers } from './vacate-brokers.ts';
 
 interface DriverOptions {
   /** Of the results. */
@@ -51,9 +52,13 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
       await admin.close();
     };
     try {
-      if (topic.isNew) await createSpreadTopic(admin, topic, found.brokers, signal);
-      // The groups begin behind the records of earlier watches.
-      else for (const group of groups) await commitOffsets(admin, group, topic.name, topic.firstOffsets);
+      if (topic.isNew) {
+        await createSpreadTopic(admin, topic, found.brokers, signal);
+        await vacateEmptyBrokers(plan, admin.connections, say, signal);
+      } else {
+        // The groups begin behind the records of earlier watches.
+        for (const group of groups) await commitOffsets(admin, group, topic.name, topic.firstOffsets);
+      }
       const { degradedBefore, findProblems } = await rememberHealth(admin, access, plan);
       if (degradedBefore > 0)
         say(

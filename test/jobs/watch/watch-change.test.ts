@@ -32,6 +32,7 @@ vi.mock('../../../src/jobs/watch/expired-offsets.ts');
 vi.mock('../../../src/jobs/watch/health.ts');
 vi.mock('../../../src/jobs/watch/running-watches.ts');
 vi.mock('../../../src/jobs/watch/placement.ts');
+vi.mock('../../../src/jobs/watch/vacate-brokers.ts');
 
 const firstOffsets = new Map([[0, 7]]);
 

@@ -19,6 +19,7 @@ export const apiKeys = {
   deleteAcls: 31,
   describeConfigs: 32,
   alterConfigs: 44,
+  reassign: 45,
   describeQuotas: 48,
   alterQuotas: 49,
   describeScram: 50,
@@ -165,6 +166,14 @@ export function clusterOf(
         };
       });
       return { topics: [] };
+    }
+    if (apiKey === apiKeys.reassign) {
+      r.readInt32();
+      r.readArray(() => {
+        const { replicas } = contents.topics[r.readString()]!;
+        r.readArray(() => (replicas[r.readInt32()] = r.readArray(() => r.readInt32(), true, false)));
+      });
+      return { responses: [] };
     }
     if (apiKey === apiKeys.alterQuotas) {
       const entries = r.readArray(() => ({

@@ -98,6 +98,9 @@ export function coverBrokers(
         if (broker !== null) uncoveredNs.set(broker, (uncoveredNs.get(broker) ?? 0) + askedNs - lastNs);
       }
       lastNs = askedNs;
+      // The test topics leave an empty broker, so it needs another one if it gets replicas later.
+      const holders = new Set(partitions.values().flatMap(({ replicas }) => replicas));
+      if (extending === undefined) for (const id of served.difference(holders)) served.delete(id);
       const isNew = (id: number) => brokers.has(id) && !served.has(id);
       const mayExtend = plan.topic.isNew && extending === undefined && extraTopics < mostExtraTopics;
       if (!mayExtend || !ofUser.some(({ replicas }) => replicas.some(isNew))) return;

@@ -13,6 +13,7 @@ import type { Witness } from '../../../runner/change.ts';
 import { matchAllowed, type Waiver } from '../allowed.ts';
 import { explainUnsupported } from '../needed-requests.ts';
 import type { WatchPlan } from '../plan.ts';
+import { vacateDrainedBrokers } from '../vacate-brokers.ts';
 import { trackLatency } from './latency.ts';
 import { readAccessAgain, tryNewClient } from './new-client.ts';
 import { observeOffsets } from './offsets.ts';
@@ -63,8 +64,12 @@ export async function collectEvidence(
   const parts = { plan, access, snapshots, truncation, latency, getIntervalMs: () => intervalMs };
   const partitions = await observePartitions(forOffsets, parts);
   const permissions = await observePermissions(forOffsets, restrictions, explainUnsupported(plan.cluster.offer, 'acls'));
-  const following = [partitions, offsets, permissions, settings].map((observer) =>
-    observer.follow().catch(({ message }: Error) => {
+  const mark = (text: string): void => emit({ kind: 'mark', text });
+  const following = [
+    ...[partitions, offsets, permissions, settings].map((each) => each.follow()),
+    vacateDrainedBrokers(plan, forOffsets.connections, snapshots.latest, mark, signal),
+  ].map((observer) =>
+    observer.catch(({ message }: Error) => {
       if (!signal.aborted) emit({ kind: 'trouble', what: `monitoring your topics failed: ${message}` });
     }),
   );
