@@ -33,7 +33,8 @@ export async function previewAccess(file: ClusterFile): Promise<Access> {
   };
 }
 
-async function readSources(
+/** Does not ask for a token. @throws UsageError or EnvironmentError with one sentence */
+export async function readSources(
   { clientConfig, kubernetes }: Sources,
   servers: readonly string[],
   say: Say,

@@ -5,8 +5,8 @@ import type { Tls } from './access.ts';
 /** Hundreds of authorities take 50 ms to read, for which connections must not wait. */
 const contexts = new WeakMap<Tls, SecureContext>();
 
-export function tlsOptions(tls: Tls): TlsOptions {
-  const { ca, certificate, key, checksHostName, trustsAnybody } = tls;
+function getContext(tls: Tls): SecureContext {
+  const { ca, certificate, key } = tls;
   const secureContext =
     contexts.get(tls) ??
     createSecureContext({
@@ -17,8 +17,27 @@ export function tlsOptions(tls: Tls): TlsOptions {
       ...(key !== undefined && { key }),
     });
   contexts.set(tls, secureContext);
+  return secureContext;
+}
+
+/**
+ * Gives new certificates to all clients of this process that use `tls`, from their next connection on.
+ * @throws Error if they are unusable; nothing changes then
+ */
+export function renewTls(tls: Tls, renewed: Tls): void {
+  contexts.set(tls, getContext(renewed));
+  Object.assign(tls, renewed);
+}
+
+export function tlsOptions(tls: Tls): TlsOptions {
+  const { checksHostName, trustsAnybody } = tls;
+  // An unusable key must fail here, and not inside a client library.
+  getContext(tls);
   return {
-    secureContext,
+    // Client libraries keep these options, and read them for each connection.
+    get secureContext() {
+      return getContext(tls);
+    },
     ...(trustsAnybody && { rejectUnauthorized: false }),
     ...(!checksHostName && { checkServerIdentity: () => undefined }),
   };

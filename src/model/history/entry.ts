@@ -143,6 +143,8 @@ export type EventBody =
       fromNs: number;
       toNs: number | null;
     }
+  /** A watch could not reach a leader that may have served other clients. */
+  | { kind: 'blind-spot'; reason: string; fromNs: number; toNs: number }
   /** A line of another program. */
   | { kind: 'mark'; text: string }
   /**

@@ -4,6 +4,7 @@
  */
 
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import { explainBlindness } from '../../judge/results/checks/blind-spots.ts';
 import { describeGaps } from '../../judge/results/checks/decision.ts';
 import { findLongestOutage, measureUnavailability } from '../../judge/results/checks/unavailability.ts';
 import type { Run } from '../../judge/results/run-json.ts';
@@ -93,7 +94,10 @@ const shortestWaitMs = 2_500;
 
 /** The cause of the longest outage of writes, as far as metadata shows it. */
 export function explainLongestOutage({ produce, controllers }: Run, change: MeasuredChange): string {
-  const { fromMs, atMostMs, ongoing } = findLongestOutage(produce)!;
+  const longest = findLongestOutage(produce)!;
+  const blindness = explainBlindness(longest, change);
+  if (blindness !== undefined) return `perhaps only for kafka-chaos: ${blindness}`;
+  const { fromMs, atMostMs, ongoing } = longest;
   const toMs = fromMs + atMostMs;
   const has = (wanted: Happening['what']) =>
     change.happenings.some(

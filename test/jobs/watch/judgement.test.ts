@@ -247,3 +247,24 @@ test.each([
   });
   expect(run).toMatchObject({ outcome, decision: { verdict: 'no change' } });
 });
+
+test("what only the watch could not reach is not the team's outage", () => {
+  const reason = 'broker-1 has an unknown CA';
+  const blind = (fromMs: number) => ({ blindSpots: [{ reason, fromMs, toMs: 44_000 }] });
+  const run = { ...withTopic(3, 2, 0), produce: outage(40_000) };
+  run.otherTopics!.affected[0]!.outageMs = 40_000;
+  expect(judge(run, blind(6_000))).toBe(
+    `inconclusive: kafka-chaos could not measure for 40.0 s, and cannot tell whether your clients were affected: ${reason}`,
+  );
+  expect(explainLongestOutage({ ...base, ...run }, { ...change, ...blind(6_000) })).toBe(`perhaps only for kafka-chaos: ${reason}`);
+  expect(judge({ produce: outage(9_000) }, blind(6_000))).toBe('go');
+  expect(judge(run, blind(25_000))).toMatch(/^no-go: writes unavailable/);
+  expect(judge({ ...run, app: outage(40_000) }, blind(6_000))).toMatch(/^no-go: application unavailable/);
+  expect(judge({ ...run, ...withTopic(3, 2, 30_000) }, blind(6_000))).toMatch(/^no-go: legacy/);
+});
+
+test('a warning of the operator is shown, and is no change', () => {
+  const warning: Finding = { statement: 'operator', state: 'noted', text: 'it warns' };
+  expect(answer([warning])).toContain('Note: it warns');
+  expect(judge({}, { happenings: [], findings: [warning] })).toBe('no change');
+});

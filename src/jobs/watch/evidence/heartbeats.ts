@@ -22,6 +22,8 @@ export interface Silence {
    * ready yet.
    */
   hasJoinedIsr: boolean;
+  /** Why the certificates or the login of the watch do not fit. Other clients may still be served. */
+  refusal?: string | undefined;
 }
 
 export interface Heartbeats {
@@ -48,10 +50,14 @@ interface Pulse {
   /** Since the first request that has not been answered; null if there is none. */
   waitedTicks: number | null;
   isClosed: boolean;
+  refusal?: string | undefined;
 }
 
-/** @param connections must not be used for large requests, behind which a heartbeat would wait */
-export function trackHeartbeats(connections: BrokerConnections, clock: RunClock): Heartbeats {
+/**
+ * @param connections must not be used for large requests, behind which a heartbeat would wait
+ * @param inspectFailure gets the error of each failed heartbeat, and returns the `refusal` if it is one
+ */
+export function trackHeartbeats(connections: BrokerConnections, clock: RunClock, inspectFailure: (error: Error) => string | undefined = () => undefined): Heartbeats {
   const pulses = new Map<number, Pulse>();
   const silent = new Map<number, Silence>();
   /** By broker, the last snapshot before it joined an ISR. */
@@ -64,7 +70,7 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock)
   const hasJoinedIsr = (broker: number, silentSinceNs: number) =>
     (joinedAfterNs.get(broker) ?? -Infinity) > (reached.has(broker) ? silentSinceNs : -Infinity);
   const noteAnswer = (broker: number, pulse: Pulse, waitedTicks: Pulse['waitedTicks']) => {
-    Object.assign(pulse, { answeredNs: clock.now(), waitedTicks, isClosed: false });
+    Object.assign(pulse, { answeredNs: clock.now(), waitedTicks, isClosed: false, refusal: undefined });
     silent.delete(broker);
     reached.add(broker);
   };
@@ -78,6 +84,7 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock)
       noteAnswer(broker, pulse, null);
     } catch (error) {
       pulse.isClosed ||= platformaticError(error as Error).name !== 'CLIENT_TIMEOUT';
+      pulse.refusal = inspectFailure(error as Error) ?? pulse.refusal;
     }
     pulse.isAsking = false;
   };
@@ -110,8 +117,8 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock)
         pulse.responses = responses;
         if (pulse.waitedTicks !== null && ++pulse.waitedTicks >= silentAfterTicks) {
           const noticedNs = silent.get(broker)?.noticedNs ?? clock.now();
-          const { answeredNs: sinceNs, isClosed } = pulse;
-          silent.set(broker, { sinceNs, noticedNs, isClosed, hasJoinedIsr: hasJoinedIsr(broker, sinceNs) });
+          const { answeredNs: sinceNs, isClosed, refusal } = pulse;
+          silent.set(broker, { sinceNs, noticedNs, isClosed, refusal, hasJoinedIsr: hasJoinedIsr(broker, sinceNs) });
         }
         const isDue = (ticks + turn) % everyTicks === 0 && clock.now() >= (pulse.mutedUntilNs ?? 0);
         if (!pulse.isAsking && isDue) void ask(broker, server, pulse);

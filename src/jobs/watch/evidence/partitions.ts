@@ -13,7 +13,9 @@ import { isThrottled } from '../../../model/history/measures/outcomes.ts';
 import { getThresholdNs } from '../../../model/history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
 import type { WatchPlan } from '../plan.ts';
+import { trackBlindSpots } from './blind-spots.ts';
 import { coverBrokers } from './coverage.ts';
+import { explainOwnRefusal, followCredentials } from './credentials.ts';
 import { trackHandovers } from './handovers.ts';
 import { tickMs, trackHeartbeats } from './heartbeats.ts';
 import type { Latency } from './latency.ts';
@@ -86,7 +88,12 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
   });
   // A slow first handshake must not count as silence.
   await Promise.allSettled(first.brokers.values().map((server) => forHeartbeats.send(server, fetchOffer)));
-  const heartbeats = trackHeartbeats(forHeartbeats, clock);
+  const renewCredentials = followCredentials(scene, plan, access);
+  const heartbeats = trackHeartbeats(forHeartbeats, clock, (error) => {
+    void renewCredentials(error);
+    return explainOwnRefusal(error, access);
+  });
+  const blindSpots = trackBlindSpots(scene);
   const handovers = trackHandovers({ ...scene, connections: forHeartbeats }, first, truncation.isBusy);
   const findStalls = trackStalls(handovers.watermarks);
   // A leader learns that its ISR has grown up to half a second before the metadata shows it.
@@ -108,7 +115,9 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
   let lastStalls = '';
   const lookForOutages = (isNewSnapshot: boolean) => {
     const snapshot = snapshots.latest();
-    const stalls = findStalls(heartbeats.silent, listProbed(snapshot), clock.now());
+    const probed = listProbed(snapshot);
+    blindSpots.add(snapshot, heartbeats.silent, probed);
+    const stalls = findStalls(heartbeats.silent, probed, clock.now());
     if (!isNewSnapshot && stalls.key === lastStalls) return;
     if (outages.add(snapshot, stalls) || stalls.key !== lastStalls) snapshots.hurry();
     lastStalls = stalls.key;
@@ -159,6 +168,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
       const last = snapshots.latest();
       restarts.conclude();
       coverage.conclude();
+      blindSpots.conclude();
       for (const finding of compareLeaders(first, last, isAllowed)) report(finding);
       const own = [...first.partitions.values()].filter(({ topic }) => topic === plan.topic.name);
       for (const { broker, fromNs, toNs = null, wasStopped, hadReplicas } of restarts.absences) {

@@ -31,7 +31,9 @@ export function trackStalls(
 ): (silent: ReadonlyMap<number, Silence>, probed: readonly Probed[], nowNs: number) => Stalls {
   /** By probed partition, when its stall last had another cause than its leader. */
   const explainedNs = new Map<string, number>();
-  return (silent, probed, nowNs) => {
+  return (unanswering, probed, nowNs) => {
+    const isRefusing = (broker: number | null): boolean => unanswering.get(broker ?? -1)?.refusal !== undefined;
+    const silent = new Map([...unanswering].filter(([broker]) => !isRefusing(broker)));
     // A broker that only this machine cannot reach still replicates.
     const isReplicating = (broker: number, { noticedNs, hasJoinedIsr }: Silence) =>
       hasJoinedIsr ||
@@ -47,7 +49,7 @@ export function trackStalls(
       );
 
     for (const { partition, looksWritable } of probed) {
-      if (!looksWritable || findSilenceStart(partition) < Infinity) explainedNs.set(partition.name, nowNs);
+      if (!looksWritable || isRefusing(partition.leader) || findSilenceStart(partition) < Infinity) explainedNs.set(partition.name, nowNs);
     }
     const unexplained = probed
       .filter(({ partition, isStalled }) => isStalled && explainedNs.get(partition.name) !== nowNs)

@@ -10,6 +10,7 @@ import type { MeasuredRun } from '../measures.ts';
 import { getValue } from '../measures.ts';
 import { listJudgedOutages } from '../objectives/limits.ts';
 import { checkServing } from './availability.ts';
+import { excuseBlindSpots } from './blind-spots.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory } from './cluster.ts';
 import {
   claiming,
@@ -89,7 +90,7 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
       ? { ...leaveUnchecked(health, unseenHealth.reason), gaps: [unseenHealth] }
       : ifWaited(health),
     check('safe-restarts'),
-    ...checkOutages(run, change).map(ifWaited),
+    ...checkProvenOutages(run, change).map(ifWaited),
     ...(change.maxOutageMs === null ? [] : [checkWatchedTopics(run)]),
     // Earlier releases did not look at producers.
     ...checkIfObserved('writes-resume'),
@@ -106,6 +107,17 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
  * unhealthy.
  */
 const unseenHealth = { subject: 'the health of the cluster', reason: 'the watch ended before this check' };
+
+/** A blind spot within the limits needs no doubt: even a real outage of that length would pass. */
+function checkProvenOutages(run: MeasuredRun, change: MeasuredChange): Statement[] {
+  const statements = checkOutages(run, change);
+  const blind = excuseBlindSpots(run, change);
+  if (blind === undefined || !statements.some(isObjection)) return statements;
+  return [
+    { title: 'Outages measured throughout', finding: blind.doubt, ...weighEvidence([], [blind.doubt]) },
+    ...checkOutages(blind.run, change).filter(isObjection),
+  ];
+}
 
 /** The limit is one claim, for which all outages must be within it. */
 function checkOutages(measured: MeasuredRun, change: MeasuredChange): Statement[] {

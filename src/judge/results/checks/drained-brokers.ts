@@ -3,9 +3,9 @@
 import { shortenList } from '../../../base/text/words.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { MeasuredChange } from '../../../model/history/measures/change.ts';
-import type { Availability, Window } from '../../../model/history/measures/windows.ts';
+import type { Window } from '../../../model/history/measures/windows.ts';
 import type { MeasuredRun } from '../measures.ts';
-import { findLongestOutage } from './unavailability.ts';
+import { excuseOutages } from './excuse-outages.ts';
 
 /** A controlled shutdown moves the leaders before the broker leaves. */
 const shutdownMs = 5_000;
@@ -22,31 +22,8 @@ export function excuseDrainedBrokers(
         window.fromMs >= fromMs - shutdownMs &&
         window.fromMs < (toMs ?? Infinity),
     );
-  const excuse = <T extends Availability>(availability: T): T => {
-    const partitions = availability.partitions.map((each) => ({
-      ...each,
-      windows: each.windows.filter((window) => !isExcused(each.partition, window)),
-    }));
-    if (countWindows({ partitions }) === countWindows(availability)) return availability;
-    return { ...availability, partitions, longestMs: findLongestOutage({ partitions })?.atMostMs ?? 0 };
-  };
-  const excused = {
-    ...run,
-    produce: excuse(run.produce),
-    consume: run.consume && excuse(run.consume),
-    clients: mapValues(run.clients, (client) => ({ ...client, produce: excuse(client.produce) })),
-    groups: mapValues(run.groups, (group) => ({
-      ...excuse(group),
-      silence: group.silence && excuse(group.silence),
-    })),
-  };
+  const excused = excuseOutages(run, isExcused);
   const brokers = shortenList([...new Set(emptyStops.map(({ broker }) => nameBroker(broker)))].join(', '));
   const note = `${brokers} held no replicas of your topics when stopped, so the resulting outage of the test topic is ignored`;
   return { run: excused, notes: excused.produce === run.produce ? [] : [note] };
 }
-
-const countWindows = ({ partitions }: Pick<Availability, 'partitions'>): number =>
-  partitions.flatMap(({ windows }) => windows).length;
-
-const mapValues = <T>(byName: Record<string, T>, change: (value: T) => T): Record<string, T> =>
-  Object.fromEntries(Object.entries(byName).map(([name, value]) => [name, change(value)]));

@@ -37,6 +37,12 @@ const emptyStop = z.object({
   toMs: msOrNull('When the broker came back, counted from the start of the run; null if never'),
 });
 
+const blindSpot = z.object({
+  reason: z.string(),
+  fromMs: ms('When the period began, counted from the start of the run'),
+  toMs: ms('When the period ended, counted from the start of the run'),
+});
+
 export const change = z
   .object({
     command: z.string().nullable().describe('The command that made the change; null if there was none'),
@@ -104,6 +110,7 @@ export const change = z
       .array(emptyStop)
       .default([])
       .describe("The periods in which a broker without replicas of the user's topics was stopped"),
+    blindSpots: z.array(blindSpot).optional().describe('The periods in which kafka-chaos could not reach a leader that may have served other clients'),
   })
   .nullable()
   .describe('The change that "watch" measured; null for all other runs');
@@ -182,6 +189,10 @@ export function measureChange(): Fold<MeasuredChange | null> {
         const { resolutionMs, broken: brokenBefore, movedLeaders } = entry;
         const unwritableBefore = [...new Set(brokenBefore.map((name) => name.replace(/-\d+$/, '')))];
         found = { ...found, resolutionMs, brokenBefore, unwritableBefore, movedLeaders };
+      }
+      if (entry.kind === 'blind-spot') {
+        const spot = { reason: entry.reason, fromMs: ceilMs(entry.fromNs), toMs: ceilMs(entry.toNs) };
+        found.blindSpots = [...(found.blindSpots ?? []), spot];
       }
       if (entry.kind === 'empty-broker-stopped') {
         const { broker, partitions, fromNs, toNs } = entry;

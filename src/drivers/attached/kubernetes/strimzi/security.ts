@@ -62,10 +62,12 @@ export const nameCaSecret = ({ metadata }: Kafka): string => `${metadata.name}-c
 async function readTrust(kubectl: Kubectl, kafka: Kafka, listener: Listener): Promise<Trust> {
   const custom = listener.configuration?.brokerCertChainAndKey;
   const { secretName = nameCaSecret(kafka), certificate = 'ca.crt' } = custom ?? {};
+  const readSecret = async (): Promise<string> => (await openSecret(kubectl, secretName))(certificate);
+  const listed = findListenerStatus(kafka, listener)?.certificates;
+  // The status gets a new CA only after the brokers use it. A custom Secret also has their private key.
+  const newest = listed && custom === undefined ? await readSecret().catch(() => []) : [];
   return {
-    ca:
-      findListenerStatus(kafka, listener)?.certificates?.join('\n') ??
-      (await openSecret(kubectl, secretName))(certificate),
+    ca: listed ? [...new Set([newest, listed].flat())].join('\n') : await readSecret(),
     // Strimzi's certificates lack the addresses of the Kubernetes nodes. The issuer of a custom certificate
     // may also sign for strangers.
     checksHostName: listener.type !== 'nodeport' || custom !== undefined,
