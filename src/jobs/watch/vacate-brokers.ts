@@ -49,7 +49,8 @@ export async function vacateDrainedBrokers(
   let used = new Set<number>();
   for (; plan.topic.isNew && !signal.aborted; await pause(pollMs, signal)) {
     used = used.union(listUsedBrokers(getState()));
-    const moves = planMoves(plan, getState(), used);
+    // A partition with more replicas is being moved already, perhaps by Cruise Control.
+    const moves = planMoves(plan, getState(), used).filter(({ partition }) => partition.replicas.length <= plan.topic.replicationFactor);
     if (moves.length === 0) continue;
     if (!(await requestMoves(connections, moves, say).catch(() => true))) return;
     await pause(movedWithinMs, signal);

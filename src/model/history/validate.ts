@@ -47,6 +47,7 @@ const eventFields: EventFields<Exclude<EventBody, FeatureEvents[keyof FeatureEve
   finding: { statement: statementNames, state: findingStates, text: 'string' },
   'topics-observed': { resolutionMs: 'number', broken: 'array', movedLeaders: 'number' },
   'empty-broker-stopped': { broker: 'number', partitions: 'array', fromNs: 'time', toNs: 'number or null' },
+  'blind-spot': { reason: 'string', fromNs: 'time', toNs: 'time' },
   mark: { text: 'string' },
   brokers: { what: brokerEvents },
   trial: { what: 'string', works: 'boolean', found: 'string' },

@@ -30,6 +30,7 @@ export function describeOtherTopics({ otherTopics, change }: Pick<Run, 'otherTop
   );
   const topics = [
     describeOutages(otherTopics),
+    ...(change.blindSpots ? ['uncertain, because kafka-chaos could not always reach the leaders'] : []),
     ...(broken === '' ? [] : [`${broken} already rejected writes before the change`]),
     ...(resolutionMs > exactResolutionMs
       ? [`polled every ${formatDuration(resolutionMs)}, so shorter periods without a leader can be missed`]

@@ -108,5 +108,5 @@ export function blameRestriction(judgement: Judgement, group: TrackedGroup, rest
       .filter(({ seenNs }) => committedAfterNs - seenNs <= lastCommitWithinNs),
   );
   const cause = causes.find(({ isTargeted }) => isTargeted) ?? causes[0];
-  return cause === undefined ? judgement : { ...judgement, text: `after ${cause.text}, ${judgement.text}` };
+  return cause === undefined ? judgement : { ...judgement, text: `${judgement.text} (likely cause: ${cause.text})` };
 }

@@ -71,7 +71,7 @@ function createKubectl(listeners: Served[], { isInPod = false, hasStatus = true 
       secret('current-chaos', { password: 'from the status' }),
       secret('prefixed-chaos', { password: 'from the prefix' }),
       secret('current-operator', { 'user.crt': 'certificate', 'user.key': 'key', 'ca.crt': 'clients CA' }),
-      secret('shop-cluster-ca-cert', { 'ca.crt': 'cluster CA' }),
+      secret('shop-cluster-ca-cert', { 'ca.crt': hasStatus ? ca : 'cluster CA' }),
       secret('company', { 'tls.crt': 'custom certificate' }),
     ],
   };

@@ -182,5 +182,6 @@ test.each([
   restrictions.add('ACLs', [], second * 1e9, second * 1e9);
   restrictions.add('ACLs', compareAcls([acl], []), (second + 1) * 1e9, (second + 1) * 1e9);
   const [said] = follow((now) => [upTo(Math.min(now, 5)), true], 'billing', 10, restrictions).said;
-  expect(said).toContain(`broken: ${isBlamed ? `after ACL ${acl} was removed, ` : ''}group billing has not`);
+  expect(said).toMatch(/^broken: group billing has not committed/);
+  expect(said!.endsWith(`(likely cause: ACL ${acl} was removed)`)).toBe(isBlamed);
 });
