@@ -4,7 +4,7 @@
  * them.
  */
 import { randomBytes } from 'node:crypto';
-import { createAuthority } from '../../../../src/drivers/docker/security/certificates.ts';
+import { type Authority, createAuthority } from '../../../../src/drivers/docker/security/certificates.ts';
 import type { Access } from '../../../../src/model/cluster/access.ts';
 import { findNodeAddress, type Resource } from '../kubectl.ts';
 import type { Namespace } from '../namespace.ts';
@@ -53,6 +53,8 @@ const controllers: NodePool = {
   ports: [9090],
   readiness: `grep -qs ':${(9090).toString(16)} 0*:0000 0A' /proc/net/tcp /proc/net/tcp6`,
 };
+/** It exists only after `addSparePool`. */
+export const spare: NodePool = { ...brokers, name: 'spare', ids: [4] };
 const pods = [brokers, controllers].flatMap(namePods);
 export const secretPrefix = 'kafka-';
 
@@ -68,19 +70,25 @@ export async function deployStrimzi(namespace: Namespace, settings: Resource = {
   const [clusterCa, clientsCa] = [await createAuthority('cluster-ca'), await createAuthority('clients-ca')];
   const passwords = { chaos: randomBytes(12).toString('hex'), orders: randomBytes(12).toString('hex') };
   const operator = await clientsCa.issue('operator');
-  const files: Resource = {
-    'cluster-ca.crt': clusterCa.certificate,
-    'clients-ca.crt': clientsCa.certificate,
+  // The nodes trust the next CA from the start, which saves the first rolling update of a replacement.
+  const nextCa = await createAuthority('cluster-ca v1');
+  const trusted = `${clusterCa.certificate}\n${nextCa.certificate}\n`;
+  const describeCertificates = async (ca: Authority): Promise<Resource[]> => {
+    const files: Resource = { 'cluster-ca.crt': trusted, 'clients-ca.crt': clientsCa.certificate };
+    for (const pod of [...pods, ...namePods(spare)]) {
+      // Like Strimzi's certificates, they do not have the addresses of the Kubernetes nodes.
+      const own = await ca.issue(`${cluster}-kafka`, [
+        `${cluster}-kafka-bootstrap.${namespace.name}.svc`,
+        `${pod}.${domain}`,
+        `${pod}.${domain}.cluster.local`,
+      ]);
+      files[`${pod}.pem`] = `${own.key}\n${own.certificate}\n`;
+    }
+    return [
+      describeSecret(`${cluster}-cluster-ca-cert`, { 'ca.crt': ca.certificate }),
+      describeSecret(certificates.secret, files),
+    ];
   };
-  for (const pod of pods) {
-    // Like Strimzi's certificates, they do not have the addresses of the Kubernetes nodes.
-    const own = await clusterCa.issue(`${cluster}-kafka`, [
-      `${cluster}-kafka-bootstrap.${namespace.name}.svc`,
-      `${pod}.${domain}`,
-      `${pod}.${domain}.cluster.local`,
-    ]);
-    files[`${pod}.pem`] = `${own.key}\n${own.certificate}\n`;
-  }
   const formatOptions = [
     `--cluster-id=${randomBytes(16).toString('base64url')}`,
     ...Object.entries(passwords).map(
@@ -101,8 +109,8 @@ export async function deployStrimzi(namespace: Namespace, settings: Resource = {
       ...{ 'user.crt': operator.certificate, 'user.key': operator.key },
       'ca.crt': clientsCa.certificate,
     }),
-    describeSecret(`${cluster}-cluster-ca-cert`, { 'ca.crt': clusterCa.certificate }),
-    describeSecret(certificates.secret, files),
+    ...(await describeCertificates(clusterCa)),
+    describeSecret(`${cluster}-cluster-ca`, {}),
     ...describeServices(),
     ...[controllers, brokers].flatMap((pool) => describePoolResources(pool)),
     describeNodePool(controllers, { ...configureController(domain), ...settings }, formatOptions),
@@ -112,14 +120,28 @@ export async function deployStrimzi(namespace: Namespace, settings: Resource = {
   /** Of another team. */
   const access: Access = {
     bootstrapServers: brokers.ids.map((id) => `${host}:${listeners[2]!.firstNodePort! + id}`),
-    tls: { ca: clusterCa.certificate, checksHostName: false },
+    tls: { ca: trusted, checksHostName: false },
     login: { mechanism: 'SCRAM-SHA-512', username: 'orders', password: passwords.orders },
   };
   const waitUntilHealthy = () => waitUntilInSync(namespace, `${cluster}-${brokers.name}`, access);
   await waitForFirstStart(namespace, pods);
   await waitUntilHealthy();
   const secrets = [...Object.values(passwords), operator.key.split('\n')[2]!];
-  return { access, clientsCa, passwords, secrets, waitUntilHealthy };
+  const addSparePool = async (): Promise<void> => {
+    await provideVolumes(namespace.name, namePods(spare).map((pod) => `data-${pod}`));
+    await namespace.apply(
+      ...exposePods(spare),
+      ...describePoolResources(spare),
+      describeNodePool(spare, { ...configureBroker(domain), ...settings }, formatOptions),
+    );
+    await waitForFirstStart(namespace, namePods(spare));
+  };
+  /** A pod uses its new certificate after a restart. @returns the certificate of the new CA */
+  const replaceCa = async (): Promise<string> => {
+    await namespace.apply(...(await describeCertificates(nextCa)));
+    return nextCa.certificate;
+  };
+  return { access, clientsCa, passwords, secrets, waitUntilHealthy, addSparePool, replaceCa };
 }
 
 const identify = ({ name, port }: Listener) => `${name.toUpperCase()}-${port}`;
@@ -175,36 +197,40 @@ function configureBroker(domain: string): Resource {
   };
 }
 
+const describeService = (name: string, spec: Resource): Resource => ({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
+
+const exposePods = (pool: NodePool): Resource[] =>
+  listeners.flatMap(({ name, port, firstNodePort }) =>
+    firstNodePort === undefined
+      ? []
+      : pool.ids.map((id, index) =>
+          describeService(`${cluster}-${pool.name}-${name}-${id}`, {
+            type: 'NodePort',
+            selector: { 'statefulset.kubernetes.io/pod-name': namePods(pool)[index] },
+            ports: [{ port, nodePort: firstNodePort + id }],
+          }),
+        ),
+  );
+
 /** Only the headless service has the pods that are not ready. */
 function describeServices(): Resource[] {
-  const describe = (name: string, spec: Resource) => ({
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata: { name },
-    spec,
-  });
   const ofBrokers = { ...labels, 'strimzi.io/broker-role': 'true' };
   const outside = listeners.flatMap(({ name, port, firstNodePort }) => {
     if (firstNodePort === undefined) return [];
-    const expose = (service: string, offset: number, selector: Resource) =>
-      describe(service, { type: 'NodePort', selector, ports: [{ port, nodePort: firstNodePort + offset }] });
-    return [
-      ...namePods(brokers).map((pod, id) =>
-        expose(`${cluster}-${brokers.name}-${name}-${id}`, id, { 'statefulset.kubernetes.io/pod-name': pod }),
-      ),
-      expose(`${cluster}-kafka-${name}-bootstrap`, brokers.ids.length, ofBrokers),
-    ];
+    const ports = [{ port, nodePort: firstNodePort + brokers.ids.length }];
+    return describeService(`${cluster}-kafka-${name}-bootstrap`, { type: 'NodePort', selector: ofBrokers, ports });
   });
   return [
-    describe(headlessService, {
+    describeService(headlessService, {
       ...{ clusterIP: 'None', publishNotReadyAddresses: true },
       ...{ selector: labels, ports: [{ port: 9091 }] },
     }),
-    describe(`${cluster}-kafka-bootstrap`, {
+    describeService(`${cluster}-kafka-bootstrap`, {
       selector: ofBrokers,
       ports: listeners.slice(0, 2).map(({ name, port }) => ({ name, port })),
     }),
     ...outside,
+    ...exposePods(brokers),
   ];
 }
 

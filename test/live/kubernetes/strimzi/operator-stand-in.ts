@@ -1,6 +1,6 @@
 /**
- * A stand-in for Strimzi's operators, which runs in the process of the test. It does two things: a manual
- * rolling update of the brokers, and the certificate and the ACLs of a new KafkaUser.
+ * A stand-in for Strimzi's operators, which runs in the process of the test. It rolls the brokers, replaces
+ * the key of the cluster CA, reconciles edits, and creates the certificate and the ACLs of a new KafkaUser.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -17,9 +17,12 @@ import { waitFor } from '../../in-use/cluster/wait-for.ts';
 import type { Resource } from '../kubectl.ts';
 import type { Namespace } from '../namespace.ts';
 import { describeSecret, type Strimzi, secretPrefix } from './look-alike.ts';
+import { reconcileSpecs, writeStatus } from './reconcile-specs.ts';
 
 export const rollAnnotation = 'strimzi.io/manual-rolling-update';
 export const brokerSet = 'strimzipodset/shop-brokers';
+export const replaceAnnotation = 'strimzi.io/force-replace';
+export const caKey = 'secret/shop-cluster-ca';
 const reconcilesEveryMs = 5_000;
 
 export interface OperatorStandIn extends AsyncDisposable {
@@ -34,10 +37,13 @@ export function startOperatorStandIn(namespace: Namespace, strimzi: Strimzi): Op
     for (; !isStopped; await sleep(reconcilesEveryMs)) {
       for (const user of await namespace.list('kafkausers'))
         if (user.status === undefined) await createUser(namespace, strimzi, user);
+      await reconcileSpecs(namespace, strimzi);
+      const newCa = await replaceCaIfAsked(namespace, strimzi);
       const { metadata, spec } = await namespace.get(brokerSet);
       if (metadata.annotations?.[rollAnnotation] !== 'true') continue;
       for (const [id, pod] of spec.pods.entries())
         readinessLagsMs.push(await restartBroker(namespace, strimzi, pod.metadata.name, id));
+      if (newCa !== undefined) await publishCa(namespace, newCa);
       await namespace.run('annotate', brokerSet, `${rollAnnotation}-`);
     }
   };
@@ -50,6 +56,21 @@ export function startOperatorStandIn(namespace: Namespace, strimzi: Strimzi): Op
       return running;
     },
   };
+}
+
+/** @returns the certificate of the new CA, after it has requested a rolling update */
+async function replaceCaIfAsked(namespace: Namespace, { replaceCa }: Strimzi): Promise<string | undefined> {
+  if ((await namespace.get(caKey)).metadata.annotations?.[replaceAnnotation] !== 'true') return undefined;
+  await namespace.run('annotate', caKey, `${replaceAnnotation}-`);
+  await namespace.run('annotate', brokerSet, `${rollAnnotation}=true`);
+  return await replaceCa();
+}
+
+/** The status is written last, when all brokers already have their new certificates. */
+async function publishCa(namespace: Namespace, ca: string): Promise<void> {
+  const kafka = await namespace.get('kafka/shop');
+  const listeners = kafka.status.listeners.map((each: Resource) => (each.certificates ? { ...each, certificates: [ca] } : each));
+  await writeStatus(namespace, kafka, { listeners });
 }
 
 /** Returns as soon as the broker is in sync and its pod is ready, with the time between the two. */
