@@ -50,7 +50,9 @@ export async function vacateDrainedBrokers(
   for (; plan.topic.isNew && !signal.aborted; await pause(pollMs, signal)) {
     used = used.union(listUsedBrokers(getState()));
     // A partition with more replicas is being moved already, perhaps by Cruise Control.
-    const moves = planMoves(plan, getState(), used).filter(({ partition }) => partition.replicas.length <= plan.topic.replicationFactor);
+    const moves = planMoves(plan, getState(), used).filter(
+      ({ partition }) => partition.replicas.length <= plan.topic.replicationFactor,
+    );
     if (moves.length === 0) continue;
     if (!(await requestMoves(connections, moves, say).catch(() => true))) return;
     await pause(movedWithinMs, signal);
@@ -67,7 +69,9 @@ export function planMoves(plan: WatchPlan, state: ClusterState, candidates: Read
   const canSpareBrokers = plan.visible.allTopics && used.size >= replicationFactor;
   const leaving = listLeavingNodes(plan.operator?.latest().pools ?? []);
   // The replicas on a stopped broker stay, because the verdict depends on whether it comes back.
-  const vacated = new Set([...leaving, ...(canSpareBrokers ? candidates : [])]).difference(used).intersection(state.brokers);
+  const vacated = new Set([...leaving, ...(canSpareBrokers ? candidates : [])])
+    .difference(used)
+    .intersection(state.brokers);
   const targets = [...state.brokers.keys()].filter((id) => !vacated.has(id));
   const size = Math.min(replicationFactor, used.union(new Set(targets)).size);
   const racks = new Map(plan.cluster.brokers.map(({ id, rack }) => [id, rack]));
@@ -76,7 +80,8 @@ export function planMoves(plan: WatchPlan, state: ClusterState, candidates: Read
     .filter(({ replicas }) => replicas.some((id) => vacated.has(id)))
     .flatMap((partition) => {
       const replicas = partition.replicas.filter((id) => !vacated.has(id));
-      const isInNewRack = (id: number): boolean => replicas.every((other) => racks.get(other) !== racks.get(id));
+      const isInNewRack = (id: number): boolean =>
+        replicas.every((other) => racks.get(other) !== racks.get(id));
       while (replicas.length < size) {
         const free = targets.filter((id) => !replicas.includes(id));
         if (free.length === 0) return [];
@@ -87,18 +92,27 @@ export function planMoves(plan: WatchPlan, state: ClusterState, candidates: Read
 }
 
 /** @returns false if the login or the brokers do not allow reassignments */
-async function requestMoves(connections: BrokerConnections, moves: readonly Move[], say: Say): Promise<boolean> {
-  const topics = Array.from(Map.groupBy(moves, ({ partition }) => partition.topic), ([name, same]) => ({
-    name,
-    partitions: same.map(({ partition, replicas }) => ({ partitionIndex: partition.index, replicas })),
-  }));
+async function requestMoves(
+  connections: BrokerConnections,
+  moves: readonly Move[],
+  say: Say,
+): Promise<boolean> {
+  const topics = Array.from(
+    Map.groupBy(moves, ({ partition }) => partition.topic),
+    ([name, same]) => ({
+      name,
+      partitions: same.map(({ partition, replicas }) => ({ partitionIndex: partition.index, replicas })),
+    }),
+  );
   const response = await ifAvailable(
     sendTo(connections, 'controller', (connection) =>
       sendRequest(connection, 'AlterPartitionReassignments', requestTimeoutMs, true, topics),
     ),
   );
   if (response !== undefined) return true;
-  const blocked = moves.flatMap(({ partition, replicas }) => partition.replicas.filter((id) => !replicas.includes(id)));
+  const blocked = moves.flatMap(({ partition, replicas }) =>
+    partition.replicas.filter((id) => !replicas.includes(id)),
+  );
   say(
     `the test topic would block the removal of ${[...new Set(blocked)].map(nameBroker).join(', ')}, and Kafka refuses to move it; for a scale-down, grant Alter on the cluster, or use --topic with a topic on the other brokers`,
   );

@@ -2,7 +2,10 @@
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { formatDuration } from '../../base/text/words.ts';
-import { matchRequestedSettings, type SettingTest } from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
+import {
+  matchRequestedSettings,
+  type SettingTest,
+} from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
 import { type ClusterSurvey, surveyCluster } from '../../kafka/requests/survey.ts';
 import type { Access } from '../../model/cluster/access.ts';

@@ -50,7 +50,11 @@ export async function fetchConfigs(
   const { results } = await sendRequest(
     connection,
     'DescribeConfigs',
-    wanted.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...(configurationKeys && { configurationKeys }) })),
+    wanted.map(({ resourceType, resourceName }) => ({
+      resourceType,
+      resourceName,
+      ...(configurationKeys && { configurationKeys }),
+    })),
     false,
     false,
   );

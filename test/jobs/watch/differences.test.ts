@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { matchRequestedSettings } from '../../../src/drivers/attached/kubernetes/strimzi/intentions.ts';
-import { createState } from '../../drivers/attached/kubernetes/strimzi-state.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
 import type { Inventory } from '../../../src/kafka/requests/inventory.ts';
 import type { ClusterSurvey } from '../../../src/kafka/requests/survey.ts';
+import { createState } from '../../drivers/attached/kubernetes/strimzi-state.ts';
 
 const orders = { id: 'a', 'partition 0': 'on 1,2,3', 'retention.ms': '1000' };
 const inventory: Inventory = {
@@ -200,11 +200,14 @@ test.each([
   ['asks for another value', {}, { 'num.replica.fetchers': 3 }, false],
   ['asks for another setting', {}, { 'num.io.threads': 2 }, false],
 ])("a broker setting changes, and Strimzi's resource %s", (_, was, is, isIntended) => {
-  const withConfig = (config: Record<string, unknown>) => ({ ...createState().kafka, spec: { kafka: { listeners: [], config } } });
+  const withConfig = (config: Record<string, unknown>) => ({
+    ...createState().kafka,
+    spec: { kafka: { listeners: [], config } },
+  });
   const brokerConfigs = { 'broker 1': { 'num.replica.fetchers': '2' } };
   const after = { ...before, inventory: { ...inventory, brokerConfigs } };
   const texts = ['the configuration of broker 1: num.replica.fetchers is 2, was missing'];
-  expect(compareSurveys(before, after, [], [], matchRequestedSettings(withConfig(was), withConfig(is)))).toMatchObject(
-    isIntended ? { differences: [], changed: texts } : { differences: texts },
-  );
+  expect(
+    compareSurveys(before, after, [], [], matchRequestedSettings(withConfig(was), withConfig(is))),
+  ).toMatchObject(isIntended ? { differences: [], changed: texts } : { differences: texts });
 });

@@ -256,7 +256,9 @@ test("what only the watch could not reach is not the team's outage", () => {
   expect(judge(run, blind(6_000))).toBe(
     `inconclusive: kafka-chaos could not measure for 40.0 s, and cannot tell whether your clients were affected: ${reason}`,
   );
-  expect(explainLongestOutage({ ...base, ...run }, { ...change, ...blind(6_000) })).toBe(`perhaps only for kafka-chaos: ${reason}`);
+  expect(explainLongestOutage({ ...base, ...run }, { ...change, ...blind(6_000) })).toBe(
+    `perhaps only for kafka-chaos: ${reason}`,
+  );
   expect(judge({ produce: outage(9_000) }, blind(6_000))).toBe('go');
   expect(judge(run, blind(25_000))).toMatch(/^no-go: writes unavailable/);
   expect(judge({ ...run, app: outage(40_000) }, blind(6_000))).toMatch(/^no-go: application unavailable/);

@@ -18,7 +18,7 @@ async function countNewConnections(isWatched: boolean): Promise<number> {
   const observers = [1, 2, 3].map(() => openAdminsInTurn(access, 'observer', { requestTimeoutMs: 2_000 }));
   const work = async (durationMs: number) => {
     for (let ms = 0; ms < durationMs; ms += 100) {
-      for (const probe of probes) void probe.send(0, ms);
+      for (const probe of probes) void probe.send(0, String(ms));
       for (const observer of observers) void observer.askNext('topic');
       // The sockets are real, and need turns of the event loop.
       for (let turn = 0; turn < 10; turn++) await nextTurn().then(() => vi.advanceTimersByTime(10));
@@ -28,7 +28,6 @@ async function countNewConnections(isWatched: boolean): Promise<number> {
   Object.assign(broker, { accepted: 0, delayMs: 3_000 });
   await work(15_000);
   await Promise.all([...probes, ...observers].map((each) => each.close()));
-  console.log('COUNT', isWatched, broker.accepted);
   return broker.accepted;
 }
 

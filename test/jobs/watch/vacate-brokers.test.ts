@@ -3,7 +3,11 @@ import { expect, test, vi } from 'vitest';
 import { listLeavingNodes } from '../../../src/drivers/attached/kubernetes/strimzi/intentions.ts';
 import type { NodePool } from '../../../src/drivers/attached/kubernetes/strimzi/resources.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
-import { planMoves, vacateDrainedBrokers, vacateEmptyBrokers } from '../../../src/jobs/watch/vacate-brokers.ts';
+import {
+  planMoves,
+  vacateDrainedBrokers,
+  vacateEmptyBrokers,
+} from '../../../src/jobs/watch/vacate-brokers.ts';
 import { apiKeys, clusterOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
 import { partition, snapshot } from './evidence/scene.ts';
 
@@ -26,10 +30,20 @@ const createPool = (spec: NonNullable<NodePool['spec']>, annotations = {}): Node
   status: { nodeIds: brokers },
 });
 const createState = (ofOrders: number[], alive = brokers) =>
-  snapshot(0, [partition('orders-0', { replicas: ofOrders }), partition(`${name}-0`, { replicas: [4, 1, 2] })], alive);
+  snapshot(
+    0,
+    [partition('orders-0', { replicas: ofOrders }), partition(`${name}-0`, { replicas: [4, 1, 2] })],
+    alive,
+  );
 const createCluster = (refusal?: Error) =>
   clusterOf(
-    { ...emptyCluster(), topics: { orders: { replicas: [[1, 2, 3]], config: {} }, [name]: { replicas: [[4, 1, 2]], config: {} } } },
+    {
+      ...emptyCluster(),
+      topics: {
+        orders: { replicas: [[1, 2, 3]], config: {} },
+        [name]: { replicas: [[4, 1, 2]], config: {} },
+      },
+    },
     { brokers, intercept: (apiKey) => (apiKey === apiKeys.reassign ? refusal : undefined) },
   );
 const findReplicas = (plan: WatchPlan, ...state: Parameters<typeof createState>) =>
@@ -70,7 +84,9 @@ test('nothing moves if topics are hidden, or the test topic would lose a replica
 });
 
 test('unless Strimzi is asked to remove the broker', () => {
-  expect(findReplicas(createPlan({ allTopics: false, pools: [createPool({ replicas: 2 })] }), [1])).toEqual([1, 2]);
+  expect(findReplicas(createPlan({ allTopics: false, pools: [createPool({ replicas: 2 })] }), [1])).toEqual([
+    1, 2,
+  ]);
 });
 
 test('the replicas stay in different racks', () => {

@@ -31,7 +31,7 @@ export interface FakeBroker {
   /** What it offers to kafka-chaos itself, and how often it was asked for it. */
   offer: Offer;
   versionRequests: number;
-  /** How late it handles each request. */
+  /** How long each request takes. Like Kafka, it handles those of a connection one at a time. */
   delayMs: number;
   /** How many connections it has accepted. */
   accepted: number;
@@ -66,14 +66,16 @@ export async function fakeBroker(
     broker.accepted++;
     socket.on('close', () => sockets.delete(socket));
     socket.on('error', () => {});
+    let busyUntilMs = 0;
     let rest: Buffer = Buffer.alloc(0);
     socket.on('data', (chunk) => {
       rest = Buffer.concat([rest, chunk as Buffer]);
       while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE(0)) {
         const request = rest.subarray(4, 4 + rest.readInt32BE(0));
         rest = rest.subarray(4 + request.length);
+        busyUntilMs = Math.max(busyUntilMs, performance.now()) + broker.delayMs;
         if (broker.delayMs === 0) answer(socket, request);
-        else setTimeout(answer, broker.delayMs, socket, request);
+        else setTimeout(answer, busyUntilMs - performance.now(), socket, request);
       }
     });
   });

@@ -1,4 +1,4 @@
-/** `watch` on a look-alike of Strimzi, with other changes than a rolling update. The tests build on each other. */
+/** `watch` with settings, a CA and scale-downs on Strimzi's look-alike. The tests build on each other. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 import { beforeAll, expect, test } from 'vitest';
@@ -37,7 +37,8 @@ function startWatch(...args: string[]) {
   return { says, ended: ended.then(({ text }) => ({ text, ...user.readRun('results').decision! })) };
 }
 
-const watchEdit = (name: string, spec: Resource) => startWatch('patch', name, '--type=merge', '--patch', JSON.stringify({ spec }));
+const watchEdit = (name: string, spec: Resource) =>
+  startWatch('patch', name, '--type=merge', '--patch', JSON.stringify({ spec }));
 
 /** Writes five records of 50 KB per second, and ignores errors. */
 async function startUploads(): Promise<AsyncDisposableStack> {
@@ -65,7 +66,10 @@ test('a harmless setting in the resource is Go, although a batch job ends meanwh
 });
 
 test('a new key of the cluster CA is Go', async () => {
-  const { result, truth } = await measureOutage(strimzi.access, () => startWatch('annotate', caKey, `${replaceAnnotation}=true`).ended);
+  const { result, truth } = await measureOutage(
+    strimzi.access,
+    () => startWatch('annotate', caKey, `${replaceAnnotation}=true`).ended,
+  );
   expect(truth).toMatchObject({ isStopped: false, lost: 0 });
   expect(result.text).toContain('whether your clients trust the new CA');
   expect(result.verdict).toBe('go');

@@ -1,6 +1,6 @@
 /**
- * Finds the times in which the watch could not reach a leader that was running. Clients with other credentials
- * or in another network may have been served. Times are in ns since the run began.
+ * Finds the times in which the watch could not reach a leader that was running. Clients with other
+ * credentials or in another network may have been served. Times are in ns since the run began.
  */
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Silence } from './heartbeats.ts';
@@ -31,7 +31,11 @@ export function trackBlindSpots({ clock, emit }: Scene): BlindSpots {
   /** The times in which no broker responded, each with the leader epochs before and after. */
   const blackouts: (BlindSpot & { before: string; after?: string })[] = [];
 
-  const followBlackout = ({ askedNs, brokers }: Snapshot, silent: ReadonlyMap<number, Silence>, epochs: string): void => {
+  const followBlackout = (
+    { askedNs, brokers }: Snapshot,
+    silent: ReadonlyMap<number, Silence>,
+    epochs: string,
+  ): void => {
     const [last, nowNs] = [blackouts.at(-1), clock.now()];
     // A single broker can freeze without an election.
     if (brokers.size > 1 && brokers.keys().every((id) => silent.has(id))) {
@@ -59,20 +63,30 @@ export function trackBlindSpots({ clock, emit }: Scene): BlindSpots {
       followBlackout(snapshot, silent, probed.map(({ partition }) => partition.leaderEpoch).join());
     },
     conclude() {
-      for (const { reason, fromNs, toNs } of [...spots, ...blackouts.filter(({ before, after }) => before === after)])
+      for (const { reason, fromNs, toNs } of [
+        ...spots,
+        ...blackouts.filter(({ before, after }) => before === after),
+      ])
         if (toNs - fromNs >= shortestNs) emit({ kind: 'blind-spot', reason, fromNs, toNs });
     },
   };
 }
 
 /** @returns undefined if the broker may be down, or the probe does not need it */
-function explainSilence(broker: number, { refusal, noticedNs }: Silence, probed: readonly Probed[]): string | undefined {
+function explainSilence(
+  broker: number,
+  { refusal, noticedNs }: Silence,
+  probed: readonly Probed[],
+): string | undefined {
   const isLeader = probed.some(({ partition }) => partition.leader === broker);
   // Without any connection, the watch does not learn who has become the leader.
   if (refusal !== undefined && (isLeader || probed.every(({ isStalled }) => isStalled)))
     return `${nameBroker(broker)} ${refusal}`;
   const isReplicating = probed.some(
-    ({ partition, acknowledgedNs, isStalled }) => partition.isr.includes(broker) && !isStalled && acknowledgedNs > noticedNs,
+    ({ partition, acknowledgedNs, isStalled }) =>
+      partition.isr.includes(broker) && !isStalled && acknowledgedNs > noticedNs,
   );
-  return isLeader && isReplicating ? `${nameBroker(broker)} kept replicating, but did not respond to this machine` : undefined;
+  return isLeader && isReplicating
+    ? `${nameBroker(broker)} kept replicating, but did not respond to this machine`
+    : undefined;
 }

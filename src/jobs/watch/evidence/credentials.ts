@@ -9,13 +9,18 @@ import type { Scene } from './scene.ts';
 
 const pauseNs = 5e9;
 
-const listCertificates = (pem: string): string[] => pem.match(/-----BEGIN [^-]+-----[^-]+-----END [^-]+-----/g) ?? [];
+const listCertificates = (pem: string): string[] =>
+  pem.match(/-----BEGIN [^-]+-----[^-]+-----END [^-]+-----/g) ?? [];
 
 /**
  * @param access is changed in place, because all clients of the watch share it
  * @returns a function to call with the error of each failed connection. It never throws.
  */
-export function followCredentials({ clock, report, signal }: Scene, sources: Sources, access: Access): (error: Error) => Promise<void> {
+export function followCredentials(
+  { clock, report, signal }: Scene,
+  sources: Sources,
+  access: Access,
+): (error: Error) => Promise<void> {
   const renew = async (): Promise<void> => {
     // A pipe can be read only once.
     if (sources.clientConfig !== undefined && !statSync(sources.clientConfig).isFile()) return;
@@ -28,13 +33,21 @@ export function followCredentials({ clock, report, signal }: Scene, sources: Sou
     // The brokers that have not restarted yet still need the old CA.
     renewTls(access.tls, { ...tls, ca: [...added, known].join('\n') });
     if (added.length === 0) return;
-    const reason = 'kafka-chaos loaded it during the change, and clients with only the old CA cannot reconnect';
-    report({ statement: 'new-clients', state: 'not-checked', text: 'whether your clients trust the new CA', reason });
+    const reason =
+      'kafka-chaos loaded it during the change, and clients with only the old CA cannot reconnect';
+    report({
+      statement: 'new-clients',
+      state: 'not-checked',
+      text: 'whether your clients trust the new CA',
+      reason,
+    });
   };
   let dueNs = 0;
   return async (error) => {
     // With TLS 1.3, a rejected client certificate can look like any closed connection.
-    const mayBeRejected = access.tls?.certificate !== undefined && /^(ERR_SSL_|CONNECTION_CLOSED)/.test(platformaticError(error).name);
+    const mayBeRejected =
+      access.tls?.certificate !== undefined &&
+      /^(ERR_SSL_|CONNECTION_CLOSED)/.test(platformaticError(error).name);
     if (!mayBeRejected && explainRefusal(error, access) === undefined) return;
     if (clock.now() < dueNs || signal.aborted) return;
     dueNs = Infinity;
@@ -46,4 +59,6 @@ export function followCredentials({ clock, report, signal }: Scene, sources: Sou
 
 /** Like `explainRefusal`, but without the causes that lock out every client. */
 export const explainOwnRefusal = (error: Error, access: Access): string | undefined =>
-  ['CERT_HAS_EXPIRED', 'NO_TOKEN'].includes(platformaticError(error).name) ? undefined : explainRefusal(error, access);
+  ['CERT_HAS_EXPIRED', 'NO_TOKEN'].includes(platformaticError(error).name)
+    ? undefined
+    : explainRefusal(error, access);

@@ -58,7 +58,8 @@ export function trackGroupProgress(
         const judgement = group.hasLostMembers
           ? judgeLostMembers(group)
           : judgeCommits(group, backlog, { sinceNs, nowNs: clock.now() });
-        if (judgement !== undefined) report({ statement, ...blameRestriction(judgement, group, restrictions) });
+        if (judgement !== undefined)
+          report({ statement, ...blameRestriction(judgement, group, restrictions) });
         for (const each of group.resets.conclude()) report(each);
       }
       for (const { name, last, isDeleted } of tracked.values().filter(({ last }) => last.isShareGroup)) {

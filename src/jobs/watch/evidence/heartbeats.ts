@@ -57,7 +57,11 @@ interface Pulse {
  * @param connections must not be used for large requests, behind which a heartbeat would wait
  * @param inspectFailure gets the error of each failed heartbeat, and returns the `refusal` if it is one
  */
-export function trackHeartbeats(connections: BrokerConnections, clock: RunClock, inspectFailure: (error: Error) => string | undefined = () => undefined): Heartbeats {
+export function trackHeartbeats(
+  connections: BrokerConnections,
+  clock: RunClock,
+  inspectFailure: (error: Error) => string | undefined = () => undefined,
+): Heartbeats {
   const pulses = new Map<number, Pulse>();
   const silent = new Map<number, Silence>();
   /** By broker, the last snapshot before it joined an ISR. */
@@ -118,7 +122,13 @@ export function trackHeartbeats(connections: BrokerConnections, clock: RunClock,
         if (pulse.waitedTicks !== null && ++pulse.waitedTicks >= silentAfterTicks) {
           const noticedNs = silent.get(broker)?.noticedNs ?? clock.now();
           const { answeredNs: sinceNs, isClosed, refusal } = pulse;
-          silent.set(broker, { sinceNs, noticedNs, isClosed, refusal, hasJoinedIsr: hasJoinedIsr(broker, sinceNs) });
+          silent.set(broker, {
+            sinceNs,
+            noticedNs,
+            isClosed,
+            refusal,
+            hasJoinedIsr: hasJoinedIsr(broker, sinceNs),
+          });
         }
         const isDue = (ticks + turn) % everyTicks === 0 && clock.now() >= (pulse.mutedUntilNs ?? 0);
         if (!pulse.isAsking && isDue) void ask(broker, server, pulse);

@@ -63,7 +63,11 @@ export async function collectEvidence(
   let intervalMs = Infinity;
   const parts = { plan, access, snapshots, truncation, latency, getIntervalMs: () => intervalMs };
   const partitions = await observePartitions(forOffsets, parts);
-  const permissions = await observePermissions(forOffsets, restrictions, explainUnsupported(plan.cluster.offer, 'acls'));
+  const permissions = await observePermissions(
+    forOffsets,
+    restrictions,
+    explainUnsupported(plan.cluster.offer, 'acls'),
+  );
   const mark = (text: string): void => emit({ kind: 'mark', text });
   const following = [
     ...[partitions, offsets, permissions, settings].map((each) => each.follow()),

@@ -99,7 +99,11 @@ export function judgeCommits(
 const lastCommitWithinNs = 20e9;
 
 /** Names the ACL or the quota at which a group stopped, if there is one. */
-export function blameRestriction(judgement: Judgement, group: TrackedGroup, restrictions: Restrictions): Judgement {
+export function blameRestriction(
+  judgement: Judgement,
+  group: TrackedGroup,
+  restrictions: Restrictions,
+): Judgement {
   if (judgement.state !== 'broken' && judgement.state !== 'unknown') return judgement;
   const causes = group.listInUse().flatMap(({ partition, committedAfterNs, intervalNs }) =>
     restrictions
@@ -108,5 +112,7 @@ export function blameRestriction(judgement: Judgement, group: TrackedGroup, rest
       .filter(({ seenNs }) => committedAfterNs - seenNs <= lastCommitWithinNs),
   );
   const cause = causes.find(({ isTargeted }) => isTargeted) ?? causes[0];
-  return cause === undefined ? judgement : { ...judgement, text: `${judgement.text} (likely cause: ${cause.text})` };
+  return cause === undefined
+    ? judgement
+    : { ...judgement, text: `${judgement.text} (likely cause: ${cause.text})` };
 }

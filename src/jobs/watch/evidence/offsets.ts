@@ -81,7 +81,12 @@ export async function observeOffsets(
   const getGroupPauseMs = () => pausesMs.perCommittedOffset * offsetCount;
   const retention = await fetchRetention(scene, listTopics(first));
   const findEmptied = await rememberContents(scene, first, ends, retention);
-  const progress = trackGroupProgress(scene, ends, await findRecentRecords(scene, first, groups), restrictions);
+  const progress = trackGroupProgress(
+    scene,
+    ends,
+    await findRecentRecords(scene, first, groups),
+    restrictions,
+  );
   const unread = trackUnreadRecords(scene, trackExpiry(scene, retention, ends, getGroupPauseMs), ends);
   const emitChangedLags = emitLags(emit);
 

@@ -1,6 +1,6 @@
 /**
- * Which changes of settings, ACLs and quotas can stop a client. No other change is blamed for a batch job that
- * happens to end at the same time.
+ * Which changes of settings, ACLs and quotas can stop a client. No other change is blamed for a batch job
+ * that happens to end at the same time.
  */
 import type { Config } from '../../../kafka/requests/configuration.ts';
 import type { Inventory } from '../../../kafka/requests/inventory.ts';
@@ -55,7 +55,8 @@ export function compareSettings(
     // A new default comes with an upgrade, and so with an election.
     if (was.isDefault && is.isDefault) return [];
     if (level === 'topic' && !was.isOverridden && !is.isOverridden) return [];
-    const canStop = ({ topic, group }: Traffic): boolean => group === undefined && appliesTo(topic, check.topic);
+    const canStop = ({ topic, group }: Traffic): boolean =>
+      group === undefined && appliesTo(topic, check.topic);
     const text = `${key} of ${owner} changed from ${was.value} to ${is.value}`;
     return [{ kind: 'setting', text, canStop, isTargeted: true }];
   });
@@ -65,13 +66,18 @@ export function compareQuotas(before: Inventory['quotas'], now: Inventory['quota
   return Object.entries(now).flatMap(([entity, quotas]) =>
     Object.entries(quotas)
       .filter(([key, value]) => Number(value) < Number(before[entity]?.[key] ?? Infinity))
-      .map(([key, value]): Restriction => ({
-        kind: 'quota',
-        text: `the quota ${key} of ${entity} was set to ${value}`,
-        canStop: ({ group }) =>
-          ['request_percentage', group === undefined ? 'producer_byte_rate' : 'consumer_byte_rate'].includes(key),
-        isTargeted: false,
-      })),
+      .map(
+        ([key, value]): Restriction => ({
+          kind: 'quota',
+          text: `the quota ${key} of ${entity} was set to ${value}`,
+          canStop: ({ group }) =>
+            [
+              'request_percentage',
+              group === undefined ? 'producer_byte_rate' : 'consumer_byte_rate',
+            ].includes(key),
+          isTargeted: false,
+        }),
+      ),
   );
 }
 
@@ -104,7 +110,8 @@ export function compareAcls(before: readonly string[], now: readonly string[]): 
       text: `ACL ${acl.text} was ${isRemoved ? 'removed' : 'added'}`,
       isTargeted: acl.type !== 'TRANSACTIONAL_ID' && acl.name !== '*',
     } as const;
-    if (acl.effect === 'DENY') return isRemoved ? [] : { ...common, canStop: (each) => isDecisive(acl, each) };
+    if (acl.effect === 'DENY')
+      return isRemoved ? [] : { ...common, canStop: (each) => isDecisive(acl, each) };
     const isStillAllowed = (traffic: Traffic): boolean =>
       (present.get(acl.client) ?? []).some(
         (each) => each.effect === 'ALLOW' && each.type === acl.type && isDecisive(each, traffic),

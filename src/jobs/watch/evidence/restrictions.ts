@@ -5,7 +5,13 @@ import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import { fetchSettings } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import { compareQuotas, compareSettings, type Restriction, recordChecks, type Traffic } from './restriction-rules.ts';
+import {
+  compareQuotas,
+  compareSettings,
+  type Restriction,
+  recordChecks,
+  type Traffic,
+} from './restriction-rules.ts';
 import { type ConnectedScene, listTopics, type Snapshot } from './scene.ts';
 
 export interface TimedRestriction extends Restriction {
@@ -86,7 +92,9 @@ export async function observeSettings(
   const readBroker = async (broker: number): Promise<Config> => {
     const server = getSnapshot().brokers.get(broker);
     if (server === undefined) throw new Error(`${nameBroker(broker)} is not in the cluster`);
-    return (await connections.send(server, (each) => fetchConfigs(each, [{ broker }], listKeys('broker'))))[0]!;
+    return (
+      await connections.send(server, (each) => fetchConfigs(each, [{ broker }], listKeys('broker')))
+    )[0]!;
   };
   const isInherited = (topic: string, key: string): boolean => !ofTopics.get(topic)?.get(key)?.isOverridden;
 

@@ -32,7 +32,8 @@ export function trackStalls(
   /** By probed partition, when its stall last had another cause than its leader. */
   const explainedNs = new Map<string, number>();
   return (unanswering, probed, nowNs) => {
-    const isRefusing = (broker: number | null): boolean => unanswering.get(broker ?? -1)?.refusal !== undefined;
+    const isRefusing = (broker: number | null): boolean =>
+      unanswering.get(broker ?? -1)?.refusal !== undefined;
     const silent = new Map([...unanswering].filter(([broker]) => !isRefusing(broker)));
     // A broker that only this machine cannot reach still replicates.
     const isReplicating = (broker: number, { noticedNs, hasJoinedIsr }: Silence) =>
@@ -49,7 +50,8 @@ export function trackStalls(
       );
 
     for (const { partition, looksWritable } of probed) {
-      if (!looksWritable || isRefusing(partition.leader) || findSilenceStart(partition) < Infinity) explainedNs.set(partition.name, nowNs);
+      if (!looksWritable || isRefusing(partition.leader) || findSilenceStart(partition) < Infinity)
+        explainedNs.set(partition.name, nowNs);
     }
     const unexplained = probed
       .filter(({ partition, isStalled }) => isStalled && explainedNs.get(partition.name) !== nowNs)

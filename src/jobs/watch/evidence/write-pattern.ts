@@ -119,7 +119,11 @@ export class WritePattern {
     const mayBeMarker = added <= this.#partitions;
     if (added > 0)
       this.#hasSkippedMarker =
-        !this.#hasSkippedMarker && mayBeMarker && this.isSteady && this.isUnusuallySilentAt(last.sampledNs) && isRestricted();
+        !this.#hasSkippedMarker &&
+        mayBeMarker &&
+        this.isSteady &&
+        this.isUnusuallySilentAt(last.sampledNs) &&
+        isRestricted();
     if (added > 0 && !this.#hasSkippedMarker) {
       const isFirstSinceElection = this.#electedNs >= this.writtenNs;
       this.#addWrite(sampledNs, isFirstSinceElection ? 0 : last.sampledNs - this.writtenNs);

@@ -126,7 +126,9 @@ function findStops(topic: Topic, { beganNs, endedNs }: ChangeTimes, nowNs: numbe
   );
   return topic.partitions
     .filter((each) => each.pattern.isSteady && hasStopped(each))
-    .map((each) => (mayHaveMoved && !each.pattern.isLongRunning ? { ...each, kind: 'maybe-pausing' } : classify(each)));
+    .map((each) =>
+      mayHaveMoved && !each.pattern.isLongRunning ? { ...each, kind: 'maybe-pausing' } : classify(each),
+    );
 }
 
 function classifyStop(
@@ -152,7 +154,12 @@ function* listPartlyChecked(resumed: readonly Topic[]): Generator<Finding> {
   for (const [cause, topics] of byCause) {
     if (cause === undefined) continue;
     const text = `whether some records for ${listNames(topics.map(({ name }) => name))} are now rejected`;
-    yield { statement, state: 'not-checked', text, reason: `${cause}, and offsets show only accepted records` };
+    yield {
+      statement,
+      state: 'not-checked',
+      text,
+      reason: `${cause}, and offsets show only accepted records`,
+    };
   }
 }
 

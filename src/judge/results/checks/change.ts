@@ -55,7 +55,9 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
     changed.length > incidental.length ||
     movedLeaders > 0 ||
     // Consumers come and go by themselves, and a warning changes nothing.
-    findings.some(({ statement, state }) => state === 'noted' && !['groups-resume', 'operator'].includes(statement)) ||
+    findings.some(
+      ({ statement, state }) => state === 'noted' && !['groups-resume', 'operator'].includes(statement),
+    ) ||
     Math.max(produce.longestMs ?? 0, app?.longestMs ?? 0) > noticeablePauseMs ||
     Boolean(controllers.changes)
   );

@@ -3,7 +3,10 @@ import type { MeasuredRun } from '../measures.ts';
 import { findLongestOutage } from './unavailability.ts';
 
 /** @returns the run without these outages of the test topic. An unaffected `produce` is the same object. */
-export function excuseOutages(run: MeasuredRun, isExcused: (partition: number, window: Window) => boolean): MeasuredRun {
+export function excuseOutages(
+  run: MeasuredRun,
+  isExcused: (partition: number, window: Window) => boolean,
+): MeasuredRun {
   const excuse = <T extends Availability>(availability: T): T => {
     const partitions = availability.partitions.map((each) => ({
       ...each,

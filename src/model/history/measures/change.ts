@@ -110,7 +110,12 @@ export const change = z
       .array(emptyStop)
       .default([])
       .describe("The periods in which a broker without replicas of the user's topics was stopped"),
-    blindSpots: z.array(blindSpot).optional().describe('The periods in which kafka-chaos could not reach a leader that may have served other clients'),
+    blindSpots: z
+      .array(blindSpot)
+      .optional()
+      .describe(
+        'The periods in which kafka-chaos could not reach a leader that may have served other clients',
+      ),
   })
   .nullable()
   .describe('The change that "watch" measured; null for all other runs');

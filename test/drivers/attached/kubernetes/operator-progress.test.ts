@@ -92,17 +92,25 @@ test('a change can repair an earlier failure', () => {
   expect(play([editKafka, ...restarts, report('Ready')], state)).toEqual([15, undefined]);
 });
 
-const warn = (reason: string, message: string): Edit => ({ kafka }) =>
-  kafka.status!.conditions!.push({ type: 'Warning', status: 'True', reason, message });
+const warn =
+  (reason: string, message: string): Edit =>
+  ({ kafka }) =>
+    kafka.status!.conditions!.push({ type: 'Warning', status: 'True', reason, message });
 const revert = warn('ScaleDownPreventionCheck', 'Reverting scale-down');
 const ignoreStorage = warn('KafkaStorage', 'changes will be ignored');
-const rebalance = (state: string): Edit => ({ kafka }) => (kafka.status!.autoRebalance = { state });
+const rebalance =
+  (state: string): Edit =>
+  ({ kafka }) =>
+    (kafka.status!.autoRebalance = { state });
 
 test.each([
   ['"Reverting scale-down" (ScaleDownPreventionCheck)', revert],
   ['"changes will be ignored" (KafkaStorage)', ignoreStorage],
 ])('a rejected change is not finished: %s', (quote, reject) => {
-  expect(play([editPool([0, 1]), reject])).toEqual([150, expect.stringContaining(`has not carried out the change: ${quote}`)]);
+  expect(play([editPool([0, 1]), reject])).toEqual([
+    150,
+    expect.stringContaining(`has not carried out the change: ${quote}`),
+  ]);
 });
 
 test('waits for the automatic rebalance that unblocks a scale-down', () => {

@@ -41,14 +41,21 @@ test("follows a CA that so far only Strimzi's Secret has, and trusts no other", 
     status: { listeners: [{ name: 'tls', certificates: [oldCa.certificate] }] },
   };
   const run: Kubectl['run'] = async ([, name]) =>
-    JSON.stringify(name === 'secrets/shop-cluster-ca-cert' ? { data: { 'ca.crt': btoa(published.certificate) } } : kafka);
+    JSON.stringify(
+      name === 'secrets/shop-cluster-ca-cert' ? { data: { 'ca.crt': btoa(published.certificate) } } : kafka,
+    );
   vi.mocked(connectKubernetes).mockResolvedValue({ run } as Kubectl);
-  const sources = { kubernetes: { namespace: 'kafka', namespaceUid: 'a', strimzi: { kafka: 'shop', listener: 'tls' } } };
+  const sources = {
+    kubernetes: { namespace: 'kafka', namespaceUid: 'a', strimzi: { kafka: 'shop', listener: 'tls' } },
+  };
   const access = await accessAt([], sources, () => {});
   const ofKafkajs = kafkajsAccess(access).ssl as ReturnType<typeof tlsOptions>;
   const tryBroker = async (authority: Authority): Promise<Error | undefined> => {
     await using admin = openAdmin(accessThrough(access, await startBroker(authority)), 'test');
-    return await admin.clusterId().then(() => undefined, (error: Error) => error);
+    return await admin.clusterId().then(
+      () => undefined,
+      (error: Error) => error,
+    );
   };
 
   published = newCa;

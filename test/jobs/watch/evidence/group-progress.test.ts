@@ -24,7 +24,12 @@ function follow(
     ]);
   };
   // The records from offset 50 on were written in the last minutes.
-  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]), restrictions);
+  const progress = trackGroupProgress(
+    scene,
+    ends,
+    new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]),
+    restrictions,
+  );
   progress.add(read(), 0, true);
   while (time.second++ < 69) {
     ends.set('orders-0', { offset: 100 + perSecond * time.second, leaderEpoch: 0 });
@@ -108,7 +113,12 @@ function followPartitions(
 ) {
   const { scene, time, said } = createScene();
   const ends = new Map<string, { offset: number; leaderEpoch: number }>();
-  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]), new Restrictions());
+  const progress = trackGroupProgress(
+    scene,
+    ends,
+    new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]),
+    new Restrictions(),
+  );
   for (; time.second < 70; time.second++) {
     const [end, offset] = getState(time.second);
     ends.set('orders-0', { offset: end, leaderEpoch: 0 });

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { observeOffsets } from '../../../../src/jobs/watch/evidence/offsets.ts';
+import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
 import type { Snapshots } from '../../../../src/jobs/watch/evidence/snapshots.ts';
 import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
 import { fetchGroupStates, type GroupState } from '../../../../src/kafka/requests/group-states.ts';
@@ -30,7 +31,7 @@ async function countLooks(groups: number): Promise<number> {
   );
   const { scene } = createScene();
   const snapshots = { latest: () => snapshot(0, [partition('orders-0')]) } as Snapshots;
-  await observeOffsets(scene, snapshots, trackTruncation(scene));
+  await observeOffsets(scene, snapshots, trackTruncation(scene), new Restrictions());
   return looks;
 }
 
@@ -48,7 +49,7 @@ test.each([
   );
   const { scene, said } = createScene();
   const snapshots = { latest: () => snapshot(0, [partition('orders-0')]), hurry() {} } as Snapshots;
-  const observer = await observeOffsets(scene, snapshots, trackTruncation(scene));
+  const observer = await observeOffsets(scene, snapshots, trackTruncation(scene), new Restrictions());
   await observer.conclude({ beganNs: 0, endedNs: 0 }, 1_000, () => {});
   expect(said().filter((line) => line.includes('reset'))).toEqual(expected);
 });

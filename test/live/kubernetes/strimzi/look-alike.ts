@@ -128,7 +128,10 @@ export async function deployStrimzi(namespace: Namespace, settings: Resource = {
   await waitUntilHealthy();
   const secrets = [...Object.values(passwords), operator.key.split('\n')[2]!];
   const addSparePool = async (): Promise<void> => {
-    await provideVolumes(namespace.name, namePods(spare).map((pod) => `data-${pod}`));
+    await provideVolumes(
+      namespace.name,
+      namePods(spare).map((pod) => `data-${pod}`),
+    );
     await namespace.apply(
       ...exposePods(spare),
       ...describePoolResources(spare),
@@ -197,7 +200,12 @@ function configureBroker(domain: string): Resource {
   };
 }
 
-const describeService = (name: string, spec: Resource): Resource => ({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
+const describeService = (name: string, spec: Resource): Resource => ({
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name },
+  spec,
+});
 
 const exposePods = (pool: NodePool): Resource[] =>
   listeners.flatMap(({ name, port, firstNodePort }) =>
@@ -218,7 +226,11 @@ function describeServices(): Resource[] {
   const outside = listeners.flatMap(({ name, port, firstNodePort }) => {
     if (firstNodePort === undefined) return [];
     const ports = [{ port, nodePort: firstNodePort + brokers.ids.length }];
-    return describeService(`${cluster}-kafka-${name}-bootstrap`, { type: 'NodePort', selector: ofBrokers, ports });
+    return describeService(`${cluster}-kafka-${name}-bootstrap`, {
+      type: 'NodePort',
+      selector: ofBrokers,
+      ports,
+    });
   });
   return [
     describeService(headlessService, {

@@ -69,7 +69,9 @@ async function replaceCaIfAsked(namespace: Namespace, { replaceCa }: Strimzi): P
 /** The status is written last, when all brokers already have their new certificates. */
 async function publishCa(namespace: Namespace, ca: string): Promise<void> {
   const kafka = await namespace.get('kafka/shop');
-  const listeners = kafka.status.listeners.map((each: Resource) => (each.certificates ? { ...each, certificates: [ca] } : each));
+  const listeners = kafka.status.listeners.map((each: Resource) =>
+    each.certificates ? { ...each, certificates: [ca] } : each,
+  );
   await writeStatus(namespace, kafka, { listeners });
 }
 

@@ -11,14 +11,17 @@ import { cluster } from './node-pool.ts';
 const patch = (namespace: Namespace, name: string, fields: Resource): Promise<string> =>
   namespace.run('patch', name, '--type=merge', '--patch', JSON.stringify(fields));
 
-const isReconciled = ({ metadata, status }: Resource): boolean => metadata.generation === status.observedGeneration;
+const isReconciled = ({ metadata, status }: Resource): boolean =>
+  metadata.generation === status.observedGeneration;
 
 export async function writeStatus(namespace: Namespace, resource: Resource, fields: Resource): Promise<void> {
   const { kind, metadata, status } = resource;
   if (isReconciled(resource) && isDeepStrictEqual(status, { ...status, ...fields })) return;
   // The definitions have no subresource for the status, so this patch makes a new generation.
   const observedGeneration = metadata.generation + 1;
-  await patch(namespace, `${kind.toLowerCase()}/${metadata.name}`, { status: { ...fields, observedGeneration } });
+  await patch(namespace, `${kind.toLowerCase()}/${metadata.name}`, {
+    status: { ...fields, observedGeneration },
+  });
 }
 
 /** Applies `spec.kafka.config` to each broker without a restart, and scales pools to zero. */
@@ -43,6 +46,7 @@ export async function reconcileSpecs(namespace: Namespace, { access }: Strimzi):
   }
   const config = Object.entries(kafka.spec.kafka.config ?? {}).map(([key, value]) => [key, String(value)]);
   if (!isReconciled(kafka) && config.length > 0)
-    for (const broker of (await readState()).brokers.keys()) await alterConfig(admin, { broker }, Object.fromEntries(config));
+    for (const broker of (await readState()).brokers.keys())
+      await alterConfig(admin, { broker }, Object.fromEntries(config));
   await writeStatus(namespace, kafka, { conditions });
 }

@@ -49,12 +49,15 @@ export function trackOperator(first: OperatorState): OperatorProgress {
   const isQuietFor = (durationMs: number): boolean => polledMs - changedMs >= durationMs;
   const quoteRejections = (): string => compareWarnings(first, last).rejections.join(', ');
   // Each reconciliation tries a reverted scale-down again.
-  const getSettlingMs = (): number => (canContinueLater(first, last) || quoteRejections() !== '' ? reconcilesWithinMs : settlesWithinMs);
+  const getSettlingMs = (): number =>
+    canContinueLater(first, last) || quoteRejections() !== '' ? reconcilesWithinMs : settlesWithinMs;
   const hasFinished = (): boolean => hasBegun && pending.length === 0 && isQuietFor(getSettlingMs());
   const describe = (): string => {
     if (pending[0] !== undefined) return pending[0];
     if (quoteRejections() !== '') return `it may try again after ${quoteRejections()}`;
-    return hasBegun ? `more work may follow within ${formatDuration(getSettlingMs())}` : 'no change was requested';
+    return hasBegun
+      ? `more work may follow within ${formatDuration(getSettlingMs())}`
+      : 'no change was requested';
   };
   return {
     describe,

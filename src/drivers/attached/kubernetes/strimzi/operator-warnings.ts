@@ -9,7 +9,9 @@ export interface Warnings {
 }
 
 const listWarnings = ({ kafka, pools }: OperatorState): Condition[] =>
-  [kafka, ...pools].flatMap(({ status }) => status?.conditions ?? []).filter(({ type }) => type === 'Warning');
+  [kafka, ...pools]
+    .flatMap(({ status }) => status?.conditions ?? [])
+    .filter(({ type }) => type === 'Warning');
 
 /** The first reason also covers a change of roles. The second is also used for ephemeral storage. */
 const isRejection = ({ reason, message = '' }: Condition): boolean =>
@@ -20,9 +22,11 @@ const quote = ({ reason, message }: Condition): string => `"${message ?? ''}" ($
 /** Leaves out the warnings from before the change, except for rejections. */
 export function compareWarnings(first: OperatorState, now: OperatorState): Warnings {
   const known = new Set(listWarnings(first).map(quote));
-  const formatPools = ({ pools }: OperatorState): string => pools.map(({ metadata }) => metadata.generation).join();
+  const formatPools = ({ pools }: OperatorState): string =>
+    pools.map(({ metadata }) => metadata.generation).join();
   // A second attempt is rejected with the same words as the first.
-  const isOfChange = (each: Condition): boolean => !known.has(quote(each)) || formatPools(now) !== formatPools(first);
+  const isOfChange = (each: Condition): boolean =>
+    !known.has(quote(each)) || formatPools(now) !== formatPools(first);
   const warnings = listWarnings(now).filter((each) => isRejection(each) || !known.has(quote(each)));
   const rejections = new Set(warnings.filter((each) => isRejection(each) && isOfChange(each)).map(quote));
   return { rejections: [...rejections], others: [...new Set(warnings.map(quote)).difference(rejections)] };

@@ -24,7 +24,11 @@ export interface Kafka {
   apiVersion: string;
   metadata: Metadata;
   spec: {
-    kafka: { listeners: Listener[]; config?: Record<string, unknown>; authorization?: { type: string; supportsAdminApi?: boolean } };
+    kafka: {
+      listeners: Listener[];
+      config?: Record<string, unknown>;
+      authorization?: { type: string; supportsAdminApi?: boolean };
+    };
     entityOperator?: { userOperator?: { secretPrefix?: string } };
   };
   /** Has no listeners while the reconciliation is paused, and can lose them when a reconciliation fails. */
