@@ -4,6 +4,7 @@
  */
 
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import { explainBlindness } from '../../judge/results/checks/blind-spots.ts';
 import { describeGaps } from '../../judge/results/checks/decision.ts';
 import { findLongestOutage, measureUnavailability } from '../../judge/results/checks/unavailability.ts';
 import type { Run } from '../../judge/results/run-json.ts';
@@ -88,12 +89,15 @@ export function listAbsences({ happenings }: MeasuredChange): Absence[] {
 /** Metadata is polled, and clients need a moment to find a new leader. */
 const seenWithinMs = 1_000;
 const electedWithinMs = 5_000;
-/** A controlled shutdown hands its partitions over faster. */
-const shortestSessionMs = 2_500;
+/** If a broker leaves sooner than this, writes have not waited for it to leave. */
+const shortestWaitMs = 2_500;
 
 /** The cause of the longest outage of writes, as far as metadata shows it. */
 export function explainLongestOutage({ produce, controllers }: Run, change: MeasuredChange): string {
-  const { fromMs, atMostMs, ongoing } = findLongestOutage(produce)!;
+  const longest = findLongestOutage(produce)!;
+  const blindness = explainBlindness(longest, change);
+  if (blindness !== undefined) return `perhaps only for kafka-chaos: ${blindness}`;
+  const { fromMs, atMostMs, ongoing } = longest;
   const toMs = fromMs + atMostMs;
   const has = (wanted: Happening['what']) =>
     change.happenings.some(
@@ -101,14 +105,15 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
     );
   if (has('silent')) return 'no broker responded: all brokers were down or unreachable';
   const away = listAbsences(change).filter((each) => each.fromMs < toMs + seenWithinMs && each.toMs > fromMs);
-  const dead = away.filter(
-    (each) => !ongoing && each.fromMs > fromMs + shortestSessionMs && each.fromMs > toMs - electedWithinMs,
+  const awaited = away.filter(
+    (each) => !ongoing && each.fromMs > fromMs + shortestWaitMs && each.fromMs > toMs - electedWithinMs,
   );
   const name = (all: readonly Absence[]) =>
     shortenList([...new Set(all.map(({ broker }) => nameBroker(broker)))].join(', '));
   const hasElected = controllers.epochs.slice(1).some(({ atMs }) => atMs > fromMs && atMs < toMs);
-  if (dead.length > 0 && dead.length === away.length)
-    return `until ${hasElected ? 'a new controller' : 'the cluster'} declared ${name(dead)} dead`;
+  // Metadata does not tell an expired session from a slow controlled shutdown.
+  if (awaited.length > 0 && awaited.length === away.length)
+    return `until ${hasElected ? 'a new controller was elected and ' : ''}${name(awaited)} left the cluster`;
   // In a controlled shutdown, a broker leaves after its leaders have moved.
   const gone = away.filter((each) => each.fromMs < toMs);
   if (gone.length > 0)

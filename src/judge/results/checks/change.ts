@@ -10,6 +10,7 @@ import type { MeasuredRun } from '../measures.ts';
 import { getValue } from '../measures.ts';
 import { listJudgedOutages } from '../objectives/limits.ts';
 import { checkServing } from './availability.ts';
+import { excuseBlindSpots } from './blind-spots.ts';
 import { checkHealthAfter, checkHealthBefore, checkInventory } from './cluster.ts';
 import {
   claiming,
@@ -53,8 +54,10 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
     happenings.some(({ what }) => what !== 'mark') ||
     changed.length > incidental.length ||
     movedLeaders > 0 ||
-    // Consumers come and go by themselves.
-    findings.some(({ statement, state }) => state === 'noted' && statement !== 'groups-resume') ||
+    // Consumers come and go by themselves, and a warning changes nothing.
+    findings.some(
+      ({ statement, state }) => state === 'noted' && !['groups-resume', 'operator'].includes(statement),
+    ) ||
     Math.max(produce.longestMs ?? 0, app?.longestMs ?? 0) > noticeablePauseMs ||
     Boolean(controllers.changes)
   );
@@ -63,6 +66,8 @@ function hasEffect({ produce, app, controllers }: MeasuredRun, change: MeasuredC
 /** In the order in which their reasons are given. */
 function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
   const check = (name: StatementName) => checkStatement(name, change.findings);
+  const checkIfObserved = (name: StatementName): Statement[] =>
+    change.findings.some(({ statement }) => statement === name) ? [check(name)] : [];
   const { safety, performance } = checkFeatureResults(run);
   const topicRecords = check('topic-records');
   const testRecords = checkTestRecords(run);
@@ -87,16 +92,15 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
       ? { ...leaveUnchecked(health, unseenHealth.reason), gaps: [unseenHealth] }
       : ifWaited(health),
     check('safe-restarts'),
-    ...checkOutages(run, change).map(ifWaited),
+    ...checkProvenOutages(run, change).map(ifWaited),
     ...(change.maxOutageMs === null ? [] : [checkWatchedTopics(run)]),
     // Earlier releases did not look at producers.
-    ...(change.findings.some(({ statement }) => statement === 'writes-resume')
-      ? [check('writes-resume')]
-      : []),
+    ...checkIfObserved('writes-resume'),
     check('groups-resume'),
     ...(performance.length === 0 ? [check('latency')] : performance),
     check('leader-spread'),
     check('brokers-measured'),
+    ...checkIfObserved('operator'),
   ];
 }
 
@@ -105,6 +109,17 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
  * unhealthy.
  */
 const unseenHealth = { subject: 'the health of the cluster', reason: 'the watch ended before this check' };
+
+/** A blind spot within the limits needs no doubt: even a real outage of that length would pass. */
+function checkProvenOutages(run: MeasuredRun, change: MeasuredChange): Statement[] {
+  const statements = checkOutages(run, change);
+  const blind = excuseBlindSpots(run, change);
+  if (blind === undefined || !statements.some(isObjection)) return statements;
+  return [
+    { title: 'Outages measured throughout', finding: blind.doubt, ...weighEvidence([], [blind.doubt]) },
+    ...checkOutages(blind.run, change).filter(isObjection),
+  ];
+}
 
 /** The limit is one claim, for which all outages must be within it. */
 function checkOutages(measured: MeasuredRun, change: MeasuredChange): Statement[] {
