@@ -3,29 +3,48 @@ import { explainCause } from './explain-cause.ts';
 import type { Cause } from './measure/cause.ts';
 import type { MeasuredPipeline } from './measure/index.ts';
 
-/**
- * "the pipeline lost 232 of 4,310 inputs"; undefined if it broke its guarantee in another way than by losses,
- * duplicates or being stuck.
- */
+/** "the pipeline lost 232 of 4,310 inputs"; undefined if it kept its guarantee. */
 export function describePipelineFailure(pipeline: MeasuredPipeline): string | undefined {
   const { inputs, lost, duplicated, expect } = pipeline;
   const damage = [
     ...(lost ? [`lost ${formatCount(lost)}`] : []),
     ...(duplicated > 0 && expect === 'exactly-once' ? [`duplicated ${formatCount(duplicated)}`] : []),
   ];
-  if (damage.length === 0)
-    return pipeline.state === 'stuck' ? 'the pipeline stopped producing output' : undefined;
+  if (damage.length === 0) return describeOtherFailure(pipeline);
   return `the pipeline ${damage.join(' and ')} of ${pluralize(inputs, 'input')}, but must process each input ${expect.replaceAll('-', ' ')}`;
+}
+
+function describeOtherFailure(pipeline: MeasuredPipeline): string | undefined {
+  const { state, problems, malformed, aborted, reordered, anyOrder } = pipeline;
+  if (state === 'stuck') return 'the pipeline stopped producing output';
+  if (problems?.length) return `your check function rejects the output: ${problems[0]}`;
+  const faults = [
+    ...(malformed ? [`wrote malformed output for ${pluralize(malformed, 'input')}`] : []),
+    ...(aborted ? [`processed ${pluralize(aborted, 'input')} of an aborted transaction`] : []),
+    ...(reordered && !anyOrder ? [`changed the order of ${pluralize(reordered, 'input')}`] : []),
+  ];
+  return faults.length === 0 ? undefined : `the pipeline ${faults.join(' and ')}`;
 }
 
 const isAboutWaiting = ({ kind }: Cause): boolean =>
   ['open-transaction', 'long-session', 'no-leave', 'slow-handler', 'consumer-stopped'].includes(kind);
 
-export const explainDamage = ({ causes, expect }: MeasuredPipeline): string[] =>
-  causes
-    .filter((each) => !isAboutWaiting(each))
-    .map((each) => explainCause(each, expect))
-    .flatMap(({ summary, advice }) => [summary, advice]);
+const keepOrder =
+  'Set enable.idempotence=true in the producer, and handle the records of one key one after the other. If the order does not matter, use --any-order.';
+
+export function explainDamage(pipeline: MeasuredPipeline): string[] {
+  const { causes, expect, reordered, anyOrder, aborted, violations } = pipeline;
+  // The isolation level explains this, whatever else the service has printed.
+  if (aborted && aborted === violations) return [];
+  return [
+    ...causes
+      .filter((each) => !isAboutWaiting(each))
+      .map((each) => explainCause(each, expect))
+      .flatMap(({ summary, advice }) => [summary, advice]),
+    ...(reordered && !anyOrder ? [keepOrder] : []),
+    ...quoteErrors(pipeline).slice(0, 1),
+  ];
+}
 
 export function explainSilence({ causes, expect, group, silenceMs, queries }: MeasuredPipeline): string[] {
   const found = causes.filter(isAboutWaiting).map((each) => explainCause(each, expect).summary);

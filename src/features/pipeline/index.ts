@@ -3,7 +3,7 @@ import type { Feature } from '../feature.ts';
 import { answerPipeline } from './answer.ts';
 import { drawPipeline } from './draw.ts';
 import { events } from './events.ts';
-import { describePipelineFailure, explainDamage, explainSilence, quoteErrors } from './failure.ts';
+import { describePipelineFailure, explainDamage, explainSilence } from './failure.ts';
 import { checkPipeline, type MeasuredPipeline, pipeline as schema } from './measure/index.ts';
 import { listPipelineStatements } from './statements.ts';
 import { summarizePipeline } from './summary.ts';
@@ -64,9 +64,7 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
   },
   causes(pipeline, field) {
     if (field === apiOutage.field) return [];
-    return ['silenceMs', 'slowestMs'].includes(field)
-      ? explainSilence(pipeline)
-      : [...explainDamage(pipeline), ...quoteErrors(pipeline).slice(0, 1)];
+    return ['silenceMs', 'slowestMs'].includes(field) ? explainSilence(pipeline) : explainDamage(pipeline);
   },
   hasOwnRecords: true,
   summary: (pipeline, run) => ({ own: summarizePipeline(pipeline, run) }),

@@ -11,7 +11,7 @@ import { toSentence } from '../risks.ts';
 import type { SettingChange } from '../timeouts/remedy.ts';
 import type { Miss } from './misses.ts';
 import { listMisses } from './misses.ts';
-import { findPatchedPath, listSettingLines } from './setting-lines.ts';
+import { findPatchedPath, getChangeKey, listSettingLines } from './setting-lines.ts';
 
 export interface AnswerCause {
   kind: Miss['kind'] | 'risk';
@@ -19,9 +19,13 @@ export interface AnswerCause {
   details: string[];
   /** The labels of the rows in which it occurred. */
   labels: string[];
-  /** The timeouts that it needs. The details list them too. */
+  /** The settings that it needs. The details list them too. */
   changes?: SettingChange[];
+  /** Whether the patch has all that it needs. */
+  isPatched?: boolean;
 }
+
+type LabelledMiss = Miss & { label: string };
 
 interface FailedRow {
   label: string;
@@ -34,46 +38,62 @@ export function collectCauses(
   failed: readonly FailedRow[],
   { assessment, patched = [] }: Pick<Results, 'assessment' | 'patched'>,
 ): AnswerCause[] {
+  const risks = listMissedRisks(assessment);
+  const byRisk = Map.groupBy(
+    failed
+      .flatMap(({ label, run }) => listMisses(run).map((miss) => ({ label, ...miss })))
+      .sort((a, b) => b.size - a.size),
+    ({ topic }) => (topic === undefined ? undefined : risks.find((risk) => namesTopic(risk, topic))),
+  );
   const causes = [
-    ...groupMisses(failed),
-    ...listMissedRisks(assessment).map((risk) => toRiskCause(risk, failed, patched)),
+    ...groupMisses(byRisk.get(undefined) ?? []),
+    ...risks.map((risk) => toRiskCause(risk, byRisk.get(risk) ?? [], failed, patched)),
   ].sort((a, b) => worstFirst.indexOf(a.kind) - worstFirst.indexOf(b.kind));
   const all = causes.map(({ changes = [] }) => changes);
   return causes.map((cause, i) => ({
+    isPatched: all[i]!.length > 0 && all[i]!.every((each) => findPatchedPath(getChangeKey(each), patched)),
     ...cause,
     details: [...cause.details, ...listSettingLines(all[i]!, all.slice(0, i), patched)],
   }));
 }
 
-function groupMisses(failed: readonly FailedRow[]): AnswerCause[] {
-  const misses = failed
-    .flatMap(({ label, run }) => listMisses(run).map((miss) => ({ label, ...miss })))
-    .sort((a, b) => b.size - a.size);
-  // The number of damaged records differs from run to run.
-  const byCause = Map.groupBy(misses, ({ kind, text, details }) =>
-    kind === 'records' ? [text, ...details].join().replaceAll(/\b\d[\d,]*/g, '') : text,
-  );
+/** A risk with many topics names only some. The reader would not find the others in it. */
+const namesTopic = ({ name, problem }: Risk, topic: string): boolean =>
+  name === 'too-few-replicas' && problem.split(/[ ,]/).includes(topic);
+
+const listLabels = (misses: readonly LabelledMiss[]): string[] => [
+  ...new Set(misses.map(({ label }) => label)),
+];
+
+const describeWhere = (misses: readonly LabelledMiss[]): string =>
+  `in ${shortenList(listLabels(misses).join(', '), 3)}`;
+
+/** The number of damaged records differs from run to run, and so do the quoted lines of a log. */
+const identifyCause = ({ kind, text, details }: Miss): string =>
+  kind === 'records'
+    ? [text, ...details.filter((each) => !each.endsWith('"'))].join().replaceAll(/\b\d[\d,]*/g, '')
+    : text;
+
+/** @param misses the largest first */
+function groupMisses(misses: readonly LabelledMiss[]): AnswerCause[] {
   const said = new Set<string>();
-  return Array.from(byCause.values(), (same) => {
-    const { kind, text, details, size } = same[0]!;
-    const labels = [...new Set(same.map(({ label }) => label))];
-    const where = shortenList(labels.join(', '), 3);
-    if (kind !== 'outage') return { kind, text, labels, details: [`in ${where}`, ...details] };
+  return Array.from(Map.groupBy(misses, identifyCause).values(), (same) => {
+    const { kind, text, details, size, isEstimated } = same[0]!;
+    const cause = { kind, text, labels: listLabels(same), changes: same.flatMap((miss) => miss.changes) };
+    if (kind !== 'outage') return { ...cause, details: [describeWhere(same), ...details] };
     const remarks = new Set(same.flatMap((miss) => miss.details)).difference(said);
     for (const remark of remarks) said.add(remark);
-    const changes = same.flatMap((miss) => miss.changes);
+    const outages = `outages of up to ${formatDuration(size)} ${describeWhere(same)}`;
     return {
-      kind,
-      text,
-      labels,
-      changes,
-      details: [`outages of up to ${formatDuration(size)} in ${where}`, ...remarks],
+      ...cause,
+      details: [isEstimated ? `once your topics are fixed, expect ${outages}` : outages, ...remarks],
     };
   });
 }
 
 function toRiskCause(
   { name, problem, remedy, command }: Risk,
+  outages: readonly LabelledMiss[],
   failed: readonly FailedRow[],
   patched: readonly PatchedFile[],
 ): AnswerCause {
@@ -81,13 +101,17 @@ function toRiskCause(
   return {
     kind: 'risk',
     text: problem,
+    isPatched: path !== undefined,
     details: [
       `computed from ${path ?? 'your files'} (${name})`,
+      ...(outages[0]
+        ? [`it stopped your service for up to ${formatDuration(outages[0].size)} ${describeWhere(outages)}`]
+        : []),
       toSentence(remedy),
       ...(command === undefined ? [] : [`To see the loss: ${programName} ${command}`]),
     ],
     labels: failed.flatMap(({ label, run }) =>
-      run.objectives?.risks?.triggered.includes(name) ? label : [],
+      run.objectives?.risks?.triggered.includes(name) || listLabels(outages).includes(label) ? label : [],
     ),
   };
 }

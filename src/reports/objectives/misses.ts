@@ -26,7 +26,8 @@ import { hasEffect } from '../../model/history/fault-effects.ts';
 import { describeLongestCause } from '../run/delays.ts';
 import { hasSilentLeader } from '../run/probe-timeout.ts';
 import type { SettingChange } from '../timeouts/remedy.ts';
-import { describeWait, findRemedy } from '../timeouts/remedy.ts';
+import { describeWait, estimateMiss, findRemedy } from '../timeouts/remedy.ts';
+import { findBlockingTopic } from './blocking-topic.ts';
 
 export type { SettingChange };
 
@@ -45,11 +46,22 @@ export interface Miss {
   text: string;
   /** Its causes, with their remedies. */
   details: string[];
-  /** All timeouts that this party needs to meet its limit in this failure. Only outages have any. */
+  /** All settings that this party needs to meet its objective in this failure. */
   changes: SettingChange[];
   /** The size of the damage, or the length of the outage in ms. */
   size: number;
+  /** The unavailable topic that caused the outage. */
+  topic?: string;
+  /** Such a topic hid this outage, so its length comes from the timeouts. */
+  isEstimated?: true;
 }
+
+const readCommitted: SettingChange = {
+  target: 'consumer',
+  owner: 'service',
+  name: 'isolation.level',
+  value: 'read_committed',
+};
 
 export function listMisses(run: Run): Miss[] {
   const guarantees = new Set<string | undefined>(
@@ -74,7 +86,7 @@ export function listMisses(run: Run): Miss[] {
         kind: guarantees.has(each.measure) ? 'records' : 'other',
         text: explainUnmet(each, run),
         details: listCauses(run, each.measure),
-        changes: [],
+        changes: each.measure === 'pipeline.violations' && run.pipeline?.aborted ? [readCommitted] : [],
         size: each.measured ?? 0,
       }),
     );
@@ -82,21 +94,38 @@ export function listMisses(run: Run): Miss[] {
   if (outages.length === 0 || (others.length > 0 && listUnavailableUntilHealed(run).length > 0))
     return others;
   const advice = adviseRun(run);
-  const toMiss = (metric: Metric): Miss => {
-    const { measure, party } = metric;
-    const owner = findOwner(metric);
-    const incident = { owner, failures: findFailures(run, party!, advice), limitMs: limits.get(measure)! };
-    // A built-in pipeline does not have the team's timeouts.
-    const isAdvised =
-      advice && incident.failures.length > 0 && (party !== 'service' || advice.team.hasService);
-    return {
-      kind: 'outage',
-      text: explainOutage(metric, run, advice),
-      size: getValue(run, measure)!,
-      ...(isAdvised ? findRemedy(advice, incident) : { details: [], changes: [] }),
-    };
+  return [
+    ...others,
+    ...outages.flatMap((metric) => listOutageMisses(metric, limits.get(metric.measure)!, run, advice)),
+  ];
+}
+
+function listOutageMisses(metric: Metric, limitMs: number, run: Run, advice: RunAdvice | undefined): Miss[] {
+  const { measure, party } = metric;
+  const owner = findOwner(metric);
+  const incident = { owner, failures: findFailures(run, party!, advice), limitMs };
+  // A built-in pipeline does not have the team's timeouts.
+  const isAdvised = advice && incident.failures.length > 0 && (party !== 'service' || advice.team.hasService);
+  const remedy = isAdvised && findRemedy(advice, incident);
+  const outage: Omit<Miss, 'text'> = {
+    kind: 'outage',
+    size: getValue(run, measure)!,
+    details: [],
+    changes: [],
   };
-  return [...others, ...outages.map(toMiss)];
+  const topic = party === 'service' ? findBlockingTopic(run, limitMs - reactionMs) : undefined;
+  if (topic === undefined) return [{ ...outage, ...remedy, text: explainOutage(metric, run, advice) }];
+
+  const blocked = {
+    ...outage,
+    topic,
+    text: `${partyNames.service}: waiting for ${topic}, which cannot spare a broker`,
+  };
+  // Otherwise, the team would learn of its long timeouts only after it has fixed the topic.
+  const hidden = isAdvised && estimateMiss(advice, incident);
+  if (!hidden) return [blocked];
+  const text = `${partyNames.service}: ${describeWait(hidden.failure, advice, owner)}`;
+  return [blocked, { ...outage, ...remedy, text, size: hidden.currentMs, isEstimated: true }];
 }
 
 const findOwner = ({ party, owner }: Metric): string | undefined =>

@@ -16,9 +16,13 @@ export function listNextSteps(
   const [ofService] = changes.flatMap(
     (change) => (change.owner === 'service' && findPatchedPath(getChangeKey(change), patched)) || [],
   );
+  const others = causes.flatMap(({ isPatched }, i) => (isPatched ? [] : `${i + 1}`));
   return [
     patched.length > 0 &&
       `${patchName} makes the changes in ${listPaths(patched)}. Apply it with "git apply".`,
+    patched.length > 0 &&
+      others.length > 0 &&
+      `The patch is not enough for ${joinWithAnd(others)}. Make those changes by hand.`,
     copies.length > 0 &&
       `Editing ${listPaths(copies)} changes only the test cluster. Production must change too.`,
     ...patched.map(({ caution }) => caution),
@@ -30,5 +34,6 @@ export function listNextSteps(
   ].filter((line) => typeof line === 'string');
 }
 
-const listPaths = (files: readonly PatchedFile[]): string =>
-  new Intl.ListFormat('en-GB').format(files.map(({ path }) => path));
+const joinWithAnd = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
+
+const listPaths = (files: readonly PatchedFile[]): string => joinWithAnd(files.map(({ path }) => path));

@@ -49,6 +49,13 @@ export function describeWait({ cause }: Failure, all?: RunAdvice, owner?: string
   return found === undefined ? cause.text : `${cause.text} (${found.name})`;
 }
 
+/** The longest outage that the present timeouts allow in this incident, if it misses the limit. */
+export const estimateMiss = (all: RunAdvice, { owner, failures, limitMs }: Incident): Outage | undefined =>
+  listOwn(all, owner)
+    .flatMap(({ outages }) => outages)
+    .filter(({ failure, currentMs }) => failures.includes(failure) && currentMs > limitMs)
+    .sort((a, b) => b.currentMs - a.currentMs)[0];
+
 export function findRemedy(all: RunAdvice, incident: Incident): Remedy {
   const { owner, failures } = incident;
   const own = listOwn(all, owner);
