@@ -130,7 +130,7 @@ function readRollingUpgrade(
   return { request, experiment };
 }
 
-/** Without `--mode zk`, a user may not expect a migration, so the checks of the file report that it is due. */
+/** Without `--mode zk`, a user may not expect a migration, so a finding says that it is due. */
 function chooseMode(ofFile: Mode | undefined, to: string, flags: Request<'upgrade'>): Mode {
   if (ofFile === undefined || needsControllers(flags)) return 'kraft';
   return ofFile === 'zk' && needsKRaft(to) ? 'kraft' : ofFile;
