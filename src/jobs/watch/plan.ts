@@ -167,8 +167,10 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
   return [
     `Watching ${pluralize(cluster.brokers.length, 'broker')} with ${software}. kafka-chaos injects no faults.`,
     `kafka-chaos writes up to ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
-    ...(topic.isNew && cluster.brokers.length > topic.replicationFactor
-      ? ['It moves the test topic off brokers without other replicas, so that they can be removed.']
+    ...(topic.isNew
+      ? [
+          'If a broker has no other replicas, kafka-chaos reassigns the test topic, so that the broker can be removed. It never reassigns your topics.',
+        ]
       : []),
     ...(pipeline === undefined
       ? []

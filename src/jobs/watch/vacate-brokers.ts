@@ -64,7 +64,10 @@ const listUsedBrokers = ({ partitions }: ClusterState): Set<number> =>
 
 /** @param candidates the brokers to leave if they are empty, although no operator has asked for that */
 export function planMoves(plan: WatchPlan, state: ClusterState, candidates: ReadonlySet<number>): Move[] {
-  const { name, replicationFactor } = plan.topic;
+  const { name, replicationFactor, isNew } = plan.topic;
+  if (!isNew) return [];
+  // Brokers that join get further test topics, with a number after the name.
+  const ofThisWatch = new RegExp(`^${name}(-\\d)?$`);
   const used = listUsedBrokers(state);
   const canSpareBrokers = plan.visible.allTopics && used.size >= replicationFactor;
   const leaving = listLeavingNodes(plan.operator?.latest().pools ?? []);
@@ -76,7 +79,7 @@ export function planMoves(plan: WatchPlan, state: ClusterState, candidates: Read
   const size = Math.min(replicationFactor, used.union(new Set(targets)).size);
   const racks = new Map(plan.cluster.brokers.map(({ id, rack }) => [id, rack]));
   return [...state.partitions.values()]
-    .filter(({ topic }) => topic === name || topic.startsWith(`${name}-`))
+    .filter(({ topic }) => ofThisWatch.test(topic))
     .filter(({ replicas }) => replicas.some((id) => vacated.has(id)))
     .flatMap((partition) => {
       const replicas = partition.replicas.filter((id) => !vacated.has(id));

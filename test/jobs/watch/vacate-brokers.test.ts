@@ -2,12 +2,14 @@ import { ResponseError } from '@platformatic/kafka';
 import { expect, test, vi } from 'vitest';
 import { listLeavingNodes } from '../../../src/drivers/attached/kubernetes/strimzi/intentions.ts';
 import type { NodePool } from '../../../src/drivers/attached/kubernetes/strimzi/resources.ts';
-import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
+import { announceWatch, type WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import {
   planMoves,
   vacateDrainedBrokers,
   vacateEmptyBrokers,
 } from '../../../src/jobs/watch/vacate-brokers.ts';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
+import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { apiKeys, clusterOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
 import { partition, snapshot } from './evidence/scene.ts';
 
@@ -87,6 +89,30 @@ test('unless Strimzi is asked to remove the broker', () => {
   expect(findReplicas(createPlan({ allTopics: false, pools: [createPool({ replicas: 2 })] }), [1])).toEqual([
     1, 2,
   ]);
+});
+
+test('only the topics that this watch has created move', () => {
+  const plan = createPlan();
+  const state = snapshot(
+    0,
+    [
+      partition('orders-0', { replicas: [1, 2, 3] }),
+      ...['', '-2', '2', '-copy'].map((end) => partition(`${name}${end}-0`, { replicas: [4, 1, 2] })),
+    ],
+    brokers,
+  );
+  const listMoved = () => planMoves(plan, state, new Set(brokers)).map((move) => move.partition.topic);
+  expect(listMoved()).toEqual([name, `${name}-2`]);
+  plan.topic.isNew = false;
+  expect(listMoved()).toEqual([]);
+});
+
+test('the move is announced even with three brokers, which the change may replace', () => {
+  const plan = createPlan({ racks: 'abc' });
+  Object.assign(plan, { groups: ['a'], experiment: { workload: { intervalMs: 100, applications: [] } } });
+  Object.assign(plan.topic, { partitions: 3, uncovered: [] });
+  Object.assign(plan.cluster, { offer: [], topology: createTopology('kraft', defaultSizes) });
+  expect(announceWatch(plan).join()).toContain('reassigns the test topic');
 });
 
 test('the replicas stay in different racks', () => {
