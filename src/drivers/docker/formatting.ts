@@ -55,10 +55,9 @@ export function createFormatter(
     });
   };
   const filesOfVoters = isDynamic ? formatVoters() : Promise.resolve([]);
-  const filesOfAll =
-    topology.mode === 'zk' || separately
-      ? Promise.resolve([])
-      : options.users.then((users) => formatDataDirectory(docker, image, { users, options: release }));
+  const formatForAll = async (of: BootOptions['image']): Promise<ContainerFile[]> =>
+    formatDataDirectory(docker, of, { users: await options.users, options: release });
+  const filesOfAll = topology.mode === 'zk' || separately ? Promise.resolve([]) : formatForAll(image);
   const sharedFiles = Promise.all([filesOfVoters, filesOfAll]);
   sharedFiles.catch(() => {});
 
@@ -67,8 +66,9 @@ export function createFormatter(
     sharedFiles,
     async format(node, clusterId, context, imageOfNode = image) {
       if (directoryIds.has(node.name)) return await filesOfVoters;
-      // The shared files have the metadata version of the image with which the cluster booted.
-      if (!separately && !node.isSpare && imageOfNode === image) return await filesOfAll;
+      // The files contain the metadata version of their image.
+      if (!separately && !node.isSpare)
+        return await (imageOfNode === image ? filesOfAll : formatForAll(imageOfNode));
       return await formatDataDirectory(docker, imageOfNode, {
         node: { properties: nodeProperties(node, context), clusterId },
         users: node.isSpare ? [] : await options.users,
