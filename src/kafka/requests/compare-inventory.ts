@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { pluralize } from '../../base/text/words.ts';
 import { type ByName, getAclResource, type Inventory, type Properties } from './inventory.ts';
+import { hasTopicId } from './topic-ids.ts';
 
 export interface Difference {
   /** Such as "topic orders: retention.ms is 1000, was 2000". */
@@ -87,8 +88,13 @@ function comparePermissions(
   }));
 }
 
+/** A topic gets its id with the protocol 2.8, and a setting that the new version lacks loses its value. */
+function comesWithUpgrade([property, old, now]: [string, unknown, unknown]): boolean {
+  if (old === undefined) return false;
+  return property === 'id' ? !hasTopicId(String(old)) : now === null;
+}
+
 /**
- * A topic's setting that has lost its value is no difference: the new version does not have the setting.
  * @param absent the properties of an item that one inventory does not have; without them, the whole item
  *   differs
  */
@@ -103,7 +109,7 @@ export function compareItems(
     if (was === undefined) return [{ text: `${item} was added`, kind, name }];
     if (is === undefined) return [{ text: `${item} is missing`, kind, name }];
     return findDifferences(was, is)
-      .filter(([, old, now]) => kind !== 'topic' || old === undefined || now !== null)
+      .filter((change) => kind !== 'topic' || !comesWithUpgrade(change))
       .map(([property, old, now]) => ({
         text: `${item}: ${property} is ${formatValue(now)}, was ${formatValue(old)}`,
         kind,

@@ -227,3 +227,12 @@ test('a setting of a topic that the new version has removed is no difference', (
   const after = { ...base(), ...withOrders({ 'message.format.version': null }) };
   expect(compareInventories(before, after)).toEqual([]);
 });
+
+test('a topic may get its first id in a protocol upgrade, but must not lose it', () => {
+  const withId = (digit: number) => ({
+    topics: { orders: { id: `00000000-0000-0000-0000-00000000000${digit}` } },
+    ...{ brokerConfigs: {}, groups: {}, acls: null, quotas: {}, scramUsers: {} },
+  });
+  expect(compareInventories(withId(0), withId(7))).toEqual([]);
+  expect(compareInventories(withId(7), withId(0))).toHaveLength(1);
+});
