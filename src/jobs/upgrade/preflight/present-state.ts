@@ -87,15 +87,20 @@ function checkFencedBrokers(
 function checkMigration(
   { migrationSign, operator }: RealState,
   files: SetupFiles,
-  { mode }: Upgrade,
+  { from, to, mode }: Upgrade,
 ): Finding[] {
   if (migrationSign === undefined || mode === 'zk-to-kraft') return [];
   // On a broker in KRaft mode, the setting can be a leftover.
   const isCertain = operator?.metadataState !== undefined || findRealNodes(files).mode === 'zk';
+  // A patch keeps the metadata version, and can be what a stuck migration needs.
+  const isPatch = getRelease(from) === getRelease(to);
+  const consequence = isPatch
+    ? 'the rehearsal does not cover a cluster in that state'
+    : 'the metadata version cannot change during a migration';
   return [
     {
-      severity: isCertain ? 'blocking' : 'required',
-      problem: `your migration to KRaft ${isCertain ? 'is' : 'seems to be'} unfinished (${migrationSign}), and the metadata version cannot change during a migration`,
+      severity: isCertain && !isPatch ? 'blocking' : 'required',
+      problem: `your migration to KRaft ${isCertain ? 'is' : 'seems to be'} unfinished (${migrationSign}), and ${consequence}`,
       remedy: 'finalize the migration or roll it back',
     },
   ];

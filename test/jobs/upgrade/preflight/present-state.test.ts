@@ -52,6 +52,7 @@ test.each<[string, string, SetupFiles, Upgrade?]>([
   ['an unfinished migration', 'blocking', fromStrimzi({ kafkaMetadataState: 'KRaftPostMigration' })],
   ['an old message format', 'required', fromStrimzi({}, { 'log.message.format.version': '3.4' }), migration],
   ['brokers in migration mode', 'blocking', fromInit(migrating, { mode: 'zk' })],
+  ['a patch in migration mode', 'required', fromInit(migrating, { mode: 'zk' }), { ...patch, mode: 'zk' }],
   ['a leftover of a migration', 'required', fromInit(migrating, { mode: 'kraft' })],
   ['a migration that continues', '', fromInit(migrating, { mode: 'zk' }), migration],
   ['a setting that the copy lacks', 'required', fromInit(controlPlane), migration],
