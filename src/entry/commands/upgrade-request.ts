@@ -11,6 +11,7 @@ import {
   fitToTwoBrokers,
   upgradeExperiment,
   upgradeParts,
+  useOwnProtocol,
   zooKeeperUpgradeParts,
 } from '../../jobs/upgrade/rehearsal/upgrade-experiment.ts';
 import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
@@ -49,7 +50,8 @@ export function readUpgrade(flags: Request<'upgrade'>, files: SetupFiles): Rehea
   const isMigration = from === 'zk' || to === 'kraft' || (`${flags.mode}` === 'zk' && needsKRaft(to));
   const read = isMigration ? readMigration : readRollingUpgrade;
   const { request, experiment: usual } = read(from, to, flags, { ...files, maxOutageMs });
-  const experiment = flags.brokers === 2 ? fitToTwoBrokers(usual) : usual;
+  const fitted = flags.brokers === 2 ? fitToTwoBrokers(usual) : usual;
+  const experiment = useOwnProtocol(fitted, files.brokerConfig?.settings);
   if (flags.toImage !== undefined && request.from === request.to) {
     throw new UsageError(
       `--to-image needs a new version; specify it with ${isMigration ? '--then' : '--to'}, or remove the option`,

@@ -82,9 +82,9 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   await using session = await openSession(wanted, say, signal);
   const { folder } = session;
   for (const path of assessment ? writeRiskFiles(folder, assessment) : []) say(`wrote ${shortenPath(path)}`);
-  const versionOption = mode === 'zk-to-kraft' ? '--kafka' : '--from';
+  const versionOption = flags.from === 'zk' ? '--kafka' : '--from';
   const driver = await session.boot({ ...cluster, versionOption });
-  const newImage = await provideNewImage(request, flags.toImage, driver, say);
+  const newImage = await provideNewImage(request, flags, driver, say);
   const user = { ...files, assessment, settingsAfter, brokers: cluster.sizes.brokers };
   const checked = await checkConfiguration(request, user, { ...driver, newImage }, say);
   const checkedRequest = { ...request, configuration: checked.configuration };

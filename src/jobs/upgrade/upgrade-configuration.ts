@@ -71,13 +71,13 @@ export function previewConfiguration(request: UpgradeRequest, files: UserConfigu
  * @throws UsageError if that image has another version
  */
 export async function provideNewImage(
-  { from, to, mode }: UpgradeRequest,
-  given: string | undefined,
+  { from, to }: UpgradeRequest,
+  { to: target, toImage: given }: { to?: string | undefined; toImage?: string | undefined },
   driver: DockerDriver,
   say: Say,
 ): Promise<KafkaImage> {
   if (to === from) return driver.image;
-  const versionOption = mode === 'zk-to-kraft' ? '--then' : '--to';
+  const versionOption = target === 'kraft' ? '--then' : '--to';
   const image = await findKafkaImage(driver.docker, { version: to, image: given, versionOption, say });
   if (given !== undefined) driver.addImage(image);
   return image;

@@ -42,3 +42,15 @@ test.each([{}, { topics: [{ name: 'a', partitions: 1, replicationFactor: 2, conf
     expect(plan([experiment], readClusterFlags({ brokers: 2 }, ['kraft']))).toHaveLength(1);
   },
 );
+
+test('a fault in the phase controllers does not strike again in the upgrade after the migration', () => {
+  const { experiment } = read({ from: 'zk', to: '4.4.0', faultIn: ['controllers=kill:broker-1'] });
+  const withFault = experiment.method.filter((step) => JSON.stringify(step).includes('kill'));
+  expect(withFault).toMatchObject([{ do: 'migrate', phase: 'controllers' }]);
+});
+
+test('the plan has the protocol version of the file', () => {
+  const settings = { 'inter.broker.protocol.version': '2.7' };
+  const { experiment } = read({ mode: ['zk'], from: '3.6.2', to: '3.9.2' }, { brokerConfig: { settings } });
+  expect(experiment.settings.broker).toEqual(settings);
+});

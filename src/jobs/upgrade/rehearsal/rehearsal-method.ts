@@ -28,7 +28,9 @@ export function createMethod(
     ...[...attempt, ...rollback].map((part) => toStep(part, first)),
     ...(rollback.length > 0 ? compare : []),
     ...final.flatMap((part, index): StepInput[] => {
-      const step = toStep(part, beside);
+      // A migration and the upgrade after it both have a part `controllers`.
+      const isFirstOfName = final.findIndex((each) => nameOf(each) === nameOf(part)) === index;
+      const step = toStep(part, isFirstOfName ? beside : {});
       if (part.do === 'finalize') return [step, ...compareAfterFeatures];
       // A later upgrade changes some defaults on purpose, so a new topic is compared only here.
       if (isCompared && nameOf(part) === 'finalized')

@@ -78,6 +78,20 @@ export const keepProtocol = (version: string): { broker: Record<string, string> 
   broker: { [protocolKey]: getRelease(version) },
 });
 
+/** Many clusters still have the protocol of an earlier version. */
+export function useOwnProtocol(
+  experiment: Experiment,
+  written: Readonly<Record<string, string>> = {},
+): Experiment {
+  const { settings } = experiment;
+  const protocol = written[protocolKey] ?? '';
+  if (settings.broker?.[protocolKey] === undefined || !/^\d/.test(protocol)) return experiment;
+  return {
+    ...experiment,
+    settings: { ...settings, broker: { ...settings.broker, [protocolKey]: protocol } },
+  };
+}
+
 /** With two brokers, a topic can be written during a restart only if one in-sync replica is enough. */
 export function fitToTwoBrokers(experiment: Experiment): Experiment {
   const config = { 'min.insync.replicas': '1' };
