@@ -114,6 +114,6 @@ export async function fetchPage(
   const [page] = await api.async(connection, maxWaitMs, 1, fetchBytes, level, 0, -1, topics, [], '');
   // A new leader can know an older high watermark, and keeps it while the ISR is too small. It answers a
   // fetch beyond it at once, so a reader would send a thousand requests a second.
-  if (page!.bytes.length === 0 && offset > page!.highWatermark) await sleep(leaderBehindWaitMs);
+  if (offset > page!.highWatermark && page!.bytes.length === 0) await sleep(leaderBehindWaitMs);
   return page!;
 }

@@ -25,7 +25,12 @@ export const awaitClients = defineStep({
   execute: ({ atMostMs }, context) => waitForClients(atMostMs, context),
 });
 
-export async function waitForClients(atMostMs: number, context: StepContext): Promise<void> {
+/** @param isBrokerBack no healing can release a missing record, so it is awaited only up to the limit */
+export async function waitForClients(
+  atMostMs: number,
+  context: StepContext,
+  isBrokerBack = false,
+): Promise<void> {
   const { probe, clock, admin, topic, participants, pipeline, maxOutageMs = 0, signal } = context;
   const deadlineMs = performance.now() + Math.max(atMostMs, maxOutageMs + beyondLimitMs);
   const getLeftMs = (): number => Math.max(0, deadlineMs - performance.now());
@@ -38,6 +43,7 @@ export async function waitForClients(atMostMs: number, context: StepContext): Pr
   };
   await waitUntil(haveResumed, { atMostMs: getLeftMs(), signal });
   await pipeline?.untilFlowing(getLeftMs());
+  const worthMs = isBrokerBack && maxOutageMs > 0 ? maxOutageMs + beyondLimitMs : Infinity;
   // Healing would release the records that still wait for the broken broker.
-  if (context.faults.any()) await pipeline?.untilDelivered?.(getLeftMs());
+  if (context.faults.any()) await pipeline?.untilDelivered?.(Math.min(getLeftMs(), worthMs));
 }

@@ -30,7 +30,7 @@ export const restartBrokers = defineStep({
     const isInSync = async () => (await admin.outOfSync(brokers.length).catch(() => undefined))?.length === 0;
     for (const { name } of brokers) {
       await injectFault(useRestart({ node: name }), context, { optional: false });
-      await waitForClients(atMostMs, context);
+      await waitForClients(atMostMs, context, true);
       if (!(await waitUntil(isInSync, { atMostMs, signal })))
         throw new EnvironmentError(
           `the replicas were not in sync within ${atMostMs / 1000} s after ${name} restarted`,
