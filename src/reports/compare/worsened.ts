@@ -106,8 +106,9 @@ function answer(compared: ComparedFolders): string {
     const others = [...(failed ? [`${failed} without a baseline failed`] : []), ...gaps];
     return `Worse than before: ${worse ? `${worse} of ${total}` : 'most outages are longer'}.${add(others)}`;
   }
+  // This count leaves out the experiments that only a risk fails, so it would contradict the headline.
   if (failed && cells.length === 0)
-    return `There is no baseline yet, but ${failed} of ${total} failed.${add(gaps)}`;
+    return `There is no baseline yet, so only the failed experiments count.${add(gaps)}`;
   if (failed) return `Failed without a baseline: ${failed} of ${total}.${add(gaps)}`;
   if (gaps.length > 0) return `Cannot tell whether anything got worse: ${gaps.join(', and ')}.`;
   if (cells.length === 0) return 'There is no baseline yet, so no outage can count as worse.';

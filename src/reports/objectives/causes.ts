@@ -43,7 +43,7 @@ export function collectCauses(
     failed
       .flatMap(({ label, run }) => listMisses(run).map((miss) => ({ label, ...miss })))
       .sort((a, b) => b.size - a.size),
-    ({ topic }) => (topic === undefined ? undefined : risks.find((risk) => namesTopic(risk, topic))),
+    (miss) => risks.find((risk) => explains(risk, miss)),
   );
   const causes = [
     ...groupMisses(byRisk.get(undefined) ?? []),
@@ -57,9 +57,11 @@ export function collectCauses(
   }));
 }
 
-/** A risk with many topics names only some. The reader would not find the others in it. */
-const namesTopic = ({ name, problem }: Risk, topic: string): boolean =>
-  name === 'too-few-replicas' && problem.split(/[ ,]/).includes(topic);
+function explains({ name, problem }: Risk, { topic, fitsWeakAcks = false }: Miss): boolean {
+  if (name === 'weak-acks') return fitsWeakAcks;
+  // A risk with many topics names only some. The reader would not find the others in it.
+  return name === 'too-few-replicas' && topic !== undefined && problem.split(/[ ,]/).includes(topic);
+}
 
 const listLabels = (misses: readonly LabelledMiss[]): string[] => [
   ...new Set(misses.map(({ label }) => label)),
@@ -68,10 +70,10 @@ const listLabels = (misses: readonly LabelledMiss[]): string[] => [
 const describeWhere = (misses: readonly LabelledMiss[]): string =>
   `in ${shortenList(listLabels(misses).join(', '), 3)}`;
 
-/** The number of damaged records differs from run to run, and so do the quoted lines of a log. */
+/** Ignores what differs from run to run: numbers, plurals, and the quoted lines of a log. */
 const identifyCause = ({ kind, text, details }: Miss): string =>
   kind === 'records'
-    ? [text, ...details.filter((each) => !each.endsWith('"'))].join().replaceAll(/\b\d[\d,]*/g, '')
+    ? [text, ...details.filter((each) => !each.endsWith('"'))].join().replaceAll(/\b\d[\d,]*|s\b/g, '')
     : text;
 
 /** @param misses the largest first */
@@ -91,27 +93,39 @@ function groupMisses(misses: readonly LabelledMiss[]): AnswerCause[] {
   });
 }
 
+/** @param misses those that the risk explains, the largest first */
 function toRiskCause(
   { name, problem, remedy, command }: Risk,
-  outages: readonly LabelledMiss[],
+  misses: readonly LabelledMiss[],
   failed: readonly FailedRow[],
   patched: readonly PatchedFile[],
 ): AnswerCause {
   const path = findPatchedPath(name, patched);
-  return {
-    kind: 'risk',
-    text: problem,
+  const source = `computed from ${path ?? 'your files'} (${name})`;
+  const common = {
     isPatched: path !== undefined,
-    details: [
-      `computed from ${path ?? 'your files'} (${name})`,
-      ...(outages[0]
-        ? [`it stopped your service for up to ${formatDuration(outages[0].size)} ${describeWhere(outages)}`]
-        : []),
-      toSentence(remedy),
-      ...(command === undefined ? [] : [`To see the loss: ${programName} ${command}`]),
-    ],
     labels: failed.flatMap(({ label, run }) =>
-      run.objectives?.risks?.triggered.includes(name) || listLabels(outages).includes(label) ? label : [],
+      run.objectives?.risks?.triggered.includes(name) || listLabels(misses).includes(label) ? label : [],
     ),
   };
+  const [worst] = misses;
+  if (worst?.kind === 'records') {
+    const others = Array.from(Map.groupBy(misses, identifyCause).values(), ([first]) => first!.text).slice(1);
+    const details = [
+      describeWhere(misses),
+      ...others,
+      `probable cause, ${source}: ${problem}`,
+      toSentence(remedy),
+    ];
+    return { ...common, kind: 'records', text: worst.text, details };
+  }
+  const details = [
+    source,
+    ...(worst
+      ? [`it stopped your service for up to ${formatDuration(worst.size)} ${describeWhere(misses)}`]
+      : []),
+    toSentence(remedy),
+    ...(command === undefined ? [] : [`To see the loss: ${programName} ${command}`]),
+  ];
+  return { ...common, kind: 'risk', text: problem, details };
 }

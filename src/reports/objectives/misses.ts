@@ -2,7 +2,7 @@
  * What a run missed, with the setting or the cause behind it. A cause without evidence is called probable.
  */
 
-import { formatDuration } from '../../base/text/words.ts';
+import { formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
 import type { Failure } from '../../judge/analysis/timeouts/failures.ts';
 import {
@@ -23,11 +23,12 @@ import { findSibling, listJudgedOutages, listLimits } from '../../judge/results/
 import type { Run } from '../../judge/results/run-json.ts';
 import { listUnavailableUntilHealed } from '../../judge/results/until-healed.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
-import { describeLongestCause } from '../run/delays.ts';
+import { describeLongestCause, getOwnMs } from '../run/delays.ts';
 import { hasSilentLeader } from '../run/probe-timeout.ts';
 import type { SettingChange } from '../timeouts/remedy.ts';
 import { describeWait, estimateMiss, findRemedy } from '../timeouts/remedy.ts';
 import { findBlockingTopic } from './blocking-topic.ts';
+import { fitsWeakAcks, repeatsLossOfClients } from './lost-records.ts';
 
 export type { SettingChange };
 
@@ -54,6 +55,7 @@ export interface Miss {
   topic?: string;
   /** Such a topic hid this outage, so its length comes from the timeouts. */
   isEstimated?: true;
+  fitsWeakAcks?: boolean;
 }
 
 const readCommitted: SettingChange = {
@@ -72,7 +74,8 @@ export function listMisses(run: Run): Miss[] {
   const limits = listLimits(run);
   // The computed risks have a list of their own.
   const failed = run.expectations.filter(
-    ({ outcome, measure }) => outcome === 'failed' && measure !== 'risks.triggered',
+    ({ outcome, measure }) =>
+      outcome === 'failed' && measure !== 'risks.triggered' && !repeatsLossOfClients(run, measure),
   );
   const outages = listJudgedOutages(run).filter(
     ({ measure }) =>
@@ -84,7 +87,8 @@ export function listMisses(run: Run): Miss[] {
     .map(
       (each): Miss => ({
         kind: guarantees.has(each.measure) ? 'records' : 'other',
-        text: explainUnmet(each, run),
+        text: describeUnmet(each, run),
+        fitsWeakAcks: fitsWeakAcks(run, each.measure),
         details: listCauses(run, each.measure),
         changes: each.measure === 'pipeline.violations' && run.pipeline?.aborted ? [readCommitted] : [],
         size: each.measured ?? 0,
@@ -98,6 +102,13 @@ export function listMisses(run: Run): Miss[] {
     ...others,
     ...outages.flatMap((metric) => listOutageMisses(metric, limits.get(metric.measure)!, run, advice)),
   ];
+}
+
+function describeUnmet(expectation: Run['expectations'][number], run: Run): string {
+  const { measure = '', measured, bound } = expectation;
+  if (!measure.endsWith('safety.lost') || !measured || bound !== '= 0') return explainUnmet(expectation, run);
+  const owner = listMetrics(run).find((each) => each.measure === measure)?.owner;
+  return `the test topic lost ${pluralize(measured, 'acknowledged record')}${owner ? ` of ${owner}` : ''}`;
 }
 
 function listOutageMisses(metric: Metric, limitMs: number, run: Run, advice: RunAdvice | undefined): Miss[] {
@@ -183,8 +194,9 @@ function explainOutage(metric: Metric, run: Run, advice: RunAdvice | undefined):
     `${owner ?? partyNames[party!]}: ${[...new Set(causes)].join('; ')}`;
   const logged = run.delays
     .filter(({ client }) => client === (owner ?? splitMeasure(measure).part))
+    .sort((a, b) => getOwnMs(b) - getOwnMs(a))
     .flatMap((delay) => describeLongestCause(delay) ?? []);
-  if (logged.length > 0) return blame(logged);
+  if (logged.length > 0) return blame(logged.slice(0, 1));
   if (kafkaMs > reactionMs && ms <= kafkaMs + reactionMs) return ofKafka;
   if (hasSilentLeader(run)) return blame([`probably ${describeWait(brokerHang, advice, findOwner(metric))}`]);
   const causes = listCauses(run, measure);
