@@ -30,7 +30,7 @@ jobs:
         run: |
           npm install --global ./kafka-chaos-*.tgz
           if grep -q '^[^#]*librdkafka' kafka-chaos.yaml; then
-            npm install --global @confluentinc/kafka-javascript
+            npm install --global --allow-scripts=@confluentinc/kafka-javascript @confluentinc/kafka-javascript
           fi
       # If kafka-chaos.yaml has an "app", build it and install its dependencies here.
 

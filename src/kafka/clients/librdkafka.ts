@@ -3,11 +3,11 @@
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../base/errors.ts';
-import { describeInstallCommand } from '../../base/program-name.ts';
 import { clientTimeouts, librdkafkaHomonyms, softwareNames } from '../../model/cluster/client-timeouts.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { explainOffsetReset } from './library-settings.ts';
-import { findLibrdkafka, librdkafkaPackage, listLibrdkafkaSettings } from './librdkafka-package.ts';
+import { findLibrdkafkaProblem } from './librdkafka-installation.ts';
+import { listLibrdkafkaSettings } from './librdkafka-package.ts';
 import { programLibrary } from './program.ts';
 
 const program = `./librdkafka-program${extname(import.meta.filename)}`;
@@ -49,9 +49,7 @@ export const librdkafka: ClientLibrary = {
   summary:
     'librdkafka, the C library behind confluent-kafka-python, confluent-kafka-go and Confluent.Kafka for .NET',
   requireInstalled() {
-    if (findLibrdkafka() !== undefined) return;
-    throw new UsageError(
-      `--client librdkafka needs a package: run "${describeInstallCommand(librdkafkaPackage)}"`,
-    );
+    const problem = findLibrdkafkaProblem();
+    if (problem !== undefined) throw new UsageError(`--client librdkafka ${problem}`);
   },
 };

@@ -34,6 +34,7 @@ export function programLibrary(name: string, path: string): ClientLibrary {
   };
 }
 
+const isError = (line: string): boolean => /^(\w+\.)*\w*(Error|Exception)\b.*:/.test(line.trim());
 const isScript = (path: string) => /\.[cm]?[jt]s$/.test(path);
 
 function requireProgram(path: string): void {
@@ -80,8 +81,10 @@ async function start(
   });
   const ready = Promise.withResolvers<void>();
   const last: string[] = [];
+  let latestError: string | undefined;
   const note = (line: string) => {
     log(line);
+    if (isError(line)) latestError = line;
     if (line.trim() !== '') last.push(line);
     if (last.length > mostLines) last.shift();
   };
@@ -112,7 +115,7 @@ async function start(
   );
   void ended.then((reason) => {
     // Python's and Java's error is in the last line. Node prints it first, and then a stack and its version.
-    const error = last.find((line) => /^(\w+\.)*\w*(Error|Exception)\b.*:/.test(line.trim())) ?? last.at(-1);
+    const error = last.find(isError) ?? (last.at(-1)?.startsWith('Node.js v') ? latestError : last.at(-1));
     const output = error === undefined ? '' : `: ${error.trim()}`;
     ready.reject(new EnvironmentError(`${path} ${task} exited (${reason}) before it was ready${output}`));
   });

@@ -115,6 +115,11 @@ describe('a program as a client library', () => {
     ]);
   });
 
+  test('that throws a very long error is named with its first line', async () => {
+    writeFileSync(path, 'throw new Error("no binary" + "\\n tried a path".repeat(40));');
+    await expect(open()).rejects.toThrow(/before it was ready: Error: no binary$/);
+  });
+
   test('that throws at its start is named with its error, not with the end of its stack', async () => {
     writeFileSync(path, 'throw new TypeError("no broker");');
     await expect(open()).rejects.toThrow(/before it was ready: TypeError: no broker$/);

@@ -1,6 +1,5 @@
 /** `--client-config`: gives the client libraries of a run the team's producer and consumer settings. */
 
-import { describeInstallCommand } from '../../../base/program-name.ts';
 import type { Say } from '../../../base/say.ts';
 import {
   type ClientFile,
@@ -12,7 +11,7 @@ import { findLibrary, isInstalled, listInstalledLibraries } from '../../../kafka
 import type { ClientLibrary, ClientSettings } from '../../../kafka/clients/library.ts';
 import { librdkafkaPrefix } from '../../../kafka/clients/library-settings.ts';
 import { librdkafka } from '../../../kafka/clients/librdkafka.ts';
-import { librdkafkaPackage } from '../../../kafka/clients/librdkafka-package.ts';
+import { findLibrdkafkaProblem } from '../../../kafka/clients/librdkafka-installation.ts';
 import { programLibrary } from '../../../kafka/clients/program.ts';
 import {
   type Application,
@@ -97,7 +96,7 @@ const listNotChecked = (names: readonly string[], reason: string): NotChecked[] 
 
 const explainMissingLibrary = (path: string): NotChecked => ({
   subject: `the client settings of ${path}`,
-  reason: `they are for librdkafka, which is not installed; run "${describeInstallCommand(librdkafkaPackage)}"`,
+  reason: `they are for librdkafka, which ${findLibrdkafkaProblem()}`,
 });
 
 const listSelected = (client: string): ClientLibrary[] =>

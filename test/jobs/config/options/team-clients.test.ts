@@ -15,7 +15,8 @@ vi.mock(import('../../../../src/kafka/clients/librdkafka-package.ts'), async (im
   listLibrdkafkaSettings: () => new Set(['enable.auto.commit']),
 }));
 beforeEach(() => {
-  vi.mocked(findLibrdkafka).mockReturnValue('/installed');
+  // Any module that loads will do.
+  vi.mocked(findLibrdkafka).mockReturnValue('node:os');
 });
 
 function save(text: string, name = 'client.properties'): string {
