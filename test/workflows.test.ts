@@ -4,6 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { scheduleVariable } from '../src/jobs/init/gitlab/conditions.ts';
 import config from '../vitest.config.ts';
 import { createFolder, readFolder } from './jobs/init/folder.ts';
 
@@ -55,6 +56,23 @@ test("GitLab's job has an image, and keeps its results after a red night", () =>
     image: 'node:24',
     cache: { when: 'always' },
     artifacts: { when: 'always' },
+  });
+});
+
+test("GitLab's file has only the job, which is independent of the team's jobs and schedules", () => {
+  expect(Object.keys(parse(read('docs/examples/gitlab-ci.yml')))).toEqual(['kafka-chaos']);
+  expect(gitlab).toMatchObject({
+    needs: [],
+    inherit: { default: false, variables: false },
+    rules: [{ if: `$${scheduleVariable} == "true"` }],
+  });
+});
+
+test("the lines for docker:dind keep the variables of GitLab's job", () => {
+  const enabled = read('docs/examples/gitlab-ci.yml').replaceAll(/# (?=services:|DOCKER_)/g, '');
+  expect(parse(enabled)['kafka-chaos']).toMatchObject({
+    services: ['docker:dind'],
+    variables: { ...gitlab.variables, DOCKER_HOST: 'tcp://docker:2376' },
   });
 });
 

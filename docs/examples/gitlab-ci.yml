@@ -1,25 +1,35 @@
 # Tests the setup in kafka-chaos.yaml every night, and compares the results with those of earlier nights.
-# Include this file in .gitlab-ci.yml, and create a schedule under Build > Pipeline schedules.
+# Include this file in .gitlab-ci.yml, and create a schedule with the variable KAFKA_CHAOS_NIGHTLY=true.
+# A schedule also starts your other jobs unless you exclude them: "init --ci gitlab" lists them.
 # Commit kafka-chaos-VERSION.tgz to the root of the repository: kafka-chaos is not on npm yet, and "npm pack"
 # in a clone of kafka-chaos builds that file.
-variables:
-  ACCEPT_WORSE:
-    value: ""
-    description: Experiments whose worse results become the baseline (comma-separated, or "all")
-
 kafka-chaos:
+  # In your last stage, the job holds up no other stage. GitLab would not run it alone in .pre or .post.
+  stage: test
+  needs: []
+  # Your global before_script, services and variables are meant for other jobs. If this one needs some of the
+  # variables, list them instead of "false", such as [HTTPS_PROXY, NO_PROXY].
+  inherit:
+    default: false
+    variables: false
   # A runner with Docker on its own machine keeps the images between nights. Use a Docker executor that
-  # mounts /var/run/docker.sock, or a shell executor with Node.js 24. For the service docker:dind, see
-  # docs/reference/engines.md in kafka-chaos.
+  # mounts /var/run/docker.sock, or a shell executor with Node.js 24. For docker:dind, enable the lines below.
   tags: [docker-host]
   image: node:24
   timeout: 2h
   # Each night builds on the one before it.
   resource_group: kafka-chaos
+  # To make worse results the baseline, start a pipeline manually with this variable, and with ACCEPT_WORSE
+  # set to the experiments (comma-separated, or "all").
   rules:
-    - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
+    - if: $KAFKA_CHAOS_NIGHTLY == "true"
+  # services: [docker:dind]
   variables:
     NIGHT: nights/$CI_JOB_ID
+    # DOCKER_HOST: tcp://docker:2376
+    # DOCKER_TLS_CERTDIR: /certs
+    # DOCKER_TLS_VERIFY: "1"
+    # DOCKER_CERT_PATH: /certs/client
   # If several runners have the tag, they need a distributed cache.
   cache:
     key: kafka-chaos-nights-$CI_COMMIT_REF_SLUG
@@ -31,7 +41,7 @@ kafka-chaos:
     - npm install --global ./kafka-chaos-*.tgz
     - |
       if grep -q '^[^#]*librdkafka' kafka-chaos.yaml; then
-        npm install --global @confluentinc/kafka-javascript
+        npm install --global --allow-scripts=@confluentinc/kafka-javascript @confluentinc/kafka-javascript
       fi
     # If kafka-chaos.yaml has an "app", build it and install its dependencies here.
     # To test your cluster as it is tonight, set the variable KAFKA_CHAOS_ADDRESS to one of its brokers. If it

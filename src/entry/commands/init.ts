@@ -12,9 +12,10 @@ import { draftOrigin } from '../../jobs/init/origin-file.ts';
 import { draftProject, projectPath } from '../../jobs/init/project-file.ts';
 import { readCluster } from '../../jobs/init/read-cluster.ts';
 import { referToFiles } from '../../jobs/init/refer-to-files.ts';
-import { draftWorkflow } from '../../jobs/init/workflow.ts';
+import { draftWorkflow, type Workflow } from '../../jobs/init/workflow.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { formatRows } from '../../reports/rows.ts';
+import { addProjectFile } from '../library/project-options.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { formatNote, formatProjectRisks, readProjectSetup, refreshProject } from './init-refresh.ts';
 
@@ -31,26 +32,38 @@ export const init: Command<'init'> = async (request, { say }) => {
 
 /** @returns the paragraphs of the answer */
 async function startProject({ ci, ...sources }: Request<'init'>, say: Say): Promise<string[]> {
-  const drafts = ci === undefined ? [] : [draftWorkflow(ci)];
+  const workflow = ci && draftWorkflow(ci);
   const hasSources = Object.values(sources).some((value) => value !== undefined);
   const isNew = !existsSync(projectPath);
-  if (isNew) drafts.unshift(await readSources(sources, say));
-  else if (hasSources || ci === undefined)
+  if (!isNew && (hasSources || ci === undefined))
     throw new UsageError(
       `${projectPath} already exists, and init overwrites nothing; add --refresh to read your cluster again, or add only a workflow with "${programName} init --ci ${ci ?? 'github'}"`,
     );
-  const files = drafts.flatMap((draft) => draft.files);
+  const draft = isNew ? await readSources(sources, say) : undefined;
+  // A mistake in an existing project must stop the command before it writes.
+  const knownTasks = isNew ? undefined : await formatTasks(workflow);
+  const files = [...(draft?.files ?? []), ...(workflow?.files ?? [])];
   writeNewFiles(files);
 
-  const notes = drafts.flatMap((draft) => draft.notes).map(formatNote);
   return [
     `Wrote:\n${formatRows(files.map(({ path, summary }) => [path, summary]))}`,
-    notes.join('\n'),
-    hasSources ? formatProjectRisks(await readProjectSetup(drafts[0]!.setup)) : '',
+    (draft?.notes ?? []).map(formatNote).join('\n'),
+    hasSources ? formatProjectRisks(await readProjectSetup(draft?.setup)) : '',
+    knownTasks ?? (await formatTasks(workflow)),
     isNew
       ? `Review ${projectPath}, and then see which failures your setup survives:\n  ${programName} run`
-      : 'Commit and push the workflow.',
+      : '',
   ];
+}
+
+async function formatTasks(workflow: Workflow | undefined): Promise<string> {
+  if (workflow === undefined) return '';
+  const names = ['app', 'appHealth', 'input', 'compose', 'client', 'clientConfig'];
+  const { options } = await addProjectFile('run', projectPath, {}, names, () => {});
+  const lines = workflow
+    .listTasks(options)
+    .flatMap(({ text, code = [] }) => [formatNote(text), ...code.map((line) => `      ${line}`)]);
+  return ['Before the first night:', ...lines].join('\n');
 }
 
 async function readSources(sources: Omit<Request<'init'>, 'ci'>, say: Say): Promise<Draft> {

@@ -20,6 +20,13 @@ export interface Draft {
   setup?: SetupFiles | undefined;
 }
 
+/** Something that is left for the user to do. */
+export interface Task {
+  text: string;
+  /** Lines to copy, which must not be wrapped. */
+  code?: string[];
+}
+
 export function refuseExisting(paths: readonly string[]): void {
   const existing = paths.find((path) => existsSync(path));
   if (existing !== undefined)

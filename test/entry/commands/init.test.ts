@@ -87,12 +87,26 @@ test.each([
   expect(printed).toContain(advice);
 });
 
+test.each([
+  [
+    'app: python invoices.py\ninput: a\noutput: b',
+    /does not build your service.*"python invoices.py".*Commit the job/,
+  ],
+  ['run: { app: ./serve, app-health: "http://localhost:8080" }', /does not build your service/],
+  ['compose: compose.yaml\nservice: worker\ninput: a\noutput: b', /add what compose.yaml needs/],
+  ['client-config: client.properties', /Add "client: librdkafka"/],
+])('--ci says what the job lacks for %j', async (text, task) => {
+  const before = { ...team, 'compose.yaml': 'services: {}', 'kafka-chaos.yaml': text };
+  expect((await init('--ci github', before)).printed).toMatch(task);
+});
+
 test.each<[string, Record<string, string>, string]>([
   ['kafka.invalid:9092 --ci github', project, 'kafka-chaos.yaml already exists'],
   ['kafka.invalid:9092', { 'kafka-chaos/topics.txt': 'ours' }, 'topics.txt already exists'],
   ['kafka.invalid:9092 --ci github', { '.github/workflows/kafka-chaos.yml': 'ours' }, '.yml already exists'],
   ['kafka.invalid:9092 --topics #topics', team, 'but not both'],
   ['--ci github', {}, 'init needs your setup'],
+  ['--ci github', { 'kafka-chaos.yaml': 'brokres: 3' }, 'brokres'],
   ['--kafka-user admin', {}, 'add --namespace'],
   ['--topics server.properties', team, '--topics server.properties: '],
   ['--topics #topics --ci github', { ...team, '.github': 'a file' }, 'cannot write .github/'],
