@@ -30,15 +30,15 @@ export const toSentence = (phrase: string): string =>
   // The name of a setting keeps its case.
   `${phrase.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())}.`;
 
-export function answerRisks({ risks, isJudged, basis, notChecked }: Assessment): RiskAnswer {
+export function answerRisks({ risks, isJudged, basis, notChecked, otherService }: Assessment): RiskAnswer {
   const { length: open } = risks.filter(isOpenRisk);
   const items = risks.map(describeRisk).sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state));
   const howToAccept = isJudged
     ? 'To accept a risk, add its name and "why" under "accept" in the project file.'
     : 'Without a project file, risks do not change the exit status.';
   return {
-    state: items[0]?.state ?? 'none',
-    headline: createHeadline(risks),
+    state: items[0]?.state ?? (otherService ? 'listed' : 'none'),
+    headline: createHeadline(risks, otherService),
     items,
     notes: [
       basis,
@@ -63,7 +63,7 @@ export function listRiskNotes(assessment: Assessment): string[] {
   ];
 }
 
-function createHeadline(risks: readonly Risk[]): string {
+function createHeadline(risks: readonly Risk[], otherService: string | undefined): string {
   const { length: open } = risks.filter(isOpenRisk);
   const listed = risks.filter(({ accepted }) => accepted === undefined);
   if (open > 0) return `Your cluster has ${pluralize(open, 'risk')} that a single failure triggers`;
@@ -71,6 +71,7 @@ function createHeadline(risks: readonly Risk[]): string {
     return 'Your cluster may have a risk that a single failure triggers';
   if (listed.length > 0)
     return `Your cluster has ${pluralize(listed.length, 'risk')} that only several failures together trigger`;
+  if (otherService) return `The risks of ${otherService} were not checked`;
   return `No risk was found in your cluster${risks.length > 0 ? ', except for what you accept' : ''}`;
 }
 

@@ -8,6 +8,7 @@ import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
 import { fetchOffer } from '../../kafka/requests/apis.ts';
 import { type Config, describeConfig } from '../../kafka/requests/configuration.ts';
 import { findRelease, hasQuorum } from '../../kafka/requests/kafka-version.ts';
+import { findOtherService } from '../../kafka/requests/other-services.ts';
 import { fetchQuorum, type Quorum } from '../../kafka/requests/quorum.ts';
 import { errorNamesOf, fetchMetadata } from '../../kafka/requests/request.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -98,7 +99,7 @@ async function readCluster(admin: Admin, access: Access): Promise<FoundCluster> 
   if (metadata.brokers.length === 0)
     throw new NotReadyError('no broker is registered', { missing: 'the brokers' });
   const offer = await connections.sendToAny(fetchOffer);
-  const kafka = findRelease(offer);
+  const kafka = findRelease(offer, findOtherService(metadata));
   if (kafka === unknownRelease || compareVersions(kafka, '3.3') < 0)
     throw new UsageError(
       `${address} does not run Kafka 3.3 or newer, which kafka-chaos needs to inject faults; "watch" also works with older versions`,

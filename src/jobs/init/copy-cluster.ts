@@ -13,6 +13,7 @@ import type { FoundSetup, Original, Properties } from './original.ts';
 import { selectPortable } from './portable-settings.ts';
 import type { ReadCluster, ReadTopic } from './read-cluster.ts';
 import { decisiveSettings } from './read-cluster.ts';
+import { formatStandInTopic, standInSettings } from './stand-in.ts';
 
 export const copiesFolder = 'kafka-chaos';
 
@@ -23,7 +24,10 @@ export const copiedPaths = {
 } as const;
 
 export function copyCluster(cluster: ReadCluster, clientSettings: Properties): FoundSetup {
-  const { settings, leftOut, notes } = combineBrokerSettings(cluster);
+  const { otherService } = cluster;
+  const { settings, leftOut, notes } = otherService
+    ? { settings: standInSettings, leftOut: [], notes: [] }
+    : combineBrokerSettings(cluster);
   const topics = cluster.topics.filter(isOfTeam).sort(byName);
   const ofClients = selectPortable(clientSettings);
   const setup: FoundSetup = {
@@ -39,7 +43,9 @@ export function copyCluster(cluster: ReadCluster, clientSettings: Properties): F
     setup.files.push({ path: copiedPaths[option], text, summary: pluralize(count, noun) });
   };
   const comments = [
-    'The static and dynamic settings of your brokers. Kafka does not report secrets or settings of plug-ins.',
+    otherService
+      ? `The settings of the Kafka brokers that stand in for ${otherService}.`
+      : 'The static and dynamic settings of your brokers. Kafka does not report secrets or settings of plug-ins.',
     ...notes,
     ...(leftOut.length > 0 ? [`Left out, because they belong to your cluster: ${leftOut.join(', ')}`] : []),
   ];
@@ -47,12 +53,10 @@ export function copyCluster(cluster: ReadCluster, clientSettings: Properties): F
   const brokerText = header.join('') + formatProperties(settings);
   add('brokerConfig', Object.keys(settings).length, 'broker setting', brokerText);
   const internal = cluster.topics.filter((topic) => !isOfTeam(topic) && !isOwn(topic.name)).sort(byName);
-  add(
-    'topics',
-    topics.length,
-    'topic',
-    [...topics, ...internal].map((each) => formatTopic(each, settings)).join(''),
-  );
+  const lines = otherService
+    ? topics.map(formatStandInTopic)
+    : [...topics, ...internal].map((each) => formatTopic(each, settings));
+  add('topics', topics.length, 'topic', lines.join(''));
   add('clientConfig', Object.keys(ofClients).length, 'client setting', formatProperties(ofClients));
   return setup;
 }
@@ -89,7 +93,9 @@ function findStoppedBrokers({ topics, topology }: ReadCluster): number[] {
 }
 
 function describeOriginal(cluster: ReadCluster): Original {
-  const { release, topology, access, brokerSettings, strimzi, topics } = cluster;
+  const { release, otherService, topology, access, brokerSettings, strimzi, topics } = cluster;
+  const security = [getProtocol(access), getMechanism(access)].filter(Boolean).join(':');
+  if (otherService !== undefined) return { otherService, security };
   const brokers = findNodes(topology, 'broker');
   const combined = brokers.filter(({ roles }) => roles.includes('controller'));
   // The topology has controllers only if the login may describe the quorum.
@@ -105,7 +111,7 @@ function describeOriginal(cluster: ReadCluster): Original {
     brokers: brokers.length + findStoppedBrokers(cluster).length,
     voters: findNodes(topology, 'controller').length || countVoters(strimzi) || configured.voters,
     racks: spread.map(({ rack }) => rack ?? null),
-    security: [getProtocol(access), getMechanism(access)].filter(Boolean).join(':'),
+    security,
   };
 }
 
@@ -114,15 +120,16 @@ export function describeCopiedCluster(
   cluster: ReadCluster,
 ): Pick<CopyOrigin, 'cluster' | 'state' | 'unreadTopics' | 'notChecked'> {
   const { id, topology, brokerSettings, strimzi } = cluster;
-  const { version, mode, voters, security } = describeOriginal(cluster);
-  const brokers = findNodes(topology, 'broker');
+  const { otherService, version, mode, voters, security } = describeOriginal(cluster);
+  // The brokers that another service lists can be mere endpoints.
+  const brokers = otherService ? [] : findNodes(topology, 'broker');
   const voterIds = [
     ...findNodes(topology, 'controller').map((node) => `${node.id}`),
     ...listVoterIds(brokerSettings[0] ?? {}),
   ];
   return {
     cluster: {
-      ...{ id, version, mode, security, voters },
+      ...{ id, otherService, version, mode, security, voters },
       racks: Object.fromEntries(brokers.map((broker) => [broker.id, broker.rack ?? null])),
       combined: brokers.map((broker) => `${broker.id}`).filter((each) => voterIds.includes(each)),
       pools: strimzi?.pools,
@@ -138,20 +145,22 @@ const listUnreadTopics = (topics: readonly ReadTopic[]): string[] =>
   topics.filter(({ config }) => config === undefined).map(({ name }) => name);
 
 function listUnread({
+  release,
   topics,
   brokerSettings,
   canSeeAllTopics,
   strimzi,
 }: ReadCluster): CopyOrigin['notChecked'] {
   const unread = listUnreadTopics(topics);
+  const orUnsupported = release === unknownRelease ? 'the brokers do not report them, or ' : '';
   return [
     brokerSettings.length === 0 && {
       subject: 'your broker settings',
-      reason: 'the login of "init" had no DescribeConfigs permission on the cluster',
+      reason: `${orUnsupported}the login of "init" had no DescribeConfigs permission on the cluster`,
     },
     unread.length > 0 && {
       subject: `the settings of ${shortenList(unread.join(', '), 3)}`,
-      reason: 'the login of "init" had no DescribeConfigs permission on them',
+      reason: `${orUnsupported}the login of "init" had no DescribeConfigs permission on them`,
     },
     !canSeeAllTopics && {
       subject: 'topics that "init" could not see',

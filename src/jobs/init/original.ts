@@ -6,6 +6,8 @@ import type { Draft } from './draft.ts';
 export type Properties = Readonly<Record<string, string>>;
 
 export interface Original {
+  /** Such as Redpanda. It has no Kafka version, and no nodes that a test cluster could copy. */
+  otherService?: string | undefined;
   /** Such as 3.9 or 3.9.1. */
   version?: string | undefined;
   /** What the settings suggest, if the version is unknown. */

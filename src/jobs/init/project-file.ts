@@ -14,7 +14,7 @@ export const projectPath = 'kafka-chaos.yaml';
 export function draftProject({ original, client, paths, files, notes, setup }: FoundSetup): Draft {
   const cluster = chooseTestCluster(original);
   const { kafka, mode, brokers, security } = cluster;
-  const summary = `Kafka ${kafka.value}, ${modeNames[mode.value]}, ${pluralize(brokers.value, 'broker')}, ${security.value ?? 'PLAINTEXT'}`;
+  const summary = `${original.otherService ? 'a stand-in: ' : ''}Kafka ${kafka.value}, ${modeNames[mode.value]}, ${pluralize(brokers.value, 'broker')}, ${security.value ?? 'PLAINTEXT'}`;
   const compose = proposeCompose();
   const unread = `The settings of ${mode.value === 'zk' ? 'ZooKeeper itself' : 'the controllers themselves'} were not read. If you have changed any, add them to "set" in ${projectPath}.`;
   return {
@@ -27,7 +27,7 @@ export function draftProject({ original, client, paths, files, notes, setup }: F
       ...Object.values(cluster).flatMap(({ note }) => note ?? []),
       ...notes,
       ...(compose ? [compose.note] : []),
-      ...(mode.value === 'kraft-combined' ? [] : [unread]),
+      ...(mode.value === 'kraft-combined' || original.otherService ? [] : [unread]),
     ],
   };
 }

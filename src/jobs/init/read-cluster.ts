@@ -42,7 +42,7 @@ export interface ClusterContents {
 
 export interface ReadCluster
   extends ClusterContents,
-    Pick<FoundCluster, 'id' | 'release' | 'topology' | 'access'> {
+    Pick<FoundCluster, 'id' | 'release' | 'otherService' | 'topology' | 'access'> {
   strimzi?: StrimziCluster | undefined;
   state?: ClusterState;
 }
@@ -67,7 +67,10 @@ export async function readCluster(wanted: WantedCluster, say: Say): Promise<Read
   const ids = found.brokers.map(({ id }) => id);
   const contents = await readContents(admin, ids);
   const state = await readState(admin.connections, contents.brokerSettings);
-  return { ...found, strimzi, ...contents, state: { ...state, operator: strimzi?.operator } };
+  // In Apache Kafka, every partition has a replica.
+  const hidesReplicas = contents.topics.some(({ replicas }) => replicas.every(({ length }) => length === 0));
+  const otherService = found.otherService ?? (hidesReplicas ? 'a Kafka-compatible service' : undefined);
+  return { ...found, otherService, strimzi, ...contents, state: { ...state, operator: strimzi?.operator } };
 }
 
 /** Brokers report neither their exact version nor their storage. */

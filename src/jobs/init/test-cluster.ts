@@ -36,6 +36,7 @@ const mostBrokers = 5;
 const unevenZones = 'brokers=aabc';
 
 export function chooseTestCluster(original: Original): TestCluster {
+  if (original.otherService !== undefined) return chooseStandIn(original);
   const mode = chooseMode(original);
   // Each further combined node would also be a voter.
   const brokers =
@@ -51,6 +52,17 @@ export function chooseTestCluster(original: Original): TestCluster {
     ...(mode.value === 'zk' && { zookeepers: chooseCount(original.voters, 'ZooKeeper server') }),
     zones,
     security: chooseSecurity(original.security),
+  };
+}
+
+function chooseStandIn({ otherService, security }: Original): TestCluster {
+  const note = `Your cluster is ${otherService}, which kafka-chaos cannot boot. Apache Kafka stands in for it, so runs test your clients and your service, but not the outages of your cluster.`;
+  return {
+    kafka: { value: chooseKafkaVersion(['kraft']), note },
+    mode: { value: 'kraft' },
+    brokers: { value: usualNodes },
+    zones: { value: undefined },
+    security: chooseSecurity(security),
   };
 }
 

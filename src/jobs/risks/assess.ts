@@ -49,6 +49,17 @@ const rules: Record<RiskName, Rule> = {
   'offsets-not-mirrored': offsetsNotMirrored,
 };
 
+/** These follow from how Apache Kafka replicates, which says nothing about other services. */
+const risksOfBrokers: readonly RiskName[] = [
+  'unclean-election',
+  'low-min-isr',
+  'ephemeral-storage',
+  'weak-quorum',
+  'too-few-replicas',
+  'rack-placement',
+  'replicas-out-of-sync',
+];
+
 export interface RiskOptions extends SetupPaths {
   clientConfig?: string | undefined;
   mirrorConfig?: string | undefined;
@@ -88,7 +99,10 @@ export function assessRisks(
     [brokerConfig, topics, clientConfig].filter((path) => path !== undefined),
     setup,
   );
-  const risks = riskNames.flatMap((name) => applyRule(name, setup, listAcceptances(name, command, project)));
+  const { otherService } = nodes;
+  const risks = riskNames
+    .filter((name) => otherService === undefined || !risksOfBrokers.includes(name))
+    .flatMap((name) => applyRule(name, setup, listAcceptances(name, command, project)));
   const ofSetup = formatSetupOptions(options, project);
   return {
     setup,
@@ -97,6 +111,7 @@ export function assessRisks(
     ),
     // Without a project file, a script that names an experiment asks only about that experiment.
     isJudged: project !== undefined || options.suite === 'essentials',
+    ...(otherService && { otherService }),
     basis,
     notChecked: [
       ...gaps,

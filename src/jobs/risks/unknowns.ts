@@ -13,14 +13,23 @@ import { readAcks } from './rules/durability.ts';
 import { listOutgoingFlows } from './rules/mirror.ts';
 import { nameVoter } from './rules/quorum.ts';
 
-export const listUnknowns = (setup: RealSetup): Gap[] =>
-  [...ofTopics(setup), ...ofNodes(setup), ...ofMirror(setup)].filter((gap) => gap !== false);
+export function listUnknowns(setup: RealSetup): Gap[] {
+  const { otherService } = setup.nodes;
+  const gaps = otherService
+    ? [describeOtherService(otherService), ...ofProducers(setup)]
+    : [...ofTopics(setup), ...ofProducers(setup), ...ofNodes(setup)];
+  return [...gaps, ...ofMirror(setup)].filter((gap) => gap !== false);
+}
 
-function ofTopics({ topics, clients, nodes }: RealSetup): (Gap | false)[] {
+const describeOtherService = (name: string): Gap => ({
+  subject: 'the replication, storage and outages of your own cluster',
+  reason: `it is ${name}, and the test cluster is Apache Kafka with three replicas of each partition`,
+});
+
+function ofTopics({ topics, nodes }: RealSetup): (Gap | false)[] {
   const own = topics.filter(({ isInternal }) => !isInternal);
   const unplaced = own.filter(({ partitions, partitionCount }) => partitions.length < partitionCount);
   const unread = own.filter(({ hasKnownSettings }) => !hasKnownSettings);
-  const otherProducers = (clients?.otherClients ?? []).filter((each) => /outgoing|acks$/.test(each));
   const name = (some: readonly RealTopic[]): string =>
     some.length === own.length ? 'your topics' : formatSome(getNames(some));
   return [
@@ -40,6 +49,12 @@ function ofTopics({ topics, clients, nodes }: RealSetup): (Gap | false)[] {
       subject: `min.insync.replicas and unclean elections of ${name(unread)}`,
       reason: 'your files do not have the effective values',
     },
+  ];
+}
+
+function ofProducers({ clients }: RealSetup): (Gap | false)[] {
+  const otherProducers = (clients?.otherClients ?? []).filter((each) => /outgoing|acks$/.test(each));
+  return [
     readAcks(clients) === undefined && {
       subject: 'the acks of your producers',
       reason: 'no --client-config sets it',

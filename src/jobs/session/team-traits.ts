@@ -71,7 +71,8 @@ function hasSafeMinIsr(files: SetupFiles, added: Readonly<Record<string, string>
 const managedHost =
   /\.(kafka(-serverless)?\.[\w-]+\.amazonaws\.com|aivencloud\.com|confluent\.cloud|servicebus\.windows\.net|managedkafka\.)/;
 
-function isManagedService({ brokerConfig }: SetupFiles, file: ClientFile | undefined): boolean {
+function isManagedService({ brokerConfig, origin }: SetupFiles, file: ClientFile | undefined): boolean {
+  if (origin?.cluster.otherService !== undefined) return true;
   const read = (name: string): string | undefined => {
     try {
       return file?.get(name);

@@ -7,6 +7,7 @@ import type { Gap } from '../../features/statement.ts';
 import type { Properties } from '../../kafka/requests/inventory.ts';
 import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
 import { hasTopicId } from '../../kafka/requests/topic-ids.ts';
+import { unknownRelease } from '../../model/cluster/mode.ts';
 
 /** @returns both surveys without the parts that either of them lacks, and these parts */
 export function findCommonGround(
@@ -47,6 +48,11 @@ export function findCommonGround(
     unsupported.push({
       subject: 'whether a topic was deleted and created again',
       reason: 'the brokers do not report topic ids',
+    });
+  if (after.brokers.values().some(({ release }) => release === unknownRelease))
+    unsupported.push({
+      subject: 'whether all brokers run the same version',
+      reason: 'their requests match no known release of Apache Kafka',
     });
   return { before: reduce(before), after: reduce(after), unsupported };
 }

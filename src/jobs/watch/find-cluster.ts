@@ -4,6 +4,7 @@ import type { Say } from '../../base/say.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { fetchOffer, type Offer } from '../../kafka/requests/apis.ts';
 import { findRelease, hasQuorum } from '../../kafka/requests/kafka-version.ts';
+import { findOtherService } from '../../kafka/requests/other-services.ts';
 import { fetchQuorum } from '../../kafka/requests/quorum.ts';
 import { fetchMetadata, formatServer, ifAllowed } from '../../kafka/requests/request.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -16,6 +17,8 @@ export interface FoundCluster {
   id: string;
   /** Such as 3.9, or `unknownRelease`. */
   release: string;
+  /** Such as Redpanda. */
+  otherService?: string | undefined;
   /** The requests of the first broker that answered. */
   offer: Offer;
   /** It has controllers only if the login may describe them. */
@@ -43,7 +46,6 @@ export async function findClusterWith(
   const { connections } = admin;
   const offer = await connections.sendToAny(fetchOffer);
   requireSupported(offer, 'probe', 'which kafka-chaos needs to measure outages');
-  const release = findRelease(offer);
   await waitUntilStarted(admin, hasQuorum(offer), say);
   const metadata = await connections.sendToAny((connection) => fetchMetadata(connection, []));
   const brokers = metadata.brokers
@@ -66,9 +68,11 @@ export async function findClusterWith(
   const mode = !hasQuorum(offer) ? 'zk' : areCombined ? 'kraft-combined' : 'kraft';
   const bootstrapServers = [...new Set([...brokers.map(({ server }) => server), ...given])];
   const access = { ...security, bootstrapServers };
+  const otherService = findOtherService(metadata);
   return {
     id: metadata.clusterId ?? '',
-    release,
+    release: findRelease(offer, otherService),
+    otherService,
     offer,
     topology: { mode, nodes, links: [] },
     brokers,

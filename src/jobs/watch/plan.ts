@@ -165,7 +165,7 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
   const software =
     cluster.release === unknownRelease ? 'an unknown version of Kafka' : `Kafka ${cluster.release}`;
   return [
-    `Watching ${pluralize(cluster.brokers.length, 'broker')} with ${software}. kafka-chaos injects no faults.`,
+    `Watching ${pluralize(cluster.brokers.length, 'broker')} with ${cluster.otherService ?? software}. kafka-chaos injects no faults.`,
     `kafka-chaos writes up to ${Math.round(perSecond)} records per second (${payloadBytes} bytes each) to ${topic.name} (${pluralize(topic.partitions, 'partition')}), reads them back, and ${topic.isNew ? 'deletes the topic at the end' : 'leaves the topic there'}. From other topics, it reads only metadata and offsets.`,
     ...(pipeline === undefined
       ? []

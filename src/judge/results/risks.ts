@@ -41,6 +41,8 @@ export const assessmentSchema = z.object({
   risks: z.array(risk),
   /** Whether the risks decide the exit status. */
   isJudged: z.boolean(),
+  /** Such as Redpanda. Only the risks of clients and of MirrorMaker are computed for it. */
+  otherService: z.string().optional(),
   /** What they were computed from, and how old that is. */
   basis: z.string(),
   notChecked: z.array(z.object({ subject: z.string(), reason: z.string() })),

@@ -7,13 +7,13 @@ import type { Connection } from '@platformatic/kafka';
 import * as kafka from '@platformatic/kafka';
 import { electLeadersV2 } from './elect-leaders.ts';
 import { listFencedBrokersV2 } from './fenced-brokers.ts';
-import { listGroupsV1, offsetFetchV3 } from './old-group-requests.ts';
+import { listGroupsV1, offsetFetchV3, offsetFetchV5 } from './old-group-requests.ts';
 import { rawFetchV4, rawFetchV11, rawFetchV13 } from './raw-fetch.ts';
 import { rawProduceV3, rawProduceV7 } from './raw-produce.ts';
 import { describeShareGroupOffsetsV1 } from './share-offsets.ts';
 
 /**
- * The versions that kafka-chaos speaks, the newest first. An older version takes the same arguments, and its
+ * The versions that kafka-chaos speaks, the best first. An older version takes the same arguments, and its
  * response has a placeholder for each field that it lacks. A broker offers a range of versions, so only those
  * are listed that add something that kafka-chaos uses.
  */
@@ -30,15 +30,16 @@ const apis = {
   // 4 also lists the features whose level is 0.
   ApiVersions: [kafka.apiVersionsV4, kafka.apiVersionsV3],
 
-  FindCoordinator: [kafka.findCoordinatorV4, kafka.findCoordinatorV1],
+  // FindCoordinator 2, LeaveGroup 2 and OffsetFetch 5 add nothing, but MSK Serverless has no older versions.
+  FindCoordinator: [kafka.findCoordinatorV4, kafka.findCoordinatorV1, kafka.findCoordinatorV2],
   ListGroups: [kafka.listGroupsV4, listGroupsV1],
   DescribeGroups: [kafka.describeGroupsV5, kafka.describeGroupsV1],
   ConsumerGroupDescribe: [kafka.consumerGroupDescribeV0],
   DeleteGroups: [kafka.deleteGroupsV2, kafka.deleteGroupsV0],
-  // 1 takes only one member.
-  LeaveGroup: [kafka.leaveGroupV5, kafka.leaveGroupV1],
+  // 1 and 2 take only one member.
+  LeaveGroup: [kafka.leaveGroupV5, kafka.leaveGroupV1, kafka.leaveGroupV2],
   OffsetCommit: [kafka.offsetCommitV8, kafka.offsetCommitV3],
-  OffsetFetch: [kafka.offsetFetchV8, offsetFetchV3],
+  OffsetFetch: [kafka.offsetFetchV8, offsetFetchV3, offsetFetchV5],
   DescribeShareGroupOffsets: [describeShareGroupOffsetsV1],
   ListTransactions: [kafka.listTransactionsV0],
 
@@ -90,10 +91,18 @@ export type Offer = readonly { apiKey: number; minVersion: number; maxVersion: n
  */
 const offers = new WeakMap<Connection, Promise<Offer>>();
 
-/** Asks the broker once for each connection, with the version of ApiVersions that every broker answers. */
+/** Asks the broker once for each connection, with the version of ApiVersions that Kafka always answers. */
 export function fetchOffer(connection: Connection): Promise<Offer> {
   if (offers.has(connection)) return offers.get(connection)!;
-  const offer = kafka.apiVersionsV0.api.async(connection, '', '').then(({ apiKeys }) => apiKeys);
+  const offer = kafka.apiVersionsV0.api
+    .async(connection, '', '')
+    .catch((error: unknown) => {
+      // MSK Serverless lists only versions 2 and 3.
+      if (!(error instanceof kafka.ResponseError) || error.response?.errorCode !== unsupportedVersion)
+        throw error;
+      return kafka.apiVersionsV2.api.async(connection, '', '');
+    })
+    .then(({ apiKeys }) => apiKeys);
   offers.set(connection, offer);
   // The connection can outlive a timeout.
   offer.catch(() => offers.delete(connection));
@@ -110,7 +119,7 @@ export function assumeOffer(connection: Connection, offer: Offer): void {
 const listVersions = <Name extends ApiName>(name: Name) =>
   apis[name].map(({ api }) => api as unknown as Api<Name>);
 
-/** @returns the newest version that both sides speak; undefined if there is none */
+/** @returns the best version that both sides speak; undefined if there is none */
 export function findVersion<Name extends ApiName>(
   offer: Offer,
   name: Name,
@@ -132,7 +141,10 @@ export const isOffered = (offer: Offer, name: ApiName): boolean => findVersion(o
 export function describeMissing(offer: Offer, name: ApiName): string {
   const spoken = listVersions(name);
   if (!offer.some(({ apiKey }) => apiKey === spoken[0]!.key)) return `${name} requests`;
-  const versions = spoken.map(({ version }) => String(version)).toReversed();
+  const versions = spoken
+    .map(({ version }) => version)
+    .sort((a, b) => a - b)
+    .map(String);
   return `${name} requests in version ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(versions)}`;
 }
 
@@ -150,9 +162,14 @@ export async function chooseVersion<Name extends ApiName>(
   const offer = await fetchOffer(connection);
   const api = findVersion(offer, name, atMost);
   if (api !== undefined) return api;
+  throw createUnsupportedError(name, describeMissing(offer, name));
+}
+
+/** @param missing such as "Metadata requests" */
+export function createUnsupportedError(name: ApiName, missing: string): Error {
   const { key, version } = listVersions(name)[0]!;
-  const message = `the broker does not support ${describeMissing(offer, name)}`;
-  throw Object.assign(
+  const message = `the broker does not support ${missing}`;
+  return Object.assign(
     new kafka.ResponseError(key, version, { '/': [unsupportedVersion, message] }, undefined),
     { message },
   );

@@ -1,8 +1,8 @@
 /** The configuration of topics and brokers, as they report it and change it at run time. */
 import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
-import { type ResponseOf, sendRequest } from './apis.ts';
-import { getResponse, ifOffered, sendWithRetries } from './request.ts';
+import { createUnsupportedError, type ResponseOf, sendRequest } from './apis.ts';
+import { errorNamesOf, getResponse, ifOffered, sendWithRetries } from './request.ts';
 
 /** A topic, one broker, the levels of its loggers, or the dynamic default of all brokers. */
 export type ConfigResource = { topic: string } | { broker: number } | { loggersOf: number } | 'all-brokers';
@@ -50,7 +50,12 @@ export async function fetchConfigs(
     wanted.map(({ resourceType, resourceName }) => ({ resourceType, resourceName })),
     false,
     false,
-  );
+  ).catch((error: unknown) => {
+    // Azure Event Hubs treats every resource as a topic.
+    const hasTopic = resources.some((each) => each !== 'all-brokers' && 'topic' in each);
+    if (hasTopic || !errorNamesOf(error).includes('UNKNOWN_TOPIC_OR_PARTITION')) throw error;
+    throw createUnsupportedError('DescribeConfigs', 'DescribeConfigs requests for broker settings');
+  });
   return wanted.map(({ resourceName, dynamicSource }) =>
     toConfig(results.find((each) => each.resourceName === resourceName)!, dynamicSource),
   );

@@ -30,9 +30,17 @@ const signs: readonly [release: string, apiKey: number, version: number][] = [
   ['2.4', 0, 8],
 ];
 
-/** @returns the release, such as 3.9, or `unknownRelease` */
-export function findRelease(offer: Offer): string {
+const leaderAndIsr = 4;
+
+/**
+ * @param otherService the result of `findOtherService`
+ * @returns the release, such as 3.9, or `unknownRelease`
+ */
+export function findRelease(offer: Offer, otherService?: string): string {
   const newest = new Map(offer.map(({ apiKey, maxVersion }) => [apiKey, maxVersion]));
+  // Apache Kafka offers LeaderAndIsr with ZooKeeper, and DescribeQuorum with KRaft.
+  const isApacheKafka = otherService === undefined && (newest.has(leaderAndIsr) || hasQuorum(offer));
+  if (!isApacheKafka) return unknownRelease;
   return signs.find(([, apiKey, version]) => (newest.get(apiKey) ?? -1) >= version)?.[0] ?? unknownRelease;
 }
 

@@ -30,27 +30,33 @@ const listGroups: typeof kafka.listGroupsV4.api.async = async (connection, wante
 };
 
 /** Before Kafka 3.0, a request is for one group. */
-const fetchOffsets: typeof kafka.offsetFetchV8.api.async = async (connection, wanted) => {
-  const { key, version, async: send } = kafka.offsetFetchV3.api;
-  const groups = await Promise.all(
-    wanted.map(async (group) => {
-      const { topics, errorCode } = await send(connection, [group], false).catch(
-        getPartial<kafka.offsetFetchV3.OffsetFetchResponse>,
-      );
-      return { groupId: group.groupId, topics, errorCode };
-    }),
-  );
-  const response = { throttleTimeMs: 0, groups };
-  const errors = groups.flatMap(({ groupId, topics, errorCode }) => {
-    const codes = [
-      errorCode,
-      ...topics.flatMap(({ partitions }) => partitions.map((each) => each.errorCode)),
-    ];
-    return codes.filter((code) => code !== 0).map((code) => [groupId, [code, null]]);
-  });
-  if (errors.length > 0) throw new kafka.ResponseError(key, version, Object.fromEntries(errors), response);
-  return response;
-};
+const fetchEachGroup =
+  ({ key, version, async: send }: typeof kafka.offsetFetchV3.api): typeof kafka.offsetFetchV8.api.async =>
+  async (connection, wanted) => {
+    const groups = await Promise.all(
+      wanted.map(async (group) => {
+        const { topics, errorCode } = await send(connection, [group], false).catch(
+          getPartial<kafka.offsetFetchV3.OffsetFetchResponse>,
+        );
+        return { groupId: group.groupId, topics, errorCode };
+      }),
+    );
+    const response = { throttleTimeMs: 0, groups };
+    const errors = groups.flatMap(({ groupId, topics, errorCode }) => {
+      const codes = [
+        errorCode,
+        ...topics.flatMap(({ partitions }) => partitions.map((each) => each.errorCode)),
+      ];
+      return codes.filter((code) => code !== 0).map((code) => [groupId, [code, null]]);
+    });
+    if (errors.length > 0) throw new kafka.ResponseError(key, version, Object.fromEntries(errors), response);
+    return response;
+  };
 
 export const listGroupsV1 = { api: { ...kafka.listGroupsV1.api, async: listGroups } };
-export const offsetFetchV3 = { api: { ...kafka.offsetFetchV3.api, async: fetchOffsets } };
+export const offsetFetchV3 = {
+  api: { ...kafka.offsetFetchV3.api, async: fetchEachGroup(kafka.offsetFetchV3.api) },
+};
+export const offsetFetchV5 = {
+  api: { ...kafka.offsetFetchV5.api, async: fetchEachGroup(kafka.offsetFetchV5.api) },
+};

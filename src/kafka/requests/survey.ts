@@ -21,6 +21,7 @@ import {
   type Properties,
 } from './inventory.ts';
 import { findRelease } from './kafka-version.ts';
+import { findOtherService } from './other-services.ts';
 import { isOwn } from './own-resources.ts';
 import { fetchReassignments } from './reassignments.ts';
 import { errorNamesOf, ifAllowed, type Request, retryRequest, sendWithRetries } from './request.ts';
@@ -84,7 +85,10 @@ export async function surveyCluster(admin: Admin): Promise<ClusterSurvey> {
     'the brokers cannot be described',
     () =>
       fetchFromEveryBroker(admin, async (connection, broker) => ({
-        release: findRelease(await fetchOffer(connection)),
+        release: findRelease(
+          await fetchOffer(connection),
+          findOtherService({ brokers: [{ host: connection.host ?? '' }] }),
+        ),
         idleGroups: isRead('committed offsets') ? await listGroups(connection, ['Empty']) : [],
         settings: hasSettings ? await fetchStaticSettings(connection, broker) : {},
       })),

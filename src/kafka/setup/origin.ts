@@ -21,6 +21,8 @@ const originSchema = z.object({
   copies: z.record(z.string(), z.object({ readAt: z.iso.datetime(), checksum: z.string() })),
   cluster: z.object({
     id: text,
+    /** Such as Redpanda. */
+    otherService: text,
     version: text,
     mode: z.enum(['zk', 'kraft', 'kraft-combined']).optional(),
     security: text,

@@ -81,7 +81,7 @@ test('reads the listeners of a broker', () => {
 
 test('tells the release by the newest requests that a broker knows', () => {
   const known = (versions: Record<number, number>) =>
-    Object.entries(versions).map(([apiKey, maxVersion]) => ({
+    Object.entries({ ...versions, 55: 0 }).map(([apiKey, maxVersion]) => ({
       apiKey: Number(apiKey),
       minVersion: 0,
       maxVersion,

@@ -1,6 +1,6 @@
 import { type Connection, NetworkError, Reader, ResponseError, type Writer } from '@platformatic/kafka';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { type Offer, sendRequest } from '../../../src/kafka/requests/apis.ts';
+import { fetchOffer, type Offer, sendRequest } from '../../../src/kafka/requests/apis.ts';
 import { fetchPage } from '../../../src/kafka/requests/log-requests.ts';
 import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
 import { fetchMetadata, ifAllowed, ifOffered, retryRequest } from '../../../src/kafka/requests/request.ts';
@@ -39,6 +39,30 @@ test.each([
   const { connection, sent } = connect({ [keys.metadata]: [0, newest] });
   await fetchMetadata(connection, null);
   expect(sent).toEqual([[keys.metadata, chosen]]);
+});
+
+test.each<[string, Record<number, [number, number]>, number[]]>([
+  ['MSK Serverless', { 9: [5, 7], 10: [2, 3], 13: [2, 4] }, [5, 2, 2]],
+  ['Kafka 2.8', { 9: [0, 7], 10: [0, 3], 13: [0, 4] }, [3, 1, 1]],
+  ['Kafka 3.0', { 9: [0, 8], 10: [0, 4], 13: [0, 4] }, [8, 4, 1]],
+  ['Kafka 4.0', { 9: [1, 9], 10: [0, 6], 13: [0, 5] }, [8, 4, 5]],
+])('%s gets the requests about groups in versions that it offers', async (_, ranges, versions) => {
+  const { connection, sent } = connect(ranges, () => ({ errorCode: 0, topics: [] }));
+  await sendRequest(connection, 'OffsetFetch', [{ groupId: 'billing', memberEpoch: -1 }], false);
+  await sendRequest(connection, 'FindCoordinator', 0, ['billing']);
+  await sendRequest(connection, 'LeaveGroup', 'billing', [{ memberId: 'a' }]);
+  expect(sent.map(([, version]) => version)).toEqual(versions);
+});
+
+test('a service that refuses version 0 of ApiVersions is asked with version 2', async () => {
+  const { connection, sent } = connect({}, (key): unknown =>
+    sent.length === 1
+      ? new ResponseError(key, 0, { '/': [35, null] }, { errorCode: 35 })
+      : { apiKeys: fullOffer },
+  );
+  // The copy has not been asked yet.
+  expect(await fetchOffer({ ...connection } as Connection)).toEqual(fullOffer);
+  expect(sent.map(([, version]) => version)).toEqual([0, 2]);
 });
 
 test('a request without a common version is not sent, is not retried, and is named', async () => {

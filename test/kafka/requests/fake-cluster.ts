@@ -4,6 +4,7 @@
  */
 import { type Acl, Reader, ResponseError, type Writer } from '@platformatic/kafka';
 import type { Admin } from '../../../src/kafka/requests/admin.ts';
+import type { Offer } from '../../../src/kafka/requests/apis.ts';
 import type { BrokerConnections } from '../../../src/kafka/requests/broker-connections.ts';
 import { fakeConnection } from './fake-connection.ts';
 
@@ -56,8 +57,9 @@ export function clusterOf(
   contents: Contents,
   {
     brokers = [1, 2, 3],
+    offer,
     intercept = () => undefined,
-  }: { brokers?: number[]; intercept?: (apiKey: number, broker: number) => unknown } = {},
+  }: { brokers?: number[]; offer?: Offer; intercept?: (apiKey: number, broker: number) => unknown } = {},
 ) {
   const requests: { apiKey: number; broker: number }[] = [];
   const nodes = brokers.map((id) => ({ nodeId: id, brokerId: id, host: 'b', port: id }));
@@ -197,15 +199,18 @@ export function clusterOf(
   };
 
   const connectionTo = (broker: number) =>
-    fakeConnection({
-      send(apiKey: number, _version: number, create: () => Writer, ...rest: unknown[]) {
-        const done = rest.at(-1) as (error: unknown, answer?: unknown) => void;
-        requests.push({ apiKey, broker });
-        const response = intercept(apiKey, broker) ?? answer(apiKey, broker, Reader.from(create().buffer));
-        if (response instanceof Error) done(response);
-        else done(null, structuredClone(response));
+    fakeConnection(
+      {
+        send(apiKey: number, _version: number, create: () => Writer, ...rest: unknown[]) {
+          const done = rest.at(-1) as (error: unknown, answer?: unknown) => void;
+          requests.push({ apiKey, broker });
+          const response = intercept(apiKey, broker) ?? answer(apiKey, broker, Reader.from(create().buffer));
+          if (response instanceof Error) done(response);
+          else done(null, structuredClone(response));
+        },
       },
-    });
+      offer,
+    );
   const connections: BrokerConnections = {
     send: (server, request) => request(connectionTo(Number(server.split(':')[1]))),
     sendToAny: (request) => request(connectionTo(brokers.at(-1)!)),

@@ -82,6 +82,7 @@ const restart = async () => {
   await shop.waitUntilInSync();
 };
 const withoutIds = 'whether a topic was deleted and created again';
+const withoutVersion = 'whether all brokers run the same version';
 
 test('with leader epochs, a restart is a Go that covers the records', async () => {
   await using admin = openAdmin({ bootstrapServers: kafka.bootstrapServers }, 'operator');
@@ -92,7 +93,7 @@ test('with leader epochs, a restart is a Go that covers the records', async () =
   );
 
   const { verdict, gaps, proved, text } = await watch(large, restart);
-  expect([verdict, gaps]).toEqual(['go', ['SCRAM users', withoutIds]]);
+  expect([verdict, gaps]).toEqual(['go', ['SCRAM users', withoutIds, withoutVersion]]);
   expect(proved).toContain('no records lost in 2 topics');
   expect(text).toContain('2 topics, 1 group, 1 quota');
   expect(text).not.toContain('ZooKeeper');
@@ -109,6 +110,7 @@ test('without leader epochs, a restart is a Go that claims nothing about the rec
     'quotas',
     'SCRAM users',
     withoutIds,
+    withoutVersion,
   ]);
   expect(proved.join()).not.toMatch(/no records lost in/);
 });

@@ -1,0 +1,18 @@
+/**
+ * The settings with which Apache Kafka stands in for another service. That service replicates in its own
+ * way, so its replicas and min.insync.replicas would give the test cluster false weaknesses.
+ */
+import type { Properties } from './original.ts';
+import type { ReadTopic } from './read-cluster.ts';
+
+export const standInSettings: Properties = { 'default.replication.factor': '3', 'min.insync.replicas': '2' };
+
+/** Kafka would refuse the topic settings that only the service has. */
+const commonKeys = /^(cleanup\.policy|max\.message\.bytes|message\.timestamp\.type|retention\.(ms|bytes))$/;
+
+export function formatStandInTopic({ name, replicas, config, effective }: ReadTopic): string {
+  const configs = Object.entries({ ...effective, ...config })
+    .filter(([key]) => commonKeys.test(key))
+    .map((entry) => entry.join('='));
+  return `Topic: ${name}\tPartitionCount: ${replicas.length}\tReplicationFactor: 3\tConfigs: ${configs.sort().join()}\n`;
+}
