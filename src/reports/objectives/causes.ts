@@ -46,7 +46,7 @@ export function collectCauses(
     (miss) => risks.find((risk) => explains(risk, miss)),
   );
   const causes = [
-    ...groupMisses(byRisk.get(undefined) ?? []),
+    ...joinByRemedy(groupMisses(byRisk.get(undefined) ?? [])),
     ...risks.map((risk) => toRiskCause(risk, byRisk.get(risk) ?? [], failed, patched)),
   ].sort((a, b) => worstFirst.indexOf(a.kind) - worstFirst.indexOf(b.kind));
   const all = causes.map(({ changes = [] }) => changes);
@@ -91,6 +91,25 @@ function groupMisses(misses: readonly LabelledMiss[]): AnswerCause[] {
       details: [isEstimated ? `once your topics are fixed, expect ${outages}` : outages, ...remarks],
     };
   });
+}
+
+/** An outage that needs nothing but the settings of a longer one is no further task for the team. */
+function joinByRemedy(causes: readonly AnswerCause[]): AnswerCause[] {
+  const listKeys = ({ kind, changes = [] }: AnswerCause): Set<string> =>
+    new Set(kind === 'outage' ? changes.map(getChangeKey) : []);
+  const joined: AnswerCause[] = [];
+  for (const cause of causes) {
+    const [outages, ...remarks] = cause.details;
+    const keys = listKeys(cause);
+    const longer =
+      keys.size > 0 && remarks.length === 0 && joined.find((each) => keys.isSubsetOf(listKeys(each)));
+    if (longer) {
+      longer.details = longer.details.toSpliced(1, 0, `also ${cause.text}; ${outages}`);
+      longer.labels = [...new Set([...longer.labels, ...cause.labels])];
+      longer.changes = [...longer.changes!, ...cause.changes!];
+    } else joined.push({ ...cause });
+  }
+  return joined;
 }
 
 /** @param misses those that the risk explains, the largest first */

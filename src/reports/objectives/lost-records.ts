@@ -1,8 +1,8 @@
 /** One lost record breaks several expectations, which the list of causes must not repeat. */
-import { getValue } from '../../judge/results/measures.ts';
+import { getValue, type Measure } from '../../judge/results/measures.ts';
 import type { Run } from '../../judge/results/run-json.ts';
 
-const nameLoss = (client: string): string => `clients.${client}.safety.lost`;
+const nameLoss = (client: string): Measure => `clients.${client}.safety.lost`;
 
 /** The losses in the test topic include those of the team's clients. */
 export const repeatsLossOfClients = (run: Run, measure: string | undefined): boolean =>

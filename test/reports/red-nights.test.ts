@@ -1,0 +1,37 @@
+/** The stored first nights of the example teams, with default timeouts and two weaknesses each. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readResults } from '../../src/judge/results/read-results.ts';
+import { answerObjectives } from '../../src/reports/objectives/answer.ts';
+import { reference } from '../findings/stored-runs.ts';
+
+const read = (team: string) => readResults(join(reference, 'teams', team, 'red'));
+
+test('a topic that stops the service is the cause, and hides no timeout', () => {
+  const { causes, notes } = answerObjectives(read('payments'))!;
+  const [aborted, topic, timeout] = causes.map(({ text, details }) => [text, ...details].join('\n'));
+  expect(causes).toHaveLength(3);
+  expect(aborted).toMatch(/3 inputs of an aborted transaction.*isolation\.level=read_committed$/s);
+  expect(topic).toMatch(/writes to ledger-entries fail.*stopped your service for up to 145 s/s);
+  expect(timeout).toMatch(/once your topics are fixed.*request\.timeout\.ms=\d+/s);
+  expect(notes).toContain('The patch is not enough for 2. Make those changes by hand.');
+});
+
+test('such a topic is also named if no listed risk names it', () => {
+  const { causes } = answerObjectives({ ...read('payments'), assessment: undefined })!;
+  expect(causes[1]!.text).toBe('your service: waiting for ledger-entries, which cannot spare a broker');
+});
+
+test.each(['shop', 'logistics'])('the records that %s loses through acks=1 are one cause', (team) => {
+  const { headline, causes } = answerObjectives(read(team))!;
+  expect(headline).toMatch('the pipeline lost 1 of');
+  expect(causes.map(({ kind }) => kind)).toEqual(['records', 'risk', 'outage', 'outage']);
+  expect(causes[0]!.details).toContain('Set acks=all.');
+});
+
+test('acks=1 is not blamed for a loss without an election', () => {
+  const night = read('shop');
+  for (const { run } of night.results) run!.replication.leaderChanges = 0;
+  const { causes } = answerObjectives(night)!;
+  expect(causes.find(({ details }) => details.includes('Set acks=all.'))!.kind).toBe('risk');
+});
