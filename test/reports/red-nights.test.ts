@@ -1,11 +1,14 @@
 /** The stored first nights of the example teams, with default timeouts and two weaknesses each. */
+
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { compareFolders } from '../../src/judge/analysis/compare/compare.ts';
 import { readResults } from '../../src/judge/results/read-results.ts';
+import { listImprovements } from '../../src/reports/compare/worsened.ts';
 import { answerObjectives } from '../../src/reports/objectives/answer.ts';
 import { reference } from '../findings/stored-runs.ts';
 
-const read = (team: string) => readResults(join(reference, 'teams', team, 'red'));
+const read = (team: string, night = 'red') => readResults(join(reference, 'teams', team, night));
 
 test('a topic that stops the service is the cause, and hides no timeout', () => {
   const { causes, notes } = answerObjectives(read('payments'))!;
@@ -34,4 +37,11 @@ test('acks=1 is not blamed for a loss without an election', () => {
   for (const { run } of night.results) run!.replication.leaderChanges = 0;
   const { causes } = answerObjectives(night)!;
   expect(causes.find(({ details }) => details.includes('Set acks=all.'))!.kind).toBe('risk');
+});
+
+test('a fix that repairs every experiment is named once', () => {
+  const lines = listImprovements(compareFolders(read('payments'), read('payments', 'green')));
+  expect(lines.filter((line) => line.includes('aborted'))).toEqual([
+    'Better: each of 13 experiments: aborted inputs in the output: 0 instead of 3',
+  ]);
 });

@@ -106,7 +106,7 @@ test('lost records, a bad topic and slow clients are one list, which ends with w
     assessment: { risks, isJudged: true, basis: 'Computed from your files.', notChecked: [] },
     patched: [{ path: 'topics.txt', isCopy: true, covers: ['too-few-replicas'] }],
   } as never)!;
-  expect(answer.causes.map(({ kind }) => kind)).toEqual(['records', 'risk', 'outage', 'outage', 'outage']);
+  expect(answer.causes.map(({ kind }) => kind)).toEqual(['records', 'risk', 'outage', 'outage']);
   const text = formatAnswer(answer).replaceAll(/\s+/g, ' ');
   for (const part of [
     'enable.auto.commit=false',

@@ -55,16 +55,27 @@ export function listWorsened(compared: ComparedFolders, hasCauses = false): stri
   ];
 }
 
-export const listImprovements = (compared: ComparedFolders): string[] =>
-  describeCells('Better: ', [...compared.cells, ...compared.newCells], ({ cell }) => {
-    const { repaired, shorter, isPassingAgain } = findImprovements(compared, cell);
-    const phrases = [
-      ...repaired.map(({ label, count }) => `${label}: 0 instead of ${formatCount(count)}`),
-      // One stall shows in several measures.
-      ...shorter.slice(0, 1).map(describeOutage),
-    ];
-    return phrases.length === 0 && isPassingAgain ? ['it passes now'] : phrases;
-  });
+export function listImprovements(compared: ComparedFolders): string[] {
+  const cells = [...compared.cells, ...compared.newCells];
+  const phrases = new Map(cells.map((each) => [each, describeImprovements(compared, each)]));
+  // One fix can repair every experiment.
+  const common = [...Map.groupBy([...phrases.values()].flat(), String)].filter(([, same]) => same.length > 2);
+  const isOwn = (phrase: string): boolean => common.every(([each]) => each !== phrase);
+  return [
+    ...common.map(([phrase, { length }]) => `Better: each of ${length} experiments: ${phrase}`),
+    ...describeCells('Better: ', cells, (each) => phrases.get(each)!.filter(isOwn)),
+  ];
+}
+
+function describeImprovements(compared: ComparedFolders, { cell }: ComparedCell): string[] {
+  const { repaired, shorter, isPassingAgain } = findImprovements(compared, cell);
+  const phrases = [
+    ...repaired.map(({ label, count }) => `${label}: 0 instead of ${formatCount(count)}`),
+    // One stall shows in several measures.
+    ...shorter.slice(0, 1).map(describeOutage),
+  ];
+  return phrases.length === 0 && isPassingAgain ? ['it passes now'] : phrases;
+}
 
 export const listExclusions = ({ excluded }: ComparedFolders): string[] =>
   Array.from(
