@@ -160,6 +160,8 @@ function readMigration(
   const kafka = from === 'zk' ? (flags.kafka ?? defaultKafkaVersion) : from;
   const via = findBridgeVersion(kafka);
   const then = to === 'kraft' ? flags.then : to;
+  if ((flags.then ?? then) !== then)
+    throw new UsageError(`--to ${to} contradicts --then ${flags.then}; remove --then, or use --to kraft`);
   const rollbackAfter = readRollback(flags.rollbackAfter, migrationPhases.filter(isReversible), 'finalized');
   const meanwhile = readFaults(flags.faultIn, migrationPhases);
   const skippedNodes = flags.skipBroker === undefined ? {} : { 'migration-mode': [flags.skipBroker] };

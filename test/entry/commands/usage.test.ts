@@ -208,6 +208,7 @@ test.each<[string, string[], RegExp]>([
     ['sweep', '--study', 'zookeeper-session-timeout', '--set', 'broker:a=1'],
     /not both/,
   ],
+  ['two targets', ['upgrade', '--from', 'zk', '--to', '4.4.0', '--then', '4.3.1'], /contradicts --then/],
   ['a downgrade', ['upgrade', '--from', '4.3.1', '--to', '3.9.2'], /is newer than --to 3\.9\.2/],
   [
     'an upgrade with ZooKeeper, but without the present version',
