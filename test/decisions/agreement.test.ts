@@ -1,4 +1,5 @@
 /** A run has one verdict, whichever output people or programs read. */
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,6 +11,7 @@ import { report } from '../../src/entry/commands/report.ts';
 import { getFinalResults } from '../../src/judge/results/outcomes.ts';
 import { findSuites, readResults } from '../../src/judge/results/read-results.ts';
 import type { Result } from '../../src/judge/results/results.ts';
+import { listMissedRisks } from '../../src/judge/results/risks.ts';
 import { writeUpgradeRequest } from '../../src/judge/results/upgrade/request-file.ts';
 import { writeResults } from '../../src/judge/results/write-results.ts';
 import { terminalOf } from '../entry/commands/quiet-terminal.ts';
@@ -49,8 +51,10 @@ async function expectAgreement(folder: string): Promise<number> {
   const worst = count('failed') > 0 ? 'failed' : errors > 0 ? 'inconclusive' : 'passed';
 
   expect(status).toBe({ passed: 0, failed: 1, inconclusive: 2 }[worst]);
+  // Each risk is a test case of its own.
+  const risks = listMissedRisks(JSON.parse(read('suite.json')).assessment).length;
   expect(find('junit.xml', /<testsuites (.*)>/)).toContain(
-    `failures="${count('failed')}" errors="${errors}"`,
+    `failures="${count('failed') + risks}" errors="${errors}"`,
   );
   const page = JSON.parse(
     `${inflateRawSync(Buffer.from(find('report.html', /id="data">([^<]*)/), 'base64'))}`,
