@@ -29,7 +29,7 @@ const reference = join(import.meta.dirname, '../../results/reference');
  * The rules were chosen with the runs before this time. Move it whenever you change them after looking at
  * runs.
  */
-const rulesFixedAt = '2026-12-30T00:00';
+const rulesFixedAt = '2026-12-31T00:30';
 /** Otherwise, the setup with 40 runs would take most of the time. */
 const mostCasesPerRun = 6;
 const wantedShare = 0.9;

@@ -1,5 +1,7 @@
 /** The known reasons for which an outage can be longer than in earlier runs, although nothing got worse. */
+
 import { variedByChance } from '../../../base/compatibility/names.ts';
+import { hasEffect } from '../../../model/history/fault-effects.ts';
 import { getValue } from '../../results/measures.ts';
 import type { Metric } from '../../results/metrics.ts';
 import type { Run } from '../../results/run-json.ts';
@@ -19,6 +21,7 @@ export function getNaturalSpreadMs(metric: Metric, sides: Sides): number {
   return (
     (metric.chanceMs ?? 0) +
     allowForLeadership(metric, sides) +
+    allowForSecondWait(metric, sides) +
     // Either a session timeout or the healing ends an outage, but not both.
     Math.max(allowForHeartbeat(metric, sides), allowForHealing(metric, sides))
   );
@@ -44,6 +47,16 @@ function allowForLeadership({ measure }: Metric, { base, head }: Sides): number 
   const spared = base.filter((run) => !hasHitLeader(run) && getValue(run, measure) === 0);
   return 1.5 * Math.max(0, ...spared.map(({ produce }) => produce.longestMs ?? 0));
 }
+
+/** Whether a service waits for a silent broker once or twice depends on what its clients were doing. */
+function allowForSecondWait({ measure, party }: Metric, { base, head }: Sides): number {
+  if (party !== 'service' || !head.some(hasSilencedBroker)) return 0;
+  return Math.min(...base.map((run) => getValue(run, measure) ?? 0));
+}
+
+const hasSilencedBroker = ({ faults, replication }: Run): boolean =>
+  Boolean(replication.leaderChanges) &&
+  faults.some(({ kind, links }) => hasEffect(kind, 'freezes') || links.length > 0);
 
 const hasHitLeader = ({ faults }: Run): boolean => faults.some(({ evidence }) => evidence['partitions led']);
 

@@ -25,6 +25,18 @@ test('two unchanged nights pass in both directions, although experiments damage 
   expect([judge(fresh, shared).outcome, judge(shared, fresh).outcome]).toEqual(['passed', 'passed']);
 });
 
+test('a service may wait for a silent broker twice, but not three times', () => {
+  const [first, third] = [read('teams/shop/unchanged/1'), read('teams/shop/unchanged/3')];
+  expect(judge(first, third).outcome).toBe('passed');
+  const select = ({ results }: Results) =>
+    results.filter(({ experiment }) => experiment === 'broker-is-cut-off');
+  const longer = select(third).map((each) => ({
+    ...each,
+    run: withValue(each.run!, 'pipeline.slowestMs', 29_000),
+  }));
+  expect(judge(only(...select(first)), only(...longer)).outcome).toBe('failed');
+});
+
 test('a doubled session timeout is worse, with both numbers and the setting', () => {
   const runs = read('broker-session-timeout').results.filter(
     ({ experiment }) => experiment === 'kill-leader',
