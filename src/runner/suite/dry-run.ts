@@ -30,6 +30,19 @@ import { listDeclarations, listExpectations } from '../participants/index.ts';
 import { estimateMs } from './estimate.ts';
 import type { Planned } from './plan.ts';
 
+interface Description {
+  preparation: string[];
+  method: string[];
+  checks: string[];
+  notes: string[];
+}
+type Common = Pick<Description, 'preparation' | 'checks'>;
+
+/** A short plan is easier to read if each run is described in full. */
+const mostFullDescriptions = 4;
+const ending =
+  'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:';
+
 /**
  * Describes repetitions once, because they execute the same steps.
  * @throws UsageError if no run could start, like the runs themselves
@@ -41,6 +54,10 @@ export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed
   const repeats = [...byName.values()];
   const refusals = repeats.map(([first]) => findRefusal(first!));
   if (refusals.every((each) => each !== undefined)) throw refusals[0];
+  const descriptions = repeats.map(([first], i) =>
+    refusals[i] ? undefined : describeRun(first!, cluster, seed),
+  );
+  const common = findCommon(descriptions.filter((each) => each !== undefined));
   const parts = repeats.map((runs, i) => {
     const [first] = runs as [Planned];
     const { mode, set } = first;
@@ -49,14 +66,46 @@ export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed
     const times = runs.length === 1 ? '' : `, ${runs.length} times`;
     const steps =
       refusals[i] === undefined
-        ? describeRun(first, cluster, seed)
+        ? listOwnSteps(descriptions[i]!, common)
         : [`cannot start: ${refusals[i].message}`];
-    const about = wrapText(`${experiment.name} ${mode}${times}${at}: ${maskText(experiment.shows)}`, 80);
-    return [...about, '', ...steps.flatMap(wrapStep)].join('\n');
+    return formatSection(`${experiment.name} ${mode}${times}${at}: ${maskText(experiment.shows)}`, steps);
   });
   const count = pluralize(planned.length, 'run');
-  return `${[...describeSetup(planned[0]!, cluster), ...parts].join('\n\n')}\n\n${count}, with the random choices of --seed ${seed}. Nothing was started.\n`;
+  const introduction = [...describeSetup(planned[0]!, cluster), ...describeCommon(common)];
+  return `${[...introduction, ...parts].join('\n\n')}\n\n${count}, with the random choices of --seed ${seed}. Nothing was started.\n`;
 }
+
+function findCommon(descriptions: readonly Description[]): Common {
+  if (descriptions.length <= mostFullDescriptions) return { preparation: [], checks: [] };
+  const intersect = (part: keyof Common): string[] =>
+    descriptions[0]![part].filter((line) => descriptions.every((each) => each[part].includes(line)));
+  return { preparation: intersect('preparation'), checks: intersect('checks') };
+}
+
+function describeCommon({ preparation, checks }: Common): string[] {
+  return [
+    ...(preparation.length === 0
+      ? []
+      : [formatSection('Before its faults, every run has these steps:', preparation)]),
+    ...(checks.length === 0
+      ? []
+      : [formatSection('Every run ends with this step:', [ending, ...checks.map(indent)])]),
+  ];
+}
+
+function listOwnSteps({ preparation, method, checks, notes }: Description, common: Common): string[] {
+  const ownChecks = checks.filter((line) => !common.checks.includes(line));
+  const heading = common.checks.length === 0 ? ending : 'also check:';
+  return [
+    ...preparation.filter((line) => !common.preparation.includes(line)),
+    ...method,
+    ...(ownChecks.length === 0 ? [] : [heading, ...ownChecks.map(indent)]),
+    ...notes,
+  ];
+}
+
+const formatSection = (title: string, steps: readonly string[]): string =>
+  [...wrapText(title, 80), '', ...steps.flatMap(wrapStep)].join('\n');
 
 /** The beginning of a suite's dry run. */
 export function outlineSuite(planned: readonly Planned[], seed: number, parallel = 1): string {
@@ -77,9 +126,7 @@ function describeSetup({ topics = [] }: Planned, { setup }: WantedCluster): stri
       return `topic ${describeUserTopic(topic)}${others}`;
     }),
   ];
-  return [
-    ['Every test cluster gets these broker settings and topics:', '', ...lines.flatMap(wrapStep)].join('\n'),
-  ];
+  return [formatSection('Every test cluster gets these broker settings and topics:', lines)];
 }
 
 export function describeObjectives(objectives: Objectives | undefined, topics?: Planned['topics']): string[] {
@@ -127,7 +174,7 @@ function describeRun(
   planned: Planned,
   { kafkaVersion, running, setup }: WantedCluster,
   seed: number,
-): string[] {
+): Description {
   const { mode } = planned;
   const experiment = maskData(changeFaults(planned.experiment, planned.settings));
   const topology = running?.topology ?? createTopology(mode, planned.sizes);
@@ -137,20 +184,22 @@ function describeRun(
   const settings = formatSettings(maskData(planned).settings).filter((each) => !ofSetup.includes(each));
   const { topic, workload, steadyMs, method } = experiment;
   const probed = countProbedPartitions(topic.partitions);
-  return [
+  const preparation = [
     `${running === undefined ? 'boot' : 'attach to'} ${describeTopology(topology)}, Kafka ${kafkaVersion}`,
     ...(settings.length === 0 ? [] : [`with ${settings.join(', ')}`]),
     ...listDeclarations(experiment).flatMap(({ describe }) => describe()),
     ...describeClientSettings(experiment, planned.settings),
     `probe ${probed === topic.partitions ? '' : `${probed} of `}${pluralize(topic.partitions, 'partition')} every ${workload.intervalMs ?? firstIntervalMs(probed)} ms, for ${steadyMs / 1000} s`,
-    ...expandMethod(method, seed).flatMap((step) => describeStep(step, topology).split('\n')),
-    'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:',
-    ...listExpectations(experiment)
-      .filter((each) => isExpected(each, { mode, kafkaVersion }))
-      .map((each) => `  ${each.name} (${describeBound(each)})${describeObstacle(each, experiment)}`),
-    ...describeObjectives(planned.objectives, planned.topics).map(indent),
-    ...[describeUnchecked(planned, kafkaVersion) ?? []].flat(),
   ];
+  const expectations = listExpectations(experiment)
+    .filter((each) => isExpected(each, { mode, kafkaVersion }))
+    .map((each) => `${each.name} (${describeBound(each)})${describeObstacle(each, experiment)}`);
+  return {
+    preparation,
+    method: expandMethod(method, seed).flatMap((step) => describeStep(step, topology).split('\n')),
+    checks: [...expectations, ...describeObjectives(planned.objectives, planned.topics)],
+    notes: [describeUnchecked(planned, kafkaVersion) ?? []].flat(),
+  };
 }
 
 /** "admin.longestMs ≤ 10.0 s". */

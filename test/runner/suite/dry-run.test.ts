@@ -33,6 +33,25 @@ test('lists the expectations with their bounds and units', () => {
 `);
 });
 
+test('a long plan says once what all runs share, and keeps each difference with its run', () => {
+  const own = {
+    steadyMs: 7_000,
+    expectations: [{ name: 'quick', measure: 'produce.longestMs', atMost: 900 }],
+  };
+  const experiments = ['a', 'b', 'c', 'd', 'e'].map((name) =>
+    checkExperiment(
+      { name, shows: 'Nothing.', method: [], expectations: [], ...(name === 'e' && own) },
+      'here',
+    ),
+  );
+  const [common, ...runs] = dryRun(plan(experiments, cluster), cluster, 1).split(/^\w kraft: /m);
+  expect(common).toMatch(/boot .*safety\.lost = 0/s);
+  expect(common).not.toMatch(/probe|quick/);
+  expect(runs.join()).not.toMatch(/boot |safety\.lost/);
+  expect(runs[0]).not.toContain('check');
+  expect(runs[4]).toMatch(/for 7 s\s+also check:\s+quick/);
+});
+
 test('names the settings that clients get from a file', () => {
   const workload = {
     applications: [{ client: 'kafkajs', acks: '1' as const }],
