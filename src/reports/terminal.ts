@@ -162,7 +162,7 @@ export function describeEvent(event: Event): string {
     case 'fault-healed':
       return `${event.fault} healed`;
     case 'healed':
-      return 'the cluster is healthy again';
+      return 'the cluster is healthy';
     case 'action':
       return describeAction(event);
     case 'inventory':
