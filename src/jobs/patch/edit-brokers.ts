@@ -4,7 +4,7 @@ import { shortenPath } from '../../base/shorten-path.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
 import type { BrokerConfigFile } from '../../kafka/setup/read-setup.ts';
 import { findMode } from '../../kafka/setup/read-setup.ts';
-import { listIgnoredByStrimzi } from '../../kafka/setup/strimzi/ignored-settings.ts';
+import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { getChangeKey } from '../../reports/objectives/setting-lines.ts';
 import type { SettingChange } from '../../reports/timeouts/remedy.ts';
 import { getNames } from '../risks/rule.ts';
@@ -36,7 +36,7 @@ export function editBrokers(file: BrokerConfigFile, changes: readonly SettingCha
 }
 
 function explainLimits(file: BrokerConfigFile, changes: readonly SettingChange[]): string | undefined {
-  const ignored = listIgnoredByStrimzi(file.cluster, getNames(changes));
+  const ignored = listPossiblyIgnored(file.cluster, getNames(changes));
   if (ignored.length > 0)
     return `Strimzi ignores ${ignored.join(' and ')} before version 0.48. With an older operator, use "advice-for: clients" instead of this patch.`;
   const ofControllers = new Set(getNames(changes.filter(({ target }) => target === 'controller')));

@@ -12,7 +12,7 @@ import type { Assessment } from '../../judge/results/risks.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
-import { listIgnoredByStrimzi } from '../../kafka/setup/strimzi/ignored-settings.ts';
+import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
 import { inspectBasis } from './basis.ts';
 import { listRealTopics } from './real-topics.ts';
@@ -95,7 +95,7 @@ export function assessRisks(
 }
 
 function listOperatorGaps({ brokerConfig }: SetupFiles): Gap[] {
-  const names = listIgnoredByStrimzi(brokerConfig?.cluster, Object.keys(brokerConfig?.settings ?? {}));
+  const names = listPossiblyIgnored(brokerConfig?.cluster, Object.keys(brokerConfig?.settings ?? {}));
   const subject = `whether production uses your ${names.join(' and ')}`;
   return names.length === 0 ? [] : [{ subject, reason: 'Strimzi ignores such settings before version 0.48' }];
 }

@@ -49,7 +49,6 @@ const shop = [
     config: {
       'min.insync.replicas': 2,
       'auto.create.topics.enable': false,
-      'broker.session.timeout.ms': 6000,
       'controller.quorum.request.timeout.ms': 1,
     },
   }),
@@ -70,7 +69,6 @@ describe('a Kafka resource', () => {
     expect(kept).toEqual({
       'min.insync.replicas': '2',
       'auto.create.topics.enable': 'false',
-      'broker.session.timeout.ms': '6000',
     });
     expect(security).toBe('SASL_SSL:SCRAM-SHA-512');
     expect(replaced).toContain('authorizer.class.name');
@@ -81,6 +79,17 @@ describe('a Kafka resource', () => {
       brokers: 5,
       ignored: ['controller.quorum.request.timeout.ms'],
     });
+  });
+
+  test.each([
+    ['3.9.2', undefined],
+    ['4.0.0', '6000'],
+    [undefined, '6000'],
+  ])('keeps the broker session unless every operator for Kafka %s ignores it', (version, kept) => {
+    const name = 'broker.session.timeout.ms';
+    const { settings, cluster } = parseBrokerFile(manifests(kafka({ version, config: { [name]: 6000 } })));
+    expect(settings[name]).toBe(kept);
+    expect(cluster!.ignored).toEqual(kept ? [] : [name]);
   });
 
   test.each([

@@ -15,7 +15,8 @@ expect: exactly-once
 patience: 50s
 
 # A transaction can wait for the same silent broker as a leader, and again as a coordinator.
-max-outage: 40s
+# With Kafka 3, Strimzi does not let the team shorten the broker session.
+max-outage: 45s
 # Twice the limit that init writes, because a transaction also waits for its coordinators to move.
 max-planned-outage: 10s
 longest-pause: 2s

@@ -21,8 +21,6 @@ spec:
       offsets.topic.replication.factor: 3
       transaction.state.log.replication.factor: 3
       transaction.state.log.min.isr: 2
-      broker.session.timeout.ms: 4500
-      broker.heartbeat.interval.ms: 500
       controller.quorum.fetch.timeout.ms: 3000
       replica.lag.time.max.ms: 7000
       # A transaction coordinator waits this long for a silent broker before it sends the commit marker to the new leader.

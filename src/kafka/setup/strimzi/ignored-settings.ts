@@ -1,18 +1,40 @@
-/** Settings that the test cluster uses, although the team's operator may drop them. */
-import { compareVersions } from '../../../model/cluster/mode.ts';
-import type { StrimziCluster } from './kafka.ts';
+/**
+ * The keys of `spec.kafka.config` that the operator does not give to the brokers. A resource does not name
+ * the version of its operator, but Strimzi 0.48 added Kafka 4.1 and dropped Kafka 3.
+ */
+import { compareVersions, type StandingMode } from '../../../model/cluster/mode.ts';
 
+interface Cluster {
+  version?: string | undefined;
+  mode?: StandingMode | undefined;
+}
+
+/** The operator manages these settings itself: see KafkaClusterSpec in Strimzi's API reference. */
+const forbidden =
+  /^(listeners|host\.name|port|inter\.broker\.listener\.name|log\.dir|super\.user|node\.id|process\.roles|metadata\.log\.dir|zookeeper\.(connect$|set\.acl|ssl)|(advertised|broker|listener|sasl|ssl|security|password|authorizer|controller)\.)/;
+const exceptions = new Set([
+  'controller.socket.timeout.ms',
+  ...['controller.quorum.election.backoff.max.ms', 'controller.quorum.election.timeout.ms'],
+  ...['controller.quorum.fetch.timeout.ms', 'sasl.server.max.receive.size'],
+  ...['ssl.cipher.suites', 'ssl.protocol', 'ssl.enabled.protocols', 'ssl.secure.random.implementation'],
+]);
+/** Limits of a single listener, which newer operators allow. */
+const listenerLimit = /^listener\.name\..*connection/;
 const allowedSince048 = ['broker.session.timeout.ms', 'broker.heartbeat.interval.ms'];
 
-/** A resource does not name the version of its operator, but Kafka 4.1 needs at least Strimzi 0.48. */
-export function listIgnoredByStrimzi(
-  cluster: StrimziCluster | undefined,
-  names: readonly string[],
-): string[] {
+const isBeforeKafka4 = (version: string | undefined): boolean =>
+  version !== undefined && compareVersions(version, '4.0.0') < 0;
+
+export function isIgnoredByStrimzi(name: string, kafkaVersion: string | undefined): boolean {
+  if (allowedSince048.includes(name)) return isBeforeKafka4(kafkaVersion);
+  return forbidden.test(name) && !exceptions.has(name) && !listenerLimit.test(name);
+}
+
+/** Operators before and after 0.48 run Kafka 4.0, and a resource need not name a Kafka version at all. */
+export function listPossiblyIgnored(cluster: Cluster | undefined, names: readonly string[]): string[] {
   if (cluster === undefined || (cluster.version && compareVersions(cluster.version, '4.1.0') >= 0)) return [];
   return allowedSince048.filter((name) => names.includes(name));
 }
 
-/** Strimzi 0.48 no longer runs Kafka 3, so the operator is certainly older. */
-export const hasFixedBrokerSession = (cluster: StrimziCluster | undefined): boolean =>
-  cluster?.version !== undefined && cluster.mode !== 'zk' && compareVersions(cluster.version, '4.0.0') < 0;
+export const hasFixedBrokerSession = (cluster: Cluster | undefined): boolean =>
+  cluster?.mode !== 'zk' && isBeforeKafka4(cluster?.version);

@@ -1,9 +1,11 @@
 /** Translates Strimzi's Kafka resource into the settings that the operator gives to the brokers. */
+
 import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
 import type { YamlDocument } from '../../../base/text/parse-yaml.ts';
 import type { StandingMode } from '../../../model/cluster/mode.ts';
 import type { BrokerSettings } from '../broker-properties.ts';
+import { isIgnoredByStrimzi } from './ignored-settings.ts';
 import {
   clusterLabel,
   configSchema,
@@ -92,18 +94,6 @@ const poolSchema = z.object({
   }),
 });
 
-/** The operator manages these settings itself: see KafkaClusterSpec in Strimzi's API reference. */
-const forbidden =
-  /^(listeners|host\.name|port|inter\.broker\.listener\.name|log\.dir|super\.user|node\.id|process\.roles|metadata\.log\.dir|zookeeper\.(connect$|set\.acl|ssl)|(advertised|broker|listener|sasl|ssl|security|password|authorizer|controller)\.)/;
-const exceptions = new Set([
-  ...['broker.session.timeout.ms', 'broker.heartbeat.interval.ms', 'controller.socket.timeout.ms'],
-  ...['controller.quorum.election.backoff.max.ms', 'controller.quorum.election.timeout.ms'],
-  ...['controller.quorum.fetch.timeout.ms', 'sasl.server.max.receive.size'],
-  ...['ssl.cipher.suites', 'ssl.protocol', 'ssl.enabled.protocols', 'ssl.secure.random.implementation'],
-]);
-/** Limits of a single listener, which newer operators allow. */
-const listenerLimit = /^listener\.name\..*connection/;
-
 /**
  * @returns undefined if the documents have no Kafka resource
  * @throws UsageError if they have several, or the resource is not valid
@@ -120,15 +110,13 @@ export function readStrimziKafka(
   if (all[0] === undefined) return undefined;
   const { metadata, spec, status } = all[0];
   const { listeners, authorization, tieredStorage, config = {} } = spec.kafka;
-  const ignored = Object.keys(config).filter(
-    (key) => forbidden.test(key) && !exceptions.has(key) && !listenerLimit.test(key),
-  );
+  const version = status?.kafkaVersion ?? spec.kafka.version;
+  const ignored = Object.keys(config).filter((name) => isIgnoredByStrimzi(name, version));
   const pools = findResources(documents, 'KafkaNodePool')
     .map((resource) => parseResource(poolSchema, resource))
     .filter((pool) => (pool.metadata.labels?.[clusterLabel] ?? metadata.name) === metadata.name)
     .map(toNodePool);
   const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
-  const version = status?.kafkaVersion ?? spec.kafka.version;
   const allPools = [
     ...(pools.length > 0 ? pools : toImplicitPool('kafka', 'broker', spec.kafka)),
     ...(hasZooKeeper ? toImplicitPool('zookeeper', 'controller', spec.zookeeper!) : []),
