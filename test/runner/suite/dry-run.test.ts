@@ -34,13 +34,14 @@ test('lists the expectations with their bounds and units', () => {
 });
 
 test('a long plan says once what all runs share, and keeps each difference with its run', () => {
+  const safe = { name: 'nothing is lost', measure: 'safety.lost', equals: 0 };
   const own = {
     steadyMs: 7_000,
-    expectations: [{ name: 'quick', measure: 'produce.longestMs', atMost: 900 }],
+    expectations: [safe, { name: 'quick', measure: 'produce.longestMs', atMost: 900 }],
   };
   const experiments = ['a', 'b', 'c', 'd', 'e'].map((name) =>
     checkExperiment(
-      { name, shows: 'Nothing.', method: [], expectations: [], ...(name === 'e' && own) },
+      { name, shows: 'Nothing.', method: [], expectations: [safe], ...(name === 'e' && own) },
       'here',
     ),
   );
