@@ -12,8 +12,8 @@ export default defineExperiment({
   ],
   prediction: 'broker-death',
   expectations: [
-    // In KRaft, the outage ends when the broker registers again (2.9 s), because the new registration ends
-    // its old leadership. No session has to expire.
+    // In KRaft, the outage can end before the old session expires. The new process reports an unknown log
+    // directory, so the controller treats its replicas as offline ("offline-dir-assignment" in its log).
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 1_000 },
     {
       name: 'the outage is no longer than predicted',

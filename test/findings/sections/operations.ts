@@ -45,7 +45,7 @@ export const operationTraces: Traces = {
     const zookeeper = select('replacements', 'zookeeper-replaced');
     return {
       figures: [
-        figure`writes were unavailable for ${range(kraft, writes)}`,
+        figure`Writes were unavailable for ${range(kraft, writes)}`,
         figure`the outage lasted ${range(zk, writes)}`,
         figure`${method(kraft, zk)}`,
         figure`Admin requests were unavailable for ${range(restored, admin)}, and writes for at most ${longest(restored, writes)}`,
