@@ -85,6 +85,8 @@ export interface Fault<
   reconfiguresBrokers?(parameters: z.output<Parameters>): boolean;
   /** The parameters that an experiment can set. Each has a description with its unit. */
   parameters: Parameters;
+  /** For a dry run, if a list of the parameters would be hard to read. */
+  describe?(parameters: z.output<Parameters>): string;
   /** Returns the reason why a topology does not support the fault, or undefined if it does. */
   validateTopology?(topology: Topology): string | undefined;
   /**

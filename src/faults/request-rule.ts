@@ -1,6 +1,8 @@
 /** The parameters of the fault `request`, and the rule that a proxy makes of them. */
+
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
+import { joinWithAnd } from '../base/text/words.ts';
 import { fetchMetadata } from '../kafka/requests/request.ts';
 import { encodeMetadata } from '../kafka/requests/stored-metadata.ts';
 import {
@@ -103,6 +105,31 @@ function findContradiction({ api, do: action, ...others }: RequestParameters): s
     return "do: 'old-answer' works only for Metadata requests";
   if (action !== 'error' || apis.every((each) => refusableApis.includes(each))) return undefined;
   return `do: 'error' works only for these requests: ${refusableApis.join(', ')}`;
+}
+
+const verbs: Record<RequestRule['do'], string> = {
+  'lose-request': 'drop',
+  'lose-answer': 'drop the responses to',
+  'delay-request': 'delay',
+  'delay-answer': 'delay the responses to',
+  'repeat-request': 'duplicate',
+  error: 'reject',
+  'old-answer': 'send outdated responses to',
+};
+
+/** "drop Produce requests of the service (connection hangs)". It omits how the effect is proven. */
+export function describeRule({
+  api,
+  do: action,
+  client,
+  mayMiss,
+  waits,
+  ...others
+}: RequestParameters): string {
+  const sender = client === undefined ? '' : ` of ${client === 'pipeline' ? 'the service' : client}`;
+  const details = Object.entries(others).map(([name, value]) => `${name} ${value}`);
+  const rule = `${verbs[action]} ${joinWithAnd([api].flat())} requests${sender}`;
+  return details.length === 0 ? rule : `${rule} (${details.join(', ')})`;
 }
 
 /** Whether the parameter `client` can only mean clients that kafka-chaos starts. */

@@ -8,7 +8,7 @@ import { nameApi, type RequestReport } from '../model/cluster/requests.ts';
 import { isService } from '../model/cluster/topology.ts';
 import { applyDamage, type Facts } from './damage.ts';
 import { defineFault, NoEffectError } from './fault.ts';
-import { createRule, isClientOfRun, requestParameters } from './request-rule.ts';
+import { createRule, describeRule, isClientOfRun, requestParameters } from './request-rule.ts';
 
 /** Consumers commit only every five seconds, and clients pause after errors. */
 const hitWithinMs = 30_000;
@@ -19,6 +19,7 @@ const fault = defineFault({
   target: 'links',
   needs: ['requests'],
   parameters: requestParameters,
+  describe: describeRule,
   sparesApplication: ({ client }) => isClientOfRun(client),
   async inject(context, allLinks, parameters) {
     const { cluster, signal, onDamage } = context;

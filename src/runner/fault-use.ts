@@ -110,12 +110,16 @@ export function validateUse(use: CheckedUse, topology: Topology, partitions: num
 
 /** "kill: the leader of partition 0 (among broker-1, broker-2, …)". */
 export function describeUse(use: CheckedUse, topology: Topology): string {
+  const fault = findFault(use.fault).describe?.(use.with) ?? nameWithParameters(use);
+  const target = findTargetKind(use)?.describe(use.target, topology);
+  return target === undefined ? fault : `${fault}: ${target}`;
+}
+
+function nameWithParameters(use: CheckedUse): string {
   const parameters = Object.entries(use.with).map(([name, value]) =>
     typeof value === 'object' ? `${name} ${JSON.stringify(value)}` : `${name} ${value}`,
   );
-  const fault = `${use.fault}${parameters.length === 0 ? '' : ` (${parameters.join(', ')})`}`;
-  const target = findTargetKind(use)?.describe(use.target, topology);
-  return target === undefined ? fault : `${fault}: ${target}`;
+  return parameters.length === 0 ? use.fault : `${use.fault} (${parameters.join(', ')})`;
 }
 
 /** undefined for faults of the whole cluster, which need no target. */

@@ -23,6 +23,8 @@ export function pluralize(number: number, noun: string): string {
   return `${formatCount(number)} ${noun}${number === 1 ? '' : 's'}`;
 }
 
+export const joinWithAnd = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
+
 export function formatKnown<T>(value: T | null, format: (value: T) => string, unknown = 'unknown'): string {
   return value === null ? unknown : format(value);
 }

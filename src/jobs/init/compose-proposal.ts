@@ -52,7 +52,7 @@ export function proposeLines(file: string, model: ComposeModel): ComposeProposal
   ];
   return {
     text: lines.map((line) => `# ${line}`).join('\n'),
-    note: `The test cluster can replace ${brokers.join(', ')} in ${file}. To test ${worker[0]}, enable the proposed lines in the project file, and put in your own input, record and output.`,
+    note: `The test cluster can replace ${brokers.join(', ')} in ${file}. To test ${worker[0]}, enable the proposed lines in the project file, and put in your own input, record and ${store ? 'output-command' : 'output'}.`,
   };
 }
 

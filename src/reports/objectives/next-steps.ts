@@ -1,6 +1,7 @@
 /** What a team does with the list of causes. */
 
 import { programName } from '../../base/program-name.ts';
+import { joinWithAnd } from '../../base/text/words.ts';
 import type { PatchedFile } from '../../judge/results/patch.ts';
 import { patchName } from '../../judge/results/patch.ts';
 import type { AnswerCause } from './causes.ts';
@@ -33,7 +34,5 @@ export function listNextSteps(
     `After your changes: ${programName} run --last-failed`,
   ].filter((line) => typeof line === 'string');
 }
-
-const joinWithAnd = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
 const listPaths = (files: readonly PatchedFile[]): string => joinWithAnd(files.map(({ path }) => path));

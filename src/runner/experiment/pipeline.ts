@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import type { Say } from '../../base/say.ts';
+import { joinWithAnd } from '../../base/text/words.ts';
 import { findEndpoint } from '../../features/pipeline/endpoint.ts';
 import { guarantees } from '../../features/pipeline/events.ts';
 import { findPipeline, pipelineNames } from '../../features/pipeline/run/built-in/index.ts';
@@ -184,7 +185,7 @@ export function describePipelineLoad(pipeline: Pipeline): string {
     endpoint === undefined
       ? `write ${rate} records per second to ${[input].flat().join(', ')}`
       : `send ${rate} ${endpoint.method} requests per second to ${endpoint.url}`;
-  const outlets = listOutlets(pipeline).join(', ') || 'its output topic';
+  const outlets = joinWithAnd(listOutlets(pipeline)) || 'its output topic';
   const query = outputCommand === undefined ? '' : ` (${outputCommand})`;
   const orDead =
     deadLetters === undefined ? '' : `, or as a dead letter in ${[deadLetters].flat().join(', ')}`;
