@@ -6,6 +6,7 @@ import { compareFolders } from '../../src/judge/analysis/compare/compare.ts';
 import { readResults } from '../../src/judge/results/read-results.ts';
 import { listImprovements } from '../../src/reports/compare/worsened.ts';
 import { answerObjectives } from '../../src/reports/objectives/answer.ts';
+import { progress } from '../../src/reports/suite/progress.ts';
 import { reference } from '../findings/stored-runs.ts';
 
 const read = (team: string, night = 'red') => readResults(join(reference, 'teams', team, night));
@@ -17,7 +18,7 @@ test('a topic that stops the service is the cause, and hides no timeout', () => 
   expect(aborted).toMatch(/3 inputs of an aborted transaction.*isolation\.level=read_committed$/s);
   expect(topic).toMatch(/writes to ledger-entries fail.*stopped your service for up to 145 s/s);
   expect(timeout).toMatch(/once your topics are fixed.*request\.timeout\.ms=\d+/s);
-  expect(notes).toContain('The patch is not enough for 2. Make the remaining changes by hand.');
+  expect(notes).toContain('The patch is not enough for cause 2. Make the remaining changes by hand.');
 });
 
 test('such a topic is also named if no listed risk names it', () => {
@@ -51,4 +52,28 @@ test('a fix that repairs every experiment is named once', () => {
   expect(lines.filter((line) => line.includes('aborted'))).toEqual([
     'Better: each of 13 experiments: aborted inputs in the output: 0 instead of 3',
   ]);
+});
+
+test('a red night says that the service lost nothing only if that is true, and names allowed duplicates', () => {
+  const night = read('shop');
+  expect(answerObjectives(night)!.notes.join()).not.toContain('lost none');
+  const results = night.results.filter(({ experiment }) =>
+    /^(broker-hangs|service-dies-before-commit)$/.test(experiment),
+  );
+  expect(answerObjectives({ ...night, results })!.notes.slice(0, 2)).toMatchInlineSnapshot(`
+    [
+      "Your service lost none of its 4,338 inputs.",
+      "Your service duplicated 146 inputs in service-dies-before-commit, which its guarantee allows.",
+    ]
+  `);
+});
+
+test('the progress of a night has the figures of its table', () => {
+  const night = read('shop', 'green');
+  const { index, outages } = answerObjectives(night)!.rows[0]!;
+  const [kafka, clients, service] = outages;
+  const result = night.results.find((each) => each.index === index)!;
+  expect(progress(result, [result], { planned: 2, parallel: 1 })).toContain(
+    `longest outage: Kafka ${kafka}, your clients ${clients}, your service ${service}`,
+  );
 });

@@ -49,6 +49,7 @@ export function proposeLines(file: string, model: ComposeModel): ComposeProposal
     `input: ${api ? `http://${api[0]}:${api[1].ports![0]!.target}/orders` : 'orders'}`,
     `record: '{"id":"{id}"}'`,
     ...(store ? [`store: ${store[0]}`, `output-command: ${proposeQuery(store[1])}`] : ['output: invoices']),
+    'expect: at-least-once',
   ];
   return {
     text: lines.map((line) => `# ${line}`).join('\n'),

@@ -42,7 +42,7 @@ function explainLimits(file: BrokerConfigFile, changes: readonly SettingChange[]
   const ofControllers = new Set(getNames(changes.filter(({ target }) => target === 'controller')));
   if (file.cluster !== undefined || findMode(file) === 'kraft-combined' || ofControllers.size === 0)
     return undefined;
-  return `Only the test controllers read ${shortenPath(file.path)}. In production, also set ${[...ofControllers].join(' and ')} in the controllers' own file.`;
+  return `In the test, the controllers read ${shortenPath(file.path)} too. In production, also set ${[...ofControllers].join(' and ')} in the controllers' own file.`;
 }
 
 const toVariables = (values: Values, prefix: string): Values =>

@@ -26,6 +26,7 @@ import { describeToleratedDamage, listUnchecked } from './caveats.ts';
 import { partyNames } from './misses.ts';
 import { listNextSteps } from './next-steps.ts';
 import { findPartyOutage, type PartyOutage } from './party-outage.ts';
+import { describeServiceRecords } from './service-records.ts';
 
 export interface ObjectivesAnswer {
   outcome: AnyOutcome;
@@ -100,6 +101,7 @@ export function answerObjectives({
     parties: parties.map((party) => partyNames[party]),
     rows,
     notes: [
+      ...describeServiceRecords(runs),
       // The computed risks name the accepted topics already.
       ...(assessment?.risks.some(({ accepted }) => accepted) ? [] : describeAcceptedTopics(runs)),
       ...Array.from(

@@ -23,7 +23,7 @@ export function listNextSteps(
       `${patchName} makes the changes in ${listPaths(patched)}. Apply it with "git apply".`,
     patched.length > 0 &&
       others.length > 0 &&
-      `The patch is not enough for ${joinWithAnd(others)}. Make the remaining changes by hand.`,
+      `The patch is not enough for ${others.length === 1 ? 'cause' : 'causes'} ${joinWithAnd(others)}. Make the remaining changes by hand.`,
     copies.length > 0 &&
       `Editing ${listPaths(copies)} changes only the test cluster. Production must change too.`,
     ...patched.map(({ caution }) => caution),

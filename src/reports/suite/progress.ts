@@ -1,12 +1,16 @@
 /** How far a suite is, as a line after each of its runs. */
 
 import { formatLongDuration } from '../../base/text/words.ts';
+import type { Party } from '../../features/feature.ts';
 import { describeWaiting } from '../../features/pipeline/statements.ts';
 import { hasLeftCluster } from '../../judge/results/features.ts';
 import { getFinalResults, nameVariant, shortenSettings } from '../../judge/results/outcomes.ts';
 import { explainOutcome } from '../../judge/results/reasons.ts';
 import type { Result } from '../../judge/results/results.ts';
+import type { Run } from '../../judge/results/run-json.ts';
 import { formatOutage } from '../../model/history/measures/outages.ts';
+import { partyNames } from '../objectives/misses.ts';
+import { findPartyOutage } from '../objectives/party-outage.ts';
 
 /**
  * "12 of 108: bandwidth-starved zk 3.9.2 passed, writes unavailable 10.1 s; about 75 min left".
@@ -19,9 +23,7 @@ export function progress(
   { planned, parallel }: { planned: number; parallel: number },
 ): string {
   const { experiment, outcome, run } = newest;
-  const outage =
-    run?.produce.longestMs && !hasLeftCluster(run) ? `, writes unavailable ${formatOutage(run.produce)}` : '';
-  const silence = run?.pipeline?.silenceMs ? `, ${describeWaiting(run.pipeline)}` : '';
+  const outages = run === undefined ? '' : describeOutages(run);
   // A run that ended with an error has printed it, or its summary will. So will the table of objectives.
   const isExplained =
     run === undefined ? newest.tookMs > 0 : run.objectives !== undefined && outcome === 'failed';
@@ -34,5 +36,20 @@ export function progress(
       ? `; about ${leftMs < 100_000 ? '1 min' : formatLongDuration(leftMs)} left`
       : '';
   const variant = nameVariant({ ...newest, set: shortenSettings(newest.set) });
-  return `${done} of ${planned}: ${experiment} ${variant} ${outcome}${outage}${silence}${reason === '' ? '' : ` (${reason})`}${left}`;
+  return `${done} of ${planned}: ${experiment} ${variant} ${outcome}${outages}${reason === '' ? '' : ` (${reason})`}${left}`;
+}
+
+function describeOutages(run: Run): string {
+  if (run.objectives !== undefined && !run.objectives.isComparison) return describeJudgedOutages(run);
+  const outage =
+    run.produce.longestMs && !hasLeftCluster(run) ? `, writes unavailable ${formatOutage(run.produce)}` : '';
+  return run.pipeline?.silenceMs ? `${outage}, ${describeWaiting(run.pipeline)}` : outage;
+}
+
+/** The same figures as in the table that follows the runs. */
+function describeJudgedOutages(run: Run): string {
+  const outages = (Object.keys(partyNames) as Party[])
+    .flatMap((party) => findPartyOutage([run], party) ?? [])
+    .map(({ party, text }) => `${partyNames[party]} ${text}`);
+  return outages.length === 0 ? '' : `, longest outage: ${outages.join(', ')}`;
 }

@@ -1,0 +1,23 @@
+/** What became of the service's inputs, where neither the headline nor a cause says it. */
+import { formatCount, pluralize, shortenList } from '../../base/text/words.ts';
+import type { Run } from '../../judge/results/run-json.ts';
+
+export function describeServiceRecords(runs: readonly Run[]): string[] {
+  const measured = runs.flatMap(({ experiment, pipeline }) => (pipeline ? { experiment, ...pipeline } : []));
+  const isIntact = measured.every(
+    ({ violations, lost, lostByKafka }) => violations === 0 && lost === 0 && lostByKafka === 0,
+  );
+  if (measured.length === 0 || !isIntact) return [];
+  const total = (field: 'inputs' | 'duplicated'): number =>
+    measured.reduce((sum, each) => sum + (each[field] ?? 0), 0);
+  const duplicating = new Set(
+    measured.flatMap(({ experiment, duplicated }) => (duplicated ? experiment : [])),
+  );
+  // The headline of a green night says that nothing was lost.
+  const isRed = runs.some(({ outcome }) => outcome === 'failed');
+  return [
+    isRed && `Your service lost none of its ${formatCount(total('inputs'))} inputs.`,
+    duplicating.size > 0 &&
+      `Your service duplicated ${pluralize(total('duplicated'), 'input')} in ${shortenList([...duplicating].join(', '), 3)}, which its guarantee allows.`,
+  ].filter((line) => line !== false);
+}
