@@ -2,7 +2,6 @@
 
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import { joinWithAnd } from '../base/text/words.ts';
 import { fetchMetadata } from '../kafka/requests/request.ts';
 import { encodeMetadata } from '../kafka/requests/stored-metadata.ts';
 import {
@@ -128,7 +127,7 @@ export function describeRule({
 }: RequestParameters): string {
   const sender = client === undefined ? '' : ` of ${client === 'pipeline' ? 'the service' : client}`;
   const details = Object.entries(others).map(([name, value]) => `${name} ${value}`);
-  const rule = `${verbs[action]} ${joinWithAnd([api].flat())} requests${sender}`;
+  const rule = `${verbs[action]} ${[api].flat().join(' and ')} requests${sender}`;
   return details.length === 0 ? rule : `${rule} (${details.join(', ')})`;
 }
 

@@ -4,8 +4,9 @@ import type { Run } from '../../judge/results/run-json.ts';
 
 export function describeServiceRecords(runs: readonly Run[]): string[] {
   const measured = runs.flatMap(({ experiment, pipeline }) => (pipeline ? { experiment, ...pipeline } : []));
+  // With a check of the user's own, there is a list of problems, and single inputs are not followed.
   const isIntact = measured.every(
-    ({ violations, lost, lostByKafka }) => violations === 0 && lost === 0 && lostByKafka === 0,
+    ({ violations, lostByKafka, problems }) => violations === 0 && lostByKafka === 0 && problems === null,
   );
   if (measured.length === 0 || !isIntact) return [];
   const total = (field: 'inputs' | 'duplicated'): number =>
