@@ -48,6 +48,7 @@ export const operationTraces: Traces = {
         figure`Writes were unavailable for ${range(kraft, writes)}`,
         figure`the outage lasted ${range(zk, writes)}`,
         figure`${method(kraft, zk)}`,
+        figure`the outage in KRaft was ${longest(select('night', 'wiped-broker-returns', { mode: 'kraft' }), writes)}`,
         figure`Admin requests were unavailable for ${range(restored, admin)}, and writes for at most ${longest(restored, writes)}`,
         figure`${method(restored)}`,
         figure`| a controller in a dynamic quorum | ${median(dynamic, writes)} | ${median(dynamic, admin)} |`,
