@@ -23,16 +23,15 @@ afterEach(() => cluster.reset());
 afterAll(() => cluster[Symbol.asyncDispose]());
 
 let started = 0;
+function startService(words: string[]) {
+  const name = `service-${++started}`;
+  const start = `exec ${words.map((word) => `'${word}'`).join(' ')}`;
+  const options = { start, rate: 20, abortedInput: false, patienceMs: 40_000 };
+  return cluster.pipeline({ input: `${name}-in`, output: `${name}-out`, ...options });
+}
+
 /** Starts the service with the mistake, and the corrected service. */
-const startBoth = (...commands: [string[], string[]]) =>
-  Promise.all(
-    commands.map((words) => {
-      const name = `service-${++started}`;
-      const start = `exec ${words.map((word) => `'${word}'`).join(' ')}`;
-      const options = { start, rate: 20, abortedInput: false, patienceMs: 40_000 };
-      return cluster.pipeline({ input: `${name}-in`, output: `${name}-out`, ...options });
-    }),
-  );
+const startBoth = (...commands: [string[], string[]]) => Promise.all(commands.map(startService));
 
 async function judge(services: Awaited<ReturnType<typeof startBoth>>) {
   await cluster.heal();
@@ -64,7 +63,9 @@ test('a slow handler, in Java', async () => {
 });
 
 test('no commit on shutdown, in TypeScript', async () => {
-  const services = await startBoth(inNode('10000'), inNode('10000', 'commit-on-shutdown'));
+  const corrected = await startService(inNode('10000', 'commit-on-shutdown'));
+  // The cause must also be found if the fault follows the start at once.
+  const services = [await startService(inNode('10000')), corrected];
   await Promise.all(services.map((each) => each.inject('stop-app')));
   expect(await judge(services)).toMatchObject([
     { causes: ['no-commit-on-shutdown'] },

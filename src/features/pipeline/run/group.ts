@@ -37,13 +37,16 @@ export async function expectGroups(admin: Admin): Promise<NewGroups> {
   };
 }
 
-/** Polls the coordinator of the group until the result is disposed. */
-export function observeGroup(
+/**
+ * Polls the coordinator of the group until the result is disposed. It returns after the first poll, because a
+ * fault can only be explained with the state of the group before it.
+ */
+export async function observeGroup(
   { connections }: Admin,
   group: string,
   input: readonly string[],
   emit: Emit,
-): AsyncDisposable {
+): Promise<AsyncDisposable> {
   const stop = new AbortController();
   const committed = new Map<string, number>();
   let previous: GroupMembers | undefined;
@@ -65,12 +68,14 @@ export function observeGroup(
       }
     });
   };
+  // A fault can take the coordinator away.
+  const forgetCoordinator = () => {
+    server = undefined;
+  };
+  await poll().catch(forgetCoordinator);
   const observing = (async () => {
     while (!stop.signal.aborted) {
-      // A fault can take the coordinator away.
-      await poll().catch(() => {
-        server = undefined;
-      });
+      await poll().catch(forgetCoordinator);
       await pause(pollMs, stop.signal);
     }
   })();

@@ -164,7 +164,7 @@ export async function startPipeline(
     ...(outputs.shapes.size > 1 && { together: outputs.together }),
     ...(deadLetters.length > 0 && { deadLetters }),
   });
-  if (group !== undefined) cleanUp.use(observeGroup(admin, group, readNames, emit));
+  if (group !== undefined) cleanUp.use(await observeGroup(admin, group, readNames, emit));
 
   const running = cleanUp.move();
   return {
