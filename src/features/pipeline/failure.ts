@@ -32,6 +32,15 @@ const isAboutWaiting = ({ kind }: Cause): boolean =>
 const keepOrder =
   'Set enable.idempotence=true in the producer, and handle the records of one key one after the other. If the order does not matter, use --any-order.';
 
+/** Empty if the results appear in only one place. */
+export const locateDamage = ({
+  lostIn = [],
+  duplicatedIn = [],
+}: Pick<MeasuredPipeline, 'lostIn' | 'duplicatedIn'>): string[] => [
+  ...(lostIn.length === 0 ? [] : [`results are missing from ${lostIn.join(' and ')}`]),
+  ...(duplicatedIn.length === 0 ? [] : [`the duplicates are in ${duplicatedIn.join(' and ')}`]),
+];
+
 export function explainDamage(pipeline: MeasuredPipeline): string[] {
   const { causes, expect, reordered, anyOrder, aborted, violations } = pipeline;
   // The isolation level explains this, whatever else the service has printed.
@@ -41,6 +50,7 @@ export function explainDamage(pipeline: MeasuredPipeline): string[] {
       .filter((each) => !isAboutWaiting(each))
       .map((each) => explainCause(each, expect))
       .flatMap(({ summary, advice }) => [summary, advice]),
+    ...locateDamage(expect === 'exactly-once' ? pipeline : { lostIn: pipeline.lostIn }),
     ...(reordered && !anyOrder ? [keepOrder] : []),
     ...quoteErrors(pipeline).slice(0, 1),
   ];

@@ -4,7 +4,7 @@ import { formatCount, formatDuration, formatRange, pluralize } from '../../base/
 import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
-import { quoteErrors } from './failure.ts';
+import { locateDamage, quoteErrors } from './failure.ts';
 import type { MeasuredPipeline } from './measure/index.ts';
 import { describePipeline } from './statements.ts';
 
@@ -64,9 +64,11 @@ function describeInputs({ requests, oddInputs = [], deadLettered }: MeasuredPipe
   return [...rows, row('pipeline-requests', 'HTTP requests', answers)];
 }
 
-function describeOutlets({ output, together, queries }: MeasuredPipeline): SummaryRow[] {
+function describeOutlets(pipeline: MeasuredPipeline): SummaryRow[] {
+  const { output, together, queries } = pipeline;
   const rule = together?.length ? `each of ${together.join(', ')}` : `any of ${output}`;
-  const rows = together === undefined ? [] : [row('pipeline-outlets', 'Expected in', rule)];
+  const rows =
+    together === undefined ? [] : [row('pipeline-outlets', 'Expected in', [rule, ...locateDamage(pipeline)])];
   if (queries === undefined) return rows;
   const { complete, failed, error, resolutionMs, worstResolutionMs } = queries;
   const precision = `the times below can be ${formatDuration(resolutionMs)} too long (at worst ${formatDuration(worstResolutionMs)}), because results are polled`;

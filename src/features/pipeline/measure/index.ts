@@ -8,6 +8,7 @@ import { count, countOrNull, findings, ms, msOrNull } from '../../../model/histo
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { guarantees, oddities, outputDefects, pipelineStates } from '../events.ts';
 import { cause } from './cause.ts';
+import { findDuplicatingOutlets, findLosingOutlets } from './damaged-outlets.ts';
 import { selectErrors, serviceError } from './errors.ts';
 import { findCauses, trackOtherFaults } from './find-causes.ts';
 import { trackGroupHistory } from './group-history.ts';
@@ -51,6 +52,14 @@ export const pipeline = z
       .describe(
         'If results appear in several places: those that each input must reach; empty if any one is enough',
       ),
+    lostIn: z
+      .array(z.string())
+      .optional()
+      .describe('If each input must reach several places: those in which a lost input is missing'),
+    duplicatedIn: z
+      .array(z.string())
+      .optional()
+      .describe('If results appear in several places: those in which an input appeared more than once'),
     requests: requests
       .optional()
       .describe('The answers of the API; missing unless the inputs are HTTP requests'),
@@ -216,7 +225,11 @@ export function checkPipeline(): Fold<MeasuredPipeline | null> {
       const queried = polls.result();
       return {
         ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
-        ...(together && { together }),
+        ...(together && {
+          together,
+          lostIn: findLosingOutlets(evidence.lost, together),
+          duplicatedIn: findDuplicatingOutlets(named),
+        }),
         ...(http && { requests: answers.result() }),
         ...(queried && { queries: queried }),
         ...(deadLetters && { deadLettered }),

@@ -22,6 +22,8 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
    * How often it came out, in the outlet with the most copies; 0 while it is missing in a required outlet.
    */
   copies: number;
+  /** The outlet of each of its outputs. */
+  outlets?: string[];
   first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key' | 'outlet' | 'sinceNs'>;
   /** When it came out for the second time. */
   secondNs?: number;
@@ -29,7 +31,7 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   defect?: Output['defect'];
 }
 
-type TrackedInput = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>> & { outlets?: string[] };
+type TrackedInput = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>>;
 
 /** Whether it has appeared nowhere. */
 export const isMissing = ({ copies, defect, isDeadLetter }: JudgedInput): boolean =>
