@@ -1,13 +1,17 @@
 import type { Gap } from '../../features/statement.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
+import { listServiceTopics } from '../config/options/pipeline.ts';
 import type { WorkloadOptions } from '../config/options/workload.ts';
 import type { Project } from '../config/project/project.ts';
 
 /** The parts of a team's system that the verdict of a command would seem to cover. */
 export function listUnusedParts(
   command: string,
-  options: WorkloadOptions & { security?: string | undefined; set?: readonly string[] | undefined },
+  options: WorkloadOptions & {
+    security?: string | undefined;
+    set?: readonly string[] | undefined;
+  },
   { project, files }: { project: Project | undefined; files: SetupFiles },
 ): Gap[] {
   const isUnused = (key: string): boolean => project?.unused.includes(key) ?? false;
@@ -26,9 +30,21 @@ export function listUnusedParts(
         subject: 'the TLS and login of your service',
         reason: 'in Compose, it connects without them',
       },
+    command !== 'watch' && options.cluster === undefined && findUnlistedTopics(options, files),
     lacksClients && { subject: 'your client settings', reason },
     ...(command === 'upgrade' ? listUnrehearsed(options, hasService) : []),
   ].filter((gap) => gap !== false);
+}
+
+/** In production, such a topic can have fewer replicas, or too few partitions for a second instance. */
+function findUnlistedTopics(options: WorkloadOptions, { topics }: SetupFiles): Gap | false {
+  const unlisted = listServiceTopics(options).filter((name) => topics?.every((topic) => topic.name !== name));
+  return (
+    unlisted.length > 0 && {
+      subject: `your partitions and replicas of ${unlisted.join(', ')}`,
+      reason: 'your topics file does not list them, so the test uses those of its own topic',
+    }
+  );
 }
 
 const listUnrehearsed = (

@@ -1,7 +1,9 @@
 /** Options that describe a pipeline. */
+
 import { UsageError } from '../../../base/errors.ts';
 import { describeIssue } from '../../../base/text/parse-data.ts';
 import { pipelines } from '../../../features/pipeline/run/built-in/index.ts';
+import { listTopics } from '../../../features/pipeline/run/topics.ts';
 import { maxPartitions, type Pipeline, pipelineSchema } from '../../../runner/experiment/pipeline.ts';
 import { nameOnCommandLine } from './option.ts';
 import type { WorkloadFlags } from './shared-options.ts';
@@ -15,6 +17,12 @@ const optionOf: Readonly<Record<string, string>> = {
 };
 
 const splitNames = (text?: string): string[] | undefined => text?.split(',').map((name) => name.trim());
+/** A URL can contain commas. */
+const splitInput = (text?: string): string | string[] | undefined =>
+  text?.includes('/') ? text : splitNames(text);
+
+export const listServiceTopics = ({ input, output, deadLetters }: WorkloadFlags): string[] =>
+  listTopics({ input: splitInput(input), output: splitNames(output), deadLetters: splitNames(deadLetters) });
 
 function matchClient(pipeline: Pipeline, client = ''): Pipeline {
   const ofClient = pipelines.filter(
@@ -87,7 +95,7 @@ export function readPipelineFlags(
     const chosen = {
       known,
       command,
-      input: input?.includes('/') ? input : splitNames(input),
+      input: splitInput(input),
       output: output?.includes(',') ? splitNames(output) : output,
       outputCommand,
       instances: needed,
