@@ -9,7 +9,8 @@ import type { ComposeModel } from './model.ts';
 
 let program: string[] | undefined;
 
-function findCompose(): string[] {
+/** @throws EnvironmentError if it is missing or too old */
+export function findCompose(): string[] {
   const isUsable = (command: string[]): boolean => {
     const { status, stdout } = runSync([...command, 'version', '--short']);
     // Some builds call their version "dev".

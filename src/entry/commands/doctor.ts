@@ -7,6 +7,7 @@ import { exitStatus } from '../../base/errors.ts';
 import { isInstalled } from '../../base/installation.ts';
 import { programName } from '../../base/program-name.ts';
 import { pluralize, wrapText } from '../../base/text/words.ts';
+import { findCompose } from '../../drivers/compose/command.ts';
 import { useAddress } from '../../drivers/docker/engine/address.ts';
 import { adviseInstall, type EngineConnection, reachEngine } from '../../drivers/docker/engine/engine.ts';
 import { findLeftovers } from '../../drivers/docker/engine/leftovers.ts';
@@ -15,6 +16,7 @@ import { findLocalKafkaImage } from '../../drivers/docker/images/kafka-image.ts'
 import { imageSourceVariable } from '../../drivers/docker/images/source.ts';
 import { hasToxiproxyImage, toxiproxyReference } from '../../drivers/docker/images/toxiproxy-image.ts';
 import { tryEngine } from '../../drivers/docker/trial.ts';
+import { findComposeFile } from '../../jobs/init/compose-proposal.ts';
 import { adviseOnOffset, describeOffset } from '../../model/cluster/clock-offset.ts';
 import type { Command } from './definitions/index.ts';
 import { usualKafkaVersions } from './setup.ts';
@@ -35,7 +37,7 @@ const required = { node: 24, cores: 2, memoryBytes: 4 * gibibyte, diskBytes: 5 *
 
 /** Prints a line for each check. @returns the exit status: 2 if one of them failed */
 export const doctor: Command<'doctor'> = async () => {
-  const findings = [...aboutProgram(), ...(await aboutEngine())];
+  const findings = [...aboutProgram(), ...(await aboutEngine()), ...aboutCompose()];
   process.stdout.write(`${findings.map(formatFinding).join('\n')}\n`);
   return findings.every(({ fix }) => fix === undefined) ? exitStatus.passed : exitStatus.inconclusive;
 };
@@ -115,6 +117,18 @@ async function aboutEngine(): Promise<Diagnosis[]> {
     ...(await aboutFaults(docker)),
     await aboutLeftovers(docker),
   ];
+}
+
+/** Only a service in a Compose file needs it. */
+function aboutCompose(): Diagnosis[] {
+  const file = findComposeFile();
+  if (file === undefined) return [];
+  try {
+    return [{ subject: 'Compose', found: findCompose().join(' ') }];
+  } catch {
+    const limit = `to test a service of ${file}, install Docker Compose 2 or newer`;
+    return [{ subject: 'Compose', found: 'missing or too old', limit }];
+  }
 }
 
 function aboutSize({ cores, memoryBytes }: { cores: number; memoryBytes: number }): Diagnosis[] {

@@ -1,4 +1,7 @@
-import { expect, it, vi } from 'vitest';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { doctor, formatFinding } from '../../../src/entry/commands/doctor.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
@@ -14,4 +17,21 @@ it('ends with status 2 if no engine answers, and says how to fix it', async () =
   expect(await doctor({}, terminalOf())).toBe(2);
   expect(write.mock.calls.join('')).toMatch(/^FIX {2}engine +cannot connect to Docker/m);
   write.mockRestore();
+});
+
+it('looks for Compose in a folder with a Compose file', async () => {
+  using write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-doctor-'));
+  const before = process.cwd();
+  onTestFinished(() => {
+    process.chdir(before);
+    vi.unstubAllEnvs();
+  });
+  process.chdir(folder.path);
+  vi.stubEnv('PATH', folder.path);
+  writeFileSync('compose.yaml', 'services: {}');
+  await doctor({}, terminalOf());
+  expect(write.mock.calls.join('')).toMatch(
+    /^note Compose +missing or too old\s+to test a service of compose/m,
+  );
 });
