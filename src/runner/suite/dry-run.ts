@@ -126,7 +126,7 @@ function describeSetup({ topics = [] }: Planned, { setup }: WantedCluster): stri
       return `topic ${describeUserTopic(topic)}${others}`;
     }),
   ];
-  return [formatSection('Every test cluster gets these broker settings and topics:', lines)];
+  return lines.length === 0 ? [] : [formatSection('From your files, every test cluster gets:', lines)];
 }
 
 export function describeObjectives(objectives: Objectives | undefined, topics?: Planned['topics']): string[] {
