@@ -68,7 +68,7 @@ test.each([
 async function countRowsUntilEnd(running: Running): Promise<Record<number, number>> {
   const query =
     'select json_object_agg(n, c) from (select right(order_id, 8)::int n, count(*) c from invoices group by 1) t';
-  await running.says(/has caught up/);
+  await running.says(/waiting for the remaining output/);
   const [db] = await docker.listContainers({ filters: { name: ['kafka-chaos-.*-db-1'] } });
   let counted = '';
   while (running.process.exitCode === null) {
