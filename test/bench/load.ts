@@ -180,12 +180,13 @@ async function measureMemory(rate: string): Promise<number> {
   const readPeak = (pid: unknown) => Number(/VmHWM:\s*(\d+)/.exec(read(pid, 'status'))?.[1] ?? 0) * 1024;
   const sampling = setInterval(() => {
     const children = read(run.pid, `task/${run.pid}/children`).split(' ');
-    const generator = children.find((pid) => read(pid, 'cmdline').includes('load/program'));
+    const generator = children.find((pid) => read(pid, 'cmdline').includes('load/run/program'));
     peaks.own = Math.max(peaks.own, readPeak(run.pid));
     peaks.generator = Math.max(peaks.generator, readPeak(generator));
   }, 500);
   const [status] = await once(run, 'exit');
   clearInterval(sampling);
+  if (peaks.generator === 0) throw new Error('the process of the load generator was not found');
   console.log(
     `kill-leader at ${rate} (exit status ${status}): kafka-chaos ${formatBytes(peaks.own)}, its generator ${formatBytes(peaks.generator)}`,
   );

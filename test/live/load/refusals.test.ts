@@ -43,7 +43,7 @@ test.each(['SIGINT', 'SIGKILL'] as const)('%s', async (signal) => {
     }
   };
   const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ');
-  const generator = children.find((child) => readCommand(child).includes('load/program'))!;
+  const generator = children.find((child) => readCommand(child).includes('load/run/program'))!;
   expect(generator).toBeDefined();
   program.process.kill(signal);
   const { status, stderr } = await program.ended;
