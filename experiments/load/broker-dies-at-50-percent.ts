@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'broker-dies-at-50-percent',
   shows:
-    'Kills a broker for 25 s while the load takes 50 % of the network capacity. The others carry the load, and the broker catches up in about the time that it was away.',
+    'Kills a broker for 25 s while the load takes 50 % of the network capacity. The others carry the load, and the broker needs longer to catch up than it was away.',
   suites: ['load'],
   workload: { load: { rate: '2.5MB/s', capacity: '5MB/s' } },
   steadyMs: 8_000,
@@ -13,5 +13,6 @@ export default defineExperiment({
     { do: 'heal' },
   ],
   recoveryMs: 8_000,
-  expectations: [{ name: 'the broker catches up', measure: 'load.catchUpMs', atMost: 60_000 }, ...intact],
+  // With ZooKeeper, the producers are still behind when the broker returns, and the rule predicts a minute.
+  expectations: [{ name: 'the broker catches up', measure: 'load.catchUpMs', atMost: 90_000 }, ...intact],
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { getSpareCapacity } from '../../../src/features/load/measure/catch-up.ts';
 import { measureLoad } from '../../../src/features/load/measure/index.ts';
+import { getSpareCapacity, predictCatchUpMs } from '../../../src/features/load/measure/spare-capacity.ts';
 import { checkSpeed } from '../../../src/features/load/speed.ts';
 import { listLoadStatements } from '../../../src/features/load/statements.ts';
 import { collectReasons } from '../../../src/judge/results/checks/decision.ts';
@@ -64,7 +64,7 @@ describe('a broker', () => {
       .pass(5)
       .measure();
     expect(catchUps).toMatchObject([
-      { broker: 1, fromMs: 30_000, isFinished: true, behindBytes: 100e6, predictedMs: 20_000 },
+      { broker: 1, fromMs: 30_000, isFinished: true, behindBytes: 100e6, predictedMs: 22_727 },
     ]);
     expect(catchUpMs).toBe(21_000);
   });
@@ -123,9 +123,9 @@ describe('a broker', () => {
   });
 
   test.each([
-    ['what it can receive', { bytesPerSecond: 2e6 }, 8e6],
-    ['what the leaders can send', { bytesPerSecond: 6e6 }, 2e6],
-    ['the consumers', { bytesPerSecond: 3e6, consumers: 4 }, 2e6],
+    ['what it can receive', { bytesPerSecond: 2e6 }, 7.7e6],
+    ['what the leaders can send', { bytesPerSecond: 6e6 }, 1.4e6],
+    ['the consumers', { bytesPerSecond: 3e6, consumers: 4 }, 1.4e6],
     ['a throttle', { bytesPerSecond: 3e6, replicationThrottle: 2e6 }, -1e6],
   ])('is held back by %s', (_, changes, spare) => {
     expect(getSpareCapacity({ ...shape, ...changes })).toBe(spare);
@@ -222,4 +222,10 @@ describe('the speed after an upgrade', () => {
   ])('is unknown if the reason is "%s"', (reason, check) => {
     expect(check()).toMatchObject({ state: 'inconclusive', reasons: [expect.stringContaining(reason)] });
   });
+});
+
+test('the leaders send the backlog of the producers to both followers and to the consumer', () => {
+  expect(predictCatchUpMs(shape, 44e6, 0)).toBe(10_000);
+  expect(predictCatchUpMs(shape, 44e6, 44e6)).toBe(40_000);
+  expect(predictCatchUpMs({ ...shape, replicationThrottle: 6e6 }, 44e6, 44e6)).toBe(88_000);
 });

@@ -1,6 +1,7 @@
 /** The numbers in the section about failures under load. */
 
 import { formatBytes, formatRate } from '../../../src/base/text/bytes.ts';
+import { predictCatchUpMs } from '../../../src/features/load/measure/spare-capacity.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
 import {
   cells,
@@ -18,7 +19,8 @@ import { figure, type Traces } from '../trace.ts';
 
 const getCatchUp = ({ load }: Run) => load!.catchUps[0]!;
 const took: Read = (run) => getCatchUp(run).forMs;
-const predicted: Read = (run) => getCatchUp(run).predictedMs;
+/** The rule as the guide states it. The producers of these runs had caught up when the broker returned. */
+const predicted: Read = (run) => predictCatchUpMs(run.load!.requested, getCatchUp(run).behindBytes!, 0);
 const loadOutage: Read = ({ load }) => load!.producers.outageMs;
 const requested = (runs: Run[]) => formatRate(common(runs, ({ load }) => load!.requested.bytesPerSecond));
 const accepted = (runs: Run[]) => formatRate(common(runs, ({ load }) => load!.overload!.bytesPerSecond));

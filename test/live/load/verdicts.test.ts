@@ -7,8 +7,13 @@ test('a broker catches up in the predicted time', async () => {
   const out = resultsFolder();
   const { status, stdout } = await execute(['run', 'broker-dies-at-50-percent', '--out', out]);
   expect(status, stdout).toBe(0);
-  const { forMs, predictedMs } = readResults(out).results.at(-1)!.run!.load!.catchUps[0]!;
-  expect(Math.abs(forMs / predictedMs! - 1)).toBeLessThan(0.2);
+  const { results } = readResults(out);
+  expect(results.map(({ mode }) => mode)).toEqual(['zk', 'kraft']);
+  for (const { mode, run } of results) {
+    const { forMs, predictedMs } = run!.load!.catchUps[0]!;
+    console.log(`${mode}: ${forMs} ms, predicted ${predictedMs} ms`);
+    expect(Math.abs(forMs / predictedMs! - 1)).toBeLessThan(0.2);
+  }
 });
 
 test('the summary says if two brokers cannot carry the load', async () => {

@@ -1,10 +1,12 @@
 /** How long brokers needed to copy what they had missed of the load. */
+
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { countOrNull, ms, msOrNull } from '../../../model/history/measures/schema.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { BrokerReplicas, LoadShape } from '../events.ts';
-import { getShareOfBroker, isMachineSaturated } from './samples.ts';
+import { isMachineSaturated } from './samples.ts';
+import { canCatchUp, predictCatchUpMs } from './spare-capacity.ts';
 
 export const catchUp = z.object({
   broker: z.int().describe('Id of the broker'),
@@ -48,46 +50,24 @@ export function listCatchUps(
 ): CatchUp[] {
   const ids = new Set(replicas.flatMap(({ brokers }) => brokers.map(({ id }) => id)));
   const episodes = [...ids].flatMap((id) => listEpisodes(id, replicas, healingsNs));
-  const spare = getSpareCapacity(shape) ?? 0;
   return episodes
     .sort((a, b) => a.fromNs - b.fromNs)
     .map(({ fromNs, toNs, hasReturned: _, replicas, ...episode }) => {
       const meanwhile = samples.filter(({ timeNs }) => timeNs > fromNs && timeNs <= toNs);
-      // What the producers still have to write reaches the broker, too.
-      const backlogBytes =
-        (episode.behindBytes ?? Number.NaN) + (meanwhile[0]?.backlogBytes ?? 0) * getShareOfBroker(shape);
+      const { behindBytes } = episode;
       // The rule assumes that all other brokers send. A single replica is copied from a single leader.
-      const isPredictable = spare > 0 && backlogBytes >= 0 && replicas >= shape.brokers - 1;
+      const isPredictable = behindBytes !== null && replicas >= shape.brokers - 1;
       return {
         ...episode,
         fromMs: Math.round(fromNs / nsPerMs),
         forMs: Math.round((toNs - fromNs) / nsPerMs),
-        predictedMs: isPredictable ? Math.round((backlogBytes / spare) * 1_000) : null,
+        predictedMs: isPredictable
+          ? predictCatchUpMs(shape, behindBytes, meanwhile[0]?.backlogBytes ?? 0)
+          : null,
         wasMachineSaturated: canCatchUp(shape) && isMachineSaturated(meanwhile),
       };
     });
 }
-
-/**
- * By how many bytes per second a returning broker can gain on the others. It has to receive its share of the
- * load besides the backlog. And the other brokers, which lead all partitions meanwhile, have to send the load
- * to all followers and consumers.
- * @returns null without a known capacity
- */
-export function getSpareCapacity(shape: LoadShape): number | null {
-  const { capacity, replicationThrottle, bytesPerSecond, brokers, replicationFactor, consumers } = shape;
-  if (capacity === null) return null;
-  const receiving =
-    Math.min(capacity, replicationThrottle ?? Infinity) - bytesPerSecond * getShareOfBroker(shape);
-  const sending = (brokers - 1) * capacity - bytesPerSecond * (replicationFactor - 1 + consumers);
-  return Math.min(receiving, sending);
-}
-
-/**
- * False if the capacity or the throttle leaves nothing to spare, so that a faster test machine would not
- * help.
- */
-export const canCatchUp = (shape: LoadShape): boolean => (getSpareCapacity(shape) ?? Infinity) > 0;
 
 function listEpisodes(
   broker: number,

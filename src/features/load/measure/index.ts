@@ -6,6 +6,7 @@
  *   behind.
  * - *after*: the rest. A cluster that never catches up has no such period.
  */
+
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
@@ -21,7 +22,7 @@ import {
 } from '../../../model/history/measures/schema.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { withTraits } from '../../../model/history/measures/traits.ts';
-import { canCatchUp, catchUp, getSpareCapacity, listCatchUps } from './catch-up.ts';
+import { catchUp, listCatchUps } from './catch-up.ts';
 import { isLossChecked } from './loss.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
@@ -33,6 +34,7 @@ import {
   isMachineSaturated,
   sum,
 } from './samples.ts';
+import { canCatchUp, getSpareCapacity } from './spare-capacity.ts';
 
 const caughtUp = (who: string) =>
   msOrNever(
