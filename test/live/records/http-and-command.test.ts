@@ -9,8 +9,7 @@ import { text } from 'node:stream/consumers';
 import { describe, expect, test } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
-import { type PipelineOptions, startPipeline } from '../../../src/features/pipeline/run/pipeline.ts';
-import type { ServiceReach } from '../../../src/features/pipeline/run/reach.ts';
+import { startPipeline } from '../../../src/features/pipeline/run/pipeline.ts';
 import { summarizePipeline } from '../../../src/features/pipeline/summary.ts';
 import { startClock } from '../../../src/model/history/clock.ts';
 
@@ -26,7 +25,11 @@ const drop: Handler = (response) => response.end();
  * `faulty` handles 23 requests, and `afterwards` the later ones. The file `fault` exists from then on, and
  * the file `outage` until the output command has removed it.
  */
-async function judge(faulty: Handler, options: Partial<PipelineOptions> = {}, afterwards = accept) {
+async function judge(
+  faulty: Handler,
+  { input = 'http://API/orders', outputCommand = 'cat rows' } = {},
+  afterwards = accept,
+) {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-store-'));
   const rows = join(folder.path, 'rows');
   let handlers: Handler[] | undefined;
@@ -37,17 +40,15 @@ async function judge(faulty: Handler, options: Partial<PipelineOptions> = {}, af
     handle(response, () => appendFileSync(rows, `${method} ${url} ${headers['content-type']} ${body}\n`));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const reach: ServiceReach = {
-    mapUrl: (url) => url.replace('127.0.0.1', `127.0.0.1:${(server.address() as AddressInfo).port}`),
-    mapCommand: (command) => ['sh', '-c', `cd "$0"; ${command}`, folder.path],
-  };
+  const { port } = server.address() as AddressInfo;
   const checker = checkPipeline();
   const { signal } = new AbortController();
-  const scene = { cluster: {}, clock: startClock(), record: checker.add, reach, signal };
+  const scene = { cluster: {}, clock: startClock(), record: checker.add, signal };
   await using pipeline = await startPipeline(scene as never, {
-    ...{ input: ['http://127.0.0.1/orders'], outputCommand: 'cat rows', record: '{"id":"{id}"}', rate: 100 },
+    input: [input.replace('API', `127.0.0.1:${port}`)],
+    outputCommand: `cd '${folder.path}' || exit; ${outputCommand}`,
+    ...{ record: '{"id":"{id}"}', rate: 100 },
     ...{ instances: 1, expect: 'exactly-once', anyOrder: false, abortedInput: true, patienceMs: 4_000 },
-    ...options,
   });
   for (const name of ['fault', 'outage']) writeFileSync(join(folder.path, name), '');
   handlers = Array(23).fill(faulty);
@@ -62,7 +63,7 @@ async function judge(faulty: Handler, options: Partial<PipelineOptions> = {}, af
 
 describe.concurrent('a service with an API and a store', () => {
   test('passes if it is correct, and the result says how exact its times are', async () => {
-    const result = await judge(accept, { input: ['PUT http://127.0.0.1/orders/{id}'] });
+    const result = await judge(accept, { input: 'PUT http://API/orders/{id}' });
     expect(result).toMatchObject({ violations: 0, reordered: null, requests: { accepted: result.inputs } });
     expect(result.rows).toMatch(/^PUT \/orders\/(\d{15}) application\/json \{"id":"\1"\}/);
     expect(result.queries!.resolutionMs).toBeGreaterThanOrEqual(500);
