@@ -181,6 +181,7 @@ const mayImport = {
     'access',
     'docker',
     'attached',
+    'compose',
     'library',
     'text',
     'results',
@@ -255,7 +256,7 @@ module.exports = {
         path: within('commands'),
         pathNot: '/(attach|attach-jobs|clusters|compose|control|doctor|list|program|setup)\\.ts',
       },
-      to: { path: within('docker', 'attached') },
+      to: { path: within('docker', 'attached', 'compose') },
     },
     ...layers.map((layer, index) => ({
       name: `${layer}-imports-only-earlier-folders`,
