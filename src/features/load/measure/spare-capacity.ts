@@ -4,8 +4,8 @@ import type { LoadShape } from '../events.ts';
 import { getShareOfBroker } from './samples.ts';
 
 /**
- * Record headers and the protocol take the rest. Near the limit, that is a large part of what is spare: at half
- * of the capacity, three brokers gain 2.2 MB/s instead of 2.5 MB/s.
+ * Record headers and the protocol take the rest. Near the limit, that is much of what is spare: with
+ * a load of 2.5 MB/s and three networks of 5 MB/s, it is 2.2 MB/s instead of 2.5 MB/s.
  */
 const usableShare = 0.97;
 
