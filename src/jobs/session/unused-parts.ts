@@ -42,7 +42,7 @@ function findUnlistedTopics(options: WorkloadOptions, { topics }: SetupFiles): G
   return (
     unlisted.length > 0 && {
       subject: `your partitions and replicas of ${unlisted.join(', ')}`,
-      reason: 'your topics file does not list them, so the test uses those of its own topic',
+      reason: 'a topic that is missing from your topics file is created like the test topic',
     }
   );
 }

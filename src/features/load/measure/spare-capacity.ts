@@ -3,10 +3,7 @@
 import type { LoadShape } from '../events.ts';
 import { getShareOfBroker } from './samples.ts';
 
-/**
- * Record headers and the protocol take the rest. Near the limit, that is much of what is spare: with
- * a load of 2.5 MB/s and three networks of 5 MB/s, it is 2.2 MB/s instead of 2.5 MB/s.
- */
+/** Protocol overhead takes the rest of a network's capacity. This was measured with records of 1 KB. */
 const usableShare = 0.97;
 
 /** Each record goes from its leader to the followers and to each consumer. */
