@@ -12,6 +12,8 @@ export interface Verdict {
   outcome: 'passed' | 'failed' | 'skipped' | 'interrupted' | 'reopened';
   /** The names of the tests that failed or were skipped. */
   problems?: string[];
+  /** The tests that have passed, although the file has not. */
+  passedTests?: string[];
 }
 
 export interface Attempt extends Verdict {

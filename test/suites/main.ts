@@ -46,4 +46,5 @@ async function run(files: readonly LiveFile[]): Promise<void> {
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort(reason));
   if (again) reopenFiles(root, files);
   await runFiles(root, files, createVitestRunner(root, interruption.signal, console.log), console.log);
+  interruption.signal.throwIfAborted();
 }

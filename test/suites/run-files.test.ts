@@ -7,10 +7,10 @@ import { journalPath, type Verdict } from './journal.ts';
 import { reopenFiles, runFiles, selectFiles } from './run-files.ts';
 import { formatStatus, readStatus } from './status.ts';
 import { listLiveFiles, liveSuites } from './suites.ts';
-import { judgeReport } from './vitest-runner.ts';
+import { createVitestRunner, judgeTests } from './vitest-runner.ts';
 
 const [a, b] = ['test/live/a.test.ts', 'test/live/b.test.ts'] as const;
-const files = [a, b].map((path) => ({ path, suite: liveSuites[0]! }));
+const files = [a, b].map((path) => ({ path, suite: { ...liveSuites[0]!, hasIndependentTests: path === a } }));
 
 const pass = (): Verdict => ({ outcome: 'passed' });
 const fail = (): Verdict => ({ outcome: 'failed', problems: ['elects a leader'] });
@@ -146,14 +146,45 @@ test('selects a suite by its name, and files by a part of their paths', () => {
 test.each([
   [0, ['passed'], 'passed'],
   [0, ['passed', 'skipped'], 'skipped'],
-  [0, ['todo'], 'skipped'],
+  [0, ['pending'], 'skipped'],
   [0, [], 'failed'],
   [1, ['passed'], 'failed'],
   [1, ['skipped'], 'failed'],
   [1, ['failed', 'skipped'], 'failed'],
-])('exit status %i with the tests %j counts as %s', (status, tests, outcome) => {
-  const assertionResults = tests.map((each) => ({ fullName: 'a test', status: each }));
-  expect(judgeReport({ status, signal: null }, { testResults: [{ assertionResults }] }).outcome).toBe(
-    outcome,
-  );
+] as const)('exit status %i with the tests %j counts as %s', (status, tests, outcome) => {
+  const reported = tests.map((state) => ({ name: 'a test', state }));
+  const { passedTests = [], ...verdict } = judgeTests({ status, signal: null }, reported);
+  expect(verdict.outcome).toBe(outcome);
+  expect(passedTests).toEqual([]);
+});
+
+test('independent tests stay done until their file is reopened or edited', async () => {
+  const { root, run, commit } = createClone();
+  const passOnly = (name: string) => () => ({ ...fail(), passedTests: [name] });
+  const listDone = () => readStatus(root, files).map(({ doneTests }) => doneTests);
+  await run(passOnly('first'), passOnly('first'));
+  await run(passOnly('second'), passOnly('second'));
+  expect(listDone()).toEqual([['first', 'second'], []]);
+  reopenFiles(root, files);
+  await run(passOnly('third'), pass);
+  expect(listDone()).toEqual([['third'], []]);
+  commit(a);
+  expect(listDone()).toEqual([[], []]);
+});
+
+test('Vitest leaves out exactly the tests that are done', async () => {
+  const root = createFolder({
+    'vitest.config.mjs': "export default { test: { name: 'quick', globals: true } };",
+    [a]: `describe('a list', () => {
+      test('1 (done)', () => expect.fail());
+      test('1 (done) and more', () => expect.fail());
+      test('2', () => {});
+    });`,
+  });
+  const runner = createVitestRunner(root, new AbortController().signal, () => {});
+  expect(await runner.run(files[0]!, ['a list > 1 (done)'])).toEqual({
+    outcome: 'failed',
+    problems: ['a list > 1 (done) and more'],
+    passedTests: ['a list > 2'],
+  });
 });

@@ -10,7 +10,8 @@ import type { LiveFile, LiveSuite } from './suites.ts';
 export interface FileRunner {
   /** If it throws, no file is blamed. */
   prepare(suite: LiveSuite): Promise<void>;
-  run(file: LiveFile): Promise<Verdict>;
+  /** @param done the names of the tests to leave out */
+  run(file: LiveFile, done: readonly string[]): Promise<Verdict>;
 }
 
 /**
@@ -30,7 +31,9 @@ export function selectFiles(files: readonly LiveFile[], words: readonly string[]
 /** Cancels all passes before the first file is repeated, so that an interruption forgets none of them. */
 export function reopenFiles(root: string, files: readonly LiveFile[]): void {
   requireCommitted(root);
-  for (const { path } of readStatus(root, files).filter(hasPassed))
+  for (const { path } of readStatus(root, files).filter(
+    (file) => hasPassed(file) || file.doneTests.length > 0,
+  ))
     appendAttempt(root, { ...createAttempt(root, path), outcome: 'reopened' });
 }
 
@@ -51,7 +54,7 @@ export async function runFiles(
     say(`── ${i + 1} of ${open.length}: ${file.path}`);
     const attempt = createAttempt(root, file.path);
     appendAttempt(root, attempt);
-    const verdict = await runner.run(file);
+    const verdict = await runner.run(file, file.doneTests);
     const changed = shortenList(listChangedFiles(root, attempt.commit).join(', '));
     if (changed !== '')
       throw new UsageError(

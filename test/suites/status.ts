@@ -10,6 +10,8 @@ export interface FileStatus extends LiveFile {
   state: State;
   /** Since the previous release, the oldest first. */
   attempts: Attempt[];
+  /** The tests that the next attempt need not repeat. */
+  doneTests: string[];
 }
 
 export const hasPassed = ({ state }: FileStatus): boolean =>
@@ -20,8 +22,17 @@ export function readStatus(root: string, files: readonly LiveFile[]): FileStatus
   const recent = readAttempts(root).filter(({ startedAt }) => Date.parse(startedAt) > sinceMs);
   return files.map((file) => {
     const attempts = recent.filter(({ path }) => path === file.path);
-    return { ...file, attempts, state: decideState(attempts, hashFile(root, file.path)) };
+    const fileHash = hashFile(root, file.path);
+    const doneTests = file.suite.hasIndependentTests ? listDoneTests(attempts, fileHash) : [];
+    return { ...file, attempts, state: decideState(attempts, fileHash), doneTests };
   });
+}
+
+function listDoneTests(attempts: readonly Attempt[], fileHash: string): string[] {
+  const start = attempts.findLastIndex(
+    (each) => each.outcome === 'reopened' || each.outcome === 'passed' || each.fileHash !== fileHash,
+  );
+  return attempts.slice(start + 1).flatMap(({ passedTests = [] }) => passedTests);
 }
 
 function decideState(attempts: readonly Attempt[], fileHash: string): State {
@@ -67,7 +78,8 @@ export function formatFile(file: FileStatus): string {
   ].join('\n');
 }
 
-function describeAttempt({ commit, startedAt, tookMs, problems = [] }: Attempt): string {
+function describeAttempt({ commit, startedAt, tookMs, problems = [], passedTests = [] }: Attempt): string {
   const took = tookMs === undefined ? '' : `, ${formatLongDuration(tookMs)}`;
-  return [` at ${commit} (${startedAt.slice(0, 10)}${took})`, ...problems].join('\n      ');
+  const passed = passedTests.length === 0 ? '' : `, ${pluralize(passedTests.length, 'test')} passed`;
+  return [` at ${commit} (${startedAt.slice(0, 10)}${took}${passed})`, ...problems].join('\n      ');
 }

@@ -15,6 +15,8 @@ export interface LiveSuite {
   /** For one test, with everything that it boots. */
   timeoutMs: number;
   needsDocker: boolean;
+  /** No test relies on an earlier one, so a file can be resumed in the middle. */
+  hasIndependentTests: boolean;
   /** A command that provides what the tests need, and then runs its arguments. */
   wrapper: string[];
 }
@@ -41,6 +43,7 @@ const suite = (name: string, about: string, special: Partial<LiveSuite> = {}): L
   globalSetup: [removeLeftovers],
   timeoutMs: liveTimeoutMs,
   needsDocker: true,
+  hasIndependentTests: false,
   wrapper: [],
   ...special,
 });
@@ -52,19 +55,24 @@ export const slowSuites: readonly LiveSuite[] = [
     exclude: [quickFile],
   }),
   suite('faults', 'the effect of every fault, and the examples (needs Go 1.26, a JDK and Maven)'),
-  suite('advice', 'risks against real failures, and advice followed to the letter (needs a JDK and Maven)'),
+  suite('advice', 'risks against real failures, and advice followed to the letter (needs a JDK and Maven)', {
+    hasIndependentTests: true,
+  }),
   suite('teams', 'the example teams, with the packed package (needs Python, a JDK and Maven)', {
     globalSetup: [removeLeftovers, 'test/live/teams/before.ts'],
     // One test runs all of `essentials`.
     timeoutMs: 4 * liveTimeoutMs,
+    hasIndependentTests: true,
   }),
   suite('services', 'services in Compose: planted bugs, isolation and TLS (needs a JDK and Maven)'),
   suite('load', 'runs under load: their numbers, verdicts and refusals'),
   suite('records', 'Avro, Protobuf, dead letters and Debezium (needs Python, PostgreSQL, a JDK and Maven)'),
-  suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)'),
+  suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)', { hasIndependentTests: true }),
   suite('upgrades', 'upgrades, and a migration to KRaft and back'),
   suite('attached', 'existing clusters: Compose projects, and processes on this machine'),
-  suite('in-use', 'the verdicts of watch on a cluster that people use (needs a JDK)'),
+  suite('in-use', 'the verdicts of watch on a cluster that people use (needs a JDK)', {
+    hasIndependentTests: true,
+  }),
   suite('real-world', 'old releases, token logins, routers and quotas (needs a JDK, Maven and HAProxy)', {
     // The brokers are plain processes.
     globalSetup: [],
@@ -77,9 +85,14 @@ export const slowSuites: readonly LiveSuite[] = [
   suite('engines', 'remote and rootless Docker, Podman, clocks and a registry (needs root on Debian 12)', {
     globalSetup: [removeLeftovers, 'test/live/engines/stand-ins/install-package.ts'],
   }),
-  suite('mutants', 'clusters that are broken on purpose: the right experiments must fail'),
+  suite('mutants', 'clusters that are broken on purpose: the right experiments must fail', {
+    hasIndependentTests: true,
+  }),
   // A test may have to build its image first.
-  suite('versions', 'kill-leader on every Kafka version', { timeoutMs: 3 * liveTimeoutMs }),
+  suite('versions', 'kill-leader on every Kafka version', {
+    timeoutMs: 3 * liveTimeoutMs,
+    hasIndependentTests: true,
+  }),
 ];
 
 export const liveSuites: readonly LiveSuite[] = [

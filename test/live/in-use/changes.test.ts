@@ -5,7 +5,6 @@
  * - KAFKA_CHAOS_TEST_CHECKOUT is another checkout of kafka-chaos, whose `watch` is tested instead.
  * - KAFKA_CHAOS_TEST_ANSWERS is the folder for table.md and for the output of each watch. The default is a
  *   new one.
- * - KAFKA_CHAOS_TEST_MINUTES is the time after which no further change begins.
  */
 
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
@@ -31,8 +30,6 @@ const folder = resolve(
   process.env.KAFKA_CHAOS_TEST_ANSWERS ?? mkdtempSync(join(tmpdir(), 'in-use-answers-')),
 );
 mkdirSync(folder, { recursive: true });
-
-const deadlineMs = performance.now() + Number(process.env.KAFKA_CHAOS_TEST_MINUTES ?? Infinity) * 60_000;
 
 let shared: Cluster | undefined;
 
@@ -103,8 +100,5 @@ afterAll(async () => {
 const lists = Object.entries({ harmless, harmful, misjudged, traffic });
 describe.skipIf('missing' in compose).each(lists)('%s', (_, changes) => {
   for (const change of changes.toSorted((a, b) => Number('kafka' in a) - Number('kafka' in b)))
-    test(`${change.id}: ${change.name}`, ({ skip }) => {
-      skip(performance.now() > deadlineMs, 'the time is over');
-      return testChange(change);
-    });
+    test(`${change.id}: ${change.name}`, () => testChange(change));
 });

@@ -1,7 +1,7 @@
 /** Each example team gets the answers of docs/examples/teams/README.md. Select tests with -t 'shop/watch'. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, test as base, expect, inject } from 'vitest';
+import { test as base, beforeEach, expect, inject } from 'vitest';
 import { parse } from 'yaml';
 import { listUsedAcceptances } from '../../../src/judge/results/objectives/acceptances.ts';
 import { readResults } from '../../../src/judge/results/read-results.ts';
@@ -35,7 +35,8 @@ const teams = [
   },
 ];
 
-afterAll(async () => expect(await listResources()).toEqual([]));
+// These callbacks run in reverse order, so this one follows the clean-up of the test.
+beforeEach(({ onTestFinished }) => onTestFinished(async () => expect(await listResources()).toEqual([])));
 
 for (const { name, cluster, resources, topics, weakIn } of teams) {
   const test = (step: string, check: (project: Project) => Promise<void>) =>
