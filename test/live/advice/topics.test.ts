@@ -39,7 +39,8 @@ async function writeToAllPartitions(brokers: string[], shape: Shape): Promise<vo
 
 test('topics with the advised replicas and min.insync.replicas are writable without a broker', async () => {
   await using cluster = await startCluster({ mode: 'kraft-combined' });
-  const write = (shape: Shape) => writeToAllPartitions([...cluster.bootstrapServers], shape);
+  // kafkajs never gets past a bootstrap address at which a proxy closes the connection.
+  const write = (shape: Shape) => writeToAllPartitions(cluster.bootstrapServers.slice(1), shape);
   const corrected = fragile.map(followAdvice);
   // The advice for several shapes leads to the same one.
   const byName = new Map([...fragile, ...corrected].map((shape) => [nameTopic(shape), shape]));
@@ -47,8 +48,9 @@ test('topics with the advised replicas and min.insync.replicas are writable with
     const config = { 'min.insync.replicas': String(shape[1]) };
     await cluster.createTopic(name, { replicationFactor: shape[0], config });
   }
-  await cluster.inject('stop', { leaderOf: { topic: nameTopic(fragile[0]!), partition: 0 } });
+  await cluster.inject('stop', { node: cluster.nodes[0]! });
 
   for (const shape of corrected) await vi.waitFor(() => write(shape), 60_000);
-  for (const shape of fragile) await expect(write(shape), nameTopic(shape)).rejects.toThrow();
+  for (const shape of fragile)
+    await expect(write(shape), nameTopic(shape)).rejects.toThrow(/in-sync replicas|no leader/);
 });
