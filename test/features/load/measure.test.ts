@@ -229,3 +229,8 @@ test('the leaders send the backlog of the producers to both followers and to the
   expect(predictCatchUpMs(shape, 44e6, 44e6)).toBe(40_000);
   expect(predictCatchUpMs({ ...shape, replicationThrottle: 6e6 }, 44e6, 44e6)).toBe(88_000);
 });
+
+test('the headers of small records use up spare capacity', () => {
+  expect(getSpareCapacity({ ...shape, recordBytes: 10 })).toBeLessThan(0);
+  expect(predictCatchUpMs({ ...shape, recordBytes: 100 }, 44e6, 0)).toBe(14_363);
+});

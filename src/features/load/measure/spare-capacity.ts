@@ -6,6 +6,13 @@ import { getShareOfBroker } from './samples.ts';
 /** Protocol overhead takes the rest of a network's capacity. This was measured with records of 1 KB. */
 const usableShare = 0.97;
 
+/** Rates count only the values, but Kafka adds about 10 bytes to each record. */
+const getBytesPerValueByte = (recordBytes: number): number => 1 + 10 / recordBytes;
+
+/** How much more of the network a load needs than the same load with records of 1 KB. */
+const getWeight = ({ recordBytes }: LoadShape): number =>
+  getBytesPerValueByte(recordBytes) / getBytesPerValueByte(1_000);
+
 /** Each record goes from its leader to the followers and to each consumer. */
 const countSentCopies = ({ replicationFactor, consumers }: LoadShape): number =>
   replicationFactor - 1 + consumers;
@@ -18,9 +25,10 @@ function getSpareRates(shape: LoadShape): { receiving: number; sending: number }
   const { capacity, replicationThrottle, bytesPerSecond, brokers } = shape;
   if (capacity === null) return null;
   const usable = capacity * usableShare;
+  const load = bytesPerSecond * getWeight(shape);
   return {
-    receiving: Math.min(usable, replicationThrottle ?? Infinity) - bytesPerSecond * getShareOfBroker(shape),
-    sending: (brokers - 1) * usable - bytesPerSecond * countSentCopies(shape),
+    receiving: Math.min(usable, replicationThrottle ?? Infinity) - load * getShareOfBroker(shape),
+    sending: (brokers - 1) * usable - load * countSentCopies(shape),
   };
 }
 
@@ -44,7 +52,8 @@ export function predictCatchUpMs(
 ): number | null {
   const spare = getSpareRates(shape);
   if (spare === null || !canCatchUp(shape)) return null;
-  const toReceive = behindBytes + unwrittenBytes * getShareOfBroker(shape);
-  const toSend = behindBytes + unwrittenBytes * countSentCopies(shape);
+  const unwritten = unwrittenBytes * getWeight(shape);
+  const toReceive = behindBytes + unwritten * getShareOfBroker(shape);
+  const toSend = behindBytes + unwritten * countSentCopies(shape);
   return Math.round(Math.max(toReceive / spare.receiving, toSend / spare.sending) * 1_000);
 }
