@@ -3,7 +3,7 @@ import type { Feature } from '../feature.ts';
 import { answerPipeline } from './answer.ts';
 import { drawPipeline } from './draw.ts';
 import { events } from './events.ts';
-import { describePipelineFailure, explainDamage, explainSilence } from './failure.ts';
+import { describePipelineFailure, explainDamage, explainSilence, listProxyGaps } from './failure.ts';
 import { checkPipeline, type MeasuredPipeline, pipeline as schema } from './measure/index.ts';
 import { listPipelineStatements } from './statements.ts';
 import { summarizePipeline } from './summary.ts';
@@ -57,6 +57,7 @@ export const pipeline: Feature<MeasuredPipeline | null, PipelineOverTime> = {
   ],
   identity: (_, { pipeline }) => ({ pipeline: pipeline?.known ?? pipeline?.command ?? pipeline?.service }),
   statements: (pipeline, run, hasLimit) => ({ safety: listPipelineStatements(pipeline, run, hasLimit) }),
+  gaps: listProxyGaps,
   explainUnmet(pipeline, { name, field }) {
     if (field !== 'violations') return undefined;
     if (pipeline.violations === null) return `could not check whether ${name}`;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { drawPipeline } from '../../../src/features/pipeline/draw.ts';
+import { listProxyGaps } from '../../../src/features/pipeline/failure.ts';
 import { checkPipeline } from '../../../src/features/pipeline/measure/index.ts';
 import { checkRecords } from '../../../src/judge/results/checks/cluster.ts';
 import { judgeExpectations } from '../../../src/judge/results/expectations.ts';
@@ -47,4 +48,12 @@ test.each([
 ])('describes %o in plain words', (evidence, text) => {
   const fault = { ...literalRun().faults[0]!, kind: 'request', evidence };
   expect(listFaultRows({ faults: [fault] })).toEqual([['Fault', text]]);
+});
+
+test.each([
+  [2, 'KafkaJSNumberOfRetriesExceeded: Closed connection', 1],
+  [0, 'KafkaJSNumberOfRetriesExceeded: Closed connection', 0],
+  [2, 'TypeError: order is undefined', 0],
+])('%i exits after "%s" leave %i doubts about the proxy', (restarts, line, gaps) => {
+  expect(listProxyGaps({ ...pipeline, restarts, errors: [{ service: 'shop', line }] })).toHaveLength(gaps);
 });
