@@ -53,7 +53,8 @@ export function createVitestRunner(root: string, signal: AbortSignal, say: Say):
       say(`  output: ${relative(root, stem)}.log`);
       const vitest = ['env', `${reportVariable}=${report}`, 'vitest', 'run', path, `--project=${suite.name}`];
       const reporters = ['--reporter=verbose', `--reporter=${stateReporter}`];
-      const filter = `--testNamePattern=^(?!(${done.map(RegExp.escape).join('|')})$)`;
+      const names = done.map((name) => name.replaceAll(/\W/g, '\\$&'));
+      const filter = `--testNamePattern=^(?!(${names.join('|')})$)`;
       signal.throwIfAborted();
       const ending = await execute([...suite.wrapper, ...vitest, ...reporters, filter], log.fd);
       const reported: ReportedTest[] = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : [];
