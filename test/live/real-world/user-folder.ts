@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished } from 'vitest';
@@ -15,10 +15,21 @@ import type { Run } from '../../../src/judge/results/run-json.ts';
 
 const cli = fileURLToPath(new URL('../../../src/cli.ts', import.meta.url));
 
+/** A failure that depends on timing may not happen again. */
+function keepResults(folder: string): void {
+  const kept = join(import.meta.dirname, '../../../results/live-tests/failed', basename(folder));
+  for (const file of fs.globSync('**/{run.json,history*}', { cwd: folder }))
+    fs.cpSync(join(folder, file), join(kept, file));
+  if (fs.existsSync(kept)) console.log(`The results are in ${kept}`);
+}
+
 /** @param variables are added to an environment that has no variable of AWS, and no Docker engine */
 export function createUserFolder(variables: Record<string, string> = {}) {
   const folder = fs.mkdtempSync(join(tmpdir(), 'kafka-chaos-user-'));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }));
+  onTestFinished(({ task }) => {
+    if (task.result?.state === 'fail') keepResults(folder);
+    fs.rmSync(folder, { recursive: true, force: true });
+  });
   const env = {
     ...{ PATH: process.env.PATH, HOME: folder, TMPDIR: folder, NO_COLOR: '1' },
     ...{ DOCKER_HOST: 'tcp://127.0.0.1:1', AWS_EC2_METADATA_DISABLED: 'true', ...variables },
