@@ -9,6 +9,10 @@ spec:
     spec:
       containers:
         - name: kafka # CHANGE
+          env:
+            # By default, a JVM keeps connecting to the address of a replaced pod for up to 30 s.
+            - name: JAVA_TOOL_OPTIONS
+              value: -Dsun.net.inetaddr.ttl=1 # CHANGE if you set this variable already: add your options
           # Kubernetes runs a startup probe only until it has succeeded once. Keep your readiness probe.
           startupProbe:
             periodSeconds: 10
@@ -24,7 +28,7 @@ spec:
                   : <"/dev/tcp/localhost/$port"
                   id=$(grep -E '^(node|broker)\.id=' "$data/meta.properties")
                   # The options of the broker's JVM would open its JMX port again, and take its heap size.
-                  unset JMX_PORT KAFKA_JMX_OPTS KAFKA_OPTS KAFKA_HEAP_OPTS
+                  unset JMX_PORT KAFKA_JMX_OPTS KAFKA_OPTS KAFKA_HEAP_OPTS JAVA_TOOL_OPTIONS
                   PATH=$PATH:/opt/kafka/bin
                   behind=$(kafka-topics.sh --bootstrap-server "localhost:$port" --describe --under-replicated-partitions)
                   # Only this broker's replicas count, and only those with a leader. Otherwise brokers could wait for each other.

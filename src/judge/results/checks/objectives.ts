@@ -37,6 +37,10 @@ const advice: Record<Party, string> = {
   service: 'Read the log of your service at the time of its outage, and check its timeouts.',
 };
 
+/** The brokers of a rehearsal keep their addresses. */
+const adviceOnAddresses =
+  'Brokers that return at new addresses, as pods do, need a short DNS cache (-Dsun.net.inetaddr.ttl=1).';
+
 /** The statements about the limits, and about each broken guarantee that has no statement of its own. */
 export function checkObjectives(judged: Judged): Statement[] {
   const { run } = judged;
@@ -110,12 +114,14 @@ function checkOutage(expectation: Expectation & { atMost: number }, judged: Judg
     ms && measure === 'topics.longestOutageMs' ? blameTopics(run, Math.min(ms, atMost)) : `${name} for`;
   const reason = ms ? `${lead} ${finding}` : `${name}: ${finding}`;
   const { party = 'clients' } = listJudgedOutages(run).find((each) => each.measure === measure) ?? {};
+  const ofWatch = party === 'kafka' && run.change !== null ? [adviceOnAddresses] : [];
+  const steps = [advice[party], ...ofWatch, explainAcceptance(run, party)];
   return {
     title: `Within the limit: ${name}`,
     finding,
     ...judge(expectation, run, reason),
     // An outage that has not ended is no question of the limit.
-    ...(!isOutageOngoing(run, measure) && { advice: `${advice[party]} ${explainAcceptance(run, party)}` }),
+    ...(!isOutageOngoing(run, measure) && { advice: steps.join(' ') }),
   };
 }
 
