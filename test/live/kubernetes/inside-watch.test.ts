@@ -11,6 +11,7 @@ import { deployKafka, java, type Kafka } from './stateful-set.ts';
 
 const topic = 'orders';
 const bytesPerSecond = 400_000;
+const catchUpRate = 2 * bytesPerSecond;
 
 let namespace: Namespace;
 let kafka: Kafka;
@@ -26,22 +27,24 @@ beforeAll(async () => {
   return () => owned.disposeAsync();
 });
 
-/** A throttle stands in for a large backlog: a broker needs about as long to catch up as it was away. */
+const createClient = () => new Client({ brokers: kafka.bootstrapServers, logLevel: logLevel.NOTHING });
+
+/** A throttle stands in for a large backlog. */
+async function throttleBroker(id: number, rate: number): Promise<void> {
+  const admin = createClient().admin();
+  const configEntries = [{ name: 'follower.replication.throttled.rate', value: String(rate) }];
+  const resources = [{ type: ConfigResourceTypes.BROKER, name: String(id), configEntries }];
+  await admin.alterConfigs({ validateOnly: false, resources });
+  await admin.disconnect();
+}
+
 async function startTraffic(): Promise<AsyncDisposable> {
-  const client = new Client({ brokers: kafka.bootstrapServers, logLevel: logLevel.NOTHING });
+  const client = createClient();
   const admin = client.admin();
   const configEntries = [{ name: 'follower.replication.throttled.replicas', value: '*' }];
   await admin.createTopics({ topics: [{ topic, numPartitions: 3, configEntries }], waitForLeaders: false });
-  const throttle = [{ name: 'follower.replication.throttled.rate', value: String(2 * bytesPerSecond) }];
-  await admin.alterConfigs({
-    validateOnly: false,
-    resources: kafka.pods.map((_, id) => ({
-      type: ConfigResourceTypes.BROKER,
-      name: String(id),
-      configEntries: throttle,
-    })),
-  });
   await admin.disconnect();
+  for (const id of kafka.pods.keys()) await throttleBroker(id, catchUpRate);
 
   const producer = client.producer({
     createPartitioner: Partitioners.DefaultPartitioner,
@@ -62,16 +65,20 @@ async function startTraffic(): Promise<AsyncDisposable> {
 const readPodUids = async () =>
   await Promise.all(kafka.pods.map(async (pod) => (await namespace.get('pod', pod)).metadata.uid));
 
-async function watchRollout() {
+async function watchRollout(afterRollout?: () => Promise<void>) {
   const before = await readPodUids();
-  const { results, ...ended } = await startJob(namespace, 'watch').ended;
+  const job = startJob(namespace, 'watch');
+  if (afterRollout) await job.says(/roll out complete/).then(afterRollout);
+  const { results, ...ended } = await job.ended;
   expect((await readPodUids()).filter((uid) => before.includes(uid))).toEqual([]);
   expect(readFileSync(join(results!, 'report.html'), 'utf8')).toContain('</html>');
   return ended;
 }
 
 test('No-go with a probe that only checks the port', async () => {
-  const { status, text } = await watchRollout();
+  // At the usual rate, the first broker can catch up before Kubernetes notices its open port.
+  await throttleBroker(2, 1_000);
+  const { status, text } = await watchRollout(() => throttleBroker(2, catchUpRate));
   expect(text).toMatch(/ No-go .*was stopped .* before \S+ was back in sync/);
   expect(status).toBe(1);
 });
