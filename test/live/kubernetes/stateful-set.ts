@@ -145,7 +145,10 @@ export async function waitForFirstStart(namespace: Namespace, pods: readonly str
  * Waits until all pods of a StatefulSet are ready, all brokers are registered, and all replicas are in sync.
  */
 export async function waitUntilInSync(namespace: Namespace, name: string, access: Access): Promise<void> {
-  await namespace.run('rollout', 'status', `statefulset/${name}`, '--timeout=180s');
+  await namespace.run('rollout', 'status', `statefulset/${name}`, '--timeout=180s').catch(async (cause) => {
+    // The events quote the probes that failed.
+    throw new Error(`The pods are not ready:\n${await namespace.run('events')}`, { cause });
+  });
   await waitFor(`all brokers of ${name} are in sync`, () => isInSync(access), 500);
 }
 
