@@ -38,13 +38,17 @@ async function throttleBroker(id: number, rate: number): Promise<void> {
   await admin.disconnect();
 }
 
+async function throttleBrokers(rate: number): Promise<void> {
+  for (const id of kafka.pods.keys()) await throttleBroker(id, rate);
+}
+
 async function startTraffic(): Promise<AsyncDisposable> {
   const client = createClient();
   const admin = client.admin();
   const configEntries = [{ name: 'follower.replication.throttled.replicas', value: '*' }];
   await admin.createTopics({ topics: [{ topic, numPartitions: 3, configEntries }], waitForLeaders: false });
   await admin.disconnect();
-  for (const id of kafka.pods.keys()) await throttleBroker(id, catchUpRate);
+  await throttleBrokers(catchUpRate);
 
   const producer = client.producer({
     createPartitioner: Partitioners.DefaultPartitioner,
@@ -87,6 +91,8 @@ test('Go with the probe that waits for the ISR, which also lets all brokers star
   const patch = readFileSync(join(packageFolder, 'compose/kubernetes/wait-for-isr.yaml'), 'utf8');
   // Our image has Kafka's tools, but not their start scripts.
   const tool = `${java} -Xmx128m org.apache.kafka.tools.TopicCommand`;
+  // One pod can return much later than the others, and would need minutes to catch up at the usual rate.
+  await throttleBrokers(100 * catchUpRate);
   await namespace.run(
     'patch',
     'statefulset',
@@ -95,6 +101,7 @@ test('Go with the probe that waits for the ISR, which also lets all brokers star
   );
   await namespace.run('delete', 'pods', ...kafka.pods, '--grace-period=1');
   await kafka.waitUntilHealthy();
+  await throttleBrokers(catchUpRate);
 
   const { status, text } = await watchRollout();
   expect(text).toContain(' Go ');
