@@ -27,11 +27,13 @@ test.each([
   for (const [atMs, withinMs] of [
     [electedMs, 800],
     [firstAckMs, 2_000],
-    [javaMs, 2_000],
   ]) {
     expect(atMs).toBeGreaterThanOrEqual(detectedMs!);
     expect(atMs).toBeLessThan(detectedMs! + withinMs!);
   }
+  // The Java client has the engine's clock, and adds a backoff of its own, of up to a second.
+  expect(javaMs).toBeGreaterThanOrEqual(detectedMs!);
+  expect(javaMs).toBeLessThan(firstAckMs! + 1_200);
 });
 
 test('doctor objects to a clock that is two hours off', async () => {
