@@ -28,14 +28,18 @@ export interface Workload {
 export interface RunContext {
   workload: Workload;
   objectives?: { clients: readonly string[]; forcesOutage: boolean } | undefined;
-  cluster: { nodes: readonly NamedNode[] };
+  cluster: { nodes: readonly NamedNode[]; images: Readonly<Record<string, string>> };
   faults: readonly { kind: string; injectedAtMs: number }[];
   actions: readonly object[];
   /** null unless `watch` measured the run. */
   change: { maxOutageMs: number | null } | null;
   /** The writes of the probe. */
   produce: Availability;
-  harness: { troubles: readonly { task?: string | undefined }[]; noiseBeforeFault: readonly Window[] };
+  harness: {
+    troubles: readonly { task?: string | undefined }[];
+    noiseBeforeFault: readonly Window[];
+    notes: readonly { what: string }[];
+  };
 }
 
 export interface JudgedContext extends RunContext {

@@ -7,6 +7,7 @@ import type { Feature } from '../feature.ts';
 import type { Gap } from '../statement.ts';
 import type { Drawing } from '../view.ts';
 import { answerApp } from './answer.ts';
+import { listProxyGaps } from './exits.ts';
 import { summarizeApplication } from './summary.ts';
 
 const unseenRecords: Gap = {
@@ -23,7 +24,7 @@ export const app: Feature<Availability | null> = {
   metrics: () => [{ field: 'longestMs', label: 'service unavailable', role: 'outage', party: 'service' }],
   // Its command and its address can change with every build, and builds must stay comparable.
   identity: (_, { app }) => ({ app: app && 'yours' }),
-  gaps: (_, { workload }) => (workload.pipeline === undefined ? [unseenRecords] : []),
+  gaps: (_, run) => (run.workload.pipeline === undefined ? [unseenRecords, ...listProxyGaps(run)] : []),
   hasOwnRecords: true,
   summary: (app, run) => ({ own: summarizeApplication(app, run) }),
   answer: (app, run) => ({ subject: 'Service health', ...answerApp(app, run) }),

@@ -1,4 +1,6 @@
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
+import type { RunContext } from '../context.ts';
+import { errorBehindProxy, suspectProxy } from '../proxy-gap.ts';
 import type { Gap } from '../statement.ts';
 import { explainCause } from './explain-cause.ts';
 import type { Cause } from './measure/cause.ts';
@@ -72,15 +74,6 @@ export function explainSilence({ causes, expect, group, silenceMs, queries }: Me
 export const quoteErrors = ({ errors = [] }: MeasuredPipeline): string[] =>
   errors.map(({ service, line }) => `${service} printed "${line}"`);
 
-const startBehindProxy: Gap = {
-  subject: 'whether your service would also fail without a proxy',
-  reason:
-    'a proxy closes the connections that a dead broker would refuse, and kafkajs then does not try its next bootstrap address',
-};
-
-/** A service that keeps exiting may be a victim of the test cluster. */
-export function listProxyGaps({ restarts, errors = [] }: MeasuredPipeline): Gap[] {
-  // Only kafkajs has this message.
-  const wasClosed = errors.some(({ line }) => line.includes('Closed connection'));
-  return restarts > 0 && wasClosed ? [startBehindProxy] : [];
+export function listProxyGaps({ restarts, errors = [] }: MeasuredPipeline, run: RunContext): Gap[] {
+  return restarts > 0 && errors.some(({ line }) => line.includes(errorBehindProxy)) ? suspectProxy(run) : [];
 }

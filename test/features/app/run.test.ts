@@ -6,10 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { StartError } from '../../../src/base/errors.ts';
+import { listProxyGaps } from '../../../src/features/app/exits.ts';
 import { startApp } from '../../../src/features/app/run/app.ts';
 import { startClock } from '../../../src/model/history/clock.ts';
 import type { Entry } from '../../../src/model/history/entry.ts';
 import { choosePort } from '../../choose-port.ts';
+import { literalRun } from '../../judge/results/literal-results.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-app-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -53,6 +55,22 @@ test.concurrent('starts the application with the addresses of the brokers, calls
   );
   expect(new Set(listOutcomes())).toEqual(new Set(['ok', 'unknown']));
   expect(readFileSync(join(folder, `${port}.log`), 'utf8')).toMatch(/^\[[\dT:,-]+\] INFO a:1,b:2\n/);
+});
+
+test.concurrent.for([
+  ['KafkaJSNumberOfRetriesExceeded: Closed connection', 1],
+  ['TypeError: order is undefined', 0],
+] as const)('an exit after "%s" leaves %i doubts about the proxy', async ([line, gaps], { expect }) => {
+  const port = await choosePort();
+  const { app, entries } = start(`echo ${line}; exec ${service(port)}`, port);
+  const running = await app;
+  await fetch(`http://127.0.0.1:${port}/crash`).catch(() => {});
+  const listNotes = () => entries.filter((entry) => entry.type === 'event' && entry.kind === 'note');
+  await expect.poll(listNotes, { timeout: 10_000 }).toHaveLength(1);
+  await running.stop();
+  const run = literalRun();
+  run.cluster.images = { toxiproxy: 'kafka-chaos/toxiproxy' };
+  expect(listProxyGaps({ ...run, harness: { ...run.harness, notes: listNotes() } })).toHaveLength(gaps);
 });
 
 test.concurrent('an application that does not start says why', async () => {

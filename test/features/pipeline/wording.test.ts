@@ -55,5 +55,10 @@ test.each([
   [0, 'KafkaJSNumberOfRetriesExceeded: Closed connection', 0],
   [2, 'TypeError: order is undefined', 0],
 ])('%i exits after "%s" leave %i doubts about the proxy', (restarts, line, gaps) => {
-  expect(listProxyGaps({ ...pipeline, restarts, errors: [{ service: 'shop', line }] })).toHaveLength(gaps);
+  const exited = { ...pipeline, restarts, errors: [{ service: 'shop', line }] };
+  const run = literalRun();
+  run.cluster.images = { toxiproxy: 'kafka-chaos/toxiproxy' };
+  expect(listProxyGaps(exited, run)).toHaveLength(gaps);
+  const onExistingCluster = { ...run, cluster: { ...run.cluster, images: {} } };
+  expect(listProxyGaps(exited, onExistingCluster)).toEqual([]);
 });

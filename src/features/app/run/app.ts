@@ -9,6 +9,8 @@ import type { RunningWorkload } from '../../../kafka/workloads/open-loop.ts';
 import { type ProgramOptions, requireAnswer, startProgram } from '../../../kafka/workloads/program.ts';
 import { createEmit, type RunClock } from '../../../model/history/clock.ts';
 import type { Entry } from '../../../model/history/entry.ts';
+import { errorBehindProxy } from '../../proxy-gap.ts';
+import { describeExit } from '../exits.ts';
 
 interface AppOptions extends Omit<ProgramOptions, 'command'> {
   /** Missing for an application that runs already. */
@@ -26,6 +28,7 @@ export async function startApp(
 ): Promise<RunningWorkload> {
   const emit = createEmit(clock, record);
   if (command === undefined) await requireAnswer(options.health, options.signal);
+  let hasProxyError = false;
   const program =
     command === undefined
       ? undefined
@@ -33,11 +36,12 @@ export async function startApp(
           ...options,
           command,
           onLine(line) {
+            hasProxyError ||= line.includes(errorBehindProxy);
             for (const wait of readLoggedWaits(line)) emit({ kind: 'app-wait', ...wait });
           },
           onRestart(reason) {
-            const what = `the service exited (${reason}) and was restarted`;
-            emit({ kind: 'note', what });
+            emit({ kind: 'note', what: describeExit(reason, hasProxyError) });
+            hasProxyError = false;
           },
         });
   const calls = startCalls(clock, {
