@@ -10,7 +10,7 @@ import { listLiveFiles, liveSuites } from './suites.ts';
 import { createVitestRunner, judgeTests } from './vitest-runner.ts';
 
 const [a, b] = ['test/live/a.test.ts', 'test/live/b.test.ts'] as const;
-const files = [a, b].map((path) => ({ path, suite: { ...liveSuites[0]!, hasIndependentTests: path === a } }));
+const files = [a, b].map((path) => ({ path, suite: liveSuites[0]!, isResumable: path === a }));
 
 const pass = (): Verdict => ({ outcome: 'passed' });
 const fail = (): Verdict => ({ outcome: 'failed', problems: ['elects a leader'] });

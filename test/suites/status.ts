@@ -23,7 +23,7 @@ export function readStatus(root: string, files: readonly LiveFile[]): FileStatus
   return files.map((file) => {
     const attempts = recent.filter(({ path }) => path === file.path);
     const fileHash = hashFile(root, file.path);
-    const doneTests = file.suite.hasIndependentTests ? listDoneTests(attempts, fileHash) : [];
+    const doneTests = file.isResumable ? listDoneTests(attempts, fileHash) : [];
     return { ...file, attempts, state: decideState(attempts, fileHash), doneTests };
   });
 }

@@ -3,7 +3,7 @@
  * imports no package, because the workflow reads it before anything is installed.
  */
 import { globSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, matchesGlob } from 'node:path';
 
 export interface LiveSuite {
   name: string;
@@ -15,8 +15,6 @@ export interface LiveSuite {
   /** For one test, with everything that it boots. */
   timeoutMs: number;
   needsDocker: boolean;
-  /** No test relies on an earlier one, so a file can be resumed in the middle. */
-  hasIndependentTests: boolean;
   /** A command that provides what the tests need, and then runs its arguments. */
   wrapper: string[];
 }
@@ -24,6 +22,7 @@ export interface LiveSuite {
 export interface LiveFile {
   path: string;
   suite: LiveSuite;
+  isResumable: boolean;
 }
 
 export const root: string = join(import.meta.dirname, '../..');
@@ -43,7 +42,6 @@ const suite = (name: string, about: string, special: Partial<LiveSuite> = {}): L
   globalSetup: [removeLeftovers],
   timeoutMs: liveTimeoutMs,
   needsDocker: true,
-  hasIndependentTests: false,
   wrapper: [],
   ...special,
 });
@@ -55,24 +53,19 @@ export const slowSuites: readonly LiveSuite[] = [
     exclude: [quickFile],
   }),
   suite('faults', 'the effect of every fault, and the examples (needs Go 1.26, a JDK and Maven)'),
-  suite('advice', 'risks against real failures, and advice followed to the letter (needs a JDK and Maven)', {
-    hasIndependentTests: true,
-  }),
+  suite('advice', 'risks against real failures, and advice followed to the letter (needs a JDK and Maven)'),
   suite('teams', 'the example teams, with the packed package (needs Python, a JDK and Maven)', {
     globalSetup: [removeLeftovers, 'test/live/teams/before.ts'],
     // One test runs all of `essentials`.
     timeoutMs: 4 * liveTimeoutMs,
-    hasIndependentTests: true,
   }),
   suite('services', 'services in Compose: planted bugs, isolation and TLS (needs a JDK and Maven)'),
   suite('load', 'runs under load: their numbers, verdicts and refusals'),
   suite('records', 'Avro, Protobuf, dead letters and Debezium (needs Python, PostgreSQL, a JDK and Maven)'),
-  suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)', { hasIndependentTests: true }),
+  suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)'),
   suite('upgrades', 'upgrades, and a migration to KRaft and back'),
   suite('attached', 'existing clusters: Compose projects, and processes on this machine'),
-  suite('in-use', 'the verdicts of watch on a cluster that people use (needs a JDK)', {
-    hasIndependentTests: true,
-  }),
+  suite('in-use', 'the verdicts of watch on a cluster that people use (needs a JDK)'),
   suite('real-world', 'old releases, token logins, routers and quotas (needs a JDK, Maven and HAProxy)', {
     // The brokers are plain processes.
     globalSetup: [],
@@ -85,13 +78,10 @@ export const slowSuites: readonly LiveSuite[] = [
   suite('engines', 'remote and rootless Docker, Podman, clocks and a registry (needs root on Debian 12)', {
     globalSetup: [removeLeftovers, 'test/live/engines/stand-ins/install-package.ts'],
   }),
-  suite('mutants', 'clusters that are broken on purpose: the right experiments must fail', {
-    hasIndependentTests: true,
-  }),
+  suite('mutants', 'clusters that are broken on purpose: the right experiments must fail'),
   // A test may have to build its image first.
   suite('versions', 'kill-leader on every Kafka version', {
     timeoutMs: 3 * liveTimeoutMs,
-    hasIndependentTests: true,
   }),
 ];
 
@@ -100,9 +90,16 @@ export const liveSuites: readonly LiveSuite[] = [
   ...slowSuites,
 ];
 
+/** No test in these files relies on an earlier one, so they can be resumed in the middle. */
+const resumableFiles = [
+  'test/live/{advice,in-use,mutants,regions,teams,versions}/*',
+  'test/live/engines/{clocks,each-engine,remote}.test.ts',
+  'test/live/real-world/old-releases.test.ts',
+];
+
 export const listLiveFiles = (): LiveFile[] =>
   liveSuites.flatMap((suite) =>
     globSync(suite.include, { cwd: root, exclude: suite.exclude })
       .sort()
-      .map((path) => ({ path, suite })),
+      .map((path) => ({ path, suite, isResumable: resumableFiles.some((each) => matchesGlob(path, each)) })),
   );
