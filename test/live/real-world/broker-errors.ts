@@ -8,6 +8,8 @@ const betweenBrokers = [
   /ERROR \[(ReplicaFetcher|RequestSendThread) /,
   /ERROR \[Controller \d\] (processBrokerHeartbeat|registerBroker|alterPartition): .* NotControllerException/,
   /ERROR \[ControllerApis .*apiKey=(CONTROLLER_REGISTRATION|BROKER_REGISTRATION|BROKER_HEARTBEAT|ALTER_PARTITION),/,
+  // A new controller of Kafka 2.4 tries to elect preferred leaders that are not in sync yet.
+  /Failed to elect leader .* under strategy PreferredReplicaPartitionLeaderElectionStrategy/,
 ];
 
 /**

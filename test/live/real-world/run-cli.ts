@@ -1,10 +1,10 @@
 /** Runs kafka-chaos as a process, on a machine without a Docker engine. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { readResults } from '../../../src/judge/results/read-results.ts';
+import { createTestFolder } from './test-folder.ts';
 
 const program = [
   ...['--import', join(import.meta.dirname, 'resolve-test-names.ts')],
@@ -36,7 +36,7 @@ export async function runCli(folder: string, args: readonly string[], change = a
 
 /** Runs `watch` with a command that lasts as long as `change`. */
 export async function runWatch(folder: string, args: readonly string[], change: () => Promise<void>) {
-  const out = join(mkdtempSync(join(folder, 'watch-')), 'results');
+  const out = join(createTestFolder(), 'results');
   const command = ['sh', '-c', `echo ${changeBegins}; read _ || true`];
   const ended = await runCli(folder, ['watch', ...args, '--out', out, '--', ...command], change);
   return { ...ended, readRun: () => readResults(out).results[0]!.run! };

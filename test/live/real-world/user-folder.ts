@@ -5,31 +5,19 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
+import { createTestFolder } from './test-folder.ts';
 
 const cli = fileURLToPath(new URL('../../../src/cli.ts', import.meta.url));
 
-/** A failure that depends on timing may not happen again. */
-function keepResults(folder: string): void {
-  const kept = join(import.meta.dirname, '../../../results/live-tests/failed', basename(folder));
-  for (const file of fs.globSync('**/{run.json,history*}', { cwd: folder }))
-    fs.cpSync(join(folder, file), join(kept, file));
-  if (fs.existsSync(kept)) console.log(`The results are in ${kept}`);
-}
-
 /** @param variables are added to an environment that has no variable of AWS, and no Docker engine */
 export function createUserFolder(variables: Record<string, string> = {}) {
-  const folder = fs.mkdtempSync(join(tmpdir(), 'kafka-chaos-user-'));
-  onTestFinished(({ task }) => {
-    if (task.result?.state === 'fail') keepResults(folder);
-    fs.rmSync(folder, { recursive: true, force: true });
-  });
+  const folder = createTestFolder();
   const env = {
     ...{ PATH: process.env.PATH, HOME: folder, TMPDIR: folder, NO_COLOR: '1' },
     ...{ DOCKER_HOST: 'tcp://127.0.0.1:1', AWS_EC2_METADATA_DISABLED: 'true', ...variables },
