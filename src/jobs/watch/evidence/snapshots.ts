@@ -40,6 +40,11 @@ export async function takeSnapshots({ connections, clock, signal }: ConnectedSce
   let fastestRequestMs = (clock.now() - latest.askedNs) / 1e6;
   /** A fenced broker may still answer, with old metadata. */
   const fenced = new Set<number>();
+  /**
+   * Brokers that have left an ISR or failed to answer, and may be shutting down. By the time such a broker
+   * counts as silent, a snapshot must show its successors, or its partitions would seem unavailable.
+   */
+  const doubted = new Set<number>();
   const hurry = () => {
     hurryUntilNs = clock.now() + hurryForMs * 1e6;
   };
@@ -47,15 +52,23 @@ export async function takeSnapshots({ connections, clock, signal }: ConnectedSce
   /** It stays with one broker, because brokers learn of a change at different times. */
   let asked: number | undefined;
   const ask = async (isSilent: (broker: number) => boolean): Promise<ClusterState | undefined> => {
-    const isUsable = (id: number) => latest.brokers.has(id) && !isSilent(id) && !fenced.has(id);
-    if (asked === undefined || !isUsable(asked)) asked = latest.brokers.keys().find(isUsable);
+    const listBest = (): number[] => {
+      const usable = [...latest.brokers.keys()].filter((id) => !isSilent(id) && !fenced.has(id));
+      const trusted = usable.filter((id) => !doubted.has(id));
+      return trusted.length > 0 ? trusted : usable;
+    };
+    if (asked === undefined || !listBest().includes(asked)) asked = listBest()[0];
     const broker = asked;
     if (broker === undefined) return await connections.sendToAny(fetchClusterState).catch(() => undefined);
     let isOver = false;
-    const givenUp = waitUntil(async () => isOver || isSilent(broker), { atMostMs: Infinity, signal });
+    const givenUp = waitUntil(async () => isOver || !listBest().includes(broker), {
+      atMostMs: Infinity,
+      signal,
+    });
     const answer = connections.send(latest.brokers.get(broker)!, fetchClusterState);
     const state = await Promise.race([answer, givenUp.then(() => undefined)]).catch(() => undefined);
     isOver = true;
+    if (state === undefined) doubted.add(broker);
     return state;
   };
 
@@ -67,6 +80,10 @@ export async function takeSnapshots({ connections, clock, signal }: ConnectedSce
       if (entry.type !== 'event' || (entry.kind !== 'brokers' && entry.kind !== 'leadership')) return;
       if (entry.kind === 'brokers' && entry.what === 'left') fenced.add(entry.broker!);
       if (entry.kind === 'brokers' && entry.what === 'joined') fenced.delete(entry.broker!);
+      if (entry.kind === 'leadership') {
+        for (const id of entry.replicas ?? []) doubted.add(id);
+        for (const id of entry.isr) doubted.delete(id);
+      }
       hurry();
     },
     async follow(isSilent, onSnapshot) {
