@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '../cluster/cluster.ts';
-import { newestVersion, plainTopic, topics } from '../cluster/layout.ts';
+import { idleGroups, newestVersion, plainTopic, topics } from '../cluster/layout.ts';
 import { waitFor } from '../cluster/wait-for.ts';
 import { connectProducer, createProducer, shopClient } from '../users/shop-client.ts';
 import { allowClicks, allowLongOutages, type Change } from './change.ts';
@@ -43,7 +43,8 @@ const changes: Change[] = [
     name: 'nothing changes',
     verdict: 'no change',
     why: 'Bursts, transactions and purged topics are normal use.',
-    firstLine: /^(?!.*(group|writes))/,
+    // Nothing can show whether the idle groups would still read.
+    firstLine: new RegExp(`^(?!.*(group(?! (${Object.keys(idleGroups).join('|')}) )|writes))`),
     make: () => sleep(3_000),
   }),
   {
