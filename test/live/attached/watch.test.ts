@@ -50,7 +50,7 @@ describe.skipIf('missing' in compose)('watch', () => {
     expect(text).toMatch(new RegExp(`(until|elected and) broker-${leader} left the cluster`));
     expect(text).toContain('mark: a leader dies');
 
-    const { produce, change } = watch.run();
+    const { produce, change, workload } = watch.run();
     expect(change!.happenings.filter(({ what }) => what === 'left').map(({ broker }) => broker)).toEqual([
       1,
       2,
@@ -65,10 +65,12 @@ describe.skipIf('missing' in compose)('watch', () => {
       'watch',
       measured,
     );
+    // The probe knows each end of an outage to one interval, and slows down on a busy machine.
+    const toleranceMs = Math.max(300, 2 * workload.intervalMs);
     // An outage close to the threshold may be one for only one of them.
     const hasPartner = (ms: number, others: number[]) =>
-      ms < produce.thresholdMs + 300 ||
-      others.some((other) => Math.abs(other - ms) < Math.max(300, 0.05 * ms));
+      ms < produce.thresholdMs + toleranceMs ||
+      others.some((other) => Math.abs(other - ms) < Math.max(toleranceMs, 0.05 * ms));
     felt.forEach((gaps, partition) => {
       expect(Math.max(...gaps)).toBeGreaterThan(5_000);
       expect(gaps.filter((ms) => !hasPartner(ms, measured[partition]!))).toEqual([]);
