@@ -1,4 +1,4 @@
-# One image for every role of one Kafka version. The context is put together by src/images/build-kafka.ts:
+# One image for every role of one Kafka version. The context is put together by build-kafka.ts:
 # libs/ are the version's jars, training/ lies beside this file.
 ARG JAVA_IMAGE
 FROM ${JAVA_IMAGE}

@@ -86,12 +86,23 @@ broker_properties() {
   echo "offsets.topic.num.partitions=3"
   echo "offsets.topic.replication.factor=2"
 }
+
+# run_client CLASS ADDRESS ARGUMENT…
+run_client() {
+  class=$1 address=$2
+  shift 2
+  timeout -s KILL 120 java @jvm.args -Xmx256m $quick $logging "org.apache.kafka.tools.$class" --bootstrap-server "$address" \
+    --topic training --max-messages 500 "$@" > client.log 2>&1 ||
+    { tail -n 20 client.log; echo "$class failed, or did not finish within two minutes" >&2; exit 1; }
+}
 use_cluster() {
-  client="java @jvm.args -Xmx256m $quick $logging"
-  $client org.apache.kafka.tools.VerifiableProducer --bootstrap-server "$1" --topic training --max-messages 500 \
-    --throughput 500 --acks -1 > client.log 2>&1
-  $client org.apache.kafka.tools.VerifiableConsumer --bootstrap-server "$1" --topic training --group-id training \
-    --max-messages 500 > client.log 2>&1
+  # This producer never retries, and on a slow machine the new topic rejects its records. The consumer needs all of them.
+  for attempt in 1 2 3; do
+    run_client VerifiableProducer "$1" --throughput 500 --acks -1
+    if grep -q '"acked":500' client.log; then break; fi
+    echo "attempt $attempt: the brokers did not acknowledge all records"
+  done
+  run_client VerifiableConsumer "$1" --group-id training
 }
 
 train_kraft() {
