@@ -21,7 +21,7 @@ import {
   listFaultStartsMs,
   splitAtHealing,
 } from '../../judge/results/several-faults.ts';
-import { nameRecords } from '../../judge/results/test-records.ts';
+import { addTestTopic, nameRecords } from '../../judge/results/test-records.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../model/history/measures/outages.ts';
 import { labelRows, type Row } from '../rows.ts';
@@ -221,7 +221,8 @@ function describeOutages(run: Run, service: Service): string[] {
 function describeOutage(run: Run, service: Service, availability: Run['produce'], faultNumber = 1): string {
   const outage = formatOutage(availability);
   const { partitions, longestMs } = availability;
-  if (!longestMs) return outage;
+  // A watch also lists the user's topics, which can have outages that the test topic does not have.
+  if (!longestMs) return run.change !== null && isPerPartition(service) ? addTestTopic(outage, run) : outage;
   const ongoing = isOngoing(availability) ? ', still unavailable when the run ended' : '';
   if (!isPerPartition(service)) return `${outage}${ongoing}`;
   const affected = partitions.filter(({ windows }) => windows.length > 0).length;

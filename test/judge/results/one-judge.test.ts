@@ -15,6 +15,7 @@ import { readResults } from '../../../src/judge/results/read-results.ts';
 import { listReasons } from '../../../src/judge/results/reasons.ts';
 import type { Run } from '../../../src/judge/results/run-json.ts';
 import type { MeasuredChange } from '../../../src/model/history/measures/change.ts';
+import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { intact } from '../../../src/runner/experiment/expectation.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { availability, literalUpgrade, request, window } from './upgrade/literal-upgrade.ts';
@@ -134,6 +135,12 @@ test('the sound run has every feature with metrics, and passes', () => {
   for (const [name, { metrics }] of allFeatures) if (metrics) expect(parts).toContain(name);
   expectEverywhere('passed', sound);
   expectEverywhere('passed', switched);
+});
+
+test("a watch does not claim for the user's topics that there was no outage", () => {
+  const { watch } = judge(sound);
+  const rows = summarizeRun({ ...watch, produce: { ...watch.produce, longestMs: 0 } });
+  expect(Object.fromEntries(rows)['Writes unavailable']).toMatch(/^none over .* \(test topic\)$/);
 });
 
 const cases = [
