@@ -82,6 +82,8 @@ export function wrapText(text: string, width: number): string[] {
 /** Wraps a text for a terminal with 80 columns. */
 export const wrapParagraph = (text: string): string => wrapText(text, 80).join('\n');
 
+export const wrapListItem = (text: string): string => `- ${wrapText(text, 78).join('\n  ')}`;
+
 /** Cuts a text that is longer, and ends it with "…". */
 export function shortenText(text: string, maxLength: number): string {
   return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
-import { wrapText } from '../../base/text/words.ts';
+import { wrapListItem } from '../../base/text/words.ts';
 import type { Reading } from '../../jobs/init/changes.ts';
 import { listChanges } from '../../jobs/init/changes.ts';
 import { copiedPaths, copiesFolder, copyCluster } from '../../jobs/init/copy-cluster.ts';
@@ -42,7 +42,7 @@ const readProjectOptions = (): ReturnType<typeof addProjectFile<'run'>> =>
 export const formatProjectRisks = ({ assessment }: Reading): string =>
   formatRisks(assessment, writeRiskFiles(copiesFolder, assessment)).trimEnd();
 
-export const formatNote = (note: string): string => `- ${wrapText(maskText(note), 78).join('\n  ')}`;
+export const formatNote = (note: string): string => wrapListItem(maskText(note));
 
 /** @returns the paragraphs of the answer */
 export async function refreshProject(source: Request<'init'>, say: Say): Promise<string[]> {

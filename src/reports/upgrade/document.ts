@@ -23,7 +23,6 @@ import { writePhases, writeSteps } from './sections/steps-table.ts';
 
 /** The notes of a table are below it. */
 interface UpgradeDocument {
-  headline: string;
   /** Paragraphs on how the upgrade was rehearsed. */
   about: string[];
   /** What a change board needs for its decision: one page. */
@@ -59,6 +58,13 @@ export function writeHeadline(rehearsal: Rehearsal): string {
   return `${writeVerdict(rehearsal)}: ${rehearsal.reasons.join('; ')}`;
 }
 
+/** A go has conditions and gaps, which readers would overlook in one long sentence. */
+export function splitHeadline(rehearsal: Rehearsal): { headline: string; items: string[] } {
+  return rehearsal.verdict === 'go'
+    ? { headline: `${writeVerdict(rehearsal)}:`, items: rehearsal.reasons }
+    : { headline: writeHeadline(rehearsal), items: [] };
+}
+
 export const describeAdvice = ({ advice }: Rehearsal): string[] =>
   advice.length === 0 ? [] : [`What to do: ${advice.join(' ')}`];
 
@@ -67,17 +73,15 @@ const aboutDefaults =
 
 export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   const { request, report, otherAttempts } = rehearsal;
-  const headline = writeHeadline(rehearsal);
   const { findings = [], diff = [], notChecked = [] } = request.configuration?.preflight ?? {};
   const ofObjectives = report === null ? [] : listUncheckedObjectives(report.run);
   const preflight = writePreflight({ findings, diff, notChecked: [...ofObjectives, ...notChecked] });
   if (report === null) {
     const details =
       preflight.length === 0 ? [] : [writeProductionChecks(request, []), ...writeProcedure(request)];
-    return { headline, about: [], sections: preflight, details };
+    return { about: [], sections: preflight, details };
   }
   return {
-    headline,
     about: [
       ...describeAdvice(rehearsal),
       describeRun(report.run),

@@ -1,13 +1,13 @@
 /** The documents of an upgrade beside its results: upgrade.html and upgrade.md. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { wrapText } from '../../base/text/words.ts';
+import { wrapListItem, wrapParagraph } from '../../base/text/words.ts';
 import { addTimeline } from '../../judge/results/read-results.ts';
 import type { Result } from '../../judge/results/results.ts';
 import { describeRehearsal, type Rehearsal } from '../../judge/results/upgrade/rehearsal.ts';
 import type { UpgradeRequest } from '../../judge/results/upgrade/request.ts';
 import { writeUpgradeRequest } from '../../judge/results/upgrade/request-file.ts';
-import { describeAdvice, writeHeadline } from './document.ts';
+import { describeAdvice, splitHeadline } from './document.ts';
 import { renderHtml, renderMarkdown } from './render.ts';
 
 /** @param folder the folder of the results */
@@ -21,8 +21,11 @@ export function readRehearsal(
 }
 
 /** For the terminal. */
-export const formatVerdict = (rehearsal: Rehearsal): string =>
-  `\n${wrapText([writeHeadline(rehearsal), ...describeAdvice(rehearsal)].join('\n\n'), 80).join('\n')}\n\n`;
+export function formatVerdict(rehearsal: Rehearsal): string {
+  const { headline, items } = splitHeadline(rehearsal);
+  const verdict = [wrapParagraph(headline), ...items.map(wrapListItem)].join('\n');
+  return `\n${[verdict, ...describeAdvice(rehearsal).map(wrapParagraph)].join('\n\n')}\n\n`;
+}
 
 export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {
   writeUpgradeRequest(folder, rehearsal.request);

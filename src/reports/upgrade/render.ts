@@ -9,13 +9,14 @@ import { formatUnavailability, type Span } from '../../judge/results/checks/unav
 import type { Rehearsal, UpgradeReport } from '../../judge/results/upgrade/rehearsal.ts';
 import { htmlFile } from '../html/html-file.ts';
 import { readStyle } from '../style/read-style.ts';
-import { writeDocument, writeVerdict } from './document.ts';
+import { splitHeadline, writeDocument, writeVerdict } from './document.ts';
 import type { Section } from './sections/preflight.ts';
 
 export function renderMarkdown(rehearsal: Rehearsal): string {
-  const { headline, about, sections, details } = writeDocument(rehearsal);
+  const { headline, items } = splitHeadline(rehearsal);
+  const { about, sections, details } = writeDocument(rehearsal);
   const blocks = [
-    `# ${escapeMarkdown(headline)}`,
+    `# ${[headline, ...items].map(escapeMarkdown).join('\n- ')}`,
     ...about.map(escapeMarkdown),
     ...[...sections, ...details].flatMap((section) => [...markdownSection(section), ...fenceDiff(section)]),
   ];

@@ -2,5 +2,8 @@ question: What will the owners of our services notice when we upgrade?
 results: results/reference/upgrade
 command: report RESULTS
 answer:
-  - "Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes unavailable for 865 ms to 1.2 s; a kafkajs consumer group received no records for up to 35.9 s"
+  - "Go, Kafka 3.9.2 to 4.3.1 in KRaft:"
+  - "no acknowledged record lost"
+  - "writes unavailable for 865 ms to 1.2 s"
+  - "a kafkajs consumer group received no records for up to 35.9 s"
 reason: Writes were away for a second, but a consumer group waited for half a minute. People who read only the first number are surprised.

@@ -89,7 +89,9 @@ test('rehearses with the diff, and a go says so first', async () => {
   expect(settings.broker).toEqual({ 'num.partitions': '2', 'log.message.timestamp.before.max.ms': '5000' });
   const rehearsal = evaluateRehearsal({ ...request, configuration }, literalUpgrade(), literalTimeline());
   const markdown = renderMarkdown(rehearsal);
-  expect(markdown).toMatch(/^# Go, [^:]+: valid only with the 2 required changes .*not checked: vendor\.a/);
+  expect(markdown).toMatch(
+    /^# Go, [^:]+:\n- valid only with the 2 required changes (.+\n)+- not checked: vendor\.a/,
+  );
   expect(markdown).toContain(
     '```diff\n@@ server.properties @@\n-log.message.timestamp.difference.max.ms=5000\n+',
   );

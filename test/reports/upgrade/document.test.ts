@@ -44,7 +44,9 @@ const whole = evaluateRehearsal(
 describe('upgrade.md', () => {
   it('has all sections', () => {
     expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
-      "# Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes unavailable for 700 ms to 1.0 s
+      "# Go, Kafka 3.9.2 to 4.3.1 in KRaft:
+      - no acknowledged record lost
+      - writes unavailable for 700 ms to 1.0 s
 
       Rehearsed on 1970-01-01 00:00 UTC for 3 min on a test cluster of 3 controllers, 3 brokers in containers. The test client wrote 100 records per second to 2 partitions, and one consumer read them (kafka-chaos 0.1.0, seed 1).
 
@@ -166,9 +168,9 @@ describe('upgrade.html', () => {
   it('has the same headline and tables as the Markdown', () => {
     // The page keeps numbers and units on one line.
     const html = renderHtml(whole).replaceAll('\u00a0', ' ').replaceAll('<wbr>', '');
-    const [first] = renderMarkdown(whole).split('\n');
+    const [first] = renderMarkdown(whole).split('\n\n');
     const [, headline] = /<h1 class="go">(.*)<\/h1>/.exec(html)!;
-    expect(headline!.replaceAll(/<\/?span>/g, '')).toBe(first!.replace('# ', '').replaceAll(/[:;]/g, ''));
+    expect(headline!.replaceAll(/<\/?span>/g, '')).toBe(first!.replace('# ', '').replaceAll(/:?\n-/g, ''));
     const cells = renderMarkdown(whole)
       .split('\n')
       .filter((line) => line.startsWith('| '))

@@ -27,7 +27,9 @@ const whole = evaluateRehearsal(
 describe('the document of a migration', () => {
   it('has all sections', () => {
     expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
-      "# Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write: no acknowledged record lost; writes unavailable for 800 to 900 ms
+      "# Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write:
+      - no acknowledged record lost
+      - writes unavailable for 800 to 900 ms
 
       Rehearsed on 1970-01-01 00:00 UTC for 4 min on a test cluster of 3 ZooKeeper nodes, 3 brokers, 3 controllers in containers. The test client wrote 100 records per second to 2 partitions, and one consumer read them (kafka-chaos 0.1.0, seed 1).
 
