@@ -30,7 +30,7 @@ export interface Admin extends AsyncDisposable {
   clusterId(): Promise<string>;
   /**
    * Partitions with replicas out of sync, internal topics included, as `topic-0`. While fewer brokers than
-   * `brokers` are alive, every partition counts.
+   * `brokers` are alive, every partition counts. If the partitions are unknown, the only entry says so.
    */
   outOfSync(brokers: number): Promise<string[]>;
   close(): Promise<void>;
@@ -71,6 +71,8 @@ export function openAdmin(
     },
     async outOfSync(brokers) {
       const response = await metadata(null);
+      // A broker with ZooKeeper serves before a controller has told it of any broker or topic.
+      if (response.brokers.length === 0) return ['a broker has no metadata yet'];
       const areMissing = response.brokers.length < brokers;
       return response.topics.flatMap(({ name, partitions }) =>
         partitions
