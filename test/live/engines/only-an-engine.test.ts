@@ -13,7 +13,7 @@ import { runOnce } from '../../../src/drivers/docker/run-once.ts';
 import type { Machine } from '../machine.ts';
 import { importGoImage, startGoProxy } from './registry/go.ts';
 import { importJavaImages, startMavenRepository } from './registry/java.ts';
-import { account, prefix, push, registry, startRegistry } from './registry/start-registry.ts';
+import { account, prefix, push, registry, startRegistry, storageFolder } from './registry/start-registry.ts';
 import {
   engineAddress,
   getTlsVariables,
@@ -40,7 +40,8 @@ let userMachine: Machine;
 let GOPROXY: string;
 let mavenSettings: string;
 beforeAll(async () => {
-  for (const each of [folder, join(stateFolder, 'machines', name)])
+  // Other tests leave images in the registry that this user has to build.
+  for (const each of [folder, storageFolder, join(stateFolder, 'machines', name)])
     rmSync(each, { recursive: true, force: true });
   mkdirSync(folder);
   chownSync(folder, nobody, nobody);
