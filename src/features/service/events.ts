@@ -76,6 +76,10 @@ export type ServiceEventBody =
       /** With several outlets, those that each input must reach together. */
       together?: string[];
       deadLetters?: string[];
+      /** The experiments that the service has been through since it was started. */
+      earlierFailures?: string[];
+      /** Inputs a second that it handled in the warm-up, if that has lowered the rate. */
+      capacity?: number;
     }
   /** A service has printed an error. The lower its `rank`, the more it tells. */
   | { kind: 'pipeline-error'; service: string; line: string; rank: number }

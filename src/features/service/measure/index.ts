@@ -66,6 +66,18 @@ export const service = z
       .describe('The answers of the API; missing unless the inputs are HTTP requests'),
     queries: queries.optional().describe('The runs of the output command; missing without one'),
     oddInputs: z.array(oddInput).optional().describe('The records that faults wrote to the input topic'),
+    earlierFailures: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'The experiments that the same service had been through, in their order; missing for a fresh service',
+      ),
+    capacity: z
+      .number()
+      .optional()
+      .describe(
+        'Inputs per second that the service handled in the warm-up; missing unless that lowered the rate',
+      ),
     expect: z.enum(guarantees).describe('The delivery guarantee that the service must meet'),
     anyOrder: z.boolean().describe('Whether the service may reorder records with the same key'),
     state: z
@@ -174,6 +186,7 @@ export function checkService(): Fold<MeasuredService | null> {
     result() {
       if (began === undefined) return null;
       const { input, output, expect, anyOrder, http, together, deadLetters, timeNs: warmNs } = began;
+      const { earlierFailures, capacity } = began;
       const { state = 'behind', absent = [], problems = null } = ended ?? {};
       // Without an ending, nobody has looked for the inputs that have no acknowledgement.
       const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
@@ -231,6 +244,8 @@ export function checkService(): Fold<MeasuredService | null> {
           lostIn: findLosingOutlets(evidence.lost, together),
           duplicatedIn: findDuplicatingOutlets(named),
         }),
+        ...(earlierFailures && { earlierFailures }),
+        ...(capacity !== undefined && { capacity }),
         ...(http && { requests: answers.result() }),
         ...(queried && { queries: queried }),
         ...(deadLetters && { deadLettered }),
