@@ -4,11 +4,11 @@ import { createInterface } from 'node:readline';
 import { type Launched, launch } from '../../base/launch.ts';
 import type { InstanceRequest, ProgramContainers } from '../../model/cluster/built-program.ts';
 import type { ControlledProcess } from '../../model/cluster/service-control.ts';
-import { openLogFile } from './log-file.ts';
+import { type LogPath, openLogFile } from './log-file.ts';
 
 export interface SuperviseOptions extends InstanceRequest {
   /** Gets the output of the program. */
-  logFile?: string | undefined;
+  logFile?: LogPath;
 }
 
 export interface Supervised extends ControlledProcess {

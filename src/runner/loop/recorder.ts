@@ -1,6 +1,7 @@
 /** Writes the history of a run, and shows its important events to the user. */
 import { join } from 'node:path';
 import { maskData } from '../../base/secrets/mask-data.ts';
+import { markFaultInLogs } from '../../kafka/workloads/log-file.ts';
 import { createEmit, type Emit, type RunClock, startClock } from '../../model/history/clock.ts';
 import type { Entry, PhaseName } from '../../model/history/entry.ts';
 import { openJournal } from '../../model/history/journal.ts';
@@ -43,6 +44,7 @@ export function startRecording(folder: string, reporter: RunReporter, onEntry: (
     ...{ clock, record, emit, emitQuietly },
     enter(name) {
       emitQuietly({ kind: 'phase', name });
+      if (name === 'fault' || name === 'healing') markFaultInLogs();
       if (phaseMessages[name] !== undefined) reporter.progress(phaseMessages[name]);
     },
     note: (what, disturbs) => emit({ kind: 'note', what, ...(disturbs && { disturbs }) }),
