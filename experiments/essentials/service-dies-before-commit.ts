@@ -5,7 +5,10 @@ export default defineEssential({
   name: 'service-dies-before-commit',
   shows:
     'Kills your service after it has written its output, but before it commits. Without transactions, it writes that output again.',
+  priority: 35,
   workload: { service: { known: 'java-loop' } },
-  method: original.method,
+  method: original.method.flatMap((step) =>
+    step.do === 'inject' && step.fault === 'kill-service' ? [step, { do: 'end-session' }] : [step],
+  ),
   forcesOutage: true,
 });

@@ -5,7 +5,10 @@ export default defineEssential({
   name: 'service-dies-before-output',
   shows:
     'Kills your service before its output has reached Kafka. If it has already committed the offsets, the records are lost.',
+  priority: 40,
   workload: { service: { known: 'java-loop' } },
-  method: original.method,
+  method: original.method.flatMap((step) =>
+    step.do === 'inject' && step.fault === 'kill-service' ? [step, { do: 'end-session' }] : [step],
+  ),
   forcesOutage: true,
 });

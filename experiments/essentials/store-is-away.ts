@@ -4,6 +4,7 @@ export default defineEssential({
   name: 'store-is-away',
   shows:
     'Stops the store of your service twice, and kills the service during the second outage. Records are lost if it ignores the errors, or commits before it writes.',
+  priority: 50,
   workload: { service: { known: 'java-loop' } },
   method: [
     // Without a crash, only an ignored error can lose records. That tells the two causes apart.
@@ -15,6 +16,7 @@ export default defineEssential({
     // Longer than the interval of automatic commits.
     { do: 'wait', durationMs: 6_000 },
     { do: 'inject', fault: 'kill-service' },
+    { do: 'end-session' },
     { do: 'heal', only: 'stop-store' },
     { do: 'heal' },
     { do: 'await-output', atMostMs: 120_000 },

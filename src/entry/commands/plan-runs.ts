@@ -88,8 +88,11 @@ export async function planRuns(
       `there are ${runs.length} runs, and --keep keeps only the cluster of the last run; use --mode to select a single run`,
     );
   }
-  return { runs, whole, shard, skipped };
+  return { runs: suite === undefined ? runs : runs.toSorted(byPriority), whole, shard, skipped };
 }
+
+const byPriority = (a: Planned, b: Planned): number =>
+  (b.experiment.priority ?? 0) - (a.experiment.priority ?? 0);
 
 const listSkipped = (
   experiments: readonly Experiment[],

@@ -30,6 +30,8 @@ export const experimentSchema = z.strictObject({
     .default([...standingModes]),
   /** Built-in suites, or suites of your own. Default: `nightly`, or `upgrades` with `migration()`. */
   suites: z.array(kebabCase).default(['nightly']),
+  /** A suite begins with the highest priority, so that likely findings come first. Default: 0. */
+  priority: z.number().optional(),
   /** How many nodes it needs. Options of the command line override it. */
   sizes: z
     .strictObject({

@@ -9,6 +9,7 @@ export { churnTopics } from './churn-topics.ts';
 export { command } from './command.ts';
 export { compareInventory } from './compare-inventory.ts';
 export { createTopics } from './create-topics.ts';
+export { endSession } from './end-session.ts';
 export { failOver } from './fail-over.ts';
 export { finalize } from './finalize.ts';
 export { heal } from './heal.ts';
