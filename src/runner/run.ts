@@ -10,7 +10,6 @@ import { causes } from '../base/errors.ts';
 import { allSettledOrThrow, unlessAborted } from '../base/promises.ts';
 import { maskData, rememberSecrets } from '../base/secrets/mask-data.ts';
 import type { Run } from '../judge/formats/run-json.ts';
-import { writeResults } from '../judge/storage/write-results.ts';
 import { openAdmin } from '../kafka/requests/admin.ts';
 import { fetchMinIsr } from '../kafka/requests/topic-limits.ts';
 import { createMissingTopics } from '../kafka/setup/create-topics.ts';
@@ -35,6 +34,7 @@ import { observeCluster, recordBudget } from './loop/observe.ts';
 import type { RunPlan, RunReporter } from './loop/plan.ts';
 import { startRecording } from './loop/recorder.ts';
 import { recover } from './loop/recover.ts';
+import { openResults } from './loop/results.ts';
 import { provideTopic } from './loop/run-topic.ts';
 import type { Scene } from './loop/scene.ts';
 import { setWarmingUp } from './loop/slow-start.ts';
@@ -64,7 +64,7 @@ export async function runExperiment(
   const experiment = changeFaults(plan.experiment, settings);
   rememberSecrets({ experiment, settings });
   const topology = driver.topology ?? createTopology(plan.mode, plan.sizes);
-  const request = requestCluster(experiment, topology, settings);
+  const request = { ...requestCluster(experiment, topology, settings), ...plan.disks };
   await refuseUnknownClientSettings(driver, plan);
   await using cleanUp = new AsyncDisposableStack();
   const participants = await unlessAborted(
@@ -95,6 +95,7 @@ export async function runExperiment(
   );
   const { clock, emit, emitQuietly, enter, note } = recorder;
   const logFolder = join(folder, 'nodes');
+  const results = openResults(reporter);
   const scene: Scene = {
     ...runTopic,
     ...recorder,
@@ -104,6 +105,7 @@ export async function runExperiment(
     admin,
     logFolder,
     report: reporter,
+    revise: results.revise,
     signal,
   };
   cleanUp.use(lease.followTokens(note));
@@ -137,6 +139,8 @@ export async function runExperiment(
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
   facts.workload.plannedIntervalMs = planIntervals(scene).firstMs;
   if (consumer === undefined) facts.workload.consumer = false;
+  const { service } = facts.workload;
+  if (service) facts.workload.service = { ...service, rate: participants.getControls()!.service!.rate };
   if (serviceSoftware.length > 0) facts.serviceSoftware = serviceSoftware;
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
   reporter.progress(`probing each partition every ${intervalMs} ms`);
@@ -145,6 +149,7 @@ export async function runExperiment(
 
   try {
     await sleep(experiment.steadyMs, undefined, { signal });
+    await participants.prepareForFault();
 
     // 6. Inject faults, as the method says, or let somebody else change the cluster.
     const faults = activeFaults(emit, signal);
@@ -178,12 +183,13 @@ export async function runExperiment(
     await participants.stopWriting().catch(() => {});
   }
   recordBudget(scene);
+  const endNs = clock.now();
   enter('end');
 
   // 9. Measure and judge the history, while the cluster is removed.
   const history = await journal.finish();
   const [run] = await allSettledOrThrow([
-    writeResults(history),
+    results.write(history, endNs),
     // Errors are only printed, so that the run keeps its results.
     cleanUp.disposeAsync().catch((error) => {
       for (const { message } of causes(error)) reporter.say(message);

@@ -54,6 +54,8 @@ export type ServiceEventBody =
       outlet?: string;
       /** For a result of the output command: it appeared after this time, and its position means nothing. */
       sinceNs?: number;
+      /** It came this much after the check of its run, and was added to the history afterwards. */
+      lateMs?: number;
     }
   /** The output command has ended. With an `error`, what it printed was ignored. */
   | { kind: 'output-queried'; startedNs: number; error?: string }

@@ -31,6 +31,8 @@ export interface ClusterRequest {
   sharedAs?: string;
   /** Whether the run leaves topics and groups with unknown names, which the next run must not find. */
   leavesUserData?: true;
+  /** Describes what the run can leave running, with its topics and groups, for a run with the same one. */
+  resident?: string;
   /** Whether the run ignores pauses as short as that of a preferred leader election. */
   toleratesElections?: true;
 }
@@ -57,6 +59,8 @@ export interface Driver {
    * @throws EnvironmentError if a node does not start
    */
   provide(request: ClusterRequest, report: Report, signal: AbortSignal): Promise<Cluster>;
+  /** Removes the shared clusters that wait for a run. */
+  removeIdle?(): Promise<void>;
   /** The topology of a cluster that runs already; a requested one is booted by default. */
   topology?: Topology;
   /** The names of other clusters on the machine. They disturb measurements. */

@@ -35,6 +35,8 @@ export interface ServiceControl {
    * @returns undefined if there is no such topic, or if Kafka has not acknowledged the record
    */
   sendOddInput(oddity: Oddity): Promise<OddInput | undefined>;
+  /** The inputs that it gets per second. */
+  rate: number;
   /** Its consumer group; undefined if it has none, or if that is unknown. */
   group: string | undefined;
   /** None for a service that kafka-chaos has not started. */

@@ -3,9 +3,18 @@
  * so that a crash loses only the last ones. The file is compressed when the run has ended.
  * Secrets are removed here, so nothing that is computed from a history has any.
  */
-import { closeSync, createReadStream, createWriteStream, openSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  createReadStream,
+  createWriteStream,
+  openSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { createGzip } from 'node:zlib';
+import { createGzip, gzipSync } from 'node:zlib';
 import { EnvironmentError } from '../../base/errors.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import type { Entry } from './entry.ts';
@@ -40,6 +49,14 @@ export interface Journal {
 
 /** Lines are written in batches. A `kill -9` loses at most this much time. */
 const flushEveryMs = 100;
+
+const toLine = (entry: Entry): string => `${JSON.stringify(maskEntry(entry))}\n`;
+
+/** Adds entries to a compressed history. If the disk is full, the old file remains. */
+export function extendJournal(path: string, entries: readonly Entry[]): void {
+  writeFileSync(`${path}.new`, Buffer.concat([readFileSync(path), gzipSync(entries.map(toLine).join(''))]));
+  renameSync(`${path}.new`, path);
+}
 
 export function openJournal(path: string): Journal {
   const file = openSync(path, 'wx');
@@ -82,7 +99,7 @@ export function openJournal(path: string): Journal {
       hasBegun = true;
     },
     append(entry) {
-      if (isOpen) buffered += `${JSON.stringify(maskEntry(entry))}\n`;
+      if (isOpen) buffered += toLine(entry);
     },
     close,
     async finish() {

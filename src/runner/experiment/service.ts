@@ -123,6 +123,8 @@ export const serviceSchema = z
      * (docs/guides/services.md).
      */
     record: z.string().default(usualTemplate),
+    /** Whether the warm-up lowers `rate` if the service is too slow for it. */
+    fitsRate: z.boolean().optional(),
     /** Default: exactly once, or what a built-in service promises. */
     expect: z.enum(guarantees).optional(),
   })

@@ -138,7 +138,7 @@ export const workloadSchema = z.strictObject({
 });
 export type Workload = z.output<typeof workloadSchema>;
 
-export const lightRates = { intervalMs: 400, inputsPerSecond: 20, inputsInWarmUp: 50 };
+export const lightRates = { intervalMs: 400, inputsPerSecond: 20 };
 
 export const lightWorkload = { intervalMs: lightRates.intervalMs, consumer: false, isLight: true };
 

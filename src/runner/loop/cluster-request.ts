@@ -7,6 +7,7 @@ import type { Settings } from '../../model/cluster/settings.ts';
 import { findCandidates, type NodeTarget } from '../../model/cluster/targets.ts';
 import type { Topology } from '../../model/cluster/topology.ts';
 import type { Experiment } from '../experiment/experiment.ts';
+import { mergeClientSettings } from '../experiment/workload.ts';
 import {
   allSteps,
   findStepKind,
@@ -33,6 +34,7 @@ export function requestCluster(
     allSteps(method).some((step) => findStepKind(step).leavesTraces);
   const leftovers = listDeclarations(experiment).flatMap(({ leaves }) => leaves ?? []);
   const canShare = !leavesTraces && !leftovers.includes('anything');
+  const residents = listDeclarations(experiment).flatMap(({ resident }) => resident ?? []);
   return {
     topology,
     settings,
@@ -44,6 +46,10 @@ export function requestCluster(
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     ...(canShare && { sharedAs: name }),
     ...(canShare && leftovers.length > 0 && { leavesUserData: true }),
+    ...(canShare &&
+      residents.length > 0 && {
+        resident: JSON.stringify([residents, mergeClientSettings(workload, settings)]),
+      }),
     ...(canShare && workload.isLight && { toleratesElections: true }),
   };
 }

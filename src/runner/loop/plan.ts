@@ -1,10 +1,11 @@
 /** What the loop gets from its caller. */
 
 import type { Objectives } from '../../judge/formats/objectives.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
 import type { UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import type { Representative } from '../../kafka/setup/representative-topics.ts';
 import type { PartitionStatus } from '../../kafka/workloads/probe.ts';
-import type { Report } from '../../model/cluster/driver.ts';
+import type { ClusterRequest, Report } from '../../model/cluster/driver.ts';
 import type { Mode, Sizes } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { Event } from '../../model/history/entry.ts';
@@ -19,6 +20,8 @@ export interface RunPlan {
   /** The team's topics; missing if the run has no setup. */
   topics?: readonly Representative[] | undefined;
   objectives?: Objectives | undefined;
+  /** The disks of its cluster, if other runs on that cluster need more than this one. */
+  disks?: Pick<ClusterRequest, 'diskBytes' | 'slowDisks'>;
   seed: number;
   /** An empty folder for the results. */
   folder: string;
@@ -36,4 +39,6 @@ export interface RunReporter extends Report {
   happened(event: Event): void;
   /** The state of the partitions, five times a second, with the present interval of the probe. */
   show(status: readonly PartitionStatus[], nowNs: number, intervalMs: number): void;
+  /** The run has new results, which replace those that it returns or has returned. */
+  revised?(run: Run): void;
 }

@@ -6,9 +6,10 @@ import type { Report } from '../../model/cluster/driver.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { Recorder } from './recorder.ts';
+import type { RunResults } from './results.ts';
 import type { RunTopic } from './run-topic.ts';
 
-export interface Scene extends RunTopic, Recorder {
+export interface Scene extends RunTopic, Recorder, Pick<RunResults, 'revise'> {
   experiment: Experiment;
   settings: Settings;
   cluster: Cluster;

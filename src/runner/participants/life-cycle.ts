@@ -46,6 +46,9 @@ export async function prepareParticipants(workload: Workload, say: Say, cleanUp:
       return [clients, result] as const;
     },
     getControls: (): Participant['controls'] => Object.assign({}, ...joined.map((each) => each.controls)),
+    async prepareForFault() {
+      for (const each of joined) await each.prepareForFault?.();
+    },
     setIdle(isIdle: boolean) {
       for (const each of joined) each.setIdle?.(isIdle);
     },

@@ -47,6 +47,8 @@ export interface Declaration {
   extraMs?: number;
   /** What it leaves in the cluster. Topics and groups can be deleted, so that the next run reuses it. */
   leaves?: 'topics and groups' | 'anything';
+  /** If it can keep running for the next run: a text that is equal for the runs that can share it. */
+  resident?: string;
   /** It is an application, which can create topics, and which the faults have to reach. */
   isService?: boolean;
   /** The team's topics that it uses by name. */
@@ -71,6 +73,8 @@ export type Join = (participant: Participant) => void;
 
 /** It is disposed however the run ends. The other members are used in this order, until the run ends. */
 export interface Participant extends AsyncDisposable {
+  /** 5: returns when the first fault may begin. */
+  prepareForFault?(): Promise<void>;
   /** 6: how faults and steps can reach it. */
   controls?: Pick<FaultContext, 'consumerGate' | 'service' | 'listServiceTopics' | 'load' | 'mirror'>;
   /** 6: stops or resumes its writes, and keeps its connections. */

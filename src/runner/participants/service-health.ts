@@ -7,12 +7,13 @@ import { trackServed } from './served.ts';
 
 export const serviceHealth: ParticipantKind = {
   measures: { part: 'serviceHealth', addedBy: '--service-health' },
-  declare: ({ workload: { serviceHealth } }) =>
+  declare: ({ workload: { serviceHealth, service } }) =>
     serviceHealth && {
       describe: () => [
         `${serviceHealth.command === undefined ? '' : `run ${serviceHealth.command}, and `}send a health request to ${serviceHealth.health} every ${serviceHealth.intervalMs} ms`,
       ],
-      leaves: 'anything',
+      // If the records are checked too, that participant runs the service.
+      ...((service === undefined || serviceHealth.command !== undefined) && { leaves: 'anything' }),
       isService: true,
     },
   async start(scene, join) {

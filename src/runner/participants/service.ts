@@ -1,14 +1,20 @@
-/** A service that reads one topic and writes another. */
+/** A service whose records are checked. In a shared cluster, it keeps running from one run to the next. */
 
 import { join as joinPath } from 'node:path';
+import { pluralize } from '../../base/text/words.ts';
 import { checkProject } from '../../drivers/compose/plan.ts';
+import { findFault } from '../../faults/index.ts';
 import { findBuiltInService } from '../../features/service/run/built-in/index.ts';
 import { type ServiceOptions, startService } from '../../features/service/run/service.ts';
+import type { ServiceRun } from '../../features/service/run/stage.ts';
 import { listTopics } from '../../features/service/run/topics.ts';
+import type { RunningService } from '../../features/service/run/turn.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
 import { toOwnNames } from '../../kafka/clients/library-settings.ts';
 import { programLibrary } from '../../kafka/clients/program.ts';
+import { openAdmin } from '../../kafka/requests/admin.ts';
+import { isOwn } from '../../kafka/requests/own-resources.ts';
 import {
   describeServiceLoad,
   expectGuarantee,
@@ -17,19 +23,28 @@ import {
   type Service,
 } from '../experiment/service.ts';
 import { explainMissedService, validateServiceUse } from '../experiment/service-use.ts';
-import { lightRates, mergeClientSettings } from '../experiment/workload.ts';
+import { mergeClientSettings } from '../experiment/workload.ts';
+import type { Scene } from '../loop/scene.ts';
+import { listFaults } from '../method.ts';
 import type { ParticipantKind } from './participant.ts';
+
+interface Resident extends AsyncDisposable {
+  running: RunningService;
+  /** The experiments that it has been through. */
+  failures: string[];
+}
 
 export const service: ParticipantKind<ServiceOptions | undefined> = {
   measures: { part: 'service', addedBy: '--built-in-service or --input' },
   validate: ({ method, workload }) => validateServiceUse(method, workload.service),
-  declare: ({ method, workload: { service, isLight } }) =>
+  declare: ({ method, topic, workload: { service, isLight } }) =>
     service && {
       describe: () => [describeServiceLoad(service)],
       ...(service.compose && { sizes: { serviceLinks: 'compose' } }),
       expectations: [expectGuarantee(service)],
       extraMs: 25_000,
       leaves: isLight ? 'topics and groups' : 'anything',
+      ...(canOutliveRun(service) && { resident: JSON.stringify([service, topic]) }),
       isService: true,
       topics: listTopics(service),
       libraries: listOwnLibrary(service),
@@ -54,40 +69,72 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
   prepare: async (workload, say) => workload.service && (await prepareService(workload.service, say)),
   async start(scene, join, wanted) {
     if (wanted === undefined) return;
-    const { report, emit, signal } = scene;
-    report.progress('starting the service');
-    const logFileOf = (name: number | string) => joinPath(scene.logFolder, `service-${name}.log`);
-    const clientSettings = mergeClientSettings(scene.experiment.workload, scene.settings);
-    const isOwn = scene.experiment.workload.service?.known === undefined;
-    // Like a client program, the team's service gets the names as its file has them.
-    for (const role of isOwn ? (['producer', 'consumer'] as const) : [])
-      clientSettings[role] = toOwnNames(programLibrary('service', ''), clientSettings[role]);
-    if (isOwn && Object.keys({ ...scene.settings.producer, ...scene.settings.consumer }).length > 0)
-      report.say(
-        wanted.project
-          ? 'consumer and producer settings do not affect the services of a Compose project'
-          : 'consumer and producer settings affect your service only if it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS',
-      );
-    const { isLight } = scene.experiment.workload;
-    // A service that waits for its store at each record may not keep up with a faster warm-up.
-    const hasLightRate = isLight && !wanted.outputCommand && wanted.rate === lightRates.inputsPerSecond;
-    const running = await startService(
-      { ...scene, clientSettings, logFileOf, say: report.say },
-      { ...wanted, isLight, ...(hasLightRate && { warmUpRate: lightRates.inputsInWarmUp }) },
+    const { cluster, experiment, report, emit, signal } = scene;
+    const found = cluster.takeResident?.() as Resident | undefined;
+    const resident = found ?? (await startResident(scene, wanted));
+    const { running, failures } = resident;
+    const endsInstance = listFaults(experiment.method).some(
+      ({ fault }) => findFault(fault).needsService === 'instance',
     );
     join({
       controls: { service: running },
+      prepareForFault: () => running.prepareForFault(endsInstance),
       async catchUp() {
         report.progress('waiting for the remaining output, and for late duplicates');
-        await running.finish().catch(({ message }: Error) => {
+        await running.finish(cluster.leaveResident && scene.revise).catch(({ message }: Error) => {
           signal.throwIfAborted();
           emit({ kind: 'trouble', what: `the service could not be checked: ${message}` });
         });
       },
-      [Symbol.asyncDispose]: running[Symbol.asyncDispose],
+      async [Symbol.asyncDispose]() {
+        if (cluster.leaveResident && running.canContinue())
+          cluster.leaveResident({ ...resident, failures: [...failures, experiment.name] } as Resident);
+        else await resident[Symbol.asyncDispose]();
+      },
     });
+    if (found === undefined) return;
+    report.progress(`the service is still running, after ${pluralize(failures.length, 'failure')}`);
+    await running.continueIn(toServiceRun(scene), failures);
   },
 };
+
+const toServiceRun = ({ clock, record, signal, report, logFolder }: Scene): ServiceRun => ({
+  ...{ clock, record, signal },
+  say: report.say,
+  logFileOf: (name) => joinPath(logFolder, `service-${name}.log`),
+});
+
+async function startResident(scene: Scene, wanted: ServiceOptions): Promise<Resident> {
+  const { cluster, shape, settings, report } = scene;
+  const { workload } = scene.experiment;
+  report.progress('starting the service');
+  const clientSettings = mergeClientSettings(workload, settings);
+  const isOfTeam = workload.service?.known === undefined;
+  // Like a client program, the team's service gets the names as its file has them.
+  for (const role of isOfTeam ? (['producer', 'consumer'] as const) : [])
+    clientSettings[role] = toOwnNames(programLibrary('service', ''), clientSettings[role]);
+  if (isOfTeam && Object.keys({ ...settings.producer, ...settings.consumer }).length > 0)
+    report.say(
+      wanted.project
+        ? 'consumer and producer settings do not affect the services of a Compose project'
+        : 'consumer and producer settings affect your service only if it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS',
+    );
+  await using cleanUp = new AsyncDisposableStack();
+  // The connections of a run end with it.
+  const admin = cluster.leaveResident ? cleanUp.use(openAdmin(cluster.access, 'kafka-chaos')) : scene.admin;
+  const running = cleanUp.use(
+    await startService(
+      { ...toServiceRun(scene), cluster, admin, shape, clientSettings },
+      { ...wanted, isLight: workload.isLight },
+    ),
+  );
+  const resources = cleanUp.move();
+  return { running, failures: [], [Symbol.asyncDispose]: () => resources.disposeAsync() };
+}
+
+/** Topics with the names of kafka-chaos are deleted after each run. */
+const canOutliveRun = (service: Service): boolean =>
+  service.known === undefined && !listTopics(service).some(isOwn);
 
 function listOwnLibrary({ known, command }: Service): ClientLibrary[] {
   if (known !== undefined) return [findLibrary(findBuiltInService(known))!];

@@ -27,7 +27,7 @@ export interface EquippedExperiment extends Experiment, Pick<RunPlan, 'objective
   isFitted?: boolean;
 }
 
-export interface Planned extends Pick<RunPlan, 'topics' | 'objectives'> {
+export interface Planned extends Pick<RunPlan, 'topics' | 'objectives' | 'disks'> {
   /** Position in the whole plan, from 0, also in a shard: so the results of all shards can be combined. */
   index: number;
   experiment: Experiment;

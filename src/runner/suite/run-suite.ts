@@ -50,6 +50,7 @@ export interface SuiteReporter {
   begin(run: string): RunReporter & { end(): void };
   /** The results were stored, with a new one among them. */
   stored(newest: Result, results: readonly Result[]): void;
+  revised?(result: Result, results: readonly Result[]): void;
 }
 
 const maxAttempts = 2;
@@ -102,8 +103,14 @@ export async function runSuite(
     const getTookMs = () => Math.round(performance.now() - began);
     try {
       const plan = prepareRun(each, suite, ownFolder);
-      const run = await (executor?.run(plan, display, signal) ??
-        runExperiment(driver, plan, display, signal));
+      let revision: Run | undefined;
+      const revised = (run: Run): void => {
+        revision = run;
+        revise(description.folder, run);
+      };
+      const first = await (executor?.run(plan, display, signal) ??
+        runExperiment(driver, plan, { ...display, revised }, signal));
+      const run = revision ?? first;
       failedStarts.add(each, true);
       return { ...description, outcome: run.outcome, tookMs: getTookMs(), run };
     } catch (error) {
@@ -129,15 +136,25 @@ export async function runSuite(
     }
   };
 
-  const store = (newest: Result) => {
-    results.push(newest);
-    results.sort(byPlan);
+  const publish = (announce: () => void): void => {
     try {
       storeResults(suite, results);
-      reporter.stored(newest, results);
+      announce();
     } catch (error) {
       stopReason ??= `the results could not be written: ${(error as Error).message}`;
     }
+  };
+  const store = (newest: Result): void => {
+    results.push(newest);
+    results.sort(byPlan);
+    publish(() => reporter.stored(newest, results));
+  };
+  const revise = (ownFolder: string, run: Run): void => {
+    const index = results.findIndex((each) => each.folder === ownFolder);
+    if (index < 0) return;
+    const result = { ...results[index]!, outcome: run.outcome, run };
+    results[index] = result;
+    publish(() => reporter.revised?.(result, results));
   };
 
   const worker = async () => {
@@ -162,6 +179,8 @@ export async function runSuite(
     }
   };
   await Promise.all(Array.from({ length: about.parallel }, worker));
+  // The service in such a cluster can still revise a result.
+  await driver.removeIdle?.();
   const hasRun = results.some(({ run }) => run !== undefined);
   if (usageError !== undefined && !hasRun && stopReason === undefined) throw usageError;
 

@@ -1,7 +1,8 @@
 /**
  * Lets the runs of a suite use the same cluster, one after the other: booting and warming up a cluster takes
  * as long as many an outage. Each run finds the cluster healthy, without the topics and groups of the run
- * before, and with its preferred leaders.
+ * before, and with its preferred leaders. Only a resident, which is the team's service, keeps running and
+ * keeps its topics and groups.
  */
 
 import { waitUntil } from '../../base/promises.ts';
@@ -37,6 +38,7 @@ interface Shared {
   bootedMs: number;
   /** Repetitions and retries get other clusters: otherwise they would be no evidence of their own. */
   experiments: readonly string[];
+  resident?: AsyncDisposable | undefined;
 }
 
 /** A run that can use the cluster of another one. */
@@ -67,15 +69,33 @@ export function shareClusters(
   };
   const isWanted = ({ key, experiments }: Shared) =>
     ahead?.some((each) => each.key === key && !experiments.includes(each.experiment)) ?? true;
-  const remove = ({ cluster }: Shared) => cluster.release().catch((error: Error) => say(error.message));
+  const sayError = (error: Error): void => say(error.message);
+  const takeResident = (shared: Shared): AsyncDisposable | undefined => {
+    const { resident } = shared;
+    shared.resident = undefined;
+    return resident;
+  };
+  const release = async (shared: Shared, keep = false): Promise<void> => {
+    await takeResident(shared)?.[Symbol.asyncDispose]().then(undefined, sayError);
+    await shared.cluster.release({ keep });
+  };
+  const remove = (shared: Shared): Promise<void> => release(shared).catch(sayError);
+  const removeIdle = async (): Promise<void> => void (await Promise.all(idle.splice(0).map(remove)));
 
   const lend = (shared: Shared, request: ClusterRequest): Cluster => ({
     ...shared.cluster,
+    takeResident: () => takeResident(shared),
+    ...(request.resident !== undefined &&
+      isWanted(shared) && {
+        leaveResident(resident) {
+          shared.resident = resident;
+        },
+      }),
     async release({ keep = false, isHealthy = false } = {}) {
       const isYoung = request.toleratesElections || performance.now() - shared.bootedMs < forMs;
       const isReusable = isHealthy && !keep && isYoung && isWanted(shared);
-      if (isReusable && (await tidyUp(shared.cluster, request))) idle.push(shared);
-      else await shared.cluster.release({ keep });
+      if (isReusable && (await tidyUp(shared, request))) idle.push(shared);
+      else await release(shared, keep);
     },
   });
   const takeIdle = async (key: string, experiment: string | undefined, signal: AbortSignal) => {
@@ -106,9 +126,8 @@ export function shareClusters(
       if (sharedAs === undefined) return cluster;
       return lend({ key, cluster, bootedMs: performance.now(), experiments: [sharedAs] }, request);
     },
-    async [Symbol.asyncDispose]() {
-      await Promise.all(idle.splice(0).map(remove));
-    },
+    removeIdle,
+    [Symbol.asyncDispose]: removeIdle,
   };
 }
 
@@ -116,10 +135,8 @@ export function shareClusters(
  * Puts runs that can share a cluster next to each other. All experiments come before their first repetition.
  */
 export function planSharing(planned: readonly Planned[]) {
-  const requests = planned.map((each) => {
-    const { sizes, settings } = each;
-    const experiment = changeFaults(each.experiment, settings);
-    const request = requestCluster(experiment, createTopology(each.mode, sizes), settings);
+  const requests = combineDisks(planned).map((each) => {
+    const request = requestFor(each);
     return { each, key: clusterKey(request), experiment: request.sharedAs };
   });
   const byCluster = Map.groupBy(requests, ({ key, experiment }) => (experiment === undefined ? '' : key));
@@ -131,22 +148,51 @@ export function planSharing(planned: readonly Planned[]) {
   };
 }
 
+function requestFor({ experiment, mode, sizes, settings, disks }: Planned): ClusterRequest {
+  return {
+    ...requestCluster(changeFaults(experiment, settings), createTopology(mode, sizes), settings),
+    ...disks,
+  };
+}
+
+/**
+ * Lets a service meet a full disk and a slow disk in the same cluster. Other runs keep ordinary disks: these
+ * are small, and slow the brokers down even without a fault.
+ */
+function combineDisks(planned: readonly Planned[]): Planned[] {
+  const needs = planned.map((each) => {
+    const { diskBytes, slowDisks, ...request } = requestFor(each);
+    const canCombine = request.resident !== undefined && (diskBytes ?? slowDisks) !== undefined;
+    return { each, diskBytes, slowDisks, key: canCombine ? clusterKey(request) : undefined };
+  });
+  return needs.map(({ each, key }) => {
+    if (key === undefined) return each;
+    const alike = needs.filter((other) => other.key === key);
+    const sizes = alike.flatMap(({ diskBytes }) => diskBytes ?? []);
+    const slowDisks = [...new Set(alike.flatMap((other) => other.slowDisks ?? []))];
+    return { ...each, disks: { slowDisks, ...(sizes.length > 0 && { diskBytes: Math.min(...sizes) }) } };
+  });
+}
+
 /** Equal for requests that the same cluster can serve. */
 function clusterKey({ topology, settings, sharedAs: _, ...needs }: ClusterRequest): string {
   // A booted cluster always has its proxies.
   const { needsProxies: __, ...others } = needs;
   // The others are settings of the load and of the faults.
   const { broker, controller, zookeeper, cluster } = settings;
-  return JSON.stringify([topology, broker ?? {}, controller ?? {}, zookeeper ?? {}, cluster ?? {}, others]);
+  const configuration = [broker, controller, zookeeper, cluster].map((each) => each ?? {});
+  return JSON.stringify([topology, configuration, Object.entries(others).sort()]);
 }
 
 /** @returns whether the cluster can serve another run */
-async function tidyUp(cluster: Cluster, { leavesUserData }: ClusterRequest): Promise<boolean> {
+async function tidyUp({ cluster, resident }: Shared, { leavesUserData }: ClusterRequest): Promise<boolean> {
   if (leavesUserData && isExisting(cluster)) return false;
   await using admin = openAdmin(cluster.access, 'kafka-chaos');
   try {
-    if (!leavesUserData) await deleteOwnResources(admin);
+    if (!leavesUserData || resident !== undefined) await deleteOwnResources(admin);
     else if (!(await emptyCluster(admin))) return false;
+    // Only a replica that is in sync can become the leader.
+    if (resident !== undefined) await waitUntilInSync(admin, cluster);
     await restoreLeaders(admin);
     return true;
   } catch {
@@ -174,15 +220,19 @@ async function emptyCluster(admin: Admin): Promise<boolean> {
   return await waitUntil(areGone, { atMostMs: readyWithinMs });
 }
 
-/** false also after an abort, so that the cluster is removed. */
-async function isReady({ access, topology }: Cluster, signal: AbortSignal): Promise<boolean> {
-  await using admin = openAdmin(access, 'kafka-chaos');
+function waitUntilInSync(admin: Admin, { topology }: Cluster, signal?: AbortSignal): Promise<boolean> {
   const brokers = findNodes(topology, 'broker').length;
   const isInSync = async () => (await admin.outOfSync(brokers)).length === 0;
+  return waitUntil(isInSync, { atMostMs: readyWithinMs, signal });
+}
+
+/** false also after an abort, so that the cluster is removed. */
+async function isReady(cluster: Cluster, signal: AbortSignal): Promise<boolean> {
+  await using admin = openAdmin(cluster.access, 'kafka-chaos');
   try {
     return (
       (await waitUntilForgotten(admin, signal)) === undefined &&
-      (await waitUntil(isInSync, { atMostMs: readyWithinMs, signal }))
+      (await waitUntilInSync(admin, cluster, signal))
     );
   } catch {
     return false;

@@ -205,3 +205,51 @@ test('only light workloads share an old cluster, whether or not their faults nee
   ];
   expect(ids).toEqual(['1', '1', '2', '3']);
 });
+
+describe('a resident', () => {
+  const wanted = { resident: 'shop', leavesUserData: true } as const;
+  async function leave(isHealthy: boolean) {
+    const { clusters, removed } = setUp();
+    const provide = (name: string, changes = {}) =>
+      clusters.provide(requestOf(name, { ...wanted, ...changes }), report, new AbortController().signal);
+    const resident = { [Symbol.asyncDispose]: async () => void removed.push('resident') };
+    const cluster = await provide('a');
+    cluster.leaveResident!(resident);
+    await cluster.release({ isHealthy });
+    return { clusters, removed, provide, resident };
+  }
+
+  test('is there for the next run, with its topics', async () => {
+    const { provide, resident, removed } = await leave(true);
+    expect((await provide('b')).takeResident!()).toBe(resident);
+    expect(deleteTopics).not.toHaveBeenCalled();
+    expect(removed).toEqual([]);
+  });
+
+  test.each([
+    ['a repetition', 'a', {}],
+    ['a run with another service', 'b', { resident: 'billing' }],
+  ])('does not serve %s', async (_, name, changes) => {
+    const { provide, removed } = await leave(true);
+    expect((await provide(name, changes)).takeResident!()).toBeUndefined();
+    expect(removed).toEqual(['resident', '1']);
+  });
+
+  test.each([true, false])('ends before its cluster, which is healthy: %s', async (isHealthy) => {
+    const { clusters, removed } = await leave(isHealthy);
+    await clusters.removeIdle!();
+    expect(removed).toEqual(['resident', '1']);
+  });
+});
+
+test('a service meets a full and a slow disk in one cluster, and other faults in another', () => {
+  const workload = { isLight: true, service: { command: 'shop', input: 'in', output: 'out' } };
+  const runs = ['disk-full', 'kill', 'slow-disk', 'pause'].map((fault) =>
+    named(fault, { workload, method: [{ do: 'inject', fault, target: { leaderOf: 0 } }] }),
+  );
+  const clusters = Map.groupBy(planSharing(runs).uses, ({ key }) => key).values();
+  expect(Array.from(clusters, (uses) => uses.map(({ experiment }) => experiment))).toEqual([
+    ['disk-full', 'slow-disk'],
+    ['kill', 'pause'],
+  ]);
+});

@@ -70,7 +70,7 @@ export const experimentCommands = {
         ...runOptions,
         clusters: option(
           '<how>',
-          '"shared" (default) reuses the cluster for the next run if an experiment left the cluster unchanged; "fresh" starts a new cluster for every run',
+          '"shared" (default) reuses the cluster for the next run if an experiment left the cluster unchanged; "fresh" starts a new cluster and a new service for every run',
           oneOf(['fresh', 'shared']),
         ),
         shard: text(

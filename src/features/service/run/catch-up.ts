@@ -17,7 +17,7 @@ const maxPatiences = 15;
  * A retry can bring a missing record, or a duplicate, long after later records. It gets this share of the
  * patience.
  */
-const shareOfStragglers = 1 / 4;
+export const shareOfStragglers = 1 / 4;
 /** So many inputs in a row take every way through a service that repartitions them. */
 const inputsInRow = 100;
 /** Counts from the last output that was late or a duplicate. */
@@ -25,13 +25,13 @@ const briefWaitMs = 3_000;
 
 /**
  * Writes on, until a new input of each partition has come out: then the service has passed all earlier ones.
- * @param isBrief whether only missing records are worth a long wait, and duplicates are not
+ * @param duplicates how long to wait for late ones; `later` leaves that to the next run
  */
-export async function catchUp(parts: ServiceParts, isBrief = false): Promise<Ending> {
+export async function catchUp(parts: ServiceParts, duplicates: 'full' | 'brief' | 'later'): Promise<Ending> {
   const { inputs, outputs, progress, isHttp, patienceMs, signal } = parts;
   await outputs.followNewPartitions();
   const [first, beganMs] = [progress.next(), performance.now()];
-  inputs.write('trailing');
+  inputs.write('trailing', parts.rate);
   const findState = async () => {
     const behind = progress.listBehind(first);
     if (behind.length === 0) return 'caught-up';
@@ -61,10 +61,11 @@ export async function catchUp(parts: ServiceParts, isBrief = false): Promise<End
   if (state !== 'caught-up') return { ...ending, state };
 
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
+  if (duplicates === 'later' && progress.listMissing().length === 0) return { ...ending, state };
   let missing: number;
   const hasFewer = async () => progress.listMissing().length < missing;
   const getWaitMs = () =>
-    isBrief && missing === 0
+    duplicates === 'brief' && missing === 0
       ? Math.max(0, briefWaitMs - progress.getCalmMs())
       : shareOfStragglers * patienceMs;
   do missing = progress.listMissing().length;
@@ -131,7 +132,7 @@ export async function catchUpWithCheck(parts: ServiceParts): Promise<Ending> {
   const limit = { atMostMs: maxPatiences * patienceMs, pollMs: 500, signal };
   if (!(await waitUntil(isDecided, limit))) return { state: 'behind', absent: [], problems };
   if (problems.length === 0) return { state: 'caught-up', absent: [], problems };
-  inputs.write('trailing');
+  inputs.write('trailing', parts.rate);
   const reacts = await waitUntil(outputs.expectEverywhere(), { atMostMs: patienceMs, signal });
   await inputs.pause();
   return { state: reacts ? 'caught-up' : 'stuck', absent: [], problems };

@@ -9,7 +9,7 @@ import { formatDuration, pluralize, shortenText } from '../../../base/text/words
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { ServiceReach } from '../../../model/cluster/service-control.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
-import { ceilMs } from '../../../model/history/measures/time.ts';
+import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { OnResult, Outlet } from './outlet.ts';
 import { type RecordFormat, toLineRecord } from './records.ts';
 
@@ -31,10 +31,13 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
   /** How many rows were reported, by the inputs that they name. The rest of a row may change. */
   const reported = new Map<string, number>();
   /** The last query that printed everything. */
-  let complete = { startedNs: clock.now(), tookMs: 0, rows: 0 };
+  let complete = { startedMs: performance.now(), tookMs: 0, rows: 0 };
   let problem: string | undefined;
+  /** A query can have started in the previous run. */
+  const toRunNs = (ms: number): number =>
+    Math.max(0, Math.floor(clock.now() - (performance.now() - ms) * nsPerMs));
 
-  const query = async (startedNs: number): Promise<void> => {
+  const query = async (startedMs: number): Promise<void> => {
     const printed = await runQuery(await reach.mapCommand(command), stop.signal);
     const rows = splitRows(printed, format);
     const byInputs = Map.groupBy(rows, (row) => format.findInText(row).join());
@@ -44,30 +47,32 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
       throw new EnvironmentError(
         `the output command no longer prints ${pluralize(gone, 'result')} that it printed earlier; ${printAll}. If it does, the store has lost or deleted these results`,
       );
+    const sinceNs = toRunNs(complete.startedMs);
     for (const [inputs, copies] of byInputs) {
       for (const row of copies.slice(reported.get(inputs))) {
-        onResult(toLineRecord(row), { partition: 0, offset: reported.size, sinceNs: complete.startedNs });
+        onResult(toLineRecord(row), { partition: 0, offset: reported.size, sinceNs });
         reported.set(inputs, copies.length);
       }
     }
-    complete = { startedNs, tookMs: ceilMs(clock.now() - startedNs), rows: rows.length };
+    complete = { startedMs, tookMs: Math.ceil(performance.now() - startedMs), rows: rows.length };
   };
   const polling = (async () => {
     while (!stop.signal.aborted) {
-      const startedNs = clock.now();
-      problem = await query(startedNs).then(
+      const startedMs = performance.now();
+      problem = await query(startedMs).then(
         () => undefined,
         ({ message }: Error) => shortenText(maskText(message), shownCharacters),
       );
       if (stop.signal.aborted) return;
+      const startedNs = toRunNs(startedMs);
       emit({ kind: 'output-queried', startedNs, ...(problem !== undefined && { error: problem }) });
       await pause(pauseMs, stop.signal);
     }
   })();
   return {
     async reachEnd(atMostMs, signal) {
-      const nowNs = clock.now();
-      if (await waitUntil(async () => complete.startedNs > nowNs, { atMostMs, signal })) return true;
+      const nowMs = performance.now();
+      if (await waitUntil(async () => complete.startedMs > nowMs, { atMostMs, signal })) return true;
       throw new EnvironmentError(problem ?? describeTimeout(atMostMs));
     },
     findProblem() {

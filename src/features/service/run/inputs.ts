@@ -18,8 +18,6 @@ interface InputOptions {
   access: Access;
   entrance: Entrance;
   format: RecordFormat;
-  /** Records a second. */
-  rate: number;
   /** Is called before an input is sent: its output can come before its acknowledgement. */
   onSend(input: Pick<Input, 'number' | 'role' | 'source'>): void;
   onResult(input: Input): void;
@@ -29,7 +27,7 @@ interface InputOptions {
 export type Inputs = ReturnType<typeof openInputs>;
 
 export function openInputs(clock: RunClock, options: InputOptions) {
-  const { access, entrance, format, rate, onSend, onResult, onError } = options;
+  const { access, entrance, format, onSend, onResult, onError } = options;
   const inFlight = new Map<Promise<void>, string>();
   let next = 0;
   let schedule: Schedule | undefined;
@@ -66,7 +64,7 @@ export function openInputs(clock: RunClock, options: InputOptions) {
   };
   return {
     /** From now on, writes inputs of this role. */
-    write(role: InputRole, perSecond = rate) {
+    write(role: InputRole, perSecond: number) {
       schedule?.stop();
       const intervalMs = 1_000 / perSecond;
       const onDue = () => {
@@ -80,6 +78,7 @@ export function openInputs(clock: RunClock, options: InputOptions) {
       schedule = startSchedule(clock, { intervalMs, checkEveryMs: intervalMs, onDue });
     },
     async writeAborted(count: number, signal: AbortSignal) {
+      if (count === 0) return;
       const all = Array.from({ length: count }, () => prepare('aborted'));
       await writeAborted(
         access,

@@ -23,6 +23,8 @@ export interface Instances
     Pick<Runtime, 'explain'> {
   /** @throws StartError if the first instance exits again and again */
   requireStarting(): void;
+  /** How often instances have exited by themselves since a time of `performance.now()`. */
+  countExits(sinceMs: number): number;
   /** Starts the other instances, when the first one works. */
   startOthers(): Promise<void>;
 }
@@ -35,11 +37,11 @@ export async function startInstances(runtime: Runtime, options: InstancesOptions
   const { count, admin, clock, emit, signal } = options;
   const { name, maxStarts, explain } = runtime;
   const instances: ServiceInstance[] = [];
-  const endings: string[] = [];
+  const exits: { reason: string; atMs: number }[] = [];
   const add = async (): Promise<void> => {
     const number = instances.length + 1;
     const instance = await runtime.addInstance((reason) => {
-      if (endings.length < maxStarts) endings.push(reason);
+      exits.push({ reason, atMs: performance.now() });
       emit({ kind: 'pipeline-restarted', instance: number, reason });
     });
     instances.push(recordSignals(instance, number, { clock, emit }));
@@ -70,9 +72,12 @@ export async function startInstances(runtime: Runtime, options: InstancesOptions
     canSignal,
     join: (instance: ControlledProcess) => join(instance.start),
     requireStarting() {
-      if (endings.length < maxStarts) return;
-      throw new StartError(explain(`${name} exited ${maxStarts} times during startup (${endings.at(-1)})`));
+      if (exits.length < maxStarts) return;
+      throw new StartError(
+        explain(`${name} exited ${maxStarts} times during startup (${exits.at(-1)!.reason})`),
+      );
     },
+    countExits: (sinceMs) => exits.filter(({ atMs }) => atMs > sinceMs).length,
     async startOthers() {
       while (instances.length < count) await join(add);
       // Later, another fault may have closed their connections.

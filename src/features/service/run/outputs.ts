@@ -99,6 +99,7 @@ export async function followOutputs(scene: OutputScene, options: OutputOptions) 
     outlets.push({ ...outlet, name });
   }
   const opened = opening.move();
+  let isFollowing = true;
   return {
     ...{ name: names.join(', '), shapes, together, kept, unreadable },
     hasAny: () => lastOffsets.size > 0,
@@ -117,8 +118,11 @@ export async function followOutputs(scene: OutputScene, options: OutputOptions) 
     },
     findProblem: (): string | undefined => outlets.flatMap((outlet) => outlet.findProblem?.() ?? [])[0],
     getLagMs: (): number => Math.max(...outlets.map((outlet) => outlet.getLagMs?.() ?? 0)),
+    /** False once inputs were missing, and were searched for again. */
+    isFollowing: (): boolean => isFollowing,
     /** After an unclean election, new records can have offsets that were read before. */
     async searchAgain(numbers: readonly number[]): Promise<void> {
+      isFollowing = false;
       // The function may have failed for the missing ones.
       if (unreadable.count > 0) throw unreadable.error;
       for (const { name, readAgain } of outlets) {

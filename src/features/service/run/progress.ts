@@ -73,6 +73,14 @@ export function trackProgress() {
       ),
     /** For an input that need not come out. */
     forget: (number: number) => void waiting.delete(number),
+    /** For the next run. */
+    forgetAll() {
+      for (const known of [waiting, received, deadLetters]) known.clear();
+    },
+    /** The inputs from this number on that have appeared nowhere. */
+    countWaiting: (from: number): number =>
+      [...waiting.keys()].filter((number) => number >= from && !deadLetters.has(number)).length,
+    countSources: (): number => sources.size,
     receive(number: number) {
       const input = waiting.get(number);
       if (input === undefined || performance.now() - input.sentMs > delayedMs)

@@ -24,7 +24,7 @@ export interface NumberedInput {
   uuid: string;
   /** From 0. */
   number: number;
-  /** Each key comes again and again, but in no other run. */
+  /** Each key comes again and again, until the service is started anew. */
   key: string;
 }
 

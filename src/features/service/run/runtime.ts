@@ -61,7 +61,7 @@ export function runAsProcesses(
       const instance = await superviseIn(containers, {
         command,
         environment,
-        logFile: logFileOf?.(number),
+        logFile: () => logFileOf?.(number),
         onLine,
         onExit,
       });
@@ -93,7 +93,10 @@ export async function runInCompose(
     throw new UsageError('a Compose project needs a cluster that was booted for it');
   const logFiles = new DisposableStack();
   const openLog = (service: string) => ({
-    ...logFiles.adopt(openLogFile(logFileOf?.(service)), (log) => log.close()),
+    ...logFiles.adopt(
+      openLogFile(() => logFileOf?.(service)),
+      (log) => log.close(),
+    ),
     recordError: recordErrors(service, emit),
   });
   const logs = new Map<string, ReturnType<typeof openLog>>();

@@ -1,6 +1,6 @@
 /**
  * A service under test: kafka-chaos writes its input, the service does its work, and kafka-chaos reads
- * its output.
+ * its output. This file starts it and warms it up; turn.ts has what each run does with it.
  */
 
 import { UsageError } from '../../../base/errors.ts';
@@ -11,25 +11,24 @@ import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { ProgramContainers } from '../../../model/cluster/built-program.ts';
 import { type Cluster, isExisting } from '../../../model/cluster/cluster.ts';
 import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
-import type { ServiceControl } from '../../../model/cluster/service-control.ts';
 import { localReach } from '../../../model/cluster/service-control.ts';
-import { createEmit, type Emit, type RunClock } from '../../../model/history/clock.ts';
-import type { Entry } from '../../../model/history/entry.ts';
+import type { Emit } from '../../../model/history/clock.ts';
 import { findEndpoint } from '../endpoint.ts';
 import type { Guarantee } from '../events.ts';
-import { catchUp, catchUpWithCheck } from './catch-up.ts';
+import { fitRate } from './capacity.ts';
 import { openHttpEntrance, openTopicEntrance } from './entrance.ts';
-import { expectGroups, observeGroup } from './group.ts';
+import { expectGroups } from './group.ts';
 import { openInputs } from './inputs.ts';
 import { startInstances } from './instances.ts';
-import { sendOddInput } from './odd-inputs.ts';
 import { followOutputs, type OutputOptions } from './outputs.ts';
 import { trackProgress } from './progress.ts';
 import { createRecordFormat, type RecordOptions } from './records.ts';
-import { findRelay, recordRelay } from './relay.ts';
-import { type Runtime, type RuntimeScene, runAsProcesses, runInCompose } from './runtime.ts';
+import { findRelay } from './relay.ts';
+import { type Runtime, runAsProcesses, runInCompose } from './runtime.ts';
+import { openStage, type ServiceRun } from './stage.ts';
 import { listTopics, openTopic, requireTopic } from './topics.ts';
-import { defaultStartMs, learnShape, requireFlowing, untilDelivered, untilFlowing } from './warm-up.ts';
+import { type RunningService, takeTurns } from './turn.ts';
+import { defaultStartMs, learnShape, requireFlowing } from './warm-up.ts';
 
 export interface ServiceOptions extends OutputOptions, RecordOptions {
   /** Topics, or one URL. */
@@ -44,8 +43,8 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   /** The URL of a registry with Confluent's API. */
   schemaRegistry?: string | undefined;
   rate: number;
-  /** The warm-up needs a number of inputs, so a higher rate shortens it. */
-  warmUpRate?: number | undefined;
+  /** Whether a slow service gets a lower rate. */
+  fitsRate?: boolean | undefined;
   expect: Guarantee;
   anyOrder: boolean;
   abortedInput: boolean;
@@ -54,23 +53,13 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   isLight?: boolean | undefined;
 }
 
-interface ServiceScene extends Omit<RuntimeScene, 'emit'> {
+interface ServiceScene extends ServiceRun {
   cluster: Pick<Cluster, 'access' | 'clientAccess' | 'compose' | 'requests' | 'journal' | 'watched'>;
   admin: Admin;
-  clock: RunClock;
   /** For topics that do not exist. Without it, they have to. */
   shape?: Omit<TopicSpec, 'name'> | undefined;
   /** The service gets them in its environment. */
   clientSettings?: Record<ClientRole, ClientSettings>;
-  record(entry: Entry): void;
-}
-
-export interface RunningService extends ServiceControl, AsyncDisposable {
-  /**
-   * Ends the inputs that are judged, and waits until the service has caught up.
-   * @throws if that cannot be known
-   */
-  finish(): Promise<void>;
 }
 
 /**
@@ -80,16 +69,14 @@ export interface RunningService extends ServiceControl, AsyncDisposable {
  *   does not describe that
  */
 export async function startService(scene: ServiceScene, options: ServiceOptions): Promise<RunningService> {
-  const { cluster, admin, clock } = scene;
+  const { cluster, admin } = scene;
   const { access } = cluster;
-  const { input, rate, expect, anyOrder, patienceMs } = options;
+  const { input, expect, anyOrder, patienceMs } = options;
   const [output, deadLetters] = [[options.output ?? []].flat(), [options.deadLetters ?? []].flat()];
   const endpoint = findEndpoint(input);
   const isHttp = endpoint !== undefined;
-  const emit = createEmit(clock, scene.record);
-  const failure = new AbortController();
-  const onError = (error: unknown) => failure.abort(error);
-  const signal = AbortSignal.any([scene.signal, failure.signal]);
+  const stage = openStage(scene);
+  const { clock, emit, signal } = stage;
   await using cleanUp = new AsyncDisposableStack();
 
   for (const name of listTopics(options)) await requireTopic(admin, name, scene.shape);
@@ -102,7 +89,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     throw new UsageError('a "check" function needs topics as the input and the output');
   // If the service is already running, its consumer group cannot be distinguished from other groups.
   const groups = (options.command ?? options.project) === undefined ? undefined : await expectGroups(admin);
-  const runtime = cleanUp.use(await openRuntime({ ...scene, emit, signal }, options));
+  const runtime = cleanUp.use(await openRuntime({ ...scene, ...stage }, options));
   const reach = runtime?.reach ?? localReach;
   const progress = trackProgress();
   const outputs = await followOutputs({ access, admin, format, progress, reach, clock, emit }, options);
@@ -111,7 +98,8 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     ? openHttpEntrance(endpoint, format, reach, signal)
     : await openTopicEntrance(access, inputTopics);
   const inputs = openInputs(clock, {
-    ...{ access, entrance, format, rate, onError },
+    ...{ access, entrance, format },
+    onError: stage.fail,
     onSend: progress.send,
     onResult(event) {
       if (event.outcome === 'ok') progress.acknowledge(event.number, event.offset);
@@ -123,62 +111,54 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   const started =
     runtime && (await startInstances(runtime, { admin, clock, emit, signal, count: options.instances }));
 
-  const parts = { started, inputs, outputs, inputTopics, progress, format, isHttp, rate, patienceMs, signal };
+  const cold = { started, inputs, outputs, inputTopics, progress, format, isHttp, patienceMs, signal };
   if (options.schemaRegistry !== undefined)
     await format.useRegistry({
       ...{ url: options.schemaRegistry, reach, signal },
       mayRegister: !isExisting(cluster),
       startsWithinMs: Math.max(patienceMs, defaultStartMs),
     });
-  inputs.write('warm-up', options.warmUpRate);
+  // Bursts could disturb the other clients of a cluster, and the outputs for a check name no input.
+  const canFit = options.fitsRate && !isExisting(cluster) && format.check === undefined;
+  const fitted = canFit ? await fitRate({ ...cold, rate: options.rate }) : undefined;
+  const { rate } = fitted ?? options;
+  if (fitted !== undefined)
+    scene.say(
+      `the service handles about ${fitted.capacity} inputs per second, so it gets ${rate} instead of ${options.rate} (--input-rate)`,
+    );
+  const parts = { ...cold, rate };
+  inputs.write('warm-up', rate);
   await requireFlowing(parts);
   const consumed = isHttp ? await openTopics(await groups?.listTopics()) : [];
   await started?.startOthers();
-  if (options.abortedInput && !isHttp) await unlessAborted(inputs.writeAborted(partitions, signal), signal);
+  const abortedInputs = options.abortedInput && !isHttp ? partitions : 0;
+  await unlessAborted(inputs.writeAborted(abortedInputs, signal), signal);
   await requireFlowing(parts);
-  inputs.write('judged', options.warmUpRate);
+  inputs.write('judged', rate);
   // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
   const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
   if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
   if (fanOut) scene.say(fanOut);
-  if (options.warmUpRate !== undefined) inputs.write('judged');
   const relay = await findRelay(
     consumed.filter(({ name }) => !listTopics(options).includes(name)),
     format,
   );
-  const read = relay === undefined ? inputTopics : [relay];
-  const readNames = read.map(({ name }) => name);
-  const group = await groups?.findReader(readNames);
-  emit({
-    kind: 'pipeline-began',
-    ...{ input: [...input], output: outputs.name, expect, anyOrder },
-    ...(isHttp && { http: { ...(relay && { relay: relay.name }) } }),
-    ...(outputs.shapes.size > 1 && { together: outputs.together }),
-    ...(deadLetters.length > 0 && { deadLetters }),
-  });
-  if (group !== undefined) cleanUp.use(await observeGroup(admin, group, readNames, emit));
-
-  const running = cleanUp.move();
-  return {
-    input: readNames,
+  return await takeTurns({
+    ...{ ...parts, stage, admin, access, relay, abortedInputs },
+    group: await groups?.findReader((relay ? [relay] : inputTopics).map(({ name }) => name)),
     output: relay === undefined ? output : [relay.name, ...output],
-    sendOddInput: (oddity) => sendOddInput(oddity, read[0], { ...parts, access, emit }),
-    group,
-    instances: started?.instances ?? [],
     store: runtime?.store,
-    ...(isHttp && { countAccepted: () => progress.listAcknowledged().length }),
-    canSignal: async (instance) => (await started?.canSignal(instance)) ?? false,
-    join: async (instance) => await started?.join(instance),
-    untilFlowing: (atMostMs) => untilFlowing(parts, atMostMs),
-    untilDelivered: (atMostMs) => untilDelivered(parts, atMostMs),
-    async finish() {
-      const isBrief = options.isLight && expect === 'at-least-once';
-      const ending = await (format.check === undefined ? catchUp(parts, isBrief) : catchUpWithCheck(parts));
-      if (relay !== undefined) await recordRelay(relay, format, emit);
-      emit({ kind: 'pipeline-ended', ...ending });
+    isBrief: options.isLight === true && expect === 'at-least-once',
+    began: {
+      kind: 'pipeline-began',
+      ...{ input: [...input], output: outputs.name, expect, anyOrder },
+      ...(isHttp && { http: { ...(relay && { relay: relay.name }) } }),
+      ...(outputs.shapes.size > 1 && { together: outputs.together }),
+      ...(deadLetters.length > 0 && { deadLetters }),
+      ...(fitted && { capacity: fitted.capacity }),
     },
-    [Symbol.asyncDispose]: () => running.disposeAsync(),
-  };
+    resources: cleanUp.move(),
+  });
 }
 
 /** @returns undefined for a service that runs already */

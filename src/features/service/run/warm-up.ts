@@ -19,20 +19,25 @@ const sampleWithinMs = 10_000;
  */
 const sampleAtLeastMs = 2_500;
 /** An API chooses the partitions itself. So many inputs in a row have very likely reached each consumer. */
-const requestsInRow = 20;
+const maxRequestsInRow = 20;
+/** The proof of a fault waits for a row in vain, so a long row at a low rate would prolong the outage. */
+const getRequestsInRow = (rate: number): number => Math.min(maxRequestsInRow, 3 * rate);
 
 /** Waits until a new input of each partition has come out. @returns whether that happened in time */
 export async function untilFlowing(
-  { outputs, progress, format, isHttp, rate, signal }: ServiceParts,
+  { outputs, inputTopics, progress, format, isHttp, rate, signal }: ServiceParts,
   atMostMs: number,
   check?: () => void,
 ): Promise<boolean> {
   const [first, hasNewOutputs] = [progress.next(), outputs.expectEverywhere()];
+  const requestsInRow = getRequestsInRow(rate);
+  const partitions = inputTopics.reduce((sum, { firstOffsets }) => sum + firstOffsets.size, 0);
   const isFlowing = async () => {
     check?.();
     if (isHttp) return progress.hasRow(first, requestsInRow);
     // Before that, some partitions have had no input.
-    if (progress.next() <= format.round) return false;
+    if (progress.next() <= format.round && (format.check || progress.countSources() < partitions))
+      return false;
     return format.check === undefined ? progress.listBehind(first).length === 0 : await hasNewOutputs();
   };
   // Otherwise a short wait would end before even a healthy service could be seen to work.
@@ -50,7 +55,19 @@ export async function untilDelivered(parts: ServiceParts, atMostMs: number): Pro
 }
 
 /** @throws EnvironmentError with the last output of the service if no new inputs come out */
-export async function requireFlowing(parts: ServiceParts): Promise<void> {
+export const requireFlowing = (parts: ServiceParts): Promise<void> => requireOutput(parts, untilFlowing);
+
+/** Like `requireFlowing`, but any input is enough. */
+export const requireFirstOutput = (parts: ServiceParts): Promise<void> =>
+  requireOutput(parts, ({ progress, signal }, atMostMs, check) => {
+    const hasAny = async (): Promise<boolean> => {
+      check?.();
+      return progress.hasAny();
+    };
+    return waitUntil(hasAny, { atMostMs, signal });
+  });
+
+async function requireOutput(parts: ServiceParts, waitForOutput: typeof untilFlowing): Promise<void> {
   const { started, outputs, progress, format, rate, patienceMs } = parts;
   const { unreadable } = outputs;
   const atMostMs = Math.max(patienceMs, defaultStartMs) + (1_000 * format.round) / rate;
@@ -62,7 +79,7 @@ export async function requireFlowing(parts: ServiceParts): Promise<void> {
     // Records of others, for which the user's function fails, can come long before the first output.
     requireReadable(unreadable.ownCount);
   };
-  if (await untilFlowing(parts, atMostMs, requireStarting)) return await outputs.followNewPartitions();
+  if (await waitForOutput(parts, atMostMs, requireStarting)) return await outputs.followNewPartitions();
   requireReadable(unreadable.count);
   const problem = explainSilence(parts, `within ${formatDuration(atMostMs)}`);
   throw new EnvironmentError(started?.explain(problem) ?? problem);

@@ -113,6 +113,7 @@ export function readServiceFlags(
       outputCommand,
       instances: needed,
       rate: defaultRate,
+      ...(known === undefined && flags.inputRate === undefined && { fitsRate: true }),
     };
     const { data, error } = serviceSchema.safeParse(
       { ...(isChosen ? chosen : matchClient(ofExperiment!, flags.client)), ...details },

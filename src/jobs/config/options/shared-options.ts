@@ -249,7 +249,7 @@ export const ownServiceRecords = {
   anyOrder: yes('do not fail if records with the same key arrive in the output topic in a different order'),
   inputRate: option(
     '<n>',
-    'test records per second that are written to the input topic (default: 50, or 20 in the suite essentials)',
+    'test records per second that are written to the input topic (default: 50, or 20 in the suite essentials, and fewer for a slow service)',
     inputRate,
   ),
   patience: option(

@@ -1,0 +1,50 @@
+/** The parts of a service outlive a run. They reach the clock and the history of the present one here. */
+import type { Say } from '../../../base/say.ts';
+import { createEmit, type Emit, type RunClock } from '../../../model/history/clock.ts';
+import type { Entry } from '../../../model/history/entry.ts';
+import { type LateOutputs, trackLateOutputs } from './late-outputs.ts';
+import type { RuntimeScene } from './runtime.ts';
+
+export interface ServiceRun extends Omit<RuntimeScene, 'emit'> {
+  clock: RunClock;
+  record(entry: Entry): void;
+}
+
+export interface Stage extends RuntimeScene {
+  clock: RunClock;
+  late: LateOutputs;
+  /** Aborts the signal, as any run does that ends early. */
+  fail(error: unknown): void;
+  enter(run: ServiceRun): void;
+}
+
+export function openStage(first: ServiceRun): Stage {
+  const failure = new AbortController();
+  const late = trackLateOutputs();
+  let run: ServiceRun;
+  const enter = (next: ServiceRun): void => {
+    run = next;
+    const { signal } = next;
+    if (signal.aborted) failure.abort(signal.reason);
+    signal.addEventListener('abort', () => failure.abort(signal.reason));
+  };
+  const emit: Emit = (body) => {
+    const own = body.kind === 'output' ? late.divert(body) : body;
+    if (own !== undefined) createEmit(run.clock, run.record)(own);
+  };
+  const say: Say = (line) => run.say(line);
+  enter(first);
+  return {
+    ...{ enter, emit, say, late },
+    clock: {
+      get startedAt() {
+        return run.clock.startedAt;
+      },
+      now: () => run.clock.now(),
+      at: (systemMs) => run.clock.at(systemMs),
+    },
+    logFileOf: first.logFileOf && ((name) => run.logFileOf!(name)),
+    signal: failure.signal,
+    fail: (error) => failure.abort(error),
+  };
+}

@@ -1,0 +1,170 @@
+/**
+ * The turn of one run with a service that works: its judged inputs, its faults and its ending. If nothing is
+ * missing then, the service can serve the next run, which also takes over the wait for late duplicates.
+ */
+import { EnvironmentError } from '../../../base/errors.ts';
+import { unlessAborted } from '../../../base/promises.ts';
+import { formatDuration } from '../../../base/text/words.ts';
+import type { Admin } from '../../../kafka/requests/admin.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import type { Access } from '../../../model/cluster/access.ts';
+import type { ServiceControl } from '../../../model/cluster/service-control.ts';
+import type { BodyOf } from '../../../model/history/entry.ts';
+import { commandOutlet } from '../outlets.ts';
+import { catchUp, catchUpWithCheck, shareOfStragglers } from './catch-up.ts';
+import { observeGroup } from './group.ts';
+import type { Revise } from './late-outputs.ts';
+import { sendOddInput } from './odd-inputs.ts';
+import type { ServiceParts } from './parts.ts';
+import { recordRelay } from './relay.ts';
+import type { ServiceRun, Stage } from './stage.ts';
+import { openTopic, type ServiceTopic } from './topics.ts';
+import { defaultStartMs, untilDelivered, untilFlowing } from './warm-up.ts';
+
+/** What the warm-up has started and learned. */
+export interface WarmService extends ServiceParts, Pick<ServiceControl, 'group' | 'output' | 'store'> {
+  stage: Stage;
+  admin: Admin;
+  access: Access;
+  relay: ServiceTopic | undefined;
+  began: BodyOf<'pipeline-began'>;
+  /** How many inputs of each run are in an aborted transaction. */
+  abortedInputs: number;
+  /** Whether duplicates are allowed, and worth only a brief wait. */
+  isBrief: boolean;
+  resources: AsyncDisposable;
+}
+
+export interface RunningService extends ServiceControl, AsyncDisposable {
+  /** @param endsInstance whether a fault of this run will end a process of the service */
+  prepareForFault(endsInstance: boolean): Promise<void>;
+  /**
+   * Ends the inputs that are judged, and waits until the service has caught up.
+   * @param revise if given, the run does not wait for late duplicates, and is revised when one comes
+   * @throws if it cannot be known whether the service has caught up
+   */
+  finish(revise?: Revise): Promise<void>;
+  /** Whether it has finished, and is fit for another run. */
+  canContinue(): boolean;
+  /** @throws EnvironmentError if the service has stopped working since its last run */
+  continueIn(run: ServiceRun, earlierFailures: string[]): Promise<void>;
+}
+
+/**
+ * Longer than the intervals of heartbeats and automatic commits. After it, a consumer has found a coordinator
+ * that was moved between two runs, and has committed the inputs of the earlier run.
+ */
+const settleMs = 5_500;
+/** The output command prints all results twice a second. More of them would slow down the measurement. */
+const maxQueriedInputs = 30_000;
+/** A service that has exited so often at an invalid record, and still does, will not get past it. */
+const crashLoop = { exits: 10, patienceMs: 10_000 };
+
+/** Begins the first turn. */
+export async function takeTurns(warm: WarmService): Promise<RunningService> {
+  const { stage, admin, started, inputs, outputs, progress, format, group, patienceMs, signal } = warm;
+  const { emit, late } = stage;
+  /** Its topics begin where they ended before the present run. */
+  let service = warm;
+  const listRead = (): readonly ServiceTopic[] => (service.relay ? [service.relay] : service.inputTopics);
+  const input = listRead().map(({ name }) => name);
+  let groupObserver: AsyncDisposable | undefined;
+  let isIntact = false;
+  let invalidAtMs = Infinity;
+  let settledAtMs = 0;
+  /** The previous run, and until when it would have waited for late duplicates. */
+  let previous: { revise?: Revise | undefined; untilMs: number } = { untilMs: 0 };
+
+  const waitUntilMs = (atMs: number): Promise<unknown> =>
+    pause(Math.max(0, atMs - performance.now()), signal);
+  const begin = async (earlierFailures?: string[]): Promise<void> => {
+    emit({ ...warm.began, ...(earlierFailures && { earlierFailures }) });
+    if (group !== undefined) groupObserver = await observeGroup(admin, group, input, emit);
+  };
+  const isInCrashLoop = (): boolean =>
+    started !== undefined &&
+    started.countExits(invalidAtMs) >= crashLoop.exits &&
+    started.countExits(performance.now() - crashLoop.patienceMs) > 0;
+  const requireStillWorking = async (): Promise<void> => {
+    const atMostMs = Math.max(patienceMs, defaultStartMs);
+    if (await untilFlowing(service, atMostMs)) return;
+    const problem = outputs.findProblem();
+    if (problem !== undefined) throw new EnvironmentError(problem);
+    const silence = `new inputs did not come out within ${formatDuration(atMostMs)}`;
+    const what = `the service recovered from this failure, but stopped working before the next one: ${silence}`;
+    await previous.revise?.([{ kind: 'trouble', what }]);
+    throw new EnvironmentError(`the service stopped working after the previous failure: ${silence}`);
+  };
+  const concludePrevious = async (): Promise<void> => {
+    if (previous.untilMs === 0) return;
+    await waitUntilMs(previous.untilMs);
+    const isCutShort = signal.aborted && performance.now() < previous.untilMs;
+    // An open transaction can hide duplicates.
+    if (!signal.aborted) await outputs.reachEnd(patienceMs, signal).catch(() => {});
+    const what = 'not checked: late duplicates, because the wait for them was interrupted';
+    if (isCutShort) await previous.revise?.([{ kind: 'note', what, qualifiesFault: true }]);
+  };
+
+  await begin();
+  return {
+    ...{ input, group, output: warm.output, store: warm.store, rate: warm.rate },
+    instances: started?.instances ?? [],
+    ...(warm.isHttp && { countAccepted: () => progress.listAcknowledged().length }),
+    canSignal: async (instance) => (await started?.canSignal(instance)) ?? false,
+    join: async (instance) => await started?.join(instance),
+    untilFlowing: (atMostMs) => untilFlowing(service, atMostMs),
+    untilDelivered: (atMostMs) => untilDelivered(service, atMostMs),
+    sendOddInput(oddity) {
+      if (oddity === 'invalid') invalidAtMs = performance.now();
+      return sendOddInput(oddity, listRead()[0], { ...service, emit });
+    },
+    async prepareForFault(endsInstance) {
+      // A retry that is still waiting would end with its process.
+      await waitUntilMs(Math.max(settledAtMs, endsInstance ? previous.untilMs : 0));
+      signal.throwIfAborted();
+      late.beginFault();
+    },
+    async finish(revise) {
+      const hasRoom = !outputs.shapes.has(commandOutlet) || progress.next() < maxQueriedInputs;
+      const duplicates = warm.isBrief ? 'brief' : revise && hasRoom ? 'later' : 'full';
+      const parts = isInCrashLoop()
+        ? { ...service, patienceMs: Math.min(patienceMs, crashLoop.patienceMs) }
+        : service;
+      const ending = await (format.check === undefined
+        ? catchUp(parts, duplicates)
+        : catchUpWithCheck(parts));
+      const untilMs = performance.now() + shareOfStragglers * patienceMs;
+      if (service.relay !== undefined) await recordRelay(service.relay, format, emit);
+      emit({ kind: 'pipeline-ended', ...ending });
+      await groupObserver?.[Symbol.asyncDispose]();
+      await late.report(ending.state === 'caught-up');
+      // The function of the user judges all records at once, so it cannot tell the runs apart.
+      isIntact = ending.state === 'caught-up' && outputs.isFollowing() && hasRoom && !format.check;
+      previous = { revise, untilMs: isIntact && duplicates === 'later' ? untilMs : 0 };
+      if (isIntact) late.endRun(inputs.takeNumber(), revise);
+    },
+    canContinue: () => isIntact && !signal.aborted,
+    async continueIn(run, earlierFailures) {
+      [isIntact, invalidAtMs] = [false, Infinity];
+      stage.enter(run);
+      const reopen = ({ name }: ServiceTopic): Promise<ServiceTopic> => openTopic(admin, name);
+      const inputTopics = await Promise.all(warm.inputTopics.map(reopen));
+      service = { ...warm, inputTopics, relay: warm.relay && (await reopen(warm.relay)) };
+      progress.forgetAll();
+      // Leaders were moved between the runs. What that does to the first inputs is no effect of the fault.
+      inputs.write('warm-up', warm.rate);
+      settledAtMs = performance.now() + settleMs;
+      await unlessAborted(inputs.writeAborted(warm.abortedInputs, signal), signal);
+      await requireStillWorking();
+      inputs.write('judged', warm.rate);
+      await requireStillWorking();
+      await begin(earlierFailures);
+    },
+    async [Symbol.asyncDispose]() {
+      await using _ = warm.resources;
+      await groupObserver?.[Symbol.asyncDispose]();
+      await concludePrevious();
+      await late.report(isIntact);
+    },
+  };
+}

@@ -1,0 +1,34 @@
+/** The results of a run. What a service does when the run has ended can still change them. */
+import type { Revise } from '../../features/service/run/late-outputs.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
+import { writeResults } from '../../judge/storage/write-results.ts';
+import { extendJournal } from '../../model/history/journal.ts';
+import type { RunReporter } from './plan.ts';
+
+export interface RunResults {
+  /** Measures and judges the history. */
+  write(history: string, endNs: number): Promise<Run>;
+  /** Missing if nobody would learn of the new results. */
+  revise: Revise | undefined;
+}
+
+export function openResults({ revised }: RunReporter): RunResults {
+  let written: { history: string; endNs: number; run: Promise<Run> } | undefined;
+  const revise: Revise = async (bodies) => {
+    if (written === undefined) return;
+    const { history, endNs, run } = written;
+    await run;
+    extendJournal(
+      history,
+      bodies.map((body) => ({ type: 'event', timeNs: endNs, ...body })),
+    );
+    revised!(await writeResults(history));
+  };
+  return {
+    write(history, endNs) {
+      written = { history, endNs, run: writeResults(history) };
+      return written.run;
+    },
+    revise: revised && revise,
+  };
+}
